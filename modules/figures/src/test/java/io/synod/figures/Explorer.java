@@ -67,6 +67,7 @@ final class Explorer {
   private final Set<Class<?>> answers = new HashSet<>();
   private final List<List<Integer>> calls = new ArrayList<>();
   private final List<Input> inputs = new ArrayList<>();
+  private final BitSet answerNumbers = new BitSet();
   private final Map<Input, Integer> numbers = new HashMap<>();
   private final List<Local> locals = new ArrayList<>();
   private final Map<Object, Local> known = new HashMap<>();
@@ -141,6 +142,7 @@ final class Explorer {
 
   private int number(Input input) {
     return numbers.computeIfAbsent(input, added -> {
+      answerNumbers.set(inputs.size(), answers.contains(added.content.getClass()));
       inputs.add(added);
       return inputs.size() - 1;
     });
@@ -238,10 +240,14 @@ final class Explorer {
   }
 
   private boolean isAnswer(int input) {
-    return answers.contains(inputs.get(input).content.getClass());
+    return answerNumbers.get(input);
   }
 
   private void followAnswers(int[] row, Local local) {
+    if (local.followedIn == visiting) {
+      return; // the same answers in another order
+    }
+    local.followedIn = visiting;
     for (int from = 0; from < n; from++) {
       for (int message : locals.get(row[from]).sent[local.process]) {
         if (isAnswer(message)) {
@@ -307,13 +313,17 @@ final class Explorer {
     private final State state;
     private final TreeSet<Integer> all;
     private final int[][] sent = new int[n + 1][];
+    private final int[] sentAnswers;
     private final Map<Set<Integer>, Local> less = new HashMap<>();
     private Step[] steps = new Step[0];
+    /** The last row from which answers led here. */
+    private int followedIn = -1;
 
     Local(State state, TreeSet<Integer> all) {
       this.process = state.process;
       this.state = state;
       this.all = all;
+      this.sentAnswers = all.stream().mapToInt(m -> m).filter(Explorer.this::isAnswer).toArray();
       for (int p = 1; p <= n; p++) {
         int to = p;
         sent[p] = all.stream().filter(m -> inputs.get(m).to == to).mapToInt(m -> m).toArray();
@@ -323,13 +333,11 @@ final class Explorer {
 
     Local withoutLateAnswers(int[] row) {
       Set<Integer> late = null;
-      for (int message : all) {
-        if (isAnswer(message)) {
-          State to = locals.get(row[inputs.get(message).to - 1]).state;
-          if (to.effect(message).isNothing(to)) {
-            late = late == null ? new HashSet<>() : late;
-            late.add(message);
-          }
+      for (int message : sentAnswers) {
+        State to = locals.get(row[inputs.get(message).to - 1]).state;
+        if (to.effect(message).isNothing(to)) {
+          late = late == null ? new HashSet<>() : late;
+          late.add(message);
         }
       }
       return late == null ? this : less.computeIfAbsent(late, this::without);

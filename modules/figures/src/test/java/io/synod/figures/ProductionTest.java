@@ -51,6 +51,7 @@ class ProductionTest {
   private final Map<Configuration, QuorumSystem> systems = new HashMap<>();
   private final Set<Object> seen = new HashSet<>();
   private final Set<Phase2b> votes = new HashSet<>();
+  private int processes = 3;
 
   private QuorumSystem quorums(Configuration configuration) {
     return systems.computeIfAbsent(configuration, new Quorums(name -> new MajorityPlugin()));
@@ -60,7 +61,7 @@ class ProductionTest {
   private Explorer explorer(
       Configuration founders, List<Value> values, BiFunction<NodeId, Message, Message> network) {
     ProductionView view = new ProductionView(founders, values);
-    return new Explorer(3, (channels, judge) ->
+    return new Explorer(processes, (channels, judge) ->
         new ProductionNode(channels, founders, this::quorums, network))
         .ignore(NodeContext.class, QuorumSystem.class, ProductionTest.class)
         .values(Message.class, Configuration.class, Phase1c.class, Vote.class, Ballot.class)
@@ -151,5 +152,15 @@ class ProductionTest {
   void invariantsHoldInEveryStateWhenOneAcceptorIsReplaced() {
     assertThat(change(List.of(N1, N2), List.of(N2, store(N3))).explore()).isGreaterThan(1_000);
     newAcceptorsHaveVoted();
+  }
+
+  /** Three ballots: those of n1 before and after the change, and that of n2. */
+  @Test
+  @Tag("slow")
+  void invariantsHoldInEveryStateWhenOneOfThreeAcceptorsIsReplaced() {
+    processes = 4;
+    Member n4 = store(Member.founding("n4", "h:4"));
+    assertThat(change(List.of(N1, N2, N3), List.of(N2, N3, n4)).explore()).isGreaterThan(500_000);
+    assertThat(votes).as("of n4").anyMatch(vote -> vote.acc() == 3);
   }
 }
