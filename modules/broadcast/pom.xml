@@ -20,5 +20,6 @@
     <dependency><groupId>io.synod</groupId><artifactId>synod-api</artifactId></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-retransmission</artifactId></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-reconfig</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.synod</groupId><artifactId>synod-fakes</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -1,10 +1,10 @@
 package io.synod.broadcast;
 
-import static io.synod.broadcast.LayerHarness.N2;
-import static io.synod.broadcast.LayerHarness.RIVAL;
-import static io.synod.broadcast.LayerHarness.at;
-import static io.synod.broadcast.LayerHarness.value;
-import static io.synod.broadcast.LayerHarness.values;
+import static io.synod.broadcast.Samples.RIVAL;
+import static io.synod.broadcast.Samples.value;
+import static io.synod.broadcast.Samples.values;
+import static io.synod.testkit.fake.LayerHarness.N2;
+import static io.synod.testkit.fake.LayerHarness.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.message.BroadcastMessage.Decisions;
@@ -13,6 +13,7 @@ import io.synod.api.message.BroadcastMessage.FetchSnapshotChunk;
 import io.synod.api.message.BroadcastMessage.SnapshotChunk;
 import io.synod.api.message.BroadcastMessage.SnapshotOffer;
 import io.synod.api.plugin.Settings;
+import io.synod.testkit.fake.LayerHarness;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

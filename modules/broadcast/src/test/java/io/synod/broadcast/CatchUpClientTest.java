@@ -1,11 +1,11 @@
 package io.synod.broadcast;
 
-import static io.synod.broadcast.LayerHarness.MINE;
-import static io.synod.broadcast.LayerHarness.N1;
-import static io.synod.broadcast.LayerHarness.N2;
-import static io.synod.broadcast.LayerHarness.N3;
-import static io.synod.broadcast.LayerHarness.at;
-import static io.synod.broadcast.LayerHarness.values;
+import static io.synod.broadcast.Samples.MINE;
+import static io.synod.broadcast.Samples.values;
+import static io.synod.testkit.fake.LayerHarness.N1;
+import static io.synod.testkit.fake.LayerHarness.N2;
+import static io.synod.testkit.fake.LayerHarness.N3;
+import static io.synod.testkit.fake.LayerHarness.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.message.BroadcastMessage;
@@ -16,6 +16,7 @@ import io.synod.api.message.BroadcastMessage.SnapshotOffer;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Settings;
+import io.synod.testkit.fake.LayerHarness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +63,7 @@ class CatchUpClientTest {
   }
 
   private void progress(NodeId peer, long upTo) {
-    catchUp.onProgress(peer, LayerHarness.progress(upTo, 1));
+    catchUp.onProgress(peer, Samples.progress(upTo, 1));
   }
 
   private void chunk(NodeId from, long last, long offset, int size) {

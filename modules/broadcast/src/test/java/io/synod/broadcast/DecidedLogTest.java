@@ -1,8 +1,8 @@
 package io.synod.broadcast;
 
-import static io.synod.broadcast.LayerHarness.at;
-import static io.synod.broadcast.LayerHarness.value;
-import static io.synod.broadcast.LayerHarness.values;
+import static io.synod.broadcast.Samples.value;
+import static io.synod.broadcast.Samples.values;
+import static io.synod.testkit.fake.LayerHarness.at;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,15 +1,15 @@
 package io.synod.broadcast;
 
-import static io.synod.broadcast.LayerHarness.MINE;
-import static io.synod.broadcast.LayerHarness.N1;
-import static io.synod.broadcast.LayerHarness.N2;
-import static io.synod.broadcast.LayerHarness.N3;
-import static io.synod.broadcast.LayerHarness.N4;
-import static io.synod.broadcast.LayerHarness.RIVAL;
-import static io.synod.broadcast.LayerHarness.STORE;
-import static io.synod.broadcast.LayerHarness.at;
-import static io.synod.broadcast.LayerHarness.value;
-import static io.synod.broadcast.LayerHarness.values;
+import static io.synod.broadcast.Samples.MINE;
+import static io.synod.broadcast.Samples.RIVAL;
+import static io.synod.broadcast.Samples.value;
+import static io.synod.broadcast.Samples.values;
+import static io.synod.testkit.fake.LayerHarness.N1;
+import static io.synod.testkit.fake.LayerHarness.N2;
+import static io.synod.testkit.fake.LayerHarness.N3;
+import static io.synod.testkit.fake.LayerHarness.N4;
+import static io.synod.testkit.fake.LayerHarness.STORE;
+import static io.synod.testkit.fake.LayerHarness.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.broadcast.TotalOrderBroadcast.SubmitResult;
@@ -30,9 +30,11 @@ import io.synod.api.model.NodeId;
 import io.synod.api.model.Reconfigure;
 import io.synod.api.model.Value;
 import io.synod.api.plugin.Settings;
+import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.storage.DurableRecord.Checkpoint;
 import io.synod.api.storage.DurableRecord.HighestDecidedBallot;
 import io.synod.api.storage.DurableRecord.Learned;
+import io.synod.testkit.fake.LayerHarness;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,6 +47,7 @@ class ErasTest {
   private static final Reconfigure CHANGE = new Reconfigure(Era.ZERO, LATER);
 
   private final LayerHarness harness = new LayerHarness();
+  private final ConfigurationSource configurations = Samples.configurations(harness);
   private final FakeConsensus consensus = new FakeConsensus();
   private final FakeAcceptor acceptor = new FakeAcceptor();
   private final FakeSnapshots snapshots = new FakeSnapshots();
@@ -53,7 +56,7 @@ class ErasTest {
 
   private PipelinedBroadcast created() {
     PipelinedBroadcast created = new PipelinedBroadcast(
-        harness.context(Settings.DEFAULTS), consensus, acceptor, harness.configurations(),
+        harness.context(Settings.DEFAULTS), consensus, acceptor, configurations,
         snapshots);
     consensus.onEvent(created::handle);
     created.onEvent(delivered);
@@ -73,7 +76,7 @@ class ErasTest {
   }
 
   private NodeProgress own(long decided) {
-    return new NodeProgress(at(decided), at(1), STORE, harness.configurations().active());
+    return new NodeProgress(at(decided), at(1), STORE, configurations.active());
   }
 
   private List<NodeId> toldOfProgress() {
@@ -119,7 +122,7 @@ class ErasTest {
     consensus.handOver(ONE);
     assertThat(broadcast.reconfigure(next)).as("not active")
         .isEqualTo(SubmitResult.CHANGE_IN_PROGRESS);
-    harness.configurations().activate(ONE, LATER);
+    configurations.activate(ONE, LATER);
     assertThat(broadcast.reconfigure(CHANGE)).as("stale")
         .isEqualTo(SubmitResult.CHANGE_IN_PROGRESS);
     assertThat(broadcast.reconfigure(next)).isEqualTo(SubmitResult.ACCEPTED);
@@ -128,7 +131,7 @@ class ErasTest {
   @Test
   void aChangeWaitsUntilTheLeaderIsInTheLatestEra() {
     lead();
-    harness.configurations().decided(CHANGE.encode());
+    configurations.decided(CHANGE.encode());
     assertThat(broadcast.reconfigure(CHANGE)).isEqualTo(SubmitResult.CHANGE_IN_PROGRESS);
   }
 
@@ -222,9 +225,9 @@ class ErasTest {
   @Test
   void membersOfADecidedEraReceiveReportsBeforeItIsActive() {
     follow();
-    harness.configurations().decided(CHANGE.encode());
+    configurations.decided(CHANGE.encode());
     assertThat(toldOfProgress()).containsExactly(N2, N3, N4);
-    harness.configurations().activate(ONE, LATER);
+    configurations.activate(ONE, LATER);
     assertThat(toldOfProgress()).as("n2 has left").containsExactly(N3, N4);
   }
 
@@ -252,7 +255,7 @@ class ErasTest {
     follow();
     broadcast.setJoining(N4, true);
     harness.takeSent();
-    harness.configurations().decided(CHANGE.encode());
+    configurations.decided(CHANGE.encode());
     assertThat(toldOfProgress()).containsExactly(N2, N3, N4);
   }
 
@@ -269,17 +272,17 @@ class ErasTest {
   void theLastReportOfAPeerIsKept() {
     follow();
     assertThat(broadcast.progressOf(N2)).isEmpty();
-    broadcast.onMessage(N2, LayerHarness.progress(1, 1));
-    broadcast.onMessage(N2, LayerHarness.progress(3, 2));
-    assertThat(broadcast.progressOf(N2)).contains(LayerHarness.progress(3, 2));
+    broadcast.onMessage(N2, Samples.progress(1, 1));
+    broadcast.onMessage(N2, Samples.progress(3, 2));
+    assertThat(broadcast.progressOf(N2)).contains(Samples.progress(3, 2));
   }
 
   @Test
   void aPeerInAnOlderEraReceivesTheActiveOne() {
     follow();
-    harness.configurations().decided(CHANGE.encode());
-    harness.configurations().activate(ONE, LATER);
-    broadcast.onMessage(N3, LayerHarness.progress(0, 1));
+    configurations.decided(CHANGE.encode());
+    configurations.activate(ONE, LATER);
+    broadcast.onMessage(N3, Samples.progress(0, 1));
     assertThat(harness.takeSent())
         .containsExactly(new LayerHarness.Sent(N3, new ConfigurationActive(ONE, LATER)));
     broadcast.onMessage(N3, own(0));
@@ -291,19 +294,19 @@ class ErasTest {
     follow();
     answer(broadcast, N2, new Decisions(RIVAL, at(1), values(1), at(1)));
     harness.takeSent();
-    broadcast.onMessage(NodeId.of("n9"), LayerHarness.progress(0, 1));
+    broadcast.onMessage(NodeId.of("n9"), Samples.progress(0, 1));
     List<LayerHarness.Sent> sent = harness.takeSent();
     assertThat(sent).containsExactly(new LayerHarness.Sent(NodeId.of("n9"), own(1)));
     assertThat(harness.waitForDisk(sent)).isTrue();
-    broadcast.onMessage(N2, LayerHarness.progress(0, 1));
+    broadcast.onMessage(N2, Samples.progress(0, 1));
     assertThat(harness.takeSent()).as("a member is told in any case").isEmpty();
   }
 
   @Test
   void aRemovedMemberLearnsThatItsEraHasEnded() {
     follow();
-    harness.configurations().decided(CHANGE.encode());
-    harness.configurations().activate(ONE, LATER);
+    configurations.decided(CHANGE.encode());
+    configurations.activate(ONE, LATER);
     broadcast.onMessage(N2, own(0));
     assertThat(harness.takeSent()).containsExactly(new LayerHarness.Sent(N2, own(0)));
   }
@@ -311,7 +314,7 @@ class ErasTest {
   @Test
   void twoNodesOutsideTheMembersStopAnsweringEachOther() {
     follow();
-    harness.configurations().activate(ONE, LayerHarness.members("n3", "n4"));
+    configurations.activate(ONE, LayerHarness.members("n3", "n4"));
     answer(broadcast, N3, new Decisions(RIVAL, at(1), values(1), at(1)));
     harness.takeSent();
     broadcast.onMessage(N2, own(0));
@@ -325,13 +328,13 @@ class ErasTest {
   @Test
   void aDecidedChangeShowsThatItsOwnEraIsActive() {
     follow();
-    harness.configurations().learn(ONE, LATER);
+    configurations.learn(ONE, LATER);
     Value second = new Reconfigure(ONE, LayerHarness.members("n4")).encode();
     answer(broadcast, N2, new Decisions(
         RIVAL, at(1), List.of(CHANGE.encode(), second, second), at(3)));
     assertThat(delivered.activated()).as("era 0 is active from the start")
         .containsExactly(Map.entry(ONE, LATER));
-    assertThat(harness.configurations().latestDecided()).isEqualTo(new Era(2));
+    assertThat(configurations.latestDecided()).isEqualTo(new Era(2));
     assertThat(harness.notes()).contains("a change of members was decided: era 1, in instance 1",
         "a change of members was decided: era 2, in instance 2")
         .noneMatch(note -> note.startsWith("instance 3"));
@@ -340,7 +343,7 @@ class ErasTest {
   @Test
   void learnedChangesTakeEffectAgainAfterARestart() {
     broadcast.recover(new Learned(at(1), List.of(CHANGE.encode(), value(1))));
-    assertThat(harness.configurations().latestDecided()).isEqualTo(ONE);
+    assertThat(configurations.latestDecided()).isEqualTo(ONE);
     broadcast.start(InstanceId.NONE);
     assertThat(delivered.values()).containsExactly(CHANGE.encode(), value(1));
   }

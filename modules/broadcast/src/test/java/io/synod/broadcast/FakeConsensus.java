@@ -54,7 +54,7 @@ final class FakeConsensus implements RoundBasedConsensus {
 
   void becomeReady() {
     status = Status.READY;
-    receiver.accept(new ConsensusEvent.Ready(LayerHarness.MINE));
+    receiver.accept(new ConsensusEvent.Ready(Samples.MINE));
   }
 
   /** Decides the oldest undecided proposal. */
@@ -62,13 +62,13 @@ final class FakeConsensus implements RoundBasedConsensus {
     Value value = proposed.get(decided++);
     InstanceId at = next;
     next = next.next();
-    receiver.accept(new ConsensusEvent.Decided(LayerHarness.MINE, at, List.of(value)));
+    receiver.accept(new ConsensusEvent.Decided(Samples.MINE, at, List.of(value)));
   }
 
   void depose(boolean wasReady) {
     status = Status.IDLE;
     decided = proposed.size();
-    receiver.accept(new ConsensusEvent.Deposed(LayerHarness.RIVAL, wasReady));
+    receiver.accept(new ConsensusEvent.Deposed(Samples.RIVAL, wasReady));
   }
 
   void confirmAll() {
@@ -132,7 +132,7 @@ final class FakeConsensus implements RoundBasedConsensus {
   /** Continues with a ballot in this era. */
   void handOver(Era to) {
     era = to;
-    receiver.accept(new ConfigurationSwitched(LayerHarness.MINE, to));
+    receiver.accept(new ConfigurationSwitched(Samples.MINE, to));
   }
 
   @Override

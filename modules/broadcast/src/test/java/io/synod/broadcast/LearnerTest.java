@@ -1,10 +1,10 @@
 package io.synod.broadcast;
 
-import static io.synod.broadcast.LayerHarness.MINE;
-import static io.synod.broadcast.LayerHarness.RIVAL;
-import static io.synod.broadcast.LayerHarness.at;
-import static io.synod.broadcast.LayerHarness.value;
-import static io.synod.broadcast.LayerHarness.values;
+import static io.synod.broadcast.Samples.MINE;
+import static io.synod.broadcast.Samples.RIVAL;
+import static io.synod.broadcast.Samples.value;
+import static io.synod.broadcast.Samples.values;
+import static io.synod.testkit.fake.LayerHarness.at;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,9 +16,11 @@ import io.synod.api.model.Invariant;
 import io.synod.api.model.KnownConfigurations;
 import io.synod.api.model.Value;
 import io.synod.api.plugin.Settings;
+import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.storage.DurableRecord.Checkpoint;
 import io.synod.api.storage.DurableRecord.DecidedUpTo;
 import io.synod.api.storage.DurableRecord.Learned;
+import io.synod.testkit.fake.LayerHarness;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,12 +32,13 @@ class LearnerTest {
       Settings.DEFAULTS.with(BroadcastSettings.FORCED_DELIVERY, true);
 
   private final LayerHarness harness = new LayerHarness();
+  private final ConfigurationSource configurations = Samples.configurations(harness);
   private final FakeAcceptor acceptor = new FakeAcceptor();
   private Delivered delivered = new Delivered(InstanceId.NONE);
 
   private Learner learner(Settings settings) {
     Learner learner = new Learner(
-        harness.context(settings), acceptor, harness.configurations(),
+        harness.context(settings), acceptor, configurations,
         event -> delivered.accept(event));
     return learner;
   }

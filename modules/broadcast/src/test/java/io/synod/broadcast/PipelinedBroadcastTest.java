@@ -1,13 +1,13 @@
 package io.synod.broadcast;
 
-import static io.synod.broadcast.LayerHarness.MINE;
-import static io.synod.broadcast.LayerHarness.N1;
-import static io.synod.broadcast.LayerHarness.N2;
-import static io.synod.broadcast.LayerHarness.N3;
-import static io.synod.broadcast.LayerHarness.RIVAL;
-import static io.synod.broadcast.LayerHarness.at;
-import static io.synod.broadcast.LayerHarness.value;
-import static io.synod.broadcast.LayerHarness.values;
+import static io.synod.broadcast.Samples.MINE;
+import static io.synod.broadcast.Samples.RIVAL;
+import static io.synod.broadcast.Samples.value;
+import static io.synod.broadcast.Samples.values;
+import static io.synod.testkit.fake.LayerHarness.N1;
+import static io.synod.testkit.fake.LayerHarness.N2;
+import static io.synod.testkit.fake.LayerHarness.N3;
+import static io.synod.testkit.fake.LayerHarness.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.broadcast.Batch;
@@ -22,6 +22,8 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Value;
 import io.synod.api.plugin.Settings;
+import io.synod.api.reconfig.ConfigurationSource;
+import io.synod.testkit.fake.LayerHarness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The flow of messages through figure 9, with a pipeline. */
 class PipelinedBroadcastTest {
   private final LayerHarness harness = new LayerHarness();
+  private final ConfigurationSource configurations = Samples.configurations(harness);
   private final FakeConsensus consensus = new FakeConsensus();
   private final FakeAcceptor acceptor = new FakeAcceptor();
   private final FakeSnapshots snapshots = new FakeSnapshots();
@@ -40,7 +43,7 @@ class PipelinedBroadcastTest {
 
   private PipelinedBroadcast started(Settings settings) {
     PipelinedBroadcast broadcast = new PipelinedBroadcast(
-        harness.context(settings), consensus, acceptor, harness.configurations(), snapshots);
+        harness.context(settings), consensus, acceptor, configurations, snapshots);
     consensus.onEvent(broadcast::handle);
     broadcast.onEvent(delivered);
     broadcast.start(InstanceId.NONE);
@@ -352,8 +355,8 @@ class PipelinedBroadcastTest {
     answer(broadcast, N2, new Decisions(RIVAL, at(1), values(1), at(1)));
     harness.advance(100);
     assertThat(harness.takeSent()).containsExactly(
-        new LayerHarness.Sent(N2, LayerHarness.progress(1, 1)),
-        new LayerHarness.Sent(N3, LayerHarness.progress(1, 1)));
+        new LayerHarness.Sent(N2, Samples.progress(1, 1)),
+        new LayerHarness.Sent(N3, Samples.progress(1, 1)));
     harness.advance(100);
     assertThat(harness.takeSent()).hasSize(2);
   }

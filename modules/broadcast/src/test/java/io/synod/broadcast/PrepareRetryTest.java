@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.api.consensus.RoundBasedConsensus.Status;
 import io.synod.api.model.InstanceId;
 import io.synod.api.plugin.Settings;
+import io.synod.testkit.fake.LayerHarness;
 import org.junit.jupiter.api.Test;
 
 /** An elected node retries phase 1 with growing delays. */

@@ -1,10 +1,10 @@
 package io.synod.broadcast;
 
-import static io.synod.broadcast.LayerHarness.N1;
-import static io.synod.broadcast.LayerHarness.N2;
-import static io.synod.broadcast.LayerHarness.N3;
-import static io.synod.broadcast.LayerHarness.STORE;
-import static io.synod.broadcast.LayerHarness.progress;
+import static io.synod.broadcast.Samples.progress;
+import static io.synod.testkit.fake.LayerHarness.N1;
+import static io.synod.testkit.fake.LayerHarness.N2;
+import static io.synod.testkit.fake.LayerHarness.N3;
+import static io.synod.testkit.fake.LayerHarness.STORE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.message.BroadcastMessage.NodeProgress;
@@ -14,8 +14,9 @@ import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Settings;
-import io.synod.broadcast.LayerHarness.Sent;
 import io.synod.reconfig.log.LogReconfigPlugin;
+import io.synod.testkit.fake.LayerHarness;
+import io.synod.testkit.fake.LayerHarness.Sent;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -19,10 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
-/**
- * What a layer of a node, n1 unless told otherwise, does to the world, and a world that moves
- * when told.
- */
+/** The context of a layer in a test: records its effects, with a clock that the test advances. */
 public final class LayerHarness implements Effects, Timers, Clock {
   public static final NodeId N1 = NodeId.of("n1");
   public static final NodeId N2 = NodeId.of("n2");
@@ -35,6 +32,7 @@ public final class LayerHarness implements Effects, Timers, Clock {
   private final Incarnation store;
   private final List<DurableRecord> persisted = new ArrayList<>();
   private final List<Sent> sent = new ArrayList<>();
+  private final List<Message> afterDisk = new ArrayList<>();
   private final List<Runnable> whenDurable = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
   private final List<Due> due = new ArrayList<>();
@@ -116,6 +114,11 @@ public final class LayerHarness implements Effects, Timers, Clock {
     return taken;
   }
 
+  /** Whether all of these wait for what was persisted before. */
+  public boolean waitForDisk(List<Sent> messages) {
+    return messages.stream().allMatch(s -> afterDisk.stream().anyMatch(m -> m == s.message()));
+  }
+
   public List<String> notes() {
     return notes;
   }
@@ -184,6 +187,7 @@ public final class LayerHarness implements Effects, Timers, Clock {
   public void sendAfterSync(NodeId to, Message message) {
     if (!hangs) {
       sent.add(new Sent(to, message));
+      afterDisk.add(message);
     }
   }
 
