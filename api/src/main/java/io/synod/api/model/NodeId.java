@@ -32,7 +32,7 @@ public record NodeId(String name) implements Comparable<NodeId> {
   /** Written out because it runs for every message, and the generated method is slower. */
   @Override
   public boolean equals(Object other) {
-    return other == this || other instanceof NodeId id && name.equals(id.name);
+    return other == this || other instanceof NodeId id && compareTo(id) == 0;
   }
 
   @Override
@@ -42,8 +42,11 @@ public record NodeId(String name) implements Comparable<NodeId> {
 
   @Override
   public int compareTo(NodeId other) {
-    int byLength = Integer.compare(name.length(), other.name.length());
-    return byLength != 0 ? byLength : name.compareTo(other.name);
+    int order = name.length() - other.name.length();
+    for (int i = 0; order == 0 && i < name.length(); i++) { // faster than String for short names
+      order = name.charAt(i) - other.name.charAt(i);
+    }
+    return order;
   }
 
   @Override

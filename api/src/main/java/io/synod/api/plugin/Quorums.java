@@ -13,6 +13,10 @@ import java.util.function.Function;
  */
 public final class Quorums implements Function<Configuration, QuorumSystem> {
   private final Function<String, Plugins.Quorum> byName;
+  /** Each ballot asks again, and the check that quorums intersect is expensive. */
+  private volatile Made last;
+
+  private record Made(Configuration configuration, QuorumSystem system) {}
 
   /** {@code byName} must refuse an unknown name. */
   public Quorums(Function<String, Plugins.Quorum> byName) {
@@ -22,6 +26,15 @@ public final class Quorums implements Function<Configuration, QuorumSystem> {
   /** Refuses an unknown name, wrong or missing parameters, and quorums that do not intersect. */
   @Override
   public QuorumSystem apply(Configuration configuration) {
+    Made made = last;
+    if (made == null || !made.configuration().equals(configuration)) {
+      made = new Made(configuration, create(configuration));
+      last = made;
+    }
+    return made.system();
+  }
+
+  private QuorumSystem create(Configuration configuration) {
     String spec = configuration.quorum();
     int colon = spec.indexOf(':');
     Plugins.Quorum maker = byName.apply(colon < 0 ? spec : spec.substring(0, colon));

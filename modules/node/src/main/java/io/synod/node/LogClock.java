@@ -81,7 +81,7 @@ final class LogClock {
 
   /** Whether this entry was seen before. */
   boolean knows(long millis) {
-    return millis == entryMillis() || millis == knownNanos / MILLI;
+    return millis == 0 || millis == entryMillis() || millis == knownNanos / MILLI;
   }
 
   /** An entry that this node has written is decided; its later entries may never be. */

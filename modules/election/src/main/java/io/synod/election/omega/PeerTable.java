@@ -7,6 +7,8 @@ import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,10 +21,14 @@ import java.util.function.Predicate;
 
 /** The members of the configuration, and the process that each of them trusts. */
 final class PeerTable {
+  private static final int MAX_RESULTS = 64;
+
   private final Peer self;
   private final Function<NodeId, Peer> newPeer;
   private final Function<Configuration, LeaderSupport> supports;
   private final List<Peer> promoted = new ArrayList<>();
+  /** Results of {@link #elects}: each heartbeat asks again about the same few sets of members. */
+  private final Map<BitSet, Boolean> electing = new LinkedHashMap<>();
   private Peer[] members = {};
   private LeaderSupport support;
 
@@ -59,6 +65,7 @@ final class PeerTable {
     }
     members = next;
     support = supports.apply(configuration);
+    electing.clear();
     return newcomers;
   }
 
@@ -108,12 +115,12 @@ final class PeerTable {
 
   /** Whether this process hears enough others to be elected. */
   boolean hearsQuorum() {
-    return support.elects(heard());
+    return elects(heard());
   }
 
   /** Whether this process, if it leads, hears enough others to decide commands or answer reads. */
   boolean canStayLeader() {
-    return support.keeps(heard());
+    return support.keeps(ids(heard()));
   }
 
   /**
@@ -121,27 +128,40 @@ final class PeerTable {
    * soon.
    */
   boolean hearsMost() {
-    return 2 * heard().size() > (int) Arrays.stream(members).filter(Peer::mayLead).count();
+    return 2 * heard().cardinality() > (int) Arrays.stream(members).filter(Peer::mayLead).count();
   }
 
-  private Set<NodeId> heard() {
+  private BitSet heard() {
     return those(peer -> peer == self || peer.trusted());
   }
 
-  /** The matching processes among those that take part in the election. */
-  private Set<NodeId> those(Predicate<Peer> wanted) {
-    Set<NodeId> found = new TreeSet<>();
-    for (Peer peer : members) {
-      if (peer.mayLead() && wanted.test(peer)) {
-        found.add(peer.id());
+  /** The positions of the matching processes among those that take part in the election. */
+  private BitSet those(Predicate<Peer> wanted) {
+    BitSet found = new BitSet();
+    for (int i = 0; i < members.length; i++) {
+      if (members[i].mayLead() && wanted.test(members[i])) {
+        found.set(i);
       }
     }
     return found;
   }
 
+  private Set<NodeId> ids(BitSet positions) {
+    Set<NodeId> ids = new TreeSet<>();
+    positions.stream().forEach(i -> ids.add(members[i].id()));
+    return ids;
+  }
+
+  private boolean elects(BitSet positions) {
+    if (electing.size() == MAX_RESULTS) {
+      electing.clear();
+    }
+    return electing.computeIfAbsent(positions, these -> support.elects(ids(these)));
+  }
+
   /** The other processes that stand for election. */
   Set<NodeId> candidates() {
-    return those(peer -> peer != self && peer.candidate());
+    return ids(those(peer -> peer != self && peer.candidate()));
   }
 
   /** The candidate with the lowest (epoch, id), or null. */
@@ -189,12 +209,12 @@ final class PeerTable {
     if (!peer.mayLead()) {
       return false;
     }
-    Set<NodeId> reports = those(other -> peer.id().equals(other.report()));
+    BitSet reports = those(other -> peer.id().equals(other.report()));
     if (reports.isEmpty()) {
       return false;
     }
     boolean leads = leader.equals(Optional.of(peer.id())) || peer.stillLeads();
-    return support.elects(reports) || leads && support.keeps(reports);
+    return elects(reports) || leads && support.keeps(ids(reports));
   }
 
   /** Keeps the maximum of each epoch; ignores ids of other nodes and invalid numbers. */

@@ -150,7 +150,7 @@ public final class BallotHistory implements Observer {
   }
 
   @Override
-  public void sent(NodeRun from, NodeId to, Message message) {
+  public void sentInBallot(NodeRun from, NodeId to, RegisterMessage message) {
     if (message instanceof RegisterMessage.Reply reply) {
       answered(from.node(), reply);
     } else if (message != lastMessage) {

@@ -1,6 +1,5 @@
 package io.synod.testkit.oracle;
 
-import io.synod.api.message.Message;
 import io.synod.api.message.RegisterMessage;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.NodeId;
@@ -23,7 +22,7 @@ public final class BallotOfOneRun extends Oracle {
   }
 
   @Override
-  public void sent(NodeRun from, NodeId to, Message message) {
+  public void sentInBallot(NodeRun from, NodeId to, RegisterMessage message) {
     if (message instanceof RegisterMessage.Request request && !to.equals(from.node())
         && (last != request.ballot() || lastRun != from.number())) {
       last = request.ballot();

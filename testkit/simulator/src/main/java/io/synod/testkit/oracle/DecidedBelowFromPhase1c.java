@@ -1,6 +1,6 @@
 package io.synod.testkit.oracle;
 
-import io.synod.api.message.Message;
+import io.synod.api.message.RegisterMessage;
 import io.synod.api.message.RegisterMessage.BallotStarted;
 import io.synod.api.message.RegisterMessage.Promise;
 import io.synod.api.model.NodeId;
@@ -23,7 +23,7 @@ public final class DecidedBelowFromPhase1c extends Oracle {
   }
 
   @Override
-  public void sent(NodeRun from, NodeId to, Message message) {
+  public void sentInBallot(NodeRun from, NodeId to, RegisterMessage message) {
     if (message instanceof BallotStarted ballotStarted) {
       BallotView view = ledger.view(ballotStarted.ballot());
       if (view != null) {

@@ -1,6 +1,5 @@
 package io.synod.testkit.oracle;
 
-import io.synod.api.message.Message;
 import io.synod.api.message.RegisterMessage;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.NodeId;
@@ -44,7 +43,7 @@ public final class DurableBeforeAnswer extends Oracle {
   }
 
   @Override
-  public void sent(NodeRun from, NodeId to, Message message) {
+  public void sentInBallot(NodeRun from, NodeId to, RegisterMessage message) {
     if (!from.stable()) {
       return;
     }

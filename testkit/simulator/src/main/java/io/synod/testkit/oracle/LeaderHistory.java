@@ -1,6 +1,6 @@
 package io.synod.testkit.oracle;
 
-import io.synod.api.message.Message;
+import io.synod.api.message.RegisterMessage;
 import io.synod.api.message.RegisterMessage.StartBallot;
 import io.synod.api.model.Era;
 import io.synod.api.model.NodeId;
@@ -42,7 +42,7 @@ final class LeaderHistory implements Observer {
   }
 
   @Override
-  public void sent(NodeRun from, NodeId to, Message message) {
+  public void sentInBallot(NodeRun from, NodeId to, RegisterMessage message) {
     if (inForce == null && message instanceof StartBallot startBallot
         && startBallot.phase1c().era().equals(Era.ZERO)) {
       active(new Activated(Era.ZERO, startBallot.phase1c().configuration()));

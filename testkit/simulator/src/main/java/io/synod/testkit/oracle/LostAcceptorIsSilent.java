@@ -1,6 +1,5 @@
 package io.synod.testkit.oracle;
 
-import io.synod.api.message.Message;
 import io.synod.api.message.RegisterMessage;
 import io.synod.api.message.RegisterMessage.Promise;
 import io.synod.api.message.RegisterMessage.Reply;
@@ -25,7 +24,7 @@ public final class LostAcceptorIsSilent extends Oracle {
   }
 
   @Override
-  public void sent(NodeRun from, NodeId to, Message message) {
+  public void sentInBallot(NodeRun from, NodeId to, RegisterMessage message) {
     if (!(message instanceof Reply reply) || message instanceof RegisterMessage.Nack) {
       return; // A refusal does not count as a vote.
     }

@@ -1,6 +1,7 @@
 package io.synod.testkit.oracle;
 
 import io.synod.api.message.Message;
+import io.synod.api.message.RegisterMessage;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Value;
@@ -39,7 +40,17 @@ public interface Observer {
    * A message leaves, or reaches the node itself. Messages to the node itself may overtake those to
    * others.
    */
-  default void sent(NodeRun from, NodeId to, Message message) {}
+  default void sent(NodeRun from, NodeId to, Message message) {
+    if (message instanceof RegisterMessage inBallot) {
+      sentInBallot(from, to, inBallot);
+    }
+  }
+
+  /**
+   * Override this instead of {@link #sent} to see only messages between proposers and acceptors.
+   * Runs are then faster, because most messages are heartbeats.
+   */
+  default void sentInBallot(NodeRun from, NodeId to, RegisterMessage message) {}
 
   /** A message has arrived. */
   default void received(NodeRun to, NodeId from, Message message) {}

@@ -1,22 +1,34 @@
 package io.synod.testkit.oracle;
 
 import io.synod.api.message.Message;
+import io.synod.api.message.RegisterMessage;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Value;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.storage.DurableRecord;
 import io.synod.reconfig.master.MasterState;
+import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
 
 /** Several observers as one; they are called in order. */
 public final class Observers implements Observer {
+  private static final ClassValue<List<String>> OVERRIDDEN = new ClassValue<>() {
+    @Override
+    protected List<String> computeValue(Class<?> type) {
+      return Arrays.stream(type.getMethods())
+          .filter(method -> method.getDeclaringClass() != Observer.class)
+          .map(Method::getName).toList();
+    }
+  };
+
   private final Observer[] all;
   private final Observer[] persisted;
   private final Observer[] forced;
   private final Observer[] queued;
   private final Observer[] sent;
+  private final Observer[] sentInBallot;
   private final Observer[] received;
   private final Observer[] delivered;
   private final Observer[] applied;
@@ -30,6 +42,7 @@ public final class Observers implements Observer {
     this.forced = thoseThatHear("forced");
     this.queued = thoseThatHear("queued");
     this.sent = thoseThatHear("sent");
+    this.sentInBallot = thoseThatHear("sent", "sentInBallot");
     this.received = thoseThatHear("received");
     this.delivered = thoseThatHear("delivered");
     this.applied = thoseThatHear("applied");
@@ -38,15 +51,12 @@ public final class Observers implements Observer {
   }
 
   /**
-   * The observers that override the method for this event. Frequent events are passed only to them.
+   * The observers that override one of these methods. Frequent events are passed only to them.
    */
-  private Observer[] thoseThatHear(String event) {
-    return Arrays.stream(all).filter(each -> hears(each, event)).toArray(Observer[]::new);
-  }
-
-  private static boolean hears(Observer observer, String event) {
-    return Arrays.stream(observer.getClass().getMethods())
-        .anyMatch(m -> m.getName().equals(event) && m.getDeclaringClass() != Observer.class);
+  private Observer[] thoseThatHear(String... methods) {
+    return Arrays.stream(all)
+        .filter(each -> Arrays.stream(methods).anyMatch(OVERRIDDEN.get(each.getClass())::contains))
+        .toArray(Observer[]::new);
   }
 
   @Override
@@ -100,7 +110,7 @@ public final class Observers implements Observer {
 
   @Override
   public void sent(NodeRun from, NodeId to, Message message) {
-    for (Observer each : sent) {
+    for (Observer each : message instanceof RegisterMessage ? sentInBallot : sent) {
       each.sent(from, to, message);
     }
   }

@@ -1,6 +1,6 @@
 package io.synod.testkit.oracle;
 
-import io.synod.api.message.Message;
+import io.synod.api.message.RegisterMessage;
 import io.synod.api.message.RegisterMessage.Accepted;
 import io.synod.api.message.RegisterMessage.Prepare;
 import io.synod.api.message.RegisterMessage.Promise;
@@ -38,7 +38,7 @@ public final class P1bInv extends Oracle {
   }
 
   @Override
-  public void sent(NodeRun from, NodeId to, Message message) {
+  public void sentInBallot(NodeRun from, NodeId to, RegisterMessage message) {
     if (message instanceof Accepted accepted) {
       said(from, accepted);
     } else if (message instanceof Prepare prepare && prepare != lastPrepare) {

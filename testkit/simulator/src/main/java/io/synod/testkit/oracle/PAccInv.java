@@ -114,7 +114,7 @@ public final class PAccInv extends Oracle {
   }
 
   @Override
-  public void sent(NodeRun from, NodeId to, Message message) {
+  public void sentInBallot(NodeRun from, NodeId to, RegisterMessage message) {
     if (answers(message) && !(message instanceof RegisterMessage.LeadershipConfirmed)) {
       Ballot ballot = ((RegisterMessage.Reply) message).ballot();
       Acceptor acceptor = acceptor(from);

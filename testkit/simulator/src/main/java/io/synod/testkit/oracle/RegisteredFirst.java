@@ -1,6 +1,6 @@
 package io.synod.testkit.oracle;
 
-import io.synod.api.message.Message;
+import io.synod.api.message.RegisterMessage;
 import io.synod.api.message.RegisterMessage.Prepare;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Era;
@@ -36,7 +36,7 @@ public final class RegisteredFirst extends Oracle {
   }
 
   @Override
-  public void sent(NodeRun from, NodeId to, Message message) {
+  public void sentInBallot(NodeRun from, NodeId to, RegisterMessage message) {
     if (message instanceof Prepare prepare && prepare.ballot().k() == 0
         && !eras.registered().isEmpty() && eras.registered().first().before(prepare.ballot())
         && !eras.registered().contains(prepare.ballot())) {

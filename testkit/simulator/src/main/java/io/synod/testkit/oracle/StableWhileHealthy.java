@@ -1,6 +1,6 @@
 package io.synod.testkit.oracle;
 
-import io.synod.api.message.Message;
+import io.synod.api.message.RegisterMessage;
 import io.synod.api.message.RegisterMessage.StartBallot;
 import io.synod.api.model.Era;
 import io.synod.api.model.NodeId;
@@ -65,7 +65,7 @@ public final class StableWhileHealthy extends Oracle {
 
   /** A node that gets a vote in the next era may lead as soon as its store is named. */
   @Override
-  public void sent(NodeRun from, NodeId to, Message message) {
+  public void sentInBallot(NodeRun from, NodeId to, RegisterMessage message) {
     if (message instanceof StartBallot startBallot
         && adopted.compareTo(startBallot.phase1c().era()) < 0) {
       adopted = startBallot.phase1c().era();

@@ -1,6 +1,5 @@
 package io.synod.testkit.oracle;
 
-import io.synod.api.message.Message;
 import io.synod.api.message.RegisterMessage;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.NodeId;
@@ -26,7 +25,7 @@ public final class Termination extends Oracle implements ProposalWatcher {
   }
 
   @Override
-  public void sent(NodeRun from, NodeId to, Message message) {
+  public void sentInBallot(NodeRun from, NodeId to, RegisterMessage message) {
     if (message instanceof RegisterMessage.Prepare prepare) {
       begun = Ballot.max(begun, prepare.ballot());
     } else if (message instanceof RegisterMessage.StartBallot startBallot) {

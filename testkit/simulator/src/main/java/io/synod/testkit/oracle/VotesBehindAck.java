@@ -1,6 +1,5 @@
 package io.synod.testkit.oracle;
 
-import io.synod.api.message.Message;
 import io.synod.api.message.RegisterMessage;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.NodeId;
@@ -41,7 +40,7 @@ public final class VotesBehindAck extends Oracle {
   }
 
   @Override
-  public void sent(NodeRun from, NodeId to, Message message) {
+  public void sentInBallot(NodeRun from, NodeId to, RegisterMessage message) {
     if (message instanceof RegisterMessage.Accepted accepted && from.stable()) {
       judge(from, accepted);
     }

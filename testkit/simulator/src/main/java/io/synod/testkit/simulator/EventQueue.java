@@ -9,7 +9,8 @@ import java.util.Arrays;
 final class EventQueue {
   private long[] times = new long[1024];
   private long[] sequences = new long[1024];
-  private Runnable[] events = new Runnable[1024];
+  /** Not Runnable[], for which the JVM would check the type at each move. */
+  private Object[] events = new Object[1024];
   private int size;
   private long added;
 
@@ -38,9 +39,9 @@ final class EventQueue {
 
   /** Removes and returns the next event. */
   Runnable poll() {
-    Runnable first = events[0];
+    Runnable first = (Runnable) events[0];
     int last = --size;
-    Runnable event = events[last];
+    Object event = events[last];
     events[last] = null;
     if (last > 0) {
       sink(times[last], sequences[last], event);
@@ -56,7 +57,7 @@ final class EventQueue {
     return size;
   }
 
-  private void sink(long time, long sequence, Runnable event) {
+  private void sink(long time, long sequence, Object event) {
     int hole = 0;
     int half = size >>> 1;
     while (hole < half) {
@@ -81,7 +82,7 @@ final class EventQueue {
     put(to, times[from], sequences[from], events[from]);
   }
 
-  private void put(int index, long time, long sequence, Runnable event) {
+  private void put(int index, long time, long sequence, Object event) {
     times[index] = time;
     sequences[index] = sequence;
     events[index] = event;

@@ -52,15 +52,16 @@ public record Variant(
 
   /** The quorum system of a configuration; refuses one that no plugin offers. */
   public QuorumSystem quorums(Configuration configuration) {
-    return new Quorums(
-        named -> named.equals(quorum.name()) ? quorum : otherQuorums.apply(named))
-        .apply(configuration);
+    return quorums().apply(configuration);
+  }
+
+  private Quorums quorums() {
+    return new Quorums(named -> named.equals(quorum.name()) ? quorum : otherQuorums.apply(named));
   }
 
   /** What creates the layers of its nodes. */
   LayerPlugins layers() {
-    return new LayerPlugins(
-        this::quorums, reconfig, register, consensus, election, broadcast);
+    return new LayerPlugins(quorums(), reconfig, register, consensus, election, broadcast);
   }
 
   /** Whether there are passive acceptors. */
