@@ -33,6 +33,7 @@ import io.synod.api.storage.DurableRecord.Promised;
 import io.synod.api.storage.DurableRecord.StoredPhase1c;
 import io.synod.api.storage.DurableRecord.Voted;
 import io.synod.register.readlease.AcceptorLease;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,7 +55,6 @@ public final class PaxosAcceptor implements LocalAcceptor {
   private final ConfigurationSource configurations;
   /** Receives what must survive a crash. */
   private final Consumer<DurableRecord> journal;
-  private final AcceptorState state = new AcceptorState();
   private final AcceptorLease lease;
   private Consumer<AcceptorEvent> events = event -> {};
   private boolean firstStore;
@@ -63,6 +63,23 @@ public final class PaxosAcceptor implements LocalAcceptor {
   private boolean answered;
   /** False during the replay, when the acceptor must not send any answer. */
   private boolean hasReceivedRequest;
+
+  // The state that survives a restart. The replay changes it with the same methods as the running
+  // acceptor: promise, store and castVotes.
+  private Ballot promised = Ballot.BOTTOM;
+  private final TreeMap<Long, Vote> votes = new TreeMap<>();
+  /** The total size of the values in {@link #votes}. */
+  private long voteBytes;
+  /** The last stored 1c, without its safe values. */
+  private Optional<Phase1c> last1c = Optional.empty();
+  private Era adopted = Era.ZERO;
+  /** The votes below it are deleted, because the log or a snapshot has the decided values. */
+  private InstanceId firstVote = InstanceId.FIRST;
+  private InstanceId decidedBelow = InstanceId.FIRST;
+  /** From the 1c up to here, each instance has a vote in the ballot of the 1c or is decided. */
+  private InstanceId contiguous = InstanceId.NONE;
+  /** The journal says that all instances up to here are decided. */
+  private InstanceId marked = InstanceId.NONE;
 
   /**
    * Creates an acceptor without promises. Its store does not count as the first under its id until
@@ -78,12 +95,22 @@ public final class PaxosAcceptor implements LocalAcceptor {
 
   @Override
   public void recover(DurableRecord record) {
-    state.apply(record);
-    if (state.phase1c().isPresent()) {
+    if (record instanceof Promised p) {
+      promise(p.ballot());
+    } else if (record instanceof Voted v) {
+      castVotes(v.ballot(), v.first(), v.values());
+    } else if (record instanceof StoredPhase1c s) {
+      store(s.phase1c());
+    } else if (record instanceof DecidedUpTo d) {
+      marked = InstanceId.max(marked, d.upTo());
+    } else if (record instanceof DurableRecord.Checkpoint c) {
+      restore(c);
+    }
+    if (last1c.isPresent()) {
       // Before the restart this acceptor may have granted a lease, but only to the proposer of its
       // highest promise, because a lease prevents promises to others. Without a 1c it has granted
       // none.
-      lease.mayHaveGranted(state.promised().proposer());
+      lease.mayHaveGranted(promised.proposer());
     }
   }
 
@@ -104,7 +131,7 @@ public final class PaxosAcceptor implements LocalAcceptor {
 
   @Override
   public boolean isVoter() {
-    return state.phase1c().filter(phase1c -> names(phase1c.configuration())).isPresent();
+    return last1c.filter(phase1c -> names(phase1c.configuration())).isPresent();
   }
 
   /**
@@ -120,7 +147,7 @@ public final class PaxosAcceptor implements LocalAcceptor {
       return; // forged or sent to the wrong node: only the owner of a ballot sends requests in it
     }
     hasReceivedRequest = true;
-    if (request.ballot().before(state.promised())) {
+    if (request.ballot().before(promised)) {
       refuse(from, request.ballot());
     } else if (opensBallot(request) && lease.keepsOut(from)) {
       // no Nack, which would only make that proposer use a higher ballot; it will send the request
@@ -146,7 +173,7 @@ public final class PaxosAcceptor implements LocalAcceptor {
    */
   private void refuse(NodeId from, Ballot late) {
     if (firstStore || isVoter()) {
-      context.effects().sendNow(from, new Nack(late, incarnation(), state.promised()));
+      context.effects().sendNow(from, new Nack(late, incarnation(), promised));
     }
   }
 
@@ -159,24 +186,24 @@ public final class PaxosAcceptor implements LocalAcceptor {
    * arrives.
    */
   private void phase1b(NodeId from, Prepare prepare) {
-    if (state.stored(prepare.ballot())) {
+    if (hasPhase1c(prepare.ballot())) {
       // An old duplicate, whose proposer ignores this Nack. Or the proposer has lost its promise
       // with an old copy of its store and uses the ballot again: the Nack makes it choose a higher
       // one.
       refuse(from, prepare.ballot());
       return;
     }
-    if (state.promised().before(prepare.ballot())) {
-      state.promise(prepare.ballot());
+    if (promised.before(prepare.ballot())) {
+      promise(prepare.ballot());
       journal.accept(new Promised(prepare.ballot()));
     }
     mark();
     answered = true;
-    InstanceId firstReported = InstanceId.max(prepare.from(), state.firstVote());
+    InstanceId firstReported = InstanceId.max(prepare.from(), firstVote);
     context.effects().sendAfterSync(from, new Promise(
-        prepare.ballot(), incarnation(), firstStore, state.firstVote(), state.decidedBelow(),
+        prepare.ballot(), incarnation(), firstStore, firstVote, decidedBelow,
         configurations.active(),
-        state.adopted(), configurationsAbove(prepare.era()), state.votesFrom(firstReported)));
+        adopted, configurationsAbove(prepare.era()), votesFrom(firstReported)));
   }
 
   /** Configurations for a proposer that has missed changes. */
@@ -192,9 +219,9 @@ public final class PaxosAcceptor implements LocalAcceptor {
    */
   private void phase1c(NodeId from, StartBallot startBallot) {
     Phase1c phase1c = startBallot.phase1c();
-    boolean fresh = !state.stored(startBallot.ballot());
+    boolean fresh = !hasPhase1c(startBallot.ballot());
     if (fresh) {
-      if (phase1c.era().compareTo(state.adopted()) < 0) {
+      if (phase1c.era().compareTo(adopted) < 0) {
         return; // an old era: the proposer has not read all eras that it must read
       }
       if (!phase1c.configuration().votes(context.self(), incarnation(), firstStore)) {
@@ -202,7 +229,7 @@ public final class PaxosAcceptor implements LocalAcceptor {
       }
       boolean namedBefore = isVoter();
       forgetIfAuxiliary(phase1c);
-      state.store(phase1c);
+      store(phase1c);
       journal.accept(new StoredPhase1c(phase1c));
       configurations.learn(phase1c.era(), phase1c.configuration());
       if (!namedBefore && isVoter()) {
@@ -224,8 +251,8 @@ public final class PaxosAcceptor implements LocalAcceptor {
    */
   private void forgetIfAuxiliary(Phase1c phase1c) {
     if (phase1c.configuration().isAuxiliary(context.self())
-        && state.adopted().compareTo(configurations.active()) < 0) {
-      state.forget(phase1c.firstUndecided());
+        && adopted.compareTo(configurations.active()) < 0) {
+      remove(votes.headMap(phase1c.firstUndecided().number(), false));
     }
   }
 
@@ -235,7 +262,7 @@ public final class PaxosAcceptor implements LocalAcceptor {
   private void sendStored(NodeId to, Ballot ballot) {
     mark();
     context.effects()
-        .sendAfterSync(to, new BallotStarted(ballot, incarnation(), state.firstVote().plus(-1)));
+        .sendAfterSync(to, new BallotStarted(ballot, incarnation(), firstVote.plus(-1)));
   }
 
   /**
@@ -243,9 +270,9 @@ public final class PaxosAcceptor implements LocalAcceptor {
    * is decided.
    */
   private void mark() {
-    if (state.unmarked()) {
-      InstanceId upTo = state.firstVote().plus(-1);
-      state.mark(upTo);
+    InstanceId upTo = firstVote.plus(-1);
+    if (marked.before(upTo)) {
+      marked = upTo;
       journal.accept(new DecidedUpTo(upTo));
     }
   }
@@ -255,7 +282,7 @@ public final class PaxosAcceptor implements LocalAcceptor {
    * voted.
    */
   private void phase2b(NodeId from, Accept accept) {
-    if (!state.stored(accept.ballot())) {
+    if (!hasPhase1c(accept.ballot())) {
       return; // the 1c is late or lost; the proposer will send it again
     }
     answered = true;
@@ -266,7 +293,7 @@ public final class PaxosAcceptor implements LocalAcceptor {
     if (isNew) {
       List<Value> fresh = known == 0 ? values : values.subList(known, values.size());
       InstanceId start = first.plus(known);
-      state.vote(accept.ballot(), start, fresh);
+      castVotes(accept.ballot(), start, fresh);
       journal.accept(new Voted(accept.ballot(), start, fresh));
     }
     acknowledge(from, accept.ballot(), isNew);
@@ -277,21 +304,21 @@ public final class PaxosAcceptor implements LocalAcceptor {
    * proposer only; a node that missed a 2b learns the decision from the leader.
    */
   private void acknowledge(NodeId proposer, Ballot ballot, boolean isNew) {
-    Accepted votes = accepted(ballot);
+    Accepted answer = accepted(ballot);
     if (isNew) {
-      sendVoteToOthers(proposer, votes);
+      sendVoteToOthers(proposer, answer);
     }
-    context.effects().sendAfterSync(proposer, votes);
+    context.effects().sendAfterSync(proposer, answer);
   }
 
-  private void sendVoteToOthers(NodeId proposer, Accepted votes) {
-    if (!votes.ballot().equals(votesToAll)) {
+  private void sendVoteToOthers(NodeId proposer, Accepted answer) {
+    if (!answer.ballot().equals(votesToAll)) {
       return;
     }
-    Configuration voters = state.phase1c().orElseThrow().configuration();
+    Configuration voters = last1c.orElseThrow().configuration();
     for (NodeId learner : voters.acceptors()) {
       if (!learner.equals(proposer) && !voters.isAuxiliary(learner)) {
-        context.effects().sendAfterSync(learner, votes);
+        context.effects().sendAfterSync(learner, answer);
       }
     }
   }
@@ -302,9 +329,9 @@ public final class PaxosAcceptor implements LocalAcceptor {
    */
   private boolean withinWindow(Accept accept) {
     long bytes = accept.values().stream().mapToLong(Value::size).sum();
-    return state.voteBytes() + bytes <= Phase1c.MAX_WINDOW_BYTES
-        && state.voteCount() + accept.values().size() <= MAX_VOTES
-        && accept.last().minus(state.contiguous()) <= MAX_VOTES;
+    return voteBytes + bytes <= Phase1c.MAX_WINDOW_BYTES
+        && votes.size() + accept.values().size() <= MAX_VOTES
+        && accept.last().minus(contiguous) <= MAX_VOTES;
   }
 
   /**
@@ -312,7 +339,7 @@ public final class PaxosAcceptor implements LocalAcceptor {
    * ballot.
    */
   private int knownAlready(Accept accept) {
-    InstanceId covered = state.contiguous();
+    InstanceId covered = contiguous;
     if (covered.before(accept.first())) {
       return 0;
     }
@@ -323,8 +350,8 @@ public final class PaxosAcceptor implements LocalAcceptor {
    * Requires the stored 1c: a promise alone does not show that this store has a vote in the ballot.
    */
   private void confirm(NodeId from, ConfirmLeadership confirmLeadership) {
-    if (state.promised().equals(confirmLeadership.ballot())
-        && state.stored(confirmLeadership.ballot())) {
+    if (promised.equals(confirmLeadership.ballot())
+        && hasPhase1c(confirmLeadership.ballot())) {
       answered = true;
       context.effects().sendNow(
           from, new LeadershipConfirmed(confirmLeadership.ballot(), incarnation(),
@@ -337,7 +364,7 @@ public final class PaxosAcceptor implements LocalAcceptor {
    * the lease.
    */
   private void lease(NodeId from, RequestReadLease wanted) {
-    if (state.promised().equals(wanted.ballot()) && state.stored(wanted.ballot())
+    if (promised.equals(wanted.ballot()) && hasPhase1c(wanted.ballot())
         && lease.grant(from, wanted.nanos())) {
       answered = true;
       context.effects().sendAfterSync(from,
@@ -346,7 +373,7 @@ public final class PaxosAcceptor implements LocalAcceptor {
   }
 
   private Accepted accepted(Ballot ballot) {
-    return new Accepted(ballot, incarnation(), state.contiguous());
+    return new Accepted(ballot, incarnation(), contiguous);
   }
 
   private Incarnation incarnation() {
@@ -355,55 +382,64 @@ public final class PaxosAcceptor implements LocalAcceptor {
 
   @Override
   public Optional<Phase1c> currentBallot() {
-    return state.phase1c();
+    return last1c;
   }
 
   @Override
   public Ballot promised() {
-    return state.promised();
+    return promised;
   }
 
   /** The highest era of a stored 1c. */
   public Era adopted() {
-    return state.adopted();
+    return adopted;
   }
 
   @Override
   public Value voteIn(Ballot ballot, InstanceId instance) {
-    Vote vote = state.vote(instance);
+    Vote vote = votes.get(instance.number());
     return vote != null && vote.ballot().equals(ballot) ? vote.value() : null;
   }
 
   @Override
   public Value vote(InstanceId instance) {
-    Vote vote = state.vote(instance);
+    Vote vote = votes.get(instance.number());
     return vote == null ? null : vote.value();
   }
 
   @Override
   public Value newest() {
-    return vote(state.contiguous());
+    return vote(contiguous);
   }
 
   @Override
   public void discardVotesUpTo(InstanceId upTo) {
-    InstanceId contiguousBefore = state.contiguous();
-    InstanceId firstVoteBefore = state.firstVote();
-    state.discardVotesUpTo(upTo);
-    if (!hasReceivedRequest || state.phase1c().isEmpty()) {
+    if (upTo.before(firstVote)) {
       return;
     }
-    Phase1c phase1c = state.phase1c().get();
-    if (!phase1c.ballot().equals(state.promised())) {
+    InstanceId contiguousBefore = contiguous;
+    InstanceId firstVoteBefore = firstVote;
+    remove(votes.headMap(upTo.number(), true));
+    firstVote = upTo.next();
+    decidedBelow = InstanceId.max(decidedBelow, firstVote);
+    if (last1c.isPresent() && contiguous.before(upTo)) {
+      contiguous = upTo;
+      extendContiguous();
+    }
+    if (!hasReceivedRequest || last1c.isEmpty()) {
+      return;
+    }
+    Phase1c phase1c = last1c.get();
+    if (!phase1c.ballot().equals(promised)) {
       return;
     }
     NodeId proposer = phase1c.ballot().proposer();
     if (firstVoteBefore.before(phase1c.firstUndecided())
-        && !state.firstVote().before(phase1c.firstUndecided())) {
+        && !firstVote.before(phase1c.firstUndecided())) {
       // the proposer may be waiting for this to activate an era
       sendStored(proposer, phase1c.ballot());
     }
-    if (contiguousBefore.before(state.contiguous())) {
+    if (contiguousBefore.before(contiguous)) {
       // Decisions that were learned from peers have closed a gap: the proposer may continue to send
       // values.
       acknowledge(proposer, phase1c.ballot(), true);
@@ -413,8 +449,88 @@ public final class PaxosAcceptor implements LocalAcceptor {
   @Override
   public DurableRecord.Checkpoint checkpoint(CheckpointContext context) {
     return new DurableRecord.Checkpoint(
-        context.epoch(), context.admitted(), context.met(), state.promised(), state.phase1c(),
-        state.firstVote(), state.decidedBelow(), state.adopted(), context.eras(),
-        context.decidedIn(), context.decided(), state.votesFrom(context.decided().next()));
+        context.epoch(), context.admitted(), context.met(), promised, last1c,
+        firstVote, decidedBelow, adopted, context.eras(),
+        context.decidedIn(), context.decided(), votesFrom(context.decided().next()));
+  }
+
+  private boolean hasPhase1c(Ballot ballot) {
+    return last1c.isPresent() && last1c.get().ballot().equals(ballot);
+  }
+
+  private List<Vote> votesFrom(InstanceId from) {
+    return new ArrayList<>(votes.tailMap(from.number(), true).values());
+  }
+
+  private void promise(Ballot ballot) {
+    Invariant.check(
+        ballot.compareTo(promised) >= 0, "promise would fall to %s from %s", ballot, promised);
+    promised = ballot;
+  }
+
+  private void store(Phase1c phase1c) {
+    Invariant.check(phase1c.era().compareTo(adopted) >= 0,
+        "era of 1c %s is below adopted %s", phase1c, adopted);
+    adopted = phase1c.era();
+    decidedBelow = InstanceId.max(decidedBelow, phase1c.firstUndecided());
+    last1c = Optional.of(new Phase1c(
+        phase1c.ballot(), adopted, phase1c.configuration(), phase1c.firstUndecided(), List.of()));
+    InstanceId first = InstanceId.max(phase1c.firstUndecided(), firstVote);
+    contiguous = first.plus(-1);
+    List<Value> values = phase1c.safeValues();
+    int decided = (int) Math.min(first.minus(phase1c.firstUndecided()), values.size());
+    castVotes(phase1c.ballot(), first, values.subList(decided, values.size()));
+  }
+
+  /** Promises the ballot, and votes in it for these values, starting with that instance. */
+  private void castVotes(Ballot ballot, InstanceId first, List<Value> values) {
+    promise(ballot);
+    InstanceId instance = first;
+    for (Value value : values) {
+      Vote before = votes.put(instance.number(), new Vote(instance, ballot, value));
+      voteBytes += value.size();
+      if (before != null) {
+        voteBytes -= before.value().size();
+        Invariant.check(
+            before.ballot().compareTo(ballot) <= 0, "vote in %s after %s", ballot, before);
+        Invariant.check(
+            !before.ballot().equals(ballot) || before.value().equals(value),
+            "second value %s in the ballot of %s", value, before);
+      }
+      instance = instance.next();
+    }
+    extendContiguous();
+  }
+
+  private void remove(Map<Long, Vote> some) {
+    some.values().forEach(vote -> voteBytes -= vote.value().size());
+    some.clear();
+  }
+
+  private void extendContiguous() {
+    if (last1c.isEmpty()) {
+      return;
+    }
+    Ballot ballot = last1c.get().ballot();
+    Vote next = votes.get(contiguous.number() + 1);
+    while (next != null && next.ballot().equals(ballot)) {
+      contiguous = contiguous.next();
+      next = votes.get(contiguous.number() + 1);
+    }
+  }
+
+  private void restore(DurableRecord.Checkpoint c) {
+    promised = c.promised();
+    last1c = c.phase1c();
+    firstVote = c.firstVote();
+    decidedBelow = c.decidedBelow();
+    adopted = c.adopted();
+    marked = c.decided();
+    votes.clear();
+    c.votes().forEach(v -> votes.put(v.instance().number(), v));
+    voteBytes = c.votes().stream().mapToLong(v -> v.value().size()).sum();
+    contiguous = last1c.map(x -> InstanceId.max(x.firstUndecided(), firstVote).plus(-1))
+        .orElse(InstanceId.NONE);
+    extendContiguous();
   }
 }

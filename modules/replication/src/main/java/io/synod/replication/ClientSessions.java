@@ -176,7 +176,7 @@ final class ClientSessions {
     }
   }
 
-  void pump() {
+  void sendPending() {
     for (int i = 0; i < inOrder.size(); i++) {
       PendingCommands pendingCommands = inOrder.get(i).pendingCommands;
       if (pendingCommands.hasUnsent()) {

@@ -15,7 +15,6 @@ import io.synod.api.model.NodeId;
 import io.synod.api.model.Value;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Settings;
-import io.synod.api.replication.Limits;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.Outcome.Rejected.Reason;
 import io.synod.api.replication.ReadMode;
@@ -38,25 +37,35 @@ import java.util.function.Supplier;
 /**
  * The replicated state machine at one node. Decided values go to the {@link Applier}. Commands and
  * reads of callers at this node go to the leader, and are answered when this node has applied them.
+ *
+ * <p>Commands of the embedding program belong to the node's own session. It is opened with the
+ * first command, and again after it has expired. Clients have their own: {@link ClientSessions}.
  */
 public final class Replica implements ReplicatedStateMachine, Applier.ApplyListener {
   private static final long RESEND_NANOS = Duration.ofMillis(250).toNanos();
   private static final long RESEND_MAX_NANOS = Duration.ofSeconds(2).toNanos();
   private static final long TICK_NANOS = Duration.ofMillis(50).toNanos();
   private static final long RETRY_NANOS = Duration.ofMillis(20).toNanos();
+  private static final long NO_SESSION = -1;
 
   private final NodeContext context;
   private final TotalOrderBroadcast broadcast;
   private final Applier applier;
   private final LeaderForwarder forwarder;
   private final ReadService readService;
-  private final LocalSession own;
+  /** The commands of the node's own session. */
+  private final PendingCommands own;
   private final ClientSessions clients;
   private final PendingSessions openings;
   private final LimitsUpdate limits;
   private final CommandSkipper skips;
   private final int maxCommand;
   private final long requestTimeoutNanos;
+  private final int maxWaiting;
+  private final long maxWaitingBytes;
+  private long ownSession = NO_SESSION;
+  private boolean opening;
+  private long aliveAtMillis;
   private boolean retrySoon;
   private boolean led;
 
@@ -69,6 +78,8 @@ public final class Replica implements ReplicatedStateMachine, Applier.ApplyListe
     this.broadcast = broadcast;
     this.maxCommand = Math.toIntExact(settings.get(ReplicationSettings.MAX_COMMAND));
     this.requestTimeoutNanos = settings.nanos(ReplicationSettings.REQUEST_TIMEOUT);
+    this.maxWaiting = settings.get(ReplicationSettings.MAX_WAITING);
+    this.maxWaitingBytes = settings.get(ReplicationSettings.MAX_WAITING_BYTES);
     this.applier = new Applier(machine, new SessionTable(), this);
     this.forwarder = new LeaderForwarder(context, broadcast);
     this.limits = new LimitsUpdate(context, broadcast, applier, forwarder);
@@ -79,37 +90,9 @@ public final class Replica implements ReplicatedStateMachine, Applier.ApplyListe
         forwarder, this::retransmission);
     this.openings = new PendingSessions(
         context.random(), applier::applied, forwarder, this::retransmission);
-    this.own = new LocalSession(context, forwarder, openings, this::retransmission);
+    this.own = new PendingCommands(() -> ownSession, 1, forwarder::offer, this::retransmission);
     this.clients = new ClientSessions(
         context, applier.sessions(), forwarder, this::retransmission);
-  }
-
-  /** The context of a query: the state that is applied here, and the current time. */
-  private record QueryContext(Applier applier, LongSupplier now) implements StateMachine.Context {
-    @Override
-    public InstanceId instance() {
-      return applier.applied();
-    }
-
-    @Override
-    public long timeMillis() {
-      return applier.timeMillis();
-    }
-
-    @Override
-    public long nowMillis() {
-      return now.getAsLong();
-    }
-
-    @Override
-    public Limits limits() {
-      return applier.limits();
-    }
-
-    @Override
-    public int logFormat() {
-      return applier.logFormat();
-    }
   }
 
   private Retransmission retransmission(Runnable resend) {
@@ -127,7 +110,7 @@ public final class Replica implements ReplicatedStateMachine, Applier.ApplyListe
   private void tick() {
     long now = context.clock().nanos();
     own.expireDeadlines(now);
-    own.stayAlive(applier.timeMillis(), applier.limits().sessionTimeoutMillis());
+    keepOwnSessionAlive();
     clients.expireDeadlines(now);
     openings.expireDeadlines(now);
     readService.expireDeadlines(now);
@@ -144,8 +127,45 @@ public final class Replica implements ReplicatedStateMachine, Applier.ApplyListe
     if (command.length > maxCommand) {
       then.accept(new Outcome.Rejected(
           Reason.TOO_LARGE, command.length + " bytes; the limit is " + maxCommand));
+    } else if (!hasRoomFor(command.length)) {
+      then.accept(new Outcome.Rejected(Reason.OVERLOADED, own.size() + " commands of " + own.bytes()
+          + " bytes wait: see " + ReplicationSettings.MAX_WAITING.key() + " and "
+          + ReplicationSettings.MAX_WAITING_BYTES.key()));
     } else {
-      own.submit(command, deadline(), then);
+      byte[] entry = LogEntry.command(NO_SESSION, 0, 0, command);
+      own.add(new PendingCommands.Pending(0, entry, deadline(), new Waiter(then)));
+      openOwnSessionIfNeeded();
+    }
+  }
+
+  /** A command that timed out after it was sent may still take effect, so it still counts. */
+  private boolean hasRoomFor(int bytes) {
+    return own.size() < maxWaiting && (own.isEmpty() || own.bytes() + bytes <= maxWaitingBytes);
+  }
+
+  private void openOwnSessionIfNeeded() {
+    if (ownSession == NO_SESSION && own.hasUnsent() && !opening) {
+      opening = true;
+      openSession(context.random().nextLong(), number -> {
+        opening = false;
+        ownSession = number;
+        openOwnSessionIfNeeded(); // after a time-out there is no session yet
+      });
+    }
+  }
+
+  private void sendOwnCommands() {
+    if (ownSession != NO_SESSION && own.hasUnsent()) {
+      own.sendPending();
+    }
+  }
+
+  /** Sends four entries in each session timeout, measured in log time. */
+  private void keepOwnSessionAlive() {
+    long interval = applier.limits().sessionTimeoutMillis() / 4;
+    if (ownSession != NO_SESSION && applier.timeMillis() - aliveAtMillis > interval) {
+      aliveAtMillis = applier.timeMillis();
+      forwarder.offer(LogEntry.keepAlive(ownSession));
     }
   }
 
@@ -227,7 +247,8 @@ public final class Replica implements ReplicatedStateMachine, Applier.ApplyListe
   }
 
   private void sendAgain() {
-    own.sendAgain();
+    own.rewind();
+    sendOwnCommands();
     clients.sendAgain();
     openings.sendAgain();
     readService.askAgain();
@@ -249,8 +270,8 @@ public final class Replica implements ReplicatedStateMachine, Applier.ApplyListe
     }
     led = leads;
     if (forwarder.open()) {
-      own.pump();
-      clients.pump();
+      sendOwnCommands();
+      clients.sendPending();
     }
     readService.endOfTurn();
     forwarder.flush();
@@ -317,7 +338,7 @@ public final class Replica implements ReplicatedStateMachine, Applier.ApplyListe
   }
 
   public long waiting() {
-    return own.waiting() + clients.waiting();
+    return own.size() + clients.waiting();
   }
 
   @Override
@@ -327,14 +348,37 @@ public final class Replica implements ReplicatedStateMachine, Applier.ApplyListe
 
   @Override
   public void answered(long session, long sequence, Outcome outcome) {
-    if (!own.answered(session, sequence, outcome)) {
+    if (session != ownSession || !own.answered(sequence, outcome)) {
       clients.answered(session, sequence, outcome);
     }
   }
 
   @Override
   public void expired(long session) {
-    own.expired(session);
+    if (session == ownSession) {
+      ownSession = NO_SESSION;
+      own.expired();
+      openOwnSessionIfNeeded();
+    }
     clients.expired(session);
+  }
+
+  private record Waiter(Consumer<Outcome> then) implements PendingCommands.Waiter {
+    @Override
+    public void answered(long sequence, Outcome outcome) {
+      then.accept(outcome);
+    }
+
+    @Override
+    public void expired(long sequence) {
+      then.accept(new Outcome.Indeterminate("the session expired before an answer came"));
+    }
+
+    @Override
+    public void timedOut(long sequence, boolean sent) {
+      then.accept(sent
+          ? new Outcome.Indeterminate("no quorum answered in time")
+          : new Outcome.Rejected(Reason.UNAVAILABLE, "no leader could be reached in time"));
+    }
   }
 }

@@ -135,7 +135,7 @@ class ClientSessionsTest {
   void commandsAboveTheLimitAreRefused() {
     submit(listener, 1, 6);
     assertThat(reported()).containsExactly("refused 5 overloaded");
-    clients.pump();
+    clients.sendPending();
     assertThat(broadcasted()).containsExactly(1L, 2L, 3L, 4L);
     apply(1);
     reported();

@@ -107,7 +107,7 @@ public final class AbdNodeStarter {
     CompletableFuture<Void> booted = new CompletableFuture<>();
     LoopTask boot = () -> {
       new Replay(config, output, registers::recover).run(storage.journal());
-      listen(transport, new PeerInbox(self, loop, registers, queueBytes));
+      listen(transport, loop.receiver(registers, queueBytes));
       registers.start();
       LOG.info("[{}] atomic registers, listens on {}", self, transport.listening());
       booted.complete(null);

@@ -1,6 +1,10 @@
 package io.synod.runtime.node;
 
+import io.synod.api.effect.MessageHandler;
+import io.synod.api.message.Message;
+import io.synod.api.model.NodeId;
 import io.synod.api.storage.StorageException;
+import io.synod.api.transport.Transport;
 import io.synod.callbacks.Watchdog;
 import java.lang.invoke.VarHandle;
 import java.util.Optional;
@@ -51,6 +55,7 @@ final class EventLoop implements Watchdog.Work {
   private final AtomicLong queuedBytes = new AtomicLong();
   private final AtomicBoolean parked = new AtomicBoolean();
   private final AtomicLong turns = new AtomicLong();
+  private final AtomicLong dropped = new AtomicLong();
   private final LoopTimers timers;
   private final long spinNanos;
   private final Thread thread;
@@ -102,6 +107,27 @@ final class EventLoop implements Watchdog.Work {
     queue.offer(task);
     wake();
     return true;
+  }
+
+  /**
+   * Returns the receiver for the network. It adds each message as a task for {@code node}, and
+   * drops it if more than {@code limitBytes} would then wait.
+   */
+  Transport.PeerReceiver receiver(MessageHandler node, long limitBytes) {
+    return (from, message) -> {
+      if (!offer(new Arrived(node, from, message, MessageSizes.of(message)), limitBytes)) {
+        noteDrop(from);
+      }
+    };
+  }
+
+  /** Logs the 1st, 2nd, 4th, 8th, … message, so that many messages do not cause many lines. */
+  private void noteDrop(NodeId from) {
+    long count = dropped.incrementAndGet();
+    if (Long.bitCount(count) == 1) {
+      LOG.warn("[{}] overloaded: dropped a message from {}; {} messages dropped so far",
+          thread.getName(), from, count);
+    }
   }
 
   /**
@@ -260,6 +286,14 @@ final class EventLoop implements Watchdog.Work {
       for (LoopTask task = queue.poll(); task != null; task = queue.poll()) {
         task.abandoned();
       }
+    }
+  }
+
+  private record Arrived(MessageHandler node, NodeId from, Message message, int weight)
+      implements LoopTask {
+    @Override
+    public void run() {
+      node.onMessage(from, message);
     }
   }
 }

@@ -110,7 +110,7 @@ public final class NodeStarter {
         loop, core.machine(), completions, callbacks,
         new RequestContext.Limits(queueBytes / 2, requestBytes, capacity), measurements,
         core::outage);
-    PeerInbox inbox = new PeerInbox(self, loop, core, queueBytes);
+    Transport.PeerReceiver inbox = loop.receiver(core, queueBytes);
     PassiveAcceptorThreads passives =
         new PassiveAcceptorThreads(config, assembled.layers().context(), inbox, measurements);
     environment.output().passives(passives);
