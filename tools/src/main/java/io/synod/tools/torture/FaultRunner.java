@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -97,8 +98,13 @@ final class FaultRunner {
     }
   }
 
+  /**
+   * Servers that are not members come first: when all members are upgraded, the log gets a format
+   * that the earlier release cannot read.
+   */
   private Optional<Integer> nextUpgrade() {
-    return scene.all().stream().filter(scene.cluster::hasEarlierRelease).findFirst();
+    return scene.all().stream().filter(scene.cluster::hasEarlierRelease)
+        .min(Comparator.comparing(node -> scene.members().contains(node)));
   }
 
   private boolean inject(Fault fault) throws IOException, InterruptedException {
