@@ -184,7 +184,7 @@
     <test.limit>900</test.limit>
     <!-- JUnit tags of the tests that run, and of those that do not. The profiles "slow" and "faults" choose others. -->
     <test.groups/>
-    <test.excluded>slow | faults</test.excluded>
+    <test.excluded>slow | faults | docs</test.excluded>
   </properties>
 
   <dependencyManagement>
@@ -574,6 +574,16 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+
+    <!-- Runs the commands of the README and the documentation, and only these tests: mvn verify -Pdocs. -->
+    <profile>
+      <id>docs</id>
+      <properties>
+        <test.groups>docs</test.groups>
+        <test.excluded/>
+        <test.limit>2400</test.limit>
+      </properties>
     </profile>
 
     <!-- Faults in real server processes, and only these tests: mvn verify -Pfaults. -->

@@ -6,7 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -29,35 +31,31 @@ final class DocumentedCommands {
     }
   }
 
-  /** The lines of all shell blocks below a heading, up to the next heading of this level. */
+  /** The lines of all shell blocks, which name no language, from a heading to the next one. */
   static List<String> below(String page, String heading) {
-    return blocks(section(page, heading), FENCE);
+    return below(page, heading, "");
   }
 
-  /** The lines of all Java blocks there. */
-  static List<String> javaBelow(String page, String heading) {
-    return blocks(section(page, heading), FENCE + "java");
-  }
-
-  private static List<String> section(String page, String heading) {
-    List<String> lines = read(Examples.root().resolve(page));
-    int first = lines.indexOf(heading);
-    if (first < 0) {
+  /** The same for the blocks of a language. */
+  static List<String> below(String page, String heading, String language) {
+    List<String> section = sections(page).get(heading);
+    if (section == null) {
       throw new IllegalArgumentException(page + " has no heading '" + heading + "'");
     }
-    String level = heading.substring(0, heading.indexOf(' ') + 1);
-    int end = first + 1;
-    while (end < lines.size() && !lines.get(end).startsWith(level)) {
-      end++;
-    }
-    return lines.subList(first, end);
+    return blocks(section, FENCE + language);
   }
 
-  /** The lines of the first block of a page that is in this language. */
-  static List<String> block(String page, String language) {
-    List<String> lines = read(Examples.root().resolve(page));
-    List<String> rest = lines.subList(lines.indexOf(FENCE + language) + 1, lines.size());
-    return rest.subList(0, rest.indexOf(FENCE));
+  /** The lines below each heading. */
+  static Map<String, List<String>> sections(String page) {
+    Map<String, List<String>> sections = new LinkedHashMap<>();
+    String heading = "";
+    boolean inBlock = false;
+    for (String line : read(Examples.root().resolve(page))) {
+      inBlock ^= line.strip().startsWith(FENCE);
+      heading = !inBlock && line.startsWith("#") ? line : heading;
+      sections.computeIfAbsent(heading, added -> new ArrayList<>()).add(line);
+    }
+    return sections;
   }
 
   /** The lines of all shell blocks of a page. */

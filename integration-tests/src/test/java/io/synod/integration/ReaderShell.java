@@ -26,13 +26,16 @@ import java.util.stream.Stream;
  * free one. Closing the shell ends the servers.
  */
 final class ReaderShell implements AutoCloseable {
-  private static final Pattern PORT = Pattern.compile("\\b[678]37[1-6]\\b");
+  private static final Pattern PORT = Pattern.compile("\\b([678]37[1-6]|808[1-3]|7401|5000)\\b");
   private static final Pattern PASSWORD = Pattern.compile("the password of \\w+ is (\\S+)");
   private static final Pattern REFUSED = Pattern.compile(
       "(?m)^(ERR|NOAUTH|WRONGPASS|TIMEOUT|UNAVAILABLE|Could not connect|Error:).*");
+  private static final Pattern SERVER = Pattern.compile(".*(\\./synod|podman run) .*&");
+  private static final Pattern READY = Pattern.compile("(?m)^(ready node=|ready: disks|open http)");
   private static final String DONE = "@exit ";
   /** Some commands build a project and run its tests. */
-  private static final Duration PATIENCE = Duration.ofMinutes(5);
+  private static final Duration PATIENCE = Duration.ofMinutes(15);
+  private static final Duration POLL = Duration.ofMillis(100);
 
   private final Map<String, Integer> ports = new LinkedHashMap<>();
   private final Path output;
@@ -62,8 +65,9 @@ final class ReaderShell implements AutoCloseable {
             examples.resolve(file.getFileName()), withFreePorts(Files.readString(file)));
       }
     }
+    String java = String.join("' '", ServerProcess.command(List.of(Path.of("plugins/*"))));
     Path synod = Files.writeString(directory.resolve("synod"), "#!/bin/sh\nexec '"
-        + String.join("' '", ServerProcess.command(List.of(Path.of("plugins/*")))) + "' \"$@\"\n");
+        + java.replace("'-cp'", "$SYNOD_JAVA_OPTS -cp") + "' \"$@\"\n");
     assertThat(synod.toFile().setExecutable(true)).isTrue();
   }
 
@@ -84,14 +88,35 @@ final class ReaderShell implements AutoCloseable {
   /** Runs one command, and returns what it has printed. */
   String run(String line) {
     int before = output().length();
-    type(withFreePorts(withPassword(line)) + "\nprintf '\\n" + DONE + "%s\\n' $?\n");
+    // No command may read the next lines as its input.
+    type("{ " + withFreePorts(withPassword(line)) + "\n} </dev/null\n"
+        + "printf '\\n" + DONE + "%s\\n' $?\n");
     commands++;
-    servers += line.endsWith("&") ? 1 : 0;
-    await().atMost(PATIENCE).pollInterval(Duration.ofMillis(50)).until(() ->
-        count(DONE) == commands && count("ready node=") == servers || !shell.isAlive());
+    servers += SERVER.matcher(line).matches() ? 1 : 0;
+    await().atMost(PATIENCE).pollInterval(POLL)
+        .until(() -> count(DONE) == commands || !shell.isAlive());
+    awaitOutput(READY, servers);
     String printed = output().substring(before);
     assertThat(printed).as(line).contains(DONE + "0").doesNotContainPattern(REFUSED);
     return printed;
+  }
+
+  /** Waits until commands in the background have printed this pattern so many times. */
+  void awaitOutput(Pattern pattern, int times) {
+    await().atMost(ChildProcess.PATIENCE).pollDelay(Duration.ZERO).pollInterval(POLL)
+        .untilAsserted(() -> assertThat(pattern.matcher(output()).results().count())
+            .as("%s in %s", pattern, output()).isGreaterThanOrEqualTo(times));
+  }
+
+  /** Repeats a command until it prints this text. */
+  void runUntil(String line, String text) {
+    await().atMost(ChildProcess.PATIENCE).pollInterval(POLL)
+        .untilAsserted(() -> assertThat(run(line)).contains(text));
+  }
+
+  /** Creates a file as with an editor. */
+  void write(String file, List<String> lines) {
+    run("cat > " + file + " <<'END'\n" + String.join("\n", lines) + "\nEND");
   }
 
   /** The documentation has PASSWORD instead of the one that was printed. */

@@ -4,43 +4,35 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.synod.testkit.servers.S3Server;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A reader follows docs/witness.md. The two machines are two addresses of this one. */
-@Tag("slow")
-class WitnessPageTest {
-  private static final String PAGE = "docs/witness.md";
+class WitnessPageTest extends PageTest {
   private static final String ONE_DISK = "new writes are on one disk only, that of n";
 
-  @TempDir
-  private Path directory;
   private S3Server bucket;
-  private ReaderShell shell;
 
   @BeforeEach
   void start() throws Exception {
     bucket = new S3Server(0);
-    shell = new ReaderShell(directory);
     shell.run("export AWS_ACCESS_KEY_ID=" + S3Server.KEY
         + " AWS_SECRET_ACCESS_KEY=" + S3Server.SECRET);
   }
 
   @AfterEach
   void stop() throws Exception {
-    shell.close();
-    bucket.close();
+    if (bucket != null) {
+      bucket.close();
+    }
   }
 
   private static Stream<String> commands(String begin) {
-    return DocumentedCommands.below(PAGE, "## Set it up").stream()
+    return Section.WITNESS.commands().stream()
         .filter(line -> line.startsWith(begin)).map(WitnessPageTest::here);
   }
 
@@ -51,7 +43,7 @@ class WitnessPageTest {
 
   /** Creates the configuration file of a machine as the page says. */
   private void configure(int machine) {
-    List<String> lines = DocumentedCommands.block(PAGE, "properties");
+    List<String> lines = Section.WITNESS.code("properties");
     int last = lines.size() - 2;
     String text = Stream.concat(
             lines.subList(0, last).stream().map(line -> line.replaceAll("= n1$", "= n" + machine)),
@@ -92,6 +84,7 @@ class WitnessPageTest {
       launch(machine);
     }
     awaitService(1, false);
+    Section.LOST_WITNESS.commands().forEach(line -> shell.run(here(line)));
     for (int failed : List.of(2, 1)) {
       shell.run("kill -9 $machine" + failed);
       awaitService(3 - failed, true);

@@ -1,0 +1,95 @@
+package io.synod.integration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The Debian package under systemd, and the container image. Needs root, podman, and the archive of
+ * a Debian system that {@code .ci/debian-image} creates. That system also takes the place of the
+ * base image, so that the test needs no registry in the internet.
+ */
+class InstallationPageTest extends PageTest {
+  private static final Path DEBIAN = Examples.root().resolve("target/debian.tar");
+  private static final String MACHINE = "podman exec machine ";
+
+  @BeforeAll
+  static void buildPackages(@TempDir Path home) {
+    assumeTrue(Files.exists(DEBIAN) && "root".equals(System.getProperty("user.name")),
+        "run .ci/debian-image and this test as root");
+    RedisBenchmark.assumeInstalled("podman");
+    try (ReaderShell builder = new ReaderShell(home)) {
+      builder.run(Examples.root() + "/operations/build-packages");
+    }
+  }
+
+  /** The images and containers of the test are separate from those of the user. */
+  @BeforeEach
+  void importDebian() {
+    shell.write("storage.conf", List.of("[storage]", "driver = 'overlay'",
+        "graphroot = '" + directory + "/images'", "runroot = '" + directory + "/run'"));
+    shell.write("containers.conf", List.of("[engine]", "runtime = 'runc'", "[containers]",
+        "netns = 'none'", "default_ulimits = ['nofile=4096:4096', 'nproc=4096:4096']"));
+    shell.run(List.of(
+        "export CONTAINERS_STORAGE_CONF=$PWD/storage.conf CONTAINERS_CONF=$PWD/containers.conf",
+        "mkdir target && cp -r " + Examples.root() + "/target/packages target",
+        "cp -r " + Examples.root() + "/operations .",
+        "podman import --quiet " + DEBIAN + " localhost/debian"));
+  }
+
+  @AfterEach
+  void removeContainers() {
+    shell.run("podman --root $PWD/images --runroot $PWD/run rm --all --force --time 0;"
+        + " umount images/overlay || true");
+  }
+
+  @Test
+  void systemdRunsThePackageAlsoWithCertificates() {
+    // Without this capability systemd would ignore the restrictions of the unit.
+    shell.run("podman run --detach --name machine --cap-add SYS_ADMIN --volume $PWD/target/packages"
+        + ":/packages --workdir /packages localhost/debian /sbin/init");
+    shell.runUntil(MACHINE + "systemctl is-system-running --wait", "running");
+    shell.run(List.of("./synod keys init", "./synod keys node n1",
+        "./synod keys user --role write --password bob", "cp -r keys target/packages"));
+    shell.run(Section.DEBIAN.commands("VERSION", "*", ".+", MACHINE + "sh -c '$0'"));
+    String redis = MACHINE + "redis-cli -p 63''71 "; // the shell must not replace this port
+    shell.runUntil(redis + "set greeting hello", "OK");
+
+    shell.run(MACHINE + "sed -i -e '$a synod.keys = /etc/synod/n1'"
+        + " -e '$a synod.users = /etc/synod/users' /etc/synod/synod.properties");
+    shell.run(MACHINE + "systemctl restart synod");
+    shell.runUntil(
+        redis + "--tls --cacert keys/ca.crt --user bob --pass PASSWORD get greeting", "hello");
+    assertThat(shell.run(MACHINE + "journalctl -u synod"))
+        .contains("ready node=n1").doesNotContain("Failed with result");
+
+    shell.run(MACHINE + "apt purge --yes synod");
+    shell.run("! " + MACHINE + "systemctl is-active synod");
+    shell.run(MACHINE + "test -d /var/lib/synod/data");
+  }
+
+  @Test
+  void theImageRunsANodeAndIsPushedToARegistry() {
+    RedisBenchmark.assumeInstalled("docker-registry");
+    shell.write("registry.yml", List.of("version: 0.1", "storage: {inmemory: {}}",
+        "http: {addr: '127.0.0.1:5000'}"));
+    shell.run(List.of("docker-registry serve registry.yml >registry.log 2>&1 &",
+        "podman tag localhost/debian $(sed -n 's/^FROM //p' operations/Containerfile)",
+        "export SYNOD_MEMBERS=n1@127.0.0.1:7371 SYNOD_LISTEN=127.0.0.1:7371"
+            + " SYNOD_RESP_LISTEN=127.0.0.1:6371 SYNOD_ADMIN_LISTEN=127.0.0.1:8371"));
+    assertThat(shell.run(Section.CONTAINER.commands("run (.*)", "run --env 'SYNOD_*' $1 &",
+        "build", "build --network none --quiet",
+        "registry.example.com", "--tls-verify=false 127.0.0.1:5000"))).contains("ready node=n1");
+    assertThat(shell.run("redis-cli -p 6371 set greeting hello")).contains("OK");
+    assertThat(shell.run("podman exec --latest ls /opt/synod/cache")).contains(".jsa.complete");
+    assertThat(directory.resolve("target/synod.tar")).isNotEmptyFile();
+  }
+}
