@@ -56,7 +56,7 @@ public final class AbdNodeStarter {
     this.loop = new EventLoop(
         "synod-" + self, timers, config.get(RuntimeSettings.SPIN).toNanos());
     this.callbacks = new CallbackExecutor("node " + self, "synod-" + self, callers);
-    this.completions = new CompletionBatch(callbacks);
+    this.completions = new CompletionBatch(callbacks, loop);
   }
 
   /**

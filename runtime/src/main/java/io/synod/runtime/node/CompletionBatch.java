@@ -11,15 +11,20 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * The stages that one turn of the loop completes, given to the user's executor as one batch. Loop
  * thread only, unless a method says otherwise.
+ *
+ * <p>Callbacks often submit the next command. The loop wakes up once for all of them: otherwise the
+ * first command would get an instance of its own, and the others would have to wait for it.
  */
 final class CompletionBatch {
   private static final long BASE_SIZE = 64;
 
   private final CallbackExecutor callbacks;
+  private final EventLoop loop;
   private final AtomicLong waiting = new AtomicLong();
   private Batch batch = new Batch();
 
-  CompletionBatch(CallbackExecutor callbacks) {
+  CompletionBatch(CallbackExecutor callbacks, EventLoop loop) {
+    this.loop = loop;
     this.callbacks = callbacks;
   }
 
@@ -65,6 +70,7 @@ final class CompletionBatch {
     Batch full = batch;
     batch = new Batch();
     waiting.addAndGet(full.bytes);
+    loop.expectTasks();
     callbacks.run(full);
   }
 
@@ -84,6 +90,9 @@ final class CompletionBatch {
     public void run(int index) {
       if (index == size() - 1) {
         waiting.addAndGet(-bytes);
+        loop.collected();
+      } else if (index == 0) {
+        loop.collect();
       }
       if (stages.get(index) == null) {
         ((Runnable) values.get(index)).run();

@@ -9,6 +9,7 @@ import io.synod.callbacks.Watchdog;
 import java.lang.invoke.VarHandle;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -49,6 +50,7 @@ final class EventLoop implements Watchdog.Work {
   private static final int CHUNK = 1024;
   private static final int TASKS_A_TURN = 1024;
   private static final long LONG_START_SECONDS = 40;
+  private static final long COLLECT_NANOS = 1_000_000;
 
   private final MpscUnboundedAtomicArrayQueue<LoopTask> queue =
       new MpscUnboundedAtomicArrayQueue<>(CHUNK);
@@ -56,12 +58,15 @@ final class EventLoop implements Watchdog.Work {
   private final AtomicBoolean parked = new AtomicBoolean();
   private final AtomicLong turns = new AtomicLong();
   private final AtomicLong dropped = new AtomicLong();
+  private final AtomicInteger collecting = new AtomicInteger();
   private final LoopTimers timers;
   private final long spinNanos;
   private final Thread thread;
   private final Object afterwards = new Object();
   private volatile boolean stopping;
   private volatile boolean ended;
+  /** The thread whose tasks do not wake the loop; usually null. */
+  private volatile Thread collector;
   private Turn turn;
   private Consumer<Optional<Throwable>> onEnd;
 
@@ -138,6 +143,28 @@ final class EventLoop implements Watchdog.Work {
     unpark();
   }
 
+  /**
+   * Callbacks that may add many tasks will run soon. Until {@link #collected}, the loop sleeps only
+   * briefly, so that a slow callback hardly delays the tasks before it. Called on the loop.
+   */
+  void expectTasks() {
+    collecting.incrementAndGet();
+  }
+
+  /** From now on the tasks of the calling thread do not wake the loop. */
+  void collect() {
+    collector = Thread.currentThread();
+  }
+
+  /** Ends one {@link #expectTasks}. May be called on any thread. */
+  void collected() {
+    collector = null;
+    collecting.decrementAndGet();
+    if (!queue.isEmpty()) {
+      unpark();
+    }
+  }
+
   /** Whether the calling thread is the loop. */
   boolean isCurrent() {
     return Thread.currentThread().equals(thread);
@@ -181,7 +208,9 @@ final class EventLoop implements Watchdog.Work {
 
   /** Called after a task was added. */
   private void wake() {
-    unpark();
+    if (!Thread.currentThread().equals(collector)) {
+      unpark();
+    }
     if (ended) {
       abandonQueued();
     }
@@ -253,10 +282,11 @@ final class EventLoop implements Watchdog.Work {
     if (spinNanos > 0 && spinFindsWork()) {
       return;
     }
+    long longest = collecting.get() > 0 ? COLLECT_NANOS : LoopTimers.NEVER;
     parked.set(true);
     VarHandle.fullFence();
     if (queue.isEmpty() && !stopping) {
-      long wait = timers.untilNext();
+      long wait = Math.min(longest, timers.untilNext());
       if (wait == LoopTimers.NEVER) {
         LockSupport.park(this);
       } else if (wait > 0) {

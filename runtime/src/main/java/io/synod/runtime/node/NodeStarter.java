@@ -58,7 +58,7 @@ public final class NodeStarter {
         !observers.isEmpty() ? new MeasuredMachine(machine, measurements) : machine;
     this.environment = new ProcessEnvironment(self, measured, loop, timers, clock,
         callbacks.watchdog(), config.data(), measurements);
-    this.completions = new CompletionBatch(callbacks);
+    this.completions = new CompletionBatch(callbacks, loop);
   }
 
   /**

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.synod.api.storage.StorageException;
+import io.synod.callbacks.CallbackExecutor;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -51,6 +52,28 @@ class EventLoopTest {
 
     await().until(() -> trace.contains("task") && "end".equals(trace.get(trace.size() - 1)));
     assertThat(trace.indexOf("task")).isLessThan(trace.lastIndexOf("end"));
+  }
+
+  @Test
+  void aCallbackThatBlocksDoesNotHoldBackItsTasks() throws Exception {
+    start(() -> {});
+    try (CallbackExecutor callbacks = new CallbackExecutor("test", "test", Optional.empty())) {
+      CompletionBatch batch = new CompletionBatch(callbacks, loop);
+      CountDownLatch ran = new CountDownLatch(1);
+      batch.run(() -> {
+        await().until(() -> loop.thread() == null); // it sleeps
+        loop.post(() -> {
+          trace.add("task");
+          ran.countDown();
+        });
+        awaitLatch(ran);
+      });
+      batch.run(() -> trace.add("next callback"));
+      batch.run(() -> {});
+      loop.post(batch::handOver);
+
+      await().untilAsserted(() -> assertThat(trace).containsExactly("task", "next callback"));
+    }
   }
 
   @Test
