@@ -43,8 +43,8 @@ final class DecidedLog {
     private int[] ends = new int[8];
     private int count;
 
-    Chunk(int length) {
-      bytes = new byte[length];
+    Chunk(byte[] bytes) {
+      this.bytes = bytes;
     }
 
     int start(int index) {
@@ -71,9 +71,11 @@ final class DecidedLog {
   void append(InstanceId instance, Value value) {
     Invariant.check(
         instance.minus(decided()) == 1, "decision of %s after %s", instance, decided());
-    Chunk chunk = chunkFor(value.size());
+    Chunk chunk = chunkFor(value);
     int at = chunk.start(chunk.count);
-    System.arraycopy(value.bytes(), 0, chunk.bytes, at, value.size());
+    if (value.size() <= LARGEST) {
+      System.arraycopy(value.bytes(), 0, chunk.bytes, at, value.size());
+    }
     if (chunk.count == chunk.ends.length) {
       chunk.ends = Arrays.copyOf(chunk.ends, 2 * chunk.count);
     }
@@ -85,14 +87,19 @@ final class DecidedLog {
   }
 
   /** Each chunk is larger than the one before, so that a short log takes little memory. */
-  private Chunk chunkFor(int length) {
+  private Chunk chunkFor(Value value) {
+    int length = value.size();
     Chunk newest = chunks.peekLast();
     if (newest != null && newest.fits(length)) {
       return newest;
     }
     int usual = newest == null ? SMALLEST : Math.min(LARGEST, 2 * newest.bytes.length);
-    boolean reuse = length <= LARGEST && !free.isEmpty();
-    Chunk next = reuse ? free.pop() : new Chunk(Math.max(length, usual));
+    Chunk next;
+    if (length > LARGEST) {
+      next = new Chunk(value.bytes()); // a copy could not be reused either
+    } else {
+      next = free.isEmpty() ? new Chunk(new byte[Math.max(length, usual)]) : free.pop();
+    }
     chunks.add(next);
     return next;
   }

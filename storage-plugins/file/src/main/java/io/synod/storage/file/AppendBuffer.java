@@ -15,11 +15,10 @@ final class AppendBuffer {
   private static final int KEPT = 16;
   /** Records with several batches, which are frequent under load, are not much longer. */
   private static final int LARGE = 4 << 20;
-  private static final int LARGE_KEPT = 4;
 
   /** Used only once for each chunk. */
   private final ArrayBlockingQueue<Chunk> free = new ArrayBlockingQueue<>(KEPT);
-  private final ArrayBlockingQueue<Chunk> freeLarge = new ArrayBlockingQueue<>(LARGE_KEPT);
+  private final ArrayBlockingQueue<Chunk> freeLarge = new ArrayBlockingQueue<>(KEPT);
   private Chunk tail = new Chunk(Frames.END);
   private Chunk head = tail;
   private long appendedBytes;
