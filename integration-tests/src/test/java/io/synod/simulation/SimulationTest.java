@@ -133,6 +133,12 @@ class SimulationTest {
     assertThat(shortRun("disk-paxos", 2_100_382).run().violations()).isEmpty();
   }
 
+  /** A leader loses time, and the one before it comes back with its undecided entries. */
+  @Test
+  void aLeaderThatComesBackDoesNotLetTheTimeJump() {
+    assertThat(shortRun("crash-stop", 5_000_384).reconfigure(true).run().violations()).isEmpty();
+  }
+
   /** The cluster changes to flexible quorums, and two leaders read from disjoint acceptors. */
   @Test
   void theOraclesAllowDisjointReadQuorumsInALaterEra() {

@@ -175,5 +175,13 @@ public interface TotalOrderBroadcast {
      *     before its ballot is already delivered here
      */
     long write(boolean first);
+
+    /**
+     * Whether the time of the first entry may be far behind the clock of an earlier leader. Then
+     * undecided entries of that leader must never be chosen after it, because time would jump.
+     */
+    default boolean isBehind() {
+      return false;
+    }
   }
 }

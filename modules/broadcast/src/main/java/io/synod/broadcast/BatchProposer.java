@@ -28,6 +28,8 @@ final class BatchProposer {
   private boolean proposing;
   /** The instance of that value. */
   private InstanceId firstProposed = InstanceId.NONE;
+  /** How many instances this leader has filled with SKIP before that value. */
+  private int skipped;
 
   BatchProposer(
       NodeContext context, RoundBasedConsensus consensus, Learner learner, ProposalQueue queue) {
@@ -74,6 +76,7 @@ final class BatchProposer {
   /** This node no longer leads. */
   void stop() {
     proposing = false;
+    skipped = 0;
     timeDue = false;
     queue.clear();
   }
@@ -97,7 +100,10 @@ final class BatchProposer {
       if (now == TimeSource.UNKNOWN) {
         return;
       }
-      if (!proposing) {
+      if (!proposing && skipped <= window && (skipped > 0 || time.isBehind())) {
+        skipInstancesOfEarlierLeaders();
+        return;
+      } else if (!proposing) {
         proposing = true;
         firstProposed = learner.decided().next(); // nothing else is in flight
       }
@@ -107,6 +113,18 @@ final class BatchProposer {
       consensus.propose(batch);
       wanted = queue.fills(batchCount, batchBytes);
       may = leading();
+    }
+  }
+
+  /**
+   * An earlier leader may have proposed a window of batches and a change of members that phase 1
+   * has not found. A later leader could still find them, and choose them after this leader's
+   * entries. That is impossible once SKIP is chosen in their instances.
+   */
+  private void skipInstancesOfEarlierLeaders() {
+    while (skipped <= window && consensus.inFlight() < window && room() > INSTANCE_OVERHEAD) {
+      skipped++;
+      consensus.propose(Value.SKIP);
     }
   }
 

@@ -107,6 +107,30 @@ class PipelinedBroadcastTest {
   }
 
   @Test
+  void aLeaderWhoseTimeIsBehindFirstSkipsTheInstancesOfItsPredecessor() {
+    PipelinedBroadcast broadcast = leading(Settings.DEFAULTS.with(BroadcastSettings.WINDOW, 2));
+    broadcast.timeFrom(new TimeSource() {
+      @Override
+      public long write(boolean first) {
+        return 0;
+      }
+
+      @Override
+      public boolean isBehind() {
+        return true;
+      }
+    });
+    broadcast.broadcast(message(1));
+    for (int i = 0; i < 3; i++) {
+      broadcast.endOfTurn();
+      assertThat(consensus.proposed()).containsOnly(Value.SKIP);
+      consensus.decideNext();
+    }
+    broadcast.endOfTurn();
+    assertThat(consensus.proposed()).containsExactly(Value.SKIP, Value.SKIP, Value.SKIP, value(1));
+  }
+
+  @Test
   void aFullBatchWaitsOnlyForTheWindow() {
     PipelinedBroadcast broadcast = leading(Settings.DEFAULTS
         .with(BroadcastSettings.BATCH_COUNT, 2).with(BroadcastSettings.WINDOW, 3));

@@ -52,6 +52,8 @@ final class LogTime implements TotalOrderBroadcast.TimeSource {
   private static final long TOLERANCE_MILLIS = 500;
   /** How far an entry that follows undecided ones may be ahead of the decided time. */
   private static final long UNDECIDED_MILLIS = 500;
+  /** A new leader that has lost more time than this is behind. */
+  private static final long LOST_MILLIS = 250;
   /** The offset is stored again when it has changed by more than this. */
   private static final long STORED_WITHIN_MILLIS = 100;
   /** A log time that is wrong by more than this is reported. */
@@ -75,6 +77,8 @@ final class LogTime implements TotalOrderBroadcast.TimeSource {
   private boolean leads;
   private long leadsSince;
   private int ticks;
+  /** The largest difference so far between the log time and the monotonic clock. */
+  private long furthestMillis = Long.MIN_VALUE;
 
   /** The last answer of a peer, and the time when it arrived. */
   private record PeerTime(TimeReply time, long atNanos) {
@@ -253,6 +257,7 @@ final class LogTime implements TotalOrderBroadcast.TimeSource {
     }
     if (clock.running()) {
       storeOffset(now);
+      furthestMillis = Math.max(furthestMillis, clock.read(now) - now / MILLI);
     }
     if (!offsetOnDisk && storedOffset.isPresent()) {
       offsetOnDisk = true;
@@ -276,6 +281,16 @@ final class LogTime implements TotalOrderBroadcast.TimeSource {
     }
     boolean known = clock.running() ? !first || hasAsked(now) : resume(now);
     return known && !couldJump(now) ? clock.write(now) : UNKNOWN;
+  }
+
+  /** Time is lost if no node that answers knows the age of the newest entry. */
+  @Override
+  public boolean isBehind() {
+    long now = now();
+    long limit = clock.read(now) + LOST_MILLIS;
+    return furthestMillis > limit - now / MILLI || replies.values().stream()
+        .filter(t -> t.time().ageNanos() >= 0).anyMatch(t ->
+            t.time().entryMillis() + (t.time().ageNanos() + now - t.atNanos()) / MILLI > limit);
   }
 
   /**
