@@ -14,7 +14,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.model.Reconfigure;
 import io.synod.api.model.Value;
 import io.synod.quorum.DisklessPlugin;
-import io.synod.register.Durability;
+import io.synod.register.AcceptorKind;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -27,7 +27,7 @@ class DisklessTranscriptTest {
   private static final Configuration FOUR = four(Incarnation.FOUNDING);
 
   private final World world = new World(ConsensusMode.FAST, FOUR, new Layers(
-      Durability.VOLATILE, new DisklessPlugin(), Layers.MULTI_PAXOS.authority()));
+      AcceptorKind.VOLATILE, new DisklessPlugin(), Layers.MULTI_PAXOS.authority()));
   private final WorldNode leader = world.node(N1);
   private final Transcript transcript = new Transcript();
 

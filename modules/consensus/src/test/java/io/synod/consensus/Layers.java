@@ -8,15 +8,15 @@ import io.synod.api.plugin.Quorums;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.quorum.MajorityPlugin;
 import io.synod.reconfig.log.LogReconfigPlugin;
-import io.synod.register.Durability;
+import io.synod.register.AcceptorKind;
 import java.util.function.Function;
 
 /** The parts of a node that a test can choose. */
 record Layers(
-    Durability durability, Plugins.Quorum quorum,
+    AcceptorKind kind, Plugins.Quorum quorum,
     Function<NodeContext, ConfigurationSource> authority) {
   static final Layers MULTI_PAXOS = new Layers(
-      Durability.STABLE, new MajorityPlugin(), context -> new LogReconfigPlugin().create(context));
+      AcceptorKind.STABLE, new MajorityPlugin(), context -> new LogReconfigPlugin().create(context));
 
   Function<Configuration, QuorumSystem> quorums() {
     return new Quorums(named -> quorum);

@@ -15,7 +15,7 @@ import io.synod.api.reconfig.CompareAndSetRegister;
 import io.synod.quorum.WriteAllPlugin;
 import io.synod.reconfig.master.MasterReconfigPlugin;
 import io.synod.reconfig.master.MasterState;
-import io.synod.register.Durability;
+import io.synod.register.AcceptorKind;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,7 +30,7 @@ class MasterTranscriptTest {
   private final Transcript transcript = new Transcript();
   private final Master master = new Master();
   private final World world = new World(ConsensusMode.FAST, ALL, new Layers(
-      Durability.STABLE, new WriteAllPlugin(), context -> new MasterReconfigPlugin().create(
+      AcceptorKind.STABLE, new WriteAllPlugin(), context -> new MasterReconfigPlugin().create(
           context, master.at(context.self()))));
 
   /** One value with compare-and-set; each request is answered one message delay later. */

@@ -25,7 +25,7 @@ import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.storage.DurableRecord;
 import io.synod.consensus.MultiPaxosPlugin;
 import io.synod.reconfig.log.LogReconfigPlugin;
-import io.synod.register.Durability;
+import io.synod.register.AcceptorKind;
 import io.synod.register.PaxosAcceptor;
 import io.synod.register.proposer.QuorumRegister;
 import java.util.ArrayList;
@@ -61,7 +61,7 @@ final class ProductionNode implements Receiver, Effects, Clock {
         id(channels.self()), new Incarnation(channels.self()), founders, this, this,
         (delay, task) -> () -> {}, new Random(1), EventLog.NONE, Settings.DEFAULTS);
     configurations = new LogReconfigPlugin().create(context);
-    acceptor = new PaxosAcceptor(context, configurations, Durability.STABLE);
+    acceptor = new PaxosAcceptor(context, configurations, AcceptorKind.STABLE);
     register = new QuorumRegister(context, quorums);
     proposer = new MultiPaxosPlugin().create(context, register, configurations);
     acceptor.confirmFirstStore(founders.member(context.self()).isPresent());

@@ -15,17 +15,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** Creates the acceptor and the register for both options, which differ only in the durability. */
+/** Creates the acceptor and the register for both options, which differ only in the kind. */
 abstract class AbstractRegisterPlugin implements Plugins.Register {
-  private final Durability durability;
+  private final AcceptorKind kind;
 
-  AbstractRegisterPlugin(Durability durability) {
-    this.durability = durability;
+  AbstractRegisterPlugin(AcceptorKind kind) {
+    this.kind = kind;
   }
 
   @Override
   public final boolean stable() {
-    return durability == Durability.STABLE;
+    return kind == AcceptorKind.STABLE;
   }
 
   @Override
@@ -37,7 +37,7 @@ abstract class AbstractRegisterPlugin implements Plugins.Register {
 
   @Override
   public final LocalAcceptor acceptor(NodeContext context, ConfigurationSource configurations) {
-    return new PaxosAcceptor(context, configurations, durability);
+    return new PaxosAcceptor(context, configurations, kind);
   }
 
   @Override

@@ -86,10 +86,10 @@ public final class PaxosAcceptor implements LocalAcceptor {
    * {@link #confirmFirstStore} is called.
    */
   public PaxosAcceptor(NodeContext context, ConfigurationSource configurations,
-      Durability durability) {
+      AcceptorKind kind) {
     this.context = context;
     this.configurations = configurations;
-    this.journal = durability == Durability.STABLE ? context.effects()::persist : record -> {};
+    this.journal = kind == AcceptorKind.STABLE ? context.effects()::persist : record -> {};
     this.lease = new AcceptorLease(context);
   }
 

@@ -7,7 +7,7 @@ package io.synod.register;
 public final class StableRegisterPlugin extends AbstractRegisterPlugin {
   /** Called by the service loader. */
   public StableRegisterPlugin() {
-    super(Durability.STABLE);
+    super(AcceptorKind.STABLE);
   }
 
   @Override

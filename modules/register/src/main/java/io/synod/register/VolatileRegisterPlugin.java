@@ -7,7 +7,7 @@ package io.synod.register;
 public final class VolatileRegisterPlugin extends AbstractRegisterPlugin {
   /** Called by the service loader. */
   public VolatileRegisterPlugin() {
-    super(Durability.VOLATILE);
+    super(AcceptorKind.VOLATILE);
   }
 
   @Override

@@ -54,7 +54,7 @@ class AcceptorEraTest {
       Fixtures.context(N3, effects, new Fixtures.ManualTimers());
   private final ConfigurationSource configurations = Fixtures.authority(context);
   private final PaxosAcceptor acceptor =
-      new PaxosAcceptor(context, configurations, Durability.STABLE);
+      new PaxosAcceptor(context, configurations, AcceptorKind.STABLE);
 
   @BeforeEach
   void first() {
@@ -246,7 +246,7 @@ class AcceptorEraTest {
     RecordingEffects later = new RecordingEffects();
     NodeContext again = Fixtures.context(N3, later, new Fixtures.ManualTimers());
     PaxosAcceptor replayed =
-        new PaxosAcceptor(again, Fixtures.authority(again), Durability.STABLE);
+        new PaxosAcceptor(again, Fixtures.authority(again), AcceptorKind.STABLE);
     replayed.recover(checkpoint);
     assertThat(replayed.isVoter()).isTrue();
     replayed.onRequest(N1, startBallot(B1.nextForSameLeader(), ONE, NAMED, 5));

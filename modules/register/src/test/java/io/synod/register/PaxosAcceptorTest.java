@@ -42,11 +42,11 @@ class PaxosAcceptorTest {
   private static final Ballot B2 = ballot(2, N2);
 
   private final RecordingEffects effects = new RecordingEffects();
-  private final PaxosAcceptor acceptor = acceptor(Durability.STABLE);
+  private final PaxosAcceptor acceptor = acceptor(AcceptorKind.STABLE);
 
-  private PaxosAcceptor acceptor(Durability durability) {
+  private PaxosAcceptor acceptor(AcceptorKind kind) {
     NodeContext context = Fixtures.context(N3, effects, new Fixtures.ManualTimers());
-    PaxosAcceptor made = new PaxosAcceptor(context, Fixtures.authority(context), durability);
+    PaxosAcceptor made = new PaxosAcceptor(context, Fixtures.authority(context), kind);
     made.confirmFirstStore(true);
     return made;
   }
@@ -225,7 +225,7 @@ class PaxosAcceptorTest {
 
   @Test
   void aVolatileAcceptorPersistsNothing() {
-    PaxosAcceptor memory = acceptor(Durability.VOLATILE);
+    PaxosAcceptor memory = acceptor(AcceptorKind.VOLATILE);
     memory.onRequest(N1, prepare(B1));
     assertThat(effects.take()).containsExactly(new Sent(N1, promise(B1)));
   }

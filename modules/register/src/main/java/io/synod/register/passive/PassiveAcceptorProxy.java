@@ -25,7 +25,7 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.register.LocalAcceptor;
 import io.synod.api.storage.DurableRecord;
-import io.synod.register.Durability;
+import io.synod.register.AcceptorKind;
 import io.synod.register.PaxosAcceptor;
 import io.synod.register.readlease.LeaseSettings;
 import java.time.Duration;
@@ -108,7 +108,7 @@ public final class PassiveAcceptorProxy {
         passive, store, node.founders(), collected, node.clock(), node.timers(), node.random(),
         node.log(), node.settings().with(LeaseSettings.DURATION, Duration.ZERO));
     configurations = authorities.apply(context);
-    acceptor = new PaxosAcceptor(context, configurations, Durability.STABLE);
+    acceptor = new PaxosAcceptor(context, configurations, AcceptorKind.STABLE);
     stored = null;
     met = null;
     bytes = 0;

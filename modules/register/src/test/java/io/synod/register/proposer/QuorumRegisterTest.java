@@ -28,7 +28,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.model.Vote;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.register.Phase1Outcome;
-import io.synod.register.Durability;
+import io.synod.register.AcceptorKind;
 import io.synod.register.Fixtures;
 import io.synod.register.PaxosAcceptor;
 import io.synod.register.RecordingEffects;
@@ -81,7 +81,7 @@ class QuorumRegisterTest {
       asked.put(id, new RecordingEffects());
       NodeContext context = Fixtures.context(id, answers.get(id), timers);
       PaxosAcceptor acceptor =
-          new PaxosAcceptor(context, Fixtures.authority(context), Durability.STABLE);
+          new PaxosAcceptor(context, Fixtures.authority(context), AcceptorKind.STABLE);
       acceptor.confirmFirstStore(true);
       acceptors.put(id, acceptor);
       registers.put(id, new QuorumRegister(

@@ -1,7 +1,7 @@
 package io.synod.register;
 
 /** Whether an acceptor persists its promises and votes. */
-public enum Durability {
+public enum AcceptorKind {
   /** Figure 12, crash-recovery: promises and votes are on disk before they are sent. */
   STABLE,
   /**
