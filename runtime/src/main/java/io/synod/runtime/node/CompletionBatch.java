@@ -70,7 +70,9 @@ final class CompletionBatch {
     Batch full = batch;
     batch = new Batch();
     waiting.addAndGet(full.bytes);
-    loop.expectTasks();
+    if (full.size() > 1) {
+      loop.expectTasks();
+    }
     callbacks.run(full);
   }
 
@@ -88,12 +90,22 @@ final class CompletionBatch {
 
     @Override
     public void run(int index) {
-      if (index == size() - 1) {
+      boolean last = index == size() - 1;
+      if (last) {
         waiting.addAndGet(-bytes);
-        loop.collected();
       } else if (index == 0) {
         loop.collect();
       }
+      try {
+        call(index);
+      } finally {
+        if (last && index > 0) {
+          loop.collected();
+        }
+      }
+    }
+
+    private void call(int index) {
       if (stages.get(index) == null) {
         ((Runnable) values.get(index)).run();
       } else {

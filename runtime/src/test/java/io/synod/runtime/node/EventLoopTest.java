@@ -69,7 +69,6 @@ class EventLoopTest {
         awaitLatch(ran);
       });
       batch.run(() -> trace.add("next callback"));
-      batch.run(() -> {});
       loop.post(batch::handOver);
 
       await().untilAsserted(() -> assertThat(trace).containsExactly("task", "next callback"));
