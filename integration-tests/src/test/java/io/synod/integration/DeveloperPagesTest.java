@@ -23,9 +23,9 @@ class DeveloperPagesTest extends PageTest {
   @BeforeAll
   static void install() throws IOException {
     Path repository = new PublishedArtifacts(home).repository();
-    ownRepository = "export MAVEN_OPTS=-Dmaven.repo.local=" + repository;
+    ownRepository = "mvn() { command mvn '-Dmaven.repo.local=" + repository + "' \"$@\"; }";
     try (ReaderShell builder = new ReaderShell(home)) {
-      builder.run(List.of(ownRepository, "rm -r " + repository + "/io/synod",
+      builder.run(List.of(ownRepository, "rm -r '" + repository + "/io/synod'",
           "mkdir sources && cd sources",
           "tar -C " + Examples.root() + " --exclude target --exclude .git -c . | tar -x",
           "mvn install -DskipTests"));

@@ -26,6 +26,7 @@ class InstallationPageTest extends PageTest {
     assumeTrue(Files.exists(DEBIAN) && "root".equals(System.getProperty("user.name")),
         "run .ci/debian-image and this test as root");
     RedisBenchmark.assumeInstalled("podman");
+    RedisBenchmark.assumeInstalled("runc");
     try (ReaderShell builder = new ReaderShell(home)) {
       builder.run(Examples.root() + "/operations/build-packages");
     }
@@ -55,7 +56,7 @@ class InstallationPageTest extends PageTest {
   void systemdRunsThePackageAlsoWithCertificates() {
     // Without this capability systemd would ignore the restrictions of the unit.
     shell.run("podman run --detach --name machine --cap-add SYS_ADMIN --volume $PWD/target/packages"
-        + ":/packages --workdir /packages localhost/debian /sbin/init");
+        + ":/packages --workdir /packages --timeout 600 localhost/debian /sbin/init");
     shell.runUntil(MACHINE + "systemctl is-system-running --wait", "running");
     shell.run(List.of("./synod keys init", "./synod keys node n1",
         "./synod keys user --role write --password bob", "cp -r keys target/packages"));
@@ -85,8 +86,8 @@ class InstallationPageTest extends PageTest {
         "podman tag localhost/debian $(sed -n 's/^FROM //p' operations/Containerfile)",
         "export SYNOD_MEMBERS=n1@127.0.0.1:7371 SYNOD_LISTEN=127.0.0.1:7371"
             + " SYNOD_RESP_LISTEN=127.0.0.1:6371 SYNOD_ADMIN_LISTEN=127.0.0.1:8371"));
-    assertThat(shell.run(Section.CONTAINER.commands("run (.*)", "run --env 'SYNOD_*' $1 &",
-        "build", "build --network none --quiet",
+    assertThat(shell.run(Section.CONTAINER.commands("run (.*)",
+        "run --timeout 600 --env 'SYNOD_*' $1 &", "build", "build --network none --quiet",
         "registry.example.com", "--tls-verify=false 127.0.0.1:5000"))).contains("ready node=n1");
     assertThat(shell.run("redis-cli -p 6371 set greeting hello")).contains("OK");
     assertThat(shell.run("podman exec --latest ls /opt/synod/cache")).contains(".jsa.complete");

@@ -35,7 +35,8 @@ class ToolPagesTest extends PageTest {
     assertThat(directory.resolve("run.html")).isNotEmptyFile();
     assertThat(shell.run(Section.TRACE.commands())).containsPattern("(?m)^[\\d.]+ n\\d ");
     assertThat(shell.run(Section.SABOTAGE.commands("votes-forgotten", "$0; test \\$? = 1",
-        "1-200", "1-1 --sim-seconds 1; test \\$? -le 1"))).contains("DurableBeforeAnswer");
+        "1-200", "1-1 --sim-seconds 1; test \\$? -le 1")))
+        .containsPattern("vote-before-force.* multi-paxos .*DurableBeforeAnswer");
   }
 
   @Test
