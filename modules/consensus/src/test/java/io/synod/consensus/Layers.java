@@ -16,7 +16,8 @@ record Layers(
     AcceptorKind kind, Plugins.Quorum quorum,
     Function<NodeContext, ConfigurationSource> authority) {
   static final Layers MULTI_PAXOS = new Layers(
-      AcceptorKind.STABLE, new MajorityPlugin(), context -> new LogReconfigPlugin().create(context));
+      AcceptorKind.STABLE, new MajorityPlugin(),
+      context -> new LogReconfigPlugin().create(context));
 
   Function<Configuration, QuorumSystem> quorums() {
     return new Quorums(named -> quorum);

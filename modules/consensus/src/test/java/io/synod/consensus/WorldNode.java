@@ -51,7 +51,7 @@ final class WorldNode implements Effects {
     Layers layers = world.layers();
     NodeContext context = world.context(id, store, this);
     this.configurations = layers.authority().apply(context);
-    this.acceptor = new PaxosAcceptor(context, configurations, layers.durability());
+    this.acceptor = new PaxosAcceptor(context, configurations, layers.kind());
     this.register = new QuorumRegister(context, layers.quorums());
     this.proposer = new Proposer(new BallotGenerator(id, store, configurations), register,
         configurations, mode);
