@@ -71,11 +71,15 @@ final class DecidedLog {
   void append(InstanceId instance, Value value) {
     Invariant.check(
         instance.minus(decided()) == 1, "decision of %s after %s", instance, decided());
-    Chunk chunk = chunkFor(value);
-    int at = chunk.start(chunk.count);
-    if (value.size() <= LARGEST) {
-      System.arraycopy(value.bytes(), 0, chunk.bytes, at, value.size());
+    Chunk chunk;
+    if (value.size() > LARGEST) {
+      chunk = new Chunk(value.bytes()); // a copy could not be reused either
+      chunks.add(chunk);
+    } else {
+      chunk = chunkFor(value.size());
+      System.arraycopy(value.bytes(), 0, chunk.bytes, chunk.start(chunk.count), value.size());
     }
+    int at = chunk.start(chunk.count);
     if (chunk.count == chunk.ends.length) {
       chunk.ends = Arrays.copyOf(chunk.ends, 2 * chunk.count);
     }
@@ -87,19 +91,13 @@ final class DecidedLog {
   }
 
   /** Each chunk is larger than the one before, so that a short log takes little memory. */
-  private Chunk chunkFor(Value value) {
-    int length = value.size();
+  private Chunk chunkFor(int length) {
     Chunk newest = chunks.peekLast();
     if (newest != null && newest.fits(length)) {
       return newest;
     }
     int usual = newest == null ? SMALLEST : Math.min(LARGEST, 2 * newest.bytes.length);
-    Chunk next;
-    if (length > LARGEST) {
-      next = new Chunk(value.bytes()); // a copy could not be reused either
-    } else {
-      next = free.isEmpty() ? new Chunk(new byte[Math.max(length, usual)]) : free.pop();
-    }
+    Chunk next = free.isEmpty() ? new Chunk(new byte[Math.max(length, usual)]) : free.pop();
     chunks.add(next);
     return next;
   }
