@@ -105,8 +105,10 @@ class DamagedFilesTest {
   @Test
   void aDeletedRingIsCreatedAgain() throws Exception {
     Files.delete(ring(n2, n1));
-    n2.reaches(n1, 3); // perhaps through the old one, while nobody has noticed
-    Awaitility.await().until(() -> Files.exists(ring(n2, n1)));
+    Awaitility.await().until(() -> {
+      n2.send(n1.id(), new ReadIndex(3)); // may be lost with the old ring
+      return Files.exists(ring(n2, n1));
+    });
     n2.reaches(n1, 4);
     n1.reaches(n2, 5);
   }
