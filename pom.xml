@@ -95,32 +95,32 @@
     <!-- Properties, YAML and JSON configuration with includes and overrides. -->
     <commons-configuration.version>2.15.1</commons-configuration.version>
     <!-- Two of its users ask for different ones. -->
-    <commons-logging.version>1.3.6</commons-logging.version>
+    <commons-logging.version>1.4.0</commons-logging.version>
     <!-- Guice asks for 31.0.1, which has known vulnerabilities. -->
-    <guava.version>33.5.0-jre</guava.version>
+    <guava.version>33.8.0-jre</guava.version>
     <!-- Commons Configuration's reader for YAML and JSON. -->
     <snakeyaml.version>2.7</snakeyaml.version>
     <!-- The JSON line that every command can print. -->
-    <jackson.version>2.22.4</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <!-- Command line of the launcher. -->
     <picocli.version>4.7.7</picocli.version>
-    <!-- Lock-free queues, rings in shared memory, timer wheel and primitive-keyed maps on the hot path. -->
-    <agrona.version>2.6.0</agrona.version>
+    <!-- Rings in shared memory, and maps with primitive keys in the simulator. -->
+    <agrona.version>2.6.1</agrona.version>
     <!-- Draws the diagrams of simulated runs as .svg files, with the JavaScript that draws them in the browser. -->
     <rhino.version>1.9.2</rhino.version>
     <!-- The loop's multi-producer queue: its atomic variants need no opened JDK package in programs that embed a node. -->
-    <jctools.version>4.0.5</jctools.version>
+    <jctools.version>4.0.7</jctools.version>
     <!-- For applications with Spring Boot; in their starter only. -->
     <spring-boot.version>4.2.0</spring-boot.version>
     <!-- The journal of the storage rocksdb. -->
     <rocksdb.version>11.8.1</rocksdb.version>
     <!-- Databases as acceptors: embedded, and the driver of PostgreSQL. -->
-    <h2.version>2.3.232</h2.version>
-    <postgresql.version>42.7.13</postgresql.version>
+    <h2.version>2.6.260</h2.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <!-- Metrics for monitoring systems; the server offers them to Prometheus. -->
-    <micrometer.version>1.18.0</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <!-- Traces of commands, for programs that have the SDK or the agent of OpenTelemetry. -->
-    <opentelemetry.version>1.68.0</opentelemetry.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
     <!-- Creates certificates ('synod keys'). -->
     <bouncycastle.version>1.87</bouncycastle.version>
     <!-- Buckets as acceptors: signs requests, finds credentials, and repeats requests. -->
@@ -133,12 +133,12 @@
     <slf4j.version>2.0.20</slf4j.version>
 
     <junit.version>5.14.4</junit.version>
-    <bytebuddy.version>1.18.3</bytebuddy.version>
-    <mockito.version>5.24.0</mockito.version>
+    <bytebuddy.version>1.18.17</bytebuddy.version>
+    <mockito.version>5.25.0</mockito.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <awaitility.version>4.4.0</awaitility.version>
     <!-- Layer order and purity rules as tests. -->
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <!-- Real Redis clients against the RESP port. -->
     <jedis.version>8.0.2</jedis.version>
     <lettuce.version>7.9.0.RELEASE</lettuce.version>

@@ -35,7 +35,6 @@
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-security</artifactId></dependency>
     <!-- What the merged modules need. -->
     <dependency><groupId>com.esotericsoftware.kryo</groupId><artifactId>kryo5</artifactId></dependency>
-    <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
   </dependencies>
   <build>

@@ -21,7 +21,6 @@
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-retransmission</artifactId></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-replication</artifactId></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-reconfig</artifactId></dependency>
-    <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-quorum</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-register</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-consensus</artifactId><scope>test</scope></dependency>

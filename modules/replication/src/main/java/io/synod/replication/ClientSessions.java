@@ -4,8 +4,9 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReplicatedStateMachine.SessionListener;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import org.agrona.collections.Long2ObjectHashMap;
+import java.util.Map;
 
 /**
  * The sessions of the clients that are connected to this node, with their unfinished commands. If a
@@ -15,7 +16,7 @@ final class ClientSessions {
   private final SessionTable table;
   private final LeaderForwarder forwarder;
   private final PendingCommands.RetransmissionFactory retransmissions;
-  private final Long2ObjectHashMap<Attached> attached = new Long2ObjectHashMap<>();
+  private final Map<Long, Attached> attached = new LinkedHashMap<>();
   private final List<Attached> inOrder = new ArrayList<>();
   private final int maxWaiting;
   private final long maxWaitingBytes;

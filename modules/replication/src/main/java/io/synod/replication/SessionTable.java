@@ -9,9 +9,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
-import org.agrona.collections.Long2ObjectHashMap;
 
 /**
  * All sessions; a part of the replicated state and of snapshots. Their numbers are random, so that
@@ -30,7 +31,7 @@ final class SessionTable {
   private static final long SWEEP_MILLIS = 1_000;
 
   private final TreeMap<Long, Session> inOrder = new TreeMap<>();
-  private final Long2ObjectHashMap<Session> byNumber = new Long2ObjectHashMap<>();
+  private final Map<Long, Session> byNumber = new LinkedHashMap<>();
   private ResultCache answers = new ResultCache();
   /** The last instance in which a session was closed. */
   private InstanceId closed = InstanceId.NONE;

@@ -37,7 +37,6 @@ class LoopTimersTest {
     assertThat(timers.fire()).isZero();
   }
 
-  /** All within one tick, in which the timer wheel reuses the numbers of due timers. */
   @Test
   void aTimerMayCancelAnotherThatIsDue() {
     List<Timers.Timer> second = new ArrayList<>();
