@@ -98,7 +98,7 @@ class SabotageTest {
       made-below-registered         1 ERA
       read-quorum-confirms         13 CLIENT
       nf-plus-one-at-once           2 CONSENSUS
-      not-started-over              2 LIVENESS
+      not-started-over              2 CONSENSUS
       recovered-answers             1 ERA
       disk-unread                   1 CONSENSUS
       disk-votes-unread             1 CONSENSUS
