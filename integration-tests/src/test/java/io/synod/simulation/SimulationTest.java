@@ -139,6 +139,12 @@ class SimulationTest {
     assertThat(shortRun("crash-stop", 5_000_384).reconfigure(true).run().violations()).isEmpty();
   }
 
+  /** Before its first 1c, the auxiliary has promised a higher ballot to a member that leaves. */
+  @Test
+  void aNewAuxiliaryTellsTheLeaderOfAHigherPromise() {
+    assertThat(shortRun("cheap-paxos", 5_001_216).reconfigure(true).run().violations()).isEmpty();
+  }
+
   /** The cluster changes to flexible quorums, and two leaders read from disjoint acceptors. */
   @Test
   void theOraclesAllowDisjointReadQuorumsInALaterEra() {

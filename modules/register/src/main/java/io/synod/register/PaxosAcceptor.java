@@ -170,9 +170,11 @@ public final class PaxosAcceptor implements LocalAcceptor {
 
   /**
    * A store that has no vote yet does not answer, so that it does not disturb the current leader.
+   * A new member, above all an auxiliary, has its vote before it stores its first 1c.
    */
   private void refuse(NodeId from, Ballot late) {
-    if (firstStore || isVoter()) {
+    if (firstStore || isVoter()
+        || configurations.known(configurations.active()).filter(this::names).isPresent()) {
       context.effects().sendNow(from, new Nack(late, incarnation(), promised));
     }
   }
