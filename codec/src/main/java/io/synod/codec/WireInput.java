@@ -24,6 +24,7 @@ import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -123,7 +124,12 @@ final class WireInput extends Input {
 
   byte[] bytes() {
     int length = elements(1);
-    return length == 0 ? EMPTY : readBytes(length);
+    if (length == 0) {
+      return EMPTY;
+    }
+    int from = position();
+    setPosition(from + length);
+    return Arrays.copyOfRange(getBuffer(), from, from + length); // writes no zeros first
   }
 
   String text() {

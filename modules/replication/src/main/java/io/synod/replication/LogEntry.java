@@ -41,8 +41,9 @@ public final class LogEntry {
 
   public static byte[] command(long session, long sequence, long answered, byte[] payload) {
     byte[] entry = new byte[COMMAND_HEADER + payload.length];
-    ByteBuffer out = ByteBuffer.wrap(entry).put(COMMAND);
-    out.putLong(session).putLong(sequence).putLong(answered).put(payload);
+    // Directly after the allocation, so that the JVM does not fill the array with zeros first.
+    System.arraycopy(payload, 0, entry, COMMAND_HEADER, payload.length);
+    ByteBuffer.wrap(entry).put(COMMAND).putLong(session).putLong(sequence).putLong(answered);
     return entry;
   }
 
