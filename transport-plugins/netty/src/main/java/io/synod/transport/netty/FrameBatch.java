@@ -37,15 +37,12 @@ final class FrameBatch {
     size += length + Integer.BYTES;
   }
 
-  /**
-   * Adds a complete frame, including its length, that other batches send, too; takes over one
-   * reference.
-   */
-  void addShared(ByteBuf frame) {
+  /** Adds the next piece of a frame that other batches send, too; takes over one reference. */
+  void addShared(ByteBuf piece) {
     // With TLS, a buffer that could be written would get the next frames of one receiver appended.
-    buffers.add(frame.asReadOnly());
+    buffers.add(piece.asReadOnly());
     tail = null;
-    size += frame.readableBytes();
+    size += piece.readableBytes();
   }
 
   /** Writes and flushes all frames; the future completes with the last one. */
