@@ -14,6 +14,16 @@ import java.util.Optional;
  */
 public interface Transport extends AutoCloseable {
   /**
+   * Asks the transport to serve the peers on the calling thread, which is the loop. Called at most
+   * once, before all other methods. If the result is present, messages of peers travel only while
+   * this thread polls or flushes, and only this thread calls {@link #close}. If it is empty, or if
+   * this method is not called, the transport uses its own threads.
+   */
+  default Optional<Poller> poller() {
+    return Optional.empty();
+  }
+
+  /**
    * Binds and starts to receive; blocks until bound. The message of an exception names the address,
    * for example if the port is in use.
    */
@@ -58,7 +68,8 @@ public interface Transport extends AutoCloseable {
   void close();
 
   /**
-   * Receives messages of peers; called on threads of the transport, in order for each connection.
+   * Receives messages of peers, in order for each connection; called on threads of the transport,
+   * or in {@link Poller#poll}.
    */
   interface PeerReceiver {
     /** Must not block: it only puts the message into the queue of the loop. */

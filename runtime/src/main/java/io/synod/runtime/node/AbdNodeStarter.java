@@ -113,7 +113,7 @@ public final class AbdNodeStarter {
       booted.complete(null);
     };
     shutdown.keepProcessAlive();
-    loop.start(turn(registers, output.effects()), boot, shutdown::ended);
+    loop.start(turn(registers, output.effects()), transport, boot, shutdown::ended);
     NodeStarter.await(booted, shutdown);
     callbacks.watchdog().add(loop);
     return new AbdNodeHandle(self, loop, registers, requests, shutdown);

@@ -4,6 +4,7 @@ import io.synod.api.effect.MessageHandler;
 import io.synod.api.message.Message;
 import io.synod.api.model.NodeId;
 import io.synod.api.storage.StorageException;
+import io.synod.api.transport.Poller;
 import io.synod.api.transport.Transport;
 import io.synod.callbacks.Watchdog;
 import java.lang.invoke.VarHandle;
@@ -20,8 +21,9 @@ import org.slf4j.LoggerFactory;
 /**
  * The thread that runs all algorithms of a node, and its queue, the only way for input. A turn
  * takes the tasks that have arrived (up to a limit), runs the timers that are due, delivers
- * messages of the node to itself, then passes the results to disk and network. While the loop is
- * busy, adding a task costs no system call.
+ * messages of the node to itself, then passes the results to disk and network. Between two turns
+ * the loop polls the network, if the transport allows that, and sleeps if there is nothing to do.
+ * While the loop is busy, adding a task costs no system call.
  *
  * <p>Any exception on the loop ends it: nothing of that turn reaches disk, network or callers.
  *
@@ -67,6 +69,7 @@ final class EventLoop implements Watchdog.Work {
   private volatile boolean ended;
   /** The thread whose tasks do not wake the loop; usually null. */
   private volatile Thread collector;
+  private volatile Poller poller = new Parking();
   private Turn turn;
   private Consumer<Optional<Throwable>> onEnd;
 
@@ -80,11 +83,14 @@ final class EventLoop implements Watchdog.Work {
   /**
    * Starts the thread; {@code boot} is its first task.
    *
+   * @param transport is not started yet; the loop polls it, if it allows that
    * @param whenEnded runs last on the thread, with the exception that ended it, if there was one
    */
-  void start(Turn turns, LoopTask boot, Consumer<Optional<Throwable>> whenEnded) {
+  void start(
+      Turn turns, Transport transport, LoopTask boot, Consumer<Optional<Throwable>> whenEnded) {
     this.turn = turns;
     this.onEnd = whenEnded;
+    queue.offer(() -> transport.poller().ifPresent(its -> poller = its));
     queue.offer(boot);
     thread.start();
   }
@@ -220,7 +226,7 @@ final class EventLoop implements Watchdog.Work {
   private void unpark() {
     VarHandle.fullFence();
     if (parked.get() && parked.compareAndSet(true, false)) {
-      LockSupport.unpark(thread);
+      poller.wakeUp();
     }
   }
 
@@ -228,9 +234,8 @@ final class EventLoop implements Watchdog.Work {
     Optional<Throwable> failure = Optional.empty();
     try {
       while (!stopping) {
-        if (!turn()) {
-          idle();
-        }
+        turn();
+        awaitWork();
       }
     } catch (Throwable e) {
       failure = Optional.of(e);
@@ -240,14 +245,11 @@ final class EventLoop implements Watchdog.Work {
     onEnd.accept(failure);
   }
 
-  private boolean turn() throws StorageException {
+  private void turn() throws StorageException {
     turns.lazySet(turns.get() + 1);
-    int done = runTasks() + timers.fire();
-    if (done == 0 && !turn.pending()) {
-      return false;
+    if (runTasks() + timers.fire() > 0 || turn.pending()) {
+      turn.end();
     }
-    turn.end();
-    return true;
   }
 
   private int runTasks() throws StorageException {
@@ -277,7 +279,7 @@ final class EventLoop implements Watchdog.Work {
     }
   }
 
-  private void idle() {
+  private void awaitWork() {
     forgetInterrupt();
     if (spinNanos > 0 && spinFindsWork()) {
       return;
@@ -285,26 +287,24 @@ final class EventLoop implements Watchdog.Work {
     long longest = collecting.get() > 0 ? COLLECT_NANOS : LoopTimers.NEVER;
     parked.set(true);
     VarHandle.fullFence();
-    if (queue.isEmpty() && !stopping) {
-      long wait = Math.min(longest, timers.untilNext());
-      if (wait == LoopTimers.NEVER) {
-        LockSupport.park(this);
-      } else if (wait > 0) {
-        LockSupport.parkNanos(this, wait);
-      }
-    }
+    poller.poll(hasWork() ? 0 : Math.min(longest, timers.untilNext()));
     parked.set(false);
+  }
+
+  private boolean hasWork() {
+    return !queue.isEmpty() || turn.pending() || stopping;
   }
 
   private boolean spinFindsWork() {
     long start = System.nanoTime();
-    while (queue.isEmpty() && !stopping && timers.untilNext() > 0) {
-      if (System.nanoTime() - start > spinNanos) {
-        return false;
+    do {
+      poller.poll(0);
+      if (hasWork() || timers.untilNext() == 0) {
+        return true;
       }
       Thread.onSpinWait();
-    }
-    return true;
+    } while (System.nanoTime() - start <= spinNanos);
+    return false;
   }
 
   /**
@@ -316,6 +316,19 @@ final class EventLoop implements Watchdog.Work {
       for (LoopTask task = queue.poll(); task != null; task = queue.poll()) {
         task.abandoned();
       }
+    }
+  }
+
+  /** Waits without a network. */
+  private final class Parking implements Poller {
+    @Override
+    public void poll(long waitNanos) {
+      LockSupport.parkNanos(this, waitNanos);
+    }
+
+    @Override
+    public void wakeUp() {
+      LockSupport.unpark(thread);
     }
   }
 

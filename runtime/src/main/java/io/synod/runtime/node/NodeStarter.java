@@ -142,7 +142,7 @@ public final class NodeStarter {
     shutdown.keepProcessAlive();
     callbacks.watchdog().add(loop);
     loop.start(new NodeTurn(core, environment.output().effects(), clients, notifier, completions),
-        startupTask, shutdown::ended);
+        assembled.transport(), startupTask, shutdown::ended);
     await(startupTask.done(), shutdown);
     return new NodeHandle(config, loop, core, requests, shutdown, notifier, environment.snapshots(),
         new NodeMembership.MembershipServices(

@@ -188,7 +188,7 @@ class EventLoopTest {
             end.run();
           }
         },
-        () -> {}, ended::complete);
+        new TracingTransport(trace), () -> {}, ended::complete);
   }
 
   private interface EventLoopTurnEnd {

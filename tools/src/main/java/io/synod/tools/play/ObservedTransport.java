@@ -10,6 +10,7 @@ import io.synod.api.transport.ClientReceiver;
 import io.synod.api.transport.ClientTransport;
 import io.synod.api.transport.MessageCodec;
 import io.synod.api.transport.PeerAddress;
+import io.synod.api.transport.Poller;
 import io.synod.api.transport.Transport;
 import io.synod.api.transport.TransportException;
 import java.util.ArrayList;
@@ -56,6 +57,11 @@ record ObservedTransport(Plugins.TransportPlugin inner, ObservedNodes nodes)
   private record Links(Transport inner, NodeId self, ObservedNodes nodes) implements Transport {
     private boolean works(NodeId peer) {
       return !nodes.disturbances().isCutOff(self) && !nodes.disturbances().isCutOff(peer);
+    }
+
+    @Override
+    public Optional<Poller> poller() {
+      return inner.poller();
     }
 
     @Override

@@ -20,14 +20,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * A transport under test that records everything it reports. The thread of the test takes the role
- * of the node's loop.
+ * A transport under test that records everything it reports. Each method waits until a thread
+ * in the role of the node's loop has called the transport.
  */
 public final class TransportNode implements AutoCloseable {
   /** The time limit for everything that a test waits for. */
@@ -40,6 +41,7 @@ public final class TransportNode implements AutoCloseable {
 
   private final NodeId id;
   private final Transport transport;
+  private final TransportLoop loop;
   private final Map<NodeId, PeerAddress> peers = new LinkedHashMap<>();
   private final BlockingQueue<Received> received = new LinkedBlockingQueue<>();
   private final BlockingDeque<String> lines = new LinkedBlockingDeque<>();
@@ -68,6 +70,7 @@ public final class TransportNode implements AutoCloseable {
             lines.add(INFO + line);
           }
         });
+    loop = new TransportLoop(transport);
   }
 
   /** Starts the node side of a transport, without peers. */
@@ -76,9 +79,13 @@ public final class TransportNode implements AutoCloseable {
       Settings settings) throws TransportException {
     TransportNode node = new TransportNode(plugin, cluster, name, listen, settings);
     try {
-      node.transport.start((from, m) -> node.received.add(new Received(from, m)), node.clients);
-    } catch (TransportException e) {
+      node.loop.run(() -> node.transport.start(
+          (from, m) -> node.received.add(new Received(from, m)), node.clients));
+    } catch (CompletionException e) {
       node.close();
+      if (e.getCause() instanceof TransportException cause) {
+        throw cause;
+      }
       throw e;
     }
     return node;
@@ -102,28 +109,28 @@ public final class TransportNode implements AutoCloseable {
   /** Makes {@code peer} a peer at {@code address}. */
   public void knows(NodeId peer, PeerAddress address) {
     peers.put(peer, address);
-    transport.peers(peers);
+    loop.run(() -> transport.peers(peers));
   }
 
   /** Removes a peer. */
   public void forgets(NodeId peer) {
     peers.remove(peer);
-    transport.peers(peers);
+    loop.run(() -> transport.peers(peers));
   }
 
   /** Sets whether nodes that are not peers may send. */
   public void listensToAll(boolean all) {
-    transport.listenToAll(all);
+    loop.run(() -> transport.listenToAll(all));
   }
 
   /** Queues without flushing. */
   public void queue(NodeId to, Message message) {
-    transport.send(to, message);
+    loop.run(() -> transport.send(to, message));
   }
 
   /** Ends the turn. */
   public void flush() {
-    transport.flush();
+    loop.run(transport::flush);
   }
 
   /** Sends one message in a turn of its own. */
@@ -220,7 +227,7 @@ public final class TransportNode implements AutoCloseable {
 
   @Override
   public void close() {
-    transport.close();
+    loop.close();
   }
 
   private static final class ClientRecorder implements ClientReceiver {

@@ -8,9 +8,11 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.FastThreadLocalThread;
+import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import io.synod.api.transport.MessageCodec;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +28,7 @@ final class EventLoops implements AutoCloseable {
   private final Map<EventLoop, MessageCodec> codecs = new ConcurrentHashMap<>();
   private final ChannelGroup channels =
       new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
+  private volatile Optional<PolledEventLoop> polled = Optional.empty();
 
   EventLoops(String name, int threads, Supplier<MessageCodec> makeCodec) {
     this.makeCodec = makeCodec;
@@ -50,6 +53,21 @@ final class EventLoops implements AutoCloseable {
     return group.next();
   }
 
+  /** Adds an event loop that the calling thread runs. That thread must call {@link #close}. */
+  PolledEventLoop addPolled() {
+    polled = Optional.of(new PolledEventLoop());
+    return polled.get();
+  }
+
+  /** Moves a channel to the event loop of {@link #addPolled}, if there is one. */
+  void moveToPolled(Channel channel) {
+    polled.ifPresent((EventLoop loop) -> channel.deregister().addListener(done -> {
+      if (channel.isActive()) {
+        loop.register(channel);
+      }
+    }));
+  }
+
   MessageCodec codecOf(EventLoop loop) {
     return codecs.computeIfAbsent(loop, l -> makeCodec.get());
   }
@@ -72,12 +90,14 @@ final class EventLoops implements AutoCloseable {
     for (EventExecutor loop : group) {
       inside |= loop.inEventLoop();
     }
-    if (inside) {
-      channels.close();
-      group.shutdownGracefully(0, LEAVING_SECONDS, TimeUnit.SECONDS);
-    } else {
-      channels.close().awaitUninterruptibly();
-      group.shutdownGracefully(0, LEAVING_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly();
+    Future<?> closing = channels.close();
+    polled.ifPresent(loop -> loop.end(LEAVING_SECONDS));
+    if (!inside) {
+      closing.awaitUninterruptibly(LEAVING_SECONDS, TimeUnit.SECONDS);
+    }
+    Future<?> ending = group.shutdownGracefully(0, LEAVING_SECONDS, TimeUnit.SECONDS);
+    if (!inside) {
+      ending.awaitUninterruptibly();
     }
   }
 }

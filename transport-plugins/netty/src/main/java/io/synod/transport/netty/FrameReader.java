@@ -3,11 +3,11 @@ package io.synod.transport.netty;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.DecoderException;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 
@@ -20,12 +20,14 @@ import javax.net.ssl.SSLException;
  * would have to wait behind all messages queued on a slow connection, so the connection would look
  * silent.
  */
-abstract class FrameReader extends ByteToMessageDecoder {
+abstract class FrameReader extends ChannelInboundHandlerAdapter {
   private static final int SHOWN = 16;
   private static final ByteBuf HEARTBEAT =
       Unpooled.unreleasableBuffer(Unpooled.buffer(4, 4).writeInt(0)).asReadOnly();
 
   private final NettyLimits limits;
+  /** The beginning of a frame; on the heap, where the codec reads it without another copy. */
+  private ByteBuf partial = Unpooled.buffer(0);
   private boolean shaken;
   private boolean done;
   private boolean heard;
@@ -52,6 +54,27 @@ abstract class FrameReader extends ByteToMessageDecoder {
   /** Accepts large frames from now on, and checks for silence. */
   final void shaken(ChannelHandlerContext ctx) {
     shaken = true;
+    watchForSilence(ctx);
+  }
+
+  /** The timer moves with the channel to another event loop. */
+  @Override
+  public void channelRegistered(ChannelHandlerContext ctx) throws Exception {
+    if (shaken) {
+      watchForSilence(ctx);
+    }
+    super.channelRegistered(ctx);
+  }
+
+  @Override
+  public void channelUnregistered(ChannelHandlerContext ctx) throws Exception {
+    if (watch != null) {
+      watch.cancel(false);
+    }
+    super.channelUnregistered(ctx);
+  }
+
+  private void watchForSilence(ChannelHandlerContext ctx) {
     watch.cancel(false);
     watch = ctx.executor().scheduleWithFixedDelay(
         () -> watch(ctx), limits.pingMillis(), limits.pingMillis(), TimeUnit.MILLISECONDS);
@@ -68,36 +91,56 @@ abstract class FrameReader extends ByteToMessageDecoder {
   @Override
   public void channelInactive(ChannelHandlerContext ctx) throws Exception {
     done = true;
-    if (watch != null) {
-      watch.cancel(false);
-    }
     super.channelInactive(ctx);
   }
 
   @Override
-  public void channelRead(ChannelHandlerContext ctx, Object message) throws Exception {
+  public void channelRead(ChannelHandlerContext ctx, Object message) {
     heard = true;
-    super.channelRead(ctx, message);
+    ByteBuf in = (ByteBuf) message;
+    try {
+      while (!done && in.isReadable()) {
+        read(ctx, in);
+      }
+      holds(ctx, done ? 0 : partial.readableBytes());
+    } catch (Exception e) {
+      throw new DecoderException(e);
+    } finally {
+      in.release();
+    }
   }
 
-  @Override
-  protected final void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out)
-      throws Exception {
-    while (!done && in.readableBytes() >= Integer.BYTES) {
-      int length = in.getInt(in.readerIndex());
-      if (length < 0 || length > (shaken ? limits.maxFrame() : Handshake.MAX_FRAME)) {
-        end(ctx, tooLong(length, in));
-      } else if (in.readableBytes() - Integer.BYTES < length) {
-        break;
-      } else {
-        in.skipBytes(Integer.BYTES);
-        take(ctx, in, length);
-      }
+  /** Reads at most to the end of the next frame. */
+  private void read(ChannelHandlerContext ctx, ByteBuf in) throws Exception {
+    ByteBuf frame = in;
+    if (partial.isReadable() || isValid(in) && missing(in) > 0) {
+      frame = partial.writeBytes(in, Math.min(in.readableBytes(), missing(partial)));
     }
-    if (done) {
-      in.skipBytes(in.readableBytes());
+    if (!isValid(frame)) {
+      end(ctx, tooLong(length(frame), frame));
+    } else if (missing(frame) <= 0) {
+      take(ctx, frame, frame.readInt());
+      partial = partial.capacity() > keptBytes() ? Unpooled.buffer(0) : partial.clear();
     }
-    holds(ctx, in.readableBytes());
+  }
+
+  private static int length(ByteBuf frame) {
+    return frame.readableBytes() < Integer.BYTES ? 0 : frame.getInt(frame.readerIndex());
+  }
+
+  private boolean isValid(ByteBuf frame) {
+    int length = length(frame);
+    return length >= 0 && length <= (shaken ? limits.maxFrame() : Handshake.MAX_FRAME);
+  }
+
+  /** How many bytes a valid frame lacks, as far as they are known. */
+  private static int missing(ByteBuf frame) {
+    return Integer.BYTES + length(frame) - frame.readableBytes();
+  }
+
+  /** How much memory the connection may keep for the next frame that arrives in parts. */
+  int keptBytes() {
+    return 0;
   }
 
   /** Called when this many bytes of an incomplete frame have arrived. */

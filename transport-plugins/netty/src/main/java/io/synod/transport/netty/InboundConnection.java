@@ -18,18 +18,28 @@ import java.util.Optional;
  * a client.
  */
 final class InboundConnection extends FrameReader {
+  /** Enough for the usual messages with values. */
+  private static final int KEPT_FOR_PEER = 4 << 20;
+
   private final InboundConnections inboundConnections;
-  private final MessageCodec codec;
+  private final EventLoops loops;
+  private MessageCodec codec;
   private boolean counted;
   private NodeId peer;
   private ClientChannel client;
   private boolean reader;
   private int unfinished;
 
-  InboundConnection(InboundConnections inboundConnections, MessageCodec codec) {
+  InboundConnection(InboundConnections inboundConnections, EventLoops loops) {
     super(inboundConnections.limits());
     this.inboundConnections = inboundConnections;
-    this.codec = codec;
+    this.loops = loops;
+  }
+
+  @Override
+  public void channelRegistered(ChannelHandlerContext ctx) throws Exception {
+    codec = loops.codecOf(ctx.channel().eventLoop());
+    super.channelRegistered(ctx);
   }
 
   @Override
@@ -81,6 +91,12 @@ final class InboundConnection extends FrameReader {
     }
   }
 
+  /** Only for peers, because there may be thousands of clients. */
+  @Override
+  int keptBytes() {
+    return peer == null ? 0 : KEPT_FOR_PEER;
+  }
+
   private void greet(ChannelHandlerContext ctx, Handshake.Hello hello) {
     Optional<List<Identity>> caller = Optional.ofNullable(ctx.pipeline().get(SslHandler.class))
         .map(tls -> Identity.ofPeer(tls.engine().getSession()));
@@ -101,6 +117,7 @@ final class InboundConnection extends FrameReader {
     } else {
       peer = NodeId.of(hello.id());
       inboundConnections.peerIn(peer, ctx.channel());
+      loops.moveToPolled(ctx.channel());
     }
   }
 

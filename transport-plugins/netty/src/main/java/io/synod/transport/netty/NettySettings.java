@@ -12,7 +12,9 @@ public final class NettySettings {
   private static final long GB = 1024L * MB;
 
   static final Setting<Integer> THREADS = Setting.integer(
-      "synod.transport.netty.threads", 1, 1, 64, "threads for the sockets of one node");
+      "synod.transport.netty.threads", 1, 1, 64,
+      "threads for the sockets of one node; with 1, on Linux, the event loop serves the sockets of"
+          + " peers itself, which has the lowest latency");
   static final Setting<Integer> MAX_CONNECTIONS = Setting.integer(
       "synod.transport.max-connections", 4096, 1, 1_000_000,
       "maximum number of client connections of a node; the same number may be in their handshake");

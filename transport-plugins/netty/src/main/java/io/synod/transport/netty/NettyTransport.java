@@ -15,6 +15,7 @@ import io.synod.api.plugin.Settings;
 import io.synod.api.transport.ClientReceiver;
 import io.synod.api.transport.MessageCodec;
 import io.synod.api.transport.PeerAddress;
+import io.synod.api.transport.Poller;
 import io.synod.api.transport.Transport;
 import io.synod.api.transport.TransportException;
 import io.synod.security.Keys;
@@ -31,9 +32,10 @@ import java.util.stream.Collectors;
 
 /**
  * The node side of the transport {@code netty}. The node's loop encodes and queues messages. One
- * task per turn passes all queues to the event loop that owns the outbound connections.
- * {@link #close} may be called on any thread except those of the transport; calls after it do
- * nothing.
+ * task per turn passes all queues to the event loop that owns the outbound connections. After
+ * {@link #poller}, that event loop runs on the node's loop, and also gets the inbound connections
+ * of peers after their handshake. Clients always stay on the threads of the transport.
+ * {@link #close} must not be called on those threads; calls after it do nothing.
  */
 final class NettyTransport implements Transport {
   private static final int BACKLOG = 1024;
@@ -45,10 +47,11 @@ final class NettyTransport implements Transport {
   private final EventLoops loops;
   private final AddressResolver resolver;
   private final NettyConnector connector;
-  private final EventLoop outbound;
+  private final int threads;
   private final BatchEncoder encoder;
   private final Map<NodeId, PeerQueue> outboxes = new LinkedHashMap<>();
   private final List<PeerQueue> dirty = new ArrayList<>();
+  private volatile EventLoop outbound;
   private volatile Set<String> known = Set.of();
   private volatile InboundConnections inboundConnections;
   private volatile PeerAddress listening;
@@ -61,13 +64,24 @@ final class NettyTransport implements Transport {
     this.limits = NettyLimits.of(settings);
     this.keys = Keys.of(settings);
     this.log = new RateLimitedLog(log);
-    String threads = "synod-net-" + endpoint.self();
-    this.loops = new EventLoops(threads, settings.get(NettySettings.THREADS), codecs);
-    this.resolver = new AddressResolver(threads + "-names");
+    this.threads = settings.get(NettySettings.THREADS);
+    String name = "synod-net-" + endpoint.self();
+    this.loops = new EventLoops(name, threads, codecs);
+    this.resolver = new AddressResolver(name + "-names");
     this.connector = new NettyConnector(loops, resolver, limits, keys);
     this.outbound = loops.any();
     this.encoder = new BatchEncoder(codecs.get(), ByteBufAllocator.DEFAULT);
     this.listening = endpoint.listen();
+  }
+
+  @Override
+  public Optional<Poller> poller() {
+    if (threads > 1 || !Sockets.waitsPrecisely()) {
+      return Optional.empty();
+    }
+    PolledEventLoop polled = loops.addPolled();
+    outbound = polled;
+    return Optional.of(polled);
   }
 
   @Override
@@ -85,8 +99,7 @@ final class NettyTransport implements Transport {
             loops.opened(channel);
             keys.ifPresent(own -> channel.pipeline().addLast(
                 new SslHandler(own.server(), own.handshakes())));
-            channel.pipeline().addLast(
-                new InboundConnection(opening, loops.codecOf(channel.eventLoop())));
+            channel.pipeline().addLast(new InboundConnection(opening, loops));
           }
         });
     PeerAddress wanted = endpoint.listen();
@@ -168,10 +181,9 @@ final class NettyTransport implements Transport {
     if (dirty.isEmpty()) {
       return;
     }
-    FlushTask flush = new FlushTask(dirty);
-    dirty.clear();
-    if (!onLoop(flush)) {
-      flush.release();
+    takeQueued().run();
+    if (outbound instanceof PolledEventLoop polled) {
+      polled.runNonBlockingTasks(0); // after prepared messages that were released before
     }
   }
 
@@ -181,13 +193,18 @@ final class NettyTransport implements Transport {
       send(receivers.get(i), messages.get(i));
     }
     encoder.forget();
+    return Optional.of(takeQueued());
+  }
+
+  /** Empties the queues. The result passes their messages to the connections, on any thread. */
+  private Runnable takeQueued() {
     FlushTask flush = new FlushTask(dirty);
     dirty.clear();
-    return Optional.of(() -> {
+    return () -> {
       if (!onLoop(flush)) {
         flush.release();
       }
-    });
+    };
   }
 
   private boolean onLoop(Runnable task) {

@@ -20,6 +20,11 @@ final class Sockets {
 
   private Sockets() {}
 
+  /** The JDK's selector waits for whole milliseconds, which is too long for a node's timers. */
+  static boolean waitsPrecisely() {
+    return EPOLL;
+  }
+
   static IoHandlerFactory handler() {
     return EPOLL ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
   }

@@ -1,0 +1,70 @@
+package io.synod.transport.netty;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.synod.api.message.ReplicationMessage.ReadIndex;
+import io.synod.api.model.Incarnation;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.Plugins;
+import io.synod.api.plugin.Settings;
+import io.synod.api.transport.Poller;
+import io.synod.api.transport.Transport;
+import io.synod.codec.KryoCodec;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The same properties with the default of one thread, where the loop serves the peers. */
+class PolledNettyTransportTest extends NettyTransportTest {
+  private static final NodeId SELF = NodeId.of("n3");
+
+  @Override
+  protected Settings settings() {
+    return super.settings().with(NettySettings.THREADS, 1);
+  }
+
+  private Transport transport(Settings settings) {
+    assumeTrue(Sockets.waitsPrecisely(), "only epoll is polled");
+    return plugin().node(new Plugins.LocalEndpoint("c", SELF, new Incarnation(3), ANYWHERE),
+        KryoCodec::new, settings, line -> { });
+  }
+
+  @Test
+  @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void messagesOfPeersArriveOnTheThreadThatPolls() throws Exception {
+    Queue<Thread> receivers = new ConcurrentLinkedQueue<>();
+    try (Transport transport = transport(settings())) {
+      Poller poller = transport.poller().orElseThrow();
+      transport.start((from, message) -> receivers.add(Thread.currentThread()), null);
+      transport.peers(Map.of(n1().id(), n1().address()));
+      n1().knows(SELF, transport.listening());
+
+      // The first messages may arrive together with the handshake, before the connection moves.
+      while (!receivers.contains(Thread.currentThread())) {
+        n1().send(SELF, new ReadIndex(1));
+        poller.poll(TimeUnit.MILLISECONDS.toNanos(10));
+      }
+    }
+  }
+
+  @Test
+  @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void aWakeUpBeforeThePollIsNotLost() {
+    try (Transport transport = transport(settings())) {
+      Poller poller = transport.poller().orElseThrow();
+      poller.wakeUp();
+      poller.poll(Long.MAX_VALUE);
+    }
+  }
+
+  @Test
+  void severalThreadsServeThePeersThemselves() {
+    try (Transport transport = transport(super.settings())) {
+      assertThat(transport.poller()).isEmpty();
+    }
+  }
+}
