@@ -8,6 +8,7 @@ import io.synod.api.message.Message;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.transport.MessageCodec;
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /**
  * The codec of all transports and stores: writes the number of the type, then its fields. An
@@ -58,6 +59,16 @@ public final class KryoCodec implements MessageCodec {
   @Override
   public ByteBuffer encodeRecord(DurableRecord record) {
     return write(record);
+  }
+
+  /**
+   * The bytes of {@link #encodeRecord} in parts, which refer to large values instead of copying
+   * them. The parts are valid until the next call on this codec, and must not be changed.
+   */
+  public List<ByteBuffer> encodeRecordInParts(DurableRecord record) {
+    out.beginParts();
+    kryo.writeClassAndObject(out, record);
+    return out.writtenParts();
   }
 
   @Override

@@ -19,6 +19,7 @@ import io.synod.api.model.Vote;
 import io.synod.api.replication.Outcome;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +35,14 @@ final class WireOutput extends Output {
   /** A buffer that is larger than this after a large message is replaced. */
   private static final int KEPT = 8 * 1024 * 1024;
 
+  /** From this size on, a separate part is cheaper than a copy. */
+  private static final int PART = 4 * 1024;
+
   private ByteBuffer view;
+  /** The finished parts; null if everything is written into the buffer. */
+  private List<ByteBuffer> parts;
+  /** Where the unfinished part begins in the buffer. */
+  private int partStart;
 
   WireOutput() {
     super(INITIAL, -1);
@@ -47,6 +55,29 @@ final class WireOutput extends Output {
       setBuffer(new byte[INITIAL], -1);
     }
     setPosition(0);
+    parts = null;
+  }
+
+  /** As {@link #begin}, but large arrays are not copied: see {@link #writtenParts}. */
+  void beginParts() {
+    begin();
+    parts = new ArrayList<>(2);
+    partStart = 0;
+  }
+
+  /** Everything written since {@link #beginParts}: pieces of the buffer, and the large arrays. */
+  List<ByteBuffer> writtenParts() {
+    finishPart();
+    List<ByteBuffer> all = parts;
+    parts = null;
+    return all;
+  }
+
+  private void finishPart() {
+    if (partStart < position()) {
+      parts.add(ByteBuffer.wrap(getBuffer(), partStart, position() - partStart));
+      partStart = position();
+    }
   }
 
   /** Everything written since {@link #begin}; not a copy. */
@@ -80,7 +111,12 @@ final class WireOutput extends Output {
 
   void bytes(byte[] value) {
     writeVarInt(value.length, true);
-    writeBytes(value, 0, value.length);
+    if (parts != null && value.length >= PART) {
+      finishPart();
+      parts.add(ByteBuffer.wrap(value));
+    } else {
+      writeBytes(value, 0, value.length);
+    }
   }
 
   void text(String value) {

@@ -16,9 +16,12 @@ import io.synod.api.model.ConsensusMode;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
+import io.synod.api.model.Value;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.storage.DurableRecord;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -46,6 +49,25 @@ class RoundTripTest {
     for (DurableRecord record : Samples.records()) {
       same(codec.decodeRecord(codec.encodeRecord(record)), record);
     }
+  }
+
+  @Test
+  void aRecordInPartsHasTheSameBytesAndCopiesNoLargeValue() {
+    byte[] large = new byte[100_000];
+    Value small = Value.of(new byte[1_000]);
+    List<Value> values = new ArrayList<>(Collections.nCopies(40, small)); // the buffer grows
+    values.add(1, Value.of(large));
+    values.add(Value.of(large));
+    DurableRecord record = new DurableRecord.Voted(Samples.BALLOT, Samples.AT, values);
+    ByteBuffer whole = new KryoCodec().encodeRecord(record);
+
+    List<ByteBuffer> parts = codec.encodeRecordInParts(record);
+
+    assertThat(parts).filteredOn(part -> part.array() == large).hasSize(2);
+    ByteBuffer joined = ByteBuffer.allocate(whole.remaining());
+    parts.forEach(joined::put);
+    assertThat(joined.flip()).isEqualTo(whole);
+    assertThat(codec.encodeRecord(record)).isEqualTo(whole);
   }
 
   @Test

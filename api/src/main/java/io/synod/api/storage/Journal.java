@@ -1,6 +1,7 @@
 package io.synod.api.storage;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /**
  * An append-only log of records. The caller can have it forced to disk. Positions grow with every
@@ -38,6 +39,28 @@ public interface Journal extends AutoCloseable {
    * copied. Returns its position.
    */
   long append(ByteBuffer record) throws StorageException;
+
+  /**
+   * As {@link #append(ByteBuffer)}, for a record that consists of these parts. The default joins
+   * them first; a journal can override it to save that copy of large values.
+   */
+  default long appendParts(List<ByteBuffer> parts) throws StorageException {
+    if (parts.size() == 1) {
+      return append(parts.get(0));
+    }
+    ByteBuffer whole = ByteBuffer.allocate(length(parts));
+    parts.forEach(part -> whole.put(part.duplicate()));
+    return append(whole.flip());
+  }
+
+  /** The bytes of a record that consists of these parts. */
+  static int length(List<ByteBuffer> parts) {
+    int length = 0;
+    for (ByteBuffer part : parts) {
+      length = Math.addExact(length, part.remaining());
+    }
+    return length;
+  }
 
   /** Appends a record as the first one of a new segment. Returns its position. */
   long appendCheckpoint(ByteBuffer record) throws StorageException;

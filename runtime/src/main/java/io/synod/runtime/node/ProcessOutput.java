@@ -6,11 +6,9 @@ import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.Journal;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
-import io.synod.api.transport.MessageCodec;
 import io.synod.api.transport.Transport;
 import io.synod.codec.KryoCodec;
 import io.synod.node.DurabilityRule;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -18,16 +16,16 @@ import java.util.function.Predicate;
 
 /**
  * The journal and the network of a node. {@link DurabilityRule} decides what is written and sent
- * when. Messages to passive acceptors go to their threads. Where only
- * messages to other nodes wait for a force, the journal's thread sends them, which saves a turn of
- * the event loop. Event loop only, except for the end of a force.
+ * when. Messages to passive acceptors go to their threads. Where only messages to other nodes wait
+ * for a force, the journal's thread gives them to the transport, which saves a turn of the event
+ * loop. Event loop only, except for the end of a force.
  */
 final class ProcessOutput implements DurabilityRule.Output {
   private static final long NONE = -1;
 
   private final Journal journal;
   private final Transport transport;
-  private final MessageCodec codec = new KryoCodec();
+  private final KryoCodec codec = new KryoCodec();
   private final Consumer<LoopTask> poster;
   private final DurabilityRule effects;
   private final ForceTimes times = new ForceTimes();
@@ -84,11 +82,10 @@ final class ProcessOutput implements DurabilityRule.Output {
     if (record instanceof DurableRecord.Voted votes) {
       measurements.voted(votes.first(), votes.values().size());
     }
-    ByteBuffer bytes = codec.encodeRecord(record);
     if (record.startsSegment()) {
-      checkpoint = journal.appendCheckpoint(bytes);
+      checkpoint = journal.appendCheckpoint(codec.encodeRecord(record));
     } else {
-      journal.append(bytes);
+      journal.appendParts(codec.encodeRecordInParts(record));
     }
   }
 

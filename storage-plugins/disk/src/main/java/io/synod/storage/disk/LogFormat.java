@@ -40,7 +40,7 @@ final class LogFormat {
             + Frames.MAX + ", the most that a disk takes");
       }
       out = withRoom(out, Frames.size(bytes.remaining()));
-      frames.write(out, Frames.RECORD, step, bytes);
+      frames.write(out, Frames.RECORD, step, List.of(bytes));
     }
     return out.flip();
   }

@@ -1,9 +1,11 @@
 package io.synod.storage.file;
 
+import io.synod.api.storage.Journal;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.TreeSet;
 
 /**
@@ -11,7 +13,6 @@ import java.util.TreeSet;
  * call; a sync wakes the journal's thread.
  */
 final class FileJournal extends ThreadedJournal {
-  private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
   private static final int MARK_BYTES = Frames.size(0);
 
   private final Disk disk;
@@ -93,16 +94,16 @@ final class FileJournal extends ThreadedJournal {
   }
 
   @Override
-  protected void put(long position, ByteBuffer record, boolean checkpoint)
+  protected void put(long position, List<ByteBuffer> parts, boolean checkpoint)
       throws StorageException {
-    ByteBuffer into = place(Frames.size(record.remaining()), position, checkpoint);
+    ByteBuffer into = place(Frames.size(Journal.length(parts)), position, checkpoint);
     int before = into.position();
     long durable = durable();
     if (durable > marked) {
-      frames.write(into, Frames.MARK, durable, NOTHING);
+      frames.write(into, Frames.MARK, durable, List.of());
       marked = durable;
     }
-    frames.write(into, Frames.RECORD, position, record);
+    frames.write(into, Frames.RECORD, position, parts);
     room -= into.position() - before;
   }
 

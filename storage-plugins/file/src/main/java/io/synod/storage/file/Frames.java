@@ -1,9 +1,11 @@
 package io.synod.storage.file;
 
+import io.synod.api.storage.Journal;
 import io.synod.api.storage.StoreIdentity;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
@@ -81,17 +83,21 @@ public final class Frames {
   }
 
   /**
-   * Writes a frame at the position of {@code into} and moves this position behind it. The position
-   * of {@code payload} does not change.
+   * Writes a frame at the position of {@code into} and moves this position behind it. The positions
+   * of the parts of {@code payload} do not change.
    */
-  public void write(ByteBuffer into, int kind, long position, ByteBuffer payload) {
+  public void write(ByteBuffer into, int kind, long position, List<ByteBuffer> payload) {
     int at = into.position();
-    int length = payload.remaining();
+    int length = Journal.length(payload);
     int end = at + size(length);
     into.putInt(at + 4, kind << KIND_SHIFT | length);
     into.putLong(at + 8, position);
     into.putLong(end - ALIGNMENT, length == 0 ? position : 0);
-    into.put(at + OVERHEAD, payload, payload.position(), length);
+    int next = at + OVERHEAD;
+    for (ByteBuffer part : payload) {
+      into.put(next, part, part.position(), part.remaining());
+      next += part.remaining();
+    }
     into.putInt(at, checksum(into, at, length));
     into.position(end);
   }

@@ -5,6 +5,7 @@ import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.TreeSet;
 
 /**
@@ -43,7 +44,7 @@ public abstract class ThreadedJournal implements Journal {
    * Copies a record to a place where the thread will find it; calls {@link #awaitDisk} from time to
    * time.
    */
-  protected abstract void put(long position, ByteBuffer record, boolean checkpoint)
+  protected abstract void put(long position, List<ByteBuffer> parts, boolean checkpoint)
       throws StorageException;
 
   /** Makes all records up to {@code position} visible to the thread. */
@@ -64,23 +65,29 @@ public abstract class ThreadedJournal implements Journal {
 
   @Override
   public final long append(ByteBuffer record) throws StorageException {
-    return append(record, false);
+    return append(List.of(record), false);
+  }
+
+  @Override
+  public final long appendParts(List<ByteBuffer> parts) throws StorageException {
+    return append(parts, false);
   }
 
   @Override
   public final long appendCheckpoint(ByteBuffer record) throws StorageException {
-    long position = append(record, true);
+    long position = append(List.of(record), true);
     checkpoints.add(position);
     return position;
   }
 
-  private long append(ByteBuffer record, boolean checkpoint) throws StorageException {
+  private long append(List<ByteBuffer> parts, boolean checkpoint) throws StorageException {
     refuseIfUnwritable();
-    if (record.remaining() > Frames.MAX) {
-      throw new StorageException("a record of " + record.remaining() + " bytes is longer than the"
+    int length = Journal.length(parts);
+    if (length > Frames.MAX) {
+      throw new StorageException("a record of " + length + " bytes is longer than the"
           + " journal takes (" + Frames.MAX + "): make the commands or the batch smaller");
     }
-    put(last + 1, record, checkpoint);
+    put(last + 1, parts, checkpoint);
     return ++last;
   }
 

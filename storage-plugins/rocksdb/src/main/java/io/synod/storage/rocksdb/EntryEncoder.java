@@ -1,7 +1,9 @@
 package io.synod.storage.rocksdb;
 
+import io.synod.api.storage.Journal;
 import io.synod.api.storage.StorageException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
@@ -26,14 +28,16 @@ final class EntryEncoder {
     return ByteBuffer.allocate(KEY_BYTES).put(RECORD_TAG).putLong(position).array();
   }
 
-  /** Copies the record; its buffer does not change. */
-  void put(WriteBatch batch, long position, ByteBuffer record, boolean checkpoint)
+  /** Copies the parts of the record; their buffers do not change. */
+  void put(WriteBatch batch, long position, List<ByteBuffer> parts, boolean checkpoint)
       throws StorageException {
-    int length = 1 + record.remaining();
+    int length = 1 + Journal.length(parts);
     if (value.capacity() < length || value.capacity() > KEPT_SIZE && length <= KEPT_SIZE) {
       value = ByteBuffer.allocateDirect(Math.max(FIRST_SIZE, Integer.highestOneBit(length) * 2));
     }
-    value.clear().put(checkpoint ? CHECKPOINT : PLAIN).put(record.duplicate()).flip();
+    value.clear().put(checkpoint ? CHECKPOINT : PLAIN);
+    parts.forEach(part -> value.put(part.duplicate()));
+    value.flip();
     key.clear().put(RECORD_TAG).putLong(position).flip();
     try {
       batch.put(key, value);

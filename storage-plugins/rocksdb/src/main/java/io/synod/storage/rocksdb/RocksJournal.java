@@ -9,6 +9,7 @@ import io.synod.storage.file.ThreadedJournal;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
@@ -63,9 +64,9 @@ final class RocksJournal extends ThreadedJournal {
   }
 
   @Override
-  protected void put(long position, ByteBuffer record, boolean checkpoint)
+  protected void put(long position, List<ByteBuffer> parts, boolean checkpoint)
       throws StorageException {
-    encoder.put(batch, position, record, checkpoint);
+    encoder.put(batch, position, parts, checkpoint);
     empty = false;
     if (batch.getDataSize() >= BATCH) {
       publish(position);

@@ -85,6 +85,21 @@ public abstract class JournalContract extends StorageFixture {
   }
 
   @Test
+  void thePartsOfARecordAreReadBackAsOne() throws Exception {
+    assumeTrue(plugin().durable());
+    String large = "x".repeat(300_000);
+    List<ByteBuffer> parts = List.of(bytes("..a").position(2), bytes(""), bytes(large), bytes("b"));
+    try (Storage storage = open()) {
+      replayed(storage.journal());
+      storage.journal().appendParts(parts);
+      storage.journal().appendParts(parts);
+      synced(storage.journal());
+    }
+    assertThat(replayed(open().journal()))
+        .containsExactly("1:a" + large + "b", "2:a" + large + "b");
+  }
+
+  @Test
   void syncedRecordsAreReplayedInOrder() throws Exception {
     assumeTrue(plugin().durable());
     List<String> written = new ArrayList<>();
