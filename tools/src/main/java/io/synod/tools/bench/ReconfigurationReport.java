@@ -48,10 +48,10 @@ record ReconfigurationReport(String system, BenchPlan plan, List<Reconfiguration
 
   void print(PrintWriter out) {
     out.println(system);
-    Table table = new Table("voters", "gap ms before", "with change", "after", "ratio",
+    Table table = new Table("new voters", "gap ms before", "with change", "after", "ratio",
         "commands/s before", "with change", "after", "dip %", "active ms", "failed");
     for (ReconfigurationResult result : moves) {
-      table.row(result.from() + " -> " + result.to(), gap(result.before()), gap(result.during()),
+      table.row(result.to(), gap(result.before()), gap(result.during()),
           gap(result.after()), ReconfigurationResult.hundredths(result.gapRatio()),
           rate(result.before()),
           rate(result.during()), rate(result.after()),
