@@ -125,14 +125,22 @@ class CostOfACommandTest {
   void aSingleCommandWakesFewThreads() {
     assumeTrue(Files.exists(Path.of("/proc/self/task")), "only Linux counts switches");
     submit(500, 1);
-    assertThat(perCommand(500, 1, CostOfACommandTest::switches)).as("thread switches a command")
-        .isLessThan(36);
+    assertThat(perCommand(500, 1, () -> switches("synod-(n|journal)")))
+        .as("thread switches a command").isLessThan(30);
   }
 
-  private static long switches() {
+  @Test
+  void messagesOfPeersWakeNoNetworkThread() {
+    assumeTrue(Files.exists(Path.of("/proc/self/task")), "only Linux counts switches");
+    assertThat(perCommand(500, 1, () -> switches("synod-net"))).as("thread switches a command")
+        .isLessThan(0.1);
+  }
+
+  /** Of the threads whose names begin with this pattern. */
+  private static long switches(String names) {
     try (Stream<Path> tasks = Files.list(Path.of("/proc/self/task"))) {
       return tasks.map(task -> task.resolve("status"))
-          .filter(status -> text(status).matches("(?s)Name:\\s*synod-(n|journal).*"))
+          .filter(status -> text(status).matches("(?s)Name:\\s*" + names + ".*"))
           .mapToLong(task -> number(task, "\nvoluntary_ctxt_switches:\\s+(\\d+)")).sum();
     } catch (IOException e) {
       throw new AssertionError(e);

@@ -16,6 +16,8 @@ final class FrameBatch {
   /** Up to this size, copying a frame is cheaper than a separate buffer. */
   static final int SMALL = 4096;
 
+  /** Most batches have one short message, and Netty finds small buffers faster. */
+  private static final int FIRST_CHUNK = 512;
   private static final int CHUNK = 32 * 1024;
 
   private final List<ByteBuf> buffers = new ArrayList<>(4);
@@ -30,7 +32,8 @@ final class FrameBatch {
   void add(ByteBufAllocator allocator, ByteBuffer content) {
     int length = content.remaining();
     if (tail == null || tail.writableBytes() < length + Integer.BYTES) {
-      tail = allocator.directBuffer(Math.max(CHUNK, length + Integer.BYTES));
+      int usual = tail == null ? FIRST_CHUNK : CHUNK;
+      tail = allocator.directBuffer(Math.max(usual, length + Integer.BYTES));
       buffers.add(tail);
     }
     tail.writeInt(length).writeBytes(content);

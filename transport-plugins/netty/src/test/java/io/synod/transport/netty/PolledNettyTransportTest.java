@@ -10,7 +10,10 @@ import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.Poller;
 import io.synod.api.transport.Transport;
+import io.synod.api.transport.TransportException;
 import io.synod.codec.KryoCodec;
+import io.synod.testkit.contracts.TransportNode;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -21,6 +24,8 @@ import org.junit.jupiter.api.Timeout;
 /** The same properties with the default of one thread, where the loop serves the peers. */
 class PolledNettyTransportTest extends NettyTransportTest {
   private static final NodeId SELF = NodeId.of("n3");
+
+  private final Queue<Thread> receivers = new ConcurrentLinkedQueue<>();
 
   @Override
   protected Settings settings() {
@@ -36,18 +41,44 @@ class PolledNettyTransportTest extends NettyTransportTest {
   @Test
   @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void messagesOfPeersArriveOnTheThreadThatPolls() throws Exception {
-    Queue<Thread> receivers = new ConcurrentLinkedQueue<>();
     try (Transport transport = transport(settings())) {
       Poller poller = transport.poller().orElseThrow();
-      transport.start((from, message) -> receivers.add(Thread.currentThread()), null);
-      transport.peers(Map.of(n1().id(), n1().address()));
-      n1().knows(SELF, transport.listening());
+      connect(n1(), transport);
+      pollUntilAMessageArrives(n1(), poller);
+    }
+  }
 
-      // The first messages may arrive together with the handshake, before the connection moves.
-      while (!receivers.contains(Thread.currentThread())) {
-        n1().send(SELF, new ReadIndex(1));
-        poller.poll(TimeUnit.MILLISECONDS.toNanos(10));
-      }
+  /** The loop may restore a large snapshot, for example. */
+  @Test
+  @Timeout(value = 40, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void peersConnectAgainAfterTheLoopWasBusyForLong() throws Exception {
+    Settings impatient = settings().with(NettySettings.PING_INTERVAL, Duration.ofMillis(50))
+        .with(NettySettings.IDLE_TIMEOUT, Duration.ofMillis(300));
+    TransportNode peer = node("c", "n4", ANYWHERE, impatient);
+    try (Transport transport = transport(impatient)) {
+      Poller poller = transport.poller().orElseThrow();
+      connect(peer, transport);
+      pollUntilAMessageArrives(peer, poller);
+
+      peer.says("closes the connection to n3", "nothing was received");
+
+      pollUntilAMessageArrives(peer, poller);
+    }
+  }
+
+  private void connect(TransportNode peer, Transport transport) throws TransportException {
+    transport.start((from, message) -> receivers.add(Thread.currentThread()), null);
+    transport.peers(Map.of(peer.id(), peer.address()));
+    peer.knows(SELF, transport.listening());
+  }
+
+  /** The first messages may arrive on another thread, before the connection has moved. */
+  private void pollUntilAMessageArrives(TransportNode peer, Poller poller) {
+    poller.poll(0);
+    receivers.clear();
+    while (!receivers.contains(Thread.currentThread())) {
+      peer.send(SELF, new ReadIndex(1));
+      poller.poll(TimeUnit.MILLISECONDS.toNanos(10));
     }
   }
 
