@@ -34,6 +34,7 @@
     <module>modules/quorum</module>
     <module>modules/retransmission</module>
     <module>modules/register</module>
+    <module>modules/passive</module>
     <module>modules/abd</module>
     <module>modules/consensus</module>
     <module>modules/election</module>
@@ -196,6 +197,7 @@
       <dependency><groupId>io.synod.modules</groupId><artifactId>synod-retransmission</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod.modules</groupId><artifactId>synod-abd</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod.modules</groupId><artifactId>synod-register</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.synod.modules</groupId><artifactId>synod-passive</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-figures</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod.modules</groupId><artifactId>synod-consensus</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod.modules</groupId><artifactId>synod-election</artifactId><version>${project.version}</version></dependency>

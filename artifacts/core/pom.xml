@@ -23,6 +23,7 @@
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-quorum</artifactId></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-retransmission</artifactId></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-register</artifactId></dependency>
+    <dependency><groupId>io.synod.modules</groupId><artifactId>synod-passive</artifactId></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-abd</artifactId></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-consensus</artifactId></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-election</artifactId></dependency>

@@ -61,6 +61,7 @@ final class LayerRules {
     layers.put("quorum", List.of());
     layers.put("retransmission", List.of());
     layers.put("register", List.of("quorum", "retransmission"));
+    layers.put("passive", List.of("register"));
     layers.put("consensus", List.of("quorum", "retransmission", "register"));
     layers.put("broadcast", List.of("quorum", "retransmission", "register", "consensus"));
     layers.put("replication", List.of("retransmission"));

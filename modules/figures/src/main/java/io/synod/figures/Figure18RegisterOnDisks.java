@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 /**
  * Figure 18, summer: a wait-free round-based register built on commodity disks, as in Disk Paxos.
  * One process is enough as long as a majority of the disks works. Line numbers are those of the
- * figure. In production: {@code io.synod.register.passive.PassiveAcceptorProxy} and {@code
+ * figure. In production: {@code io.synod.passive.PassiveAcceptorProxy} and {@code
  * io.synod.storage.disk}.
  */
 public final class Figure18RegisterOnDisks implements Register {

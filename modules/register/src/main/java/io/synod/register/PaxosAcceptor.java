@@ -45,7 +45,7 @@ import java.util.function.Consumer;
  * node calls it for each request of a proposer. The acceptor either changes its state, persists the
  * change and answers; or it refuses with a Nack; or it ignores a request that is not valid now, and
  * the proposer sends that again. Passive acceptors run the same code through
- * {@link io.synod.register.passive.PassiveAcceptorProxy}.
+ * {@code io.synod.passive.PassiveAcceptorProxy}.
  */
 public final class PaxosAcceptor implements LocalAcceptor {
   /** The largest number of votes; a proposer has far fewer undecided instances. */

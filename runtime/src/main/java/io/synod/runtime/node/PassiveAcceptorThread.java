@@ -8,7 +8,7 @@ import io.synod.api.passive.BlockUpdate;
 import io.synod.api.passive.MergedBlocks;
 import io.synod.api.passive.PassiveAcceptorStore;
 import io.synod.api.storage.StorageException;
-import io.synod.register.passive.PassiveAcceptorProxy;
+import io.synod.passive.PassiveAcceptorProxy;
 import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;

@@ -2,7 +2,7 @@ package io.synod.storage.disk;
 
 import io.synod.api.model.NodeId;
 import io.synod.api.storage.StorageException;
-import io.synod.register.sharedstorage.LockRecord;
+import io.synod.passive.sharedstorage.LockRecord;
 import io.synod.storage.file.Disk;
 import io.synod.storage.file.DiskFile;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.synod.storage.disk;
 
-import io.synod.register.sharedstorage.LockTimings;
+import io.synod.passive.sharedstorage.LockTimings;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;

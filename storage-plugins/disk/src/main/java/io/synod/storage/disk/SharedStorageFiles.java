@@ -9,7 +9,7 @@ import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
 import io.synod.api.transport.MessageCodec;
-import io.synod.register.sharedstorage.LockRecord;
+import io.synod.passive.sharedstorage.LockRecord;
 import io.synod.storage.file.Disk;
 import io.synod.storage.file.Frames;
 import java.io.IOException;

@@ -6,7 +6,7 @@ import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.MessageCodec;
-import io.synod.register.sharedstorage.LockTimings;
+import io.synod.passive.sharedstorage.LockTimings;
 import io.synod.retransmission.ClockDrift;
 import io.synod.storage.file.OsDisk;
 import java.net.URI;

@@ -2,7 +2,7 @@ package io.synod.testkit.mutation;
 
 import io.synod.api.model.Ballot;
 import io.synod.api.passive.MergedBlocks;
-import io.synod.register.sharedstorage.LockTimings;
+import io.synod.passive.sharedstorage.LockTimings;
 import io.synod.testkit.simulator.Variants;
 import java.util.List;
 

@@ -16,7 +16,7 @@ import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.register.LocalAcceptor;
 import io.synod.api.register.RoundBasedRegister;
 import io.synod.api.replication.StateMachine;
-import io.synod.register.sharedstorage.LockTimings;
+import io.synod.passive.sharedstorage.LockTimings;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;

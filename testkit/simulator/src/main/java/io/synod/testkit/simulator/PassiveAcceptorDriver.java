@@ -11,7 +11,7 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.register.PassiveAcceptors;
 import io.synod.api.storage.DurableRecord;
-import io.synod.register.passive.PassiveAcceptorProxy;
+import io.synod.passive.PassiveAcceptorProxy;
 import io.synod.testkit.oracle.NodeRun;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.synod.testkit.simulator;
 
 import io.synod.api.passive.MergedBlocks;
-import io.synod.register.sharedstorage.LockTimings;
+import io.synod.passive.sharedstorage.LockTimings;
 import java.util.function.UnaryOperator;
 
 /**

@@ -11,7 +11,7 @@ import io.synod.api.passive.MergedBlocks;
 import io.synod.api.passive.ProcessBlock;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.DurableRecord.StoredPhase1c;
-import io.synod.register.sharedstorage.LockTimings;
+import io.synod.passive.sharedstorage.LockTimings;
 import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.oracle.Observer;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
-package io.synod.register.passive;
+package io.synod.passive;
 
-import static io.synod.register.Fixtures.N1;
-import static io.synod.register.Fixtures.N2;
-import static io.synod.register.Fixtures.ballot;
-import static io.synod.register.Fixtures.value;
+import static io.synod.passive.Samples.ballot;
+import static io.synod.passive.Samples.value;
+import static io.synod.testkit.fake.LayerHarness.N1;
+import static io.synod.testkit.fake.LayerHarness.N2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.message.BroadcastMessage.NodeProgress;
@@ -33,10 +33,10 @@ import io.synod.api.model.Role;
 import io.synod.api.model.Value;
 import io.synod.api.model.Vote;
 import io.synod.api.passive.BlockUpdate;
-import io.synod.api.plugin.NodeContext;
+import io.synod.api.plugin.Settings;
 import io.synod.api.storage.DurableRecord;
-import io.synod.register.Fixtures;
-import io.synod.register.RecordingEffects;
+import io.synod.reconfig.log.LogReconfigPlugin;
+import io.synod.testkit.fake.LayerHarness;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,8 +55,8 @@ class PassiveAcceptorProxyTest {
   private static final int LARGE = 16;
   private static final Configuration ON_DISK = new Configuration(
       List.of(
-          new Member(N1, Fixtures.STORE, URI.create("node://h:1"), Role.PROPOSER),
-          new Member(N2, Fixtures.STORE, URI.create("node://h:2"), Role.PROPOSER),
+          new Member(N1, LayerHarness.STORE, URI.create("node://h:1"), Role.PROPOSER),
+          new Member(N2, LayerHarness.STORE, URI.create("node://h:2"), Role.PROPOSER),
           new Member(D1, DISK, URI.create("disk:///d1"), Role.PASSIVE)),
       "majority");
 
@@ -68,16 +68,15 @@ class PassiveAcceptorProxyTest {
   private final class Process {
     private final NodeId id;
     private final List<Message> heard = new ArrayList<>();
-    private final List<String> log = new ArrayList<>();
+    private final List<String> log;
     private final PassiveAcceptorProxy passiveAcceptorProxy;
 
     Process(NodeId id) {
       this.id = id;
-      NodeContext c =
-          Fixtures.context(id, new RecordingEffects(), new Fixtures.ManualTimers());
+      LayerHarness harness = new LayerHarness(id, LayerHarness.STORE);
+      this.log = harness.notes();
       this.passiveAcceptorProxy = new PassiveAcceptorProxy(
-          new NodeContext(id, c.incarnation(), c.founders(), c.effects(), c.clock(), c.timers(),
-              c.random(), log::add, c.settings()), D1, Fixtures::authority, heard::add);
+          harness.context(Settings.DEFAULTS), D1, new LogReconfigPlugin()::create, heard::add);
     }
 
     void open() {

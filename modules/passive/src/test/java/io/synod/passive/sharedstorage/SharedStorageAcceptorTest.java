@@ -1,8 +1,8 @@
-package io.synod.register.sharedstorage;
+package io.synod.passive.sharedstorage;
 
-import static io.synod.register.Fixtures.N1;
-import static io.synod.register.Fixtures.N2;
-import static io.synod.register.Fixtures.N3;
+import static io.synod.testkit.fake.LayerHarness.N1;
+import static io.synod.testkit.fake.LayerHarness.N2;
+import static io.synod.testkit.fake.LayerHarness.N3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.model.InstanceId;

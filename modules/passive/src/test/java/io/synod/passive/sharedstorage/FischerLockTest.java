@@ -1,7 +1,7 @@
-package io.synod.register.sharedstorage;
+package io.synod.passive.sharedstorage;
 
-import static io.synod.register.Fixtures.N1;
-import static io.synod.register.Fixtures.N2;
+import static io.synod.testkit.fake.LayerHarness.N1;
+import static io.synod.testkit.fake.LayerHarness.N2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;

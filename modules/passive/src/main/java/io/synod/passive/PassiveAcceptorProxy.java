@@ -1,4 +1,4 @@
-package io.synod.register.passive;
+package io.synod.passive;
 
 import io.synod.api.effect.Effects;
 import io.synod.api.message.BroadcastMessage.NodeProgress;

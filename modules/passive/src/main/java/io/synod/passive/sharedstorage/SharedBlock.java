@@ -1,4 +1,4 @@
-package io.synod.register.sharedstorage;
+package io.synod.passive.sharedstorage;
 
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;

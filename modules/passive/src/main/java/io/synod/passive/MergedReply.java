@@ -1,4 +1,4 @@
-package io.synod.register.passive;
+package io.synod.passive;
 
 import io.synod.api.message.RegisterMessage.BallotStarted;
 import io.synod.api.message.RegisterMessage.Nack;

@@ -1,4 +1,4 @@
-package io.synod.register.sharedstorage;
+package io.synod.passive.sharedstorage;
 
 import io.synod.api.storage.DurableRecord;
 import java.util.List;

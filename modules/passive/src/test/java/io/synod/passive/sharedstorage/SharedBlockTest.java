@@ -1,10 +1,10 @@
-package io.synod.register.sharedstorage;
+package io.synod.passive.sharedstorage;
 
-import static io.synod.register.Fixtures.N1;
-import static io.synod.register.Fixtures.N2;
-import static io.synod.register.Fixtures.THREE;
-import static io.synod.register.Fixtures.ballot;
-import static io.synod.register.Fixtures.value;
+import static io.synod.passive.Samples.ballot;
+import static io.synod.passive.Samples.value;
+import static io.synod.testkit.fake.LayerHarness.N1;
+import static io.synod.testkit.fake.LayerHarness.N2;
+import static io.synod.testkit.fake.LayerHarness.THREE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.model.Ballot;

@@ -2,4 +2,4 @@
  * The code that a process runs for a passive acceptor: Disk Paxos (figure 18 of Deconstructing
  * Paxos) and Lampson's compare-and-swap acceptors.
  */
-package io.synod.register.passive;
+package io.synod.passive;

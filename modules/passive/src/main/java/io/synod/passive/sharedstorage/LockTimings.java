@@ -1,4 +1,4 @@
-package io.synod.register.sharedstorage;
+package io.synod.passive.sharedstorage;
 
 /**
  * The times of a lease for writing, in nanoseconds of the process's own clock. {@link #within}

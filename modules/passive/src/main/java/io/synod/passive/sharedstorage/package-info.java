@@ -37,4 +37,4 @@
  * <p>The request record is only a hint: a waiting process writes it, and the holder releases the
  * lease when it changes.
  */
-package io.synod.register.sharedstorage;
+package io.synod.passive.sharedstorage;
