@@ -51,7 +51,7 @@ class ReplicatedStateFuzzTest {
   }
 
   private static Applier applier() {
-    return new Applier(new Echo(), new SessionTable(), new Applier.ApplyListener() {
+    return new Applier(new Echo(), new SessionTable(), new Applier.Callers() {
       @Override
       public void opened(long nonce, long session) {}
 

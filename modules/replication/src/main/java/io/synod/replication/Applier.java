@@ -27,7 +27,7 @@ import java.util.TreeSet;
 /**
  * Applies decided values to the state machine, and keeps the rest of the replicated state:
  * sessions, limits and the log format. All of this depends on the log alone. {@link Replica} calls
- * it, and its listener receives the results for callers at this node.
+ * it, and the results go on to {@link WaitingCallers}.
  */
 final class Applier implements StateMachine.Context {
   private static final int VERSION = 3;
@@ -36,7 +36,7 @@ final class Applier implements StateMachine.Context {
 
   private final StateMachine machine;
   private final SessionTable sessions;
-  private final ApplyListener applyListener;
+  private final Callers callers;
   private final Batch.Visitor visitor = this::apply;
   private InstanceId applied = InstanceId.NONE;
   private long commands;
@@ -51,8 +51,8 @@ final class Applier implements StateMachine.Context {
   private boolean applying;
   private final TreeSet<LogPosition> skipped = new TreeSet<>();
 
-  /** Receives the results that callers at this node wait for. */
-  interface ApplyListener {
+  /** Takes each result at once, so that no object and no list is needed to return it. */
+  interface Callers {
     void opened(long nonce, long session);
 
     /** The log has decided a command, now or earlier. */
@@ -61,10 +61,10 @@ final class Applier implements StateMachine.Context {
     void expired(long session);
   }
 
-  Applier(StateMachine machine, SessionTable sessions, ApplyListener applyListener) {
+  Applier(StateMachine machine, SessionTable sessions, Callers callers) {
     this.machine = machine;
     this.sessions = sessions;
-    this.applyListener = applyListener;
+    this.callers = callers;
   }
 
   @Override
@@ -159,7 +159,7 @@ final class Applier implements StateMachine.Context {
     // The client has received answers to commands that this log does not contain, for example
     // because the cluster was restored from a backup. Its session cannot continue.
     if (session == null || answered - 1 > session.last()) {
-      applyListener.expired(number);
+      callers.expired(number);
       return;
     }
     session.touch(timeMillis);
@@ -168,11 +168,11 @@ final class Applier implements StateMachine.Context {
       Outcome outcome = kind == LogEntry.TOO_LARGE ? tooLarge(bytes.getLong()) : outcome(bytes);
       session.answer(outcome);
       sessions.limitResults(instance, limits.keptResultBytes());
-      applyListener.answered(number, sequence, outcome);
+      callers.answered(number, sequence, outcome);
     } else {
       Outcome kept = session.kept(sequence);
       if (kept != null) {
-        applyListener.answered(number, sequence, kept);
+        callers.answered(number, sequence, kept);
       }
     }
   }
@@ -226,7 +226,7 @@ final class Applier implements StateMachine.Context {
     long nonce = entry.getLong();
     long session = entry.getLong();
     if (sessions.open(session, InstanceId.of(entry.getLong()), timeMillis)) {
-      applyListener.opened(nonce, session);
+      callers.opened(nonce, session);
     }
   }
 
@@ -267,7 +267,7 @@ final class Applier implements StateMachine.Context {
   private void keepAlive(long number) {
     Session session = sessions.get(number);
     if (session == null) {
-      applyListener.expired(number);
+      callers.expired(number);
     } else {
       session.touch(timeMillis);
     }

@@ -38,34 +38,27 @@ import java.util.function.Supplier;
  * The replicated state machine at one node. Decided values go to the {@link Applier}. Commands and
  * reads of callers at this node go to the leader, and are answered when this node has applied them.
  *
- * <p>Commands of the embedding program belong to the node's own session. It is opened with the
- * first command, and again after it has expired. Clients have their own: {@link ClientSessions}.
+ * <p>Commands of the embedding program belong to the node's {@link OwnSession}. Clients have their
+ * own: {@link ClientSessions}.
  */
-public final class Replica implements ReplicatedStateMachine, Applier.ApplyListener {
+public final class Replica implements ReplicatedStateMachine {
   private static final long RESEND_NANOS = Duration.ofMillis(250).toNanos();
   private static final long RESEND_MAX_NANOS = Duration.ofSeconds(2).toNanos();
   private static final long TICK_NANOS = Duration.ofMillis(50).toNanos();
   private static final long RETRY_NANOS = Duration.ofMillis(20).toNanos();
-  private static final long NO_SESSION = -1;
 
   private final NodeContext context;
   private final TotalOrderBroadcast broadcast;
   private final Applier applier;
   private final LeaderForwarder forwarder;
   private final ReadService readService;
-  /** The commands of the node's own session. */
-  private final PendingCommands own;
+  private final OwnSession own;
   private final ClientSessions clients;
   private final PendingSessions openings;
   private final LimitsUpdate limits;
   private final CommandSkipper skips;
   private final int maxCommand;
   private final long requestTimeoutNanos;
-  private final int maxWaiting;
-  private final long maxWaitingBytes;
-  private long ownSession = NO_SESSION;
-  private boolean opening;
-  private long aliveAtMillis;
   private boolean retrySoon;
   private boolean led;
 
@@ -78,21 +71,19 @@ public final class Replica implements ReplicatedStateMachine, Applier.ApplyListe
     this.broadcast = broadcast;
     this.maxCommand = Math.toIntExact(settings.get(ReplicationSettings.MAX_COMMAND));
     this.requestTimeoutNanos = settings.nanos(ReplicationSettings.REQUEST_TIMEOUT);
-    this.maxWaiting = settings.get(ReplicationSettings.MAX_WAITING);
-    this.maxWaitingBytes = settings.get(ReplicationSettings.MAX_WAITING_BYTES);
-    this.applier = new Applier(machine, new SessionTable(), this);
     this.forwarder = new LeaderForwarder(context, broadcast);
+    SessionTable sessions = new SessionTable();
+    this.openings = new PendingSessions(
+        context.random(), this::applied, forwarder, this::retransmission);
+    this.own = new OwnSession(context, openings, forwarder, this::retransmission);
+    this.clients = new ClientSessions(context, sessions, forwarder, this::retransmission);
+    this.applier = new Applier(machine, sessions, new WaitingCallers(openings, own, clients));
     this.limits = new LimitsUpdate(context, broadcast, applier, forwarder);
     this.skips = new CommandSkipper(context, broadcast, applier, forwarder, members);
     this.readService = new ReadService(
         context, broadcast,
         new QueryExecutor(context, machine, new QueryContext(applier, now), applier::applied),
         forwarder, this::retransmission);
-    this.openings = new PendingSessions(
-        context.random(), applier::applied, forwarder, this::retransmission);
-    this.own = new PendingCommands(() -> ownSession, 1, forwarder::offer, this::retransmission);
-    this.clients = new ClientSessions(
-        context, applier.sessions(), forwarder, this::retransmission);
   }
 
   private Retransmission retransmission(Runnable resend) {
@@ -110,7 +101,7 @@ public final class Replica implements ReplicatedStateMachine, Applier.ApplyListe
   private void tick() {
     long now = context.clock().nanos();
     own.expireDeadlines(now);
-    keepOwnSessionAlive();
+    own.keepAlive(applier.timeMillis(), applier.limits().sessionTimeoutMillis());
     clients.expireDeadlines(now);
     openings.expireDeadlines(now);
     readService.expireDeadlines(now);
@@ -124,48 +115,12 @@ public final class Replica implements ReplicatedStateMachine, Applier.ApplyListe
 
   @Override
   public void submit(byte[] command, Consumer<Outcome> then) {
-    if (command.length > maxCommand) {
-      then.accept(new Outcome.Rejected(
-          Reason.TOO_LARGE, command.length + " bytes; the limit is " + maxCommand));
-    } else if (!hasRoomFor(command.length)) {
-      then.accept(new Outcome.Rejected(Reason.OVERLOADED, own.size() + " commands of " + own.bytes()
-          + " bytes wait: see " + ReplicationSettings.MAX_WAITING.key() + " and "
-          + ReplicationSettings.MAX_WAITING_BYTES.key()));
+    Optional<Outcome> rejection = own.rejection(command.length);
+    if (rejection.isPresent()) {
+      then.accept(rejection.get());
     } else {
-      byte[] entry = LogEntry.command(NO_SESSION, 0, 0, command);
+      byte[] entry = LogEntry.command(OwnSession.NO_SESSION, 0, 0, command);
       own.add(new PendingCommands.Pending(0, entry, deadline(), new Waiter(then)));
-      openOwnSessionIfNeeded();
-    }
-  }
-
-  /** A command that timed out after it was sent may still take effect, so it still counts. */
-  private boolean hasRoomFor(int bytes) {
-    return own.size() < maxWaiting && (own.isEmpty() || own.bytes() + bytes <= maxWaitingBytes);
-  }
-
-  private void openOwnSessionIfNeeded() {
-    if (ownSession == NO_SESSION && own.hasUnsent() && !opening) {
-      opening = true;
-      openSession(context.random().nextLong(), number -> {
-        opening = false;
-        ownSession = number;
-        openOwnSessionIfNeeded(); // after a time-out there is no session yet
-      });
-    }
-  }
-
-  private void sendOwnCommands() {
-    if (ownSession != NO_SESSION && own.hasUnsent()) {
-      own.sendPending();
-    }
-  }
-
-  /** Sends four entries in each session timeout, measured in log time. */
-  private void keepOwnSessionAlive() {
-    long interval = applier.limits().sessionTimeoutMillis() / 4;
-    if (ownSession != NO_SESSION && applier.timeMillis() - aliveAtMillis > interval) {
-      aliveAtMillis = applier.timeMillis();
-      forwarder.offer(LogEntry.keepAlive(ownSession));
     }
   }
 
@@ -247,8 +202,7 @@ public final class Replica implements ReplicatedStateMachine, Applier.ApplyListe
   }
 
   private void sendAgain() {
-    own.rewind();
-    sendOwnCommands();
+    own.sendAgain();
     clients.sendAgain();
     openings.sendAgain();
     readService.askAgain();
@@ -270,7 +224,7 @@ public final class Replica implements ReplicatedStateMachine, Applier.ApplyListe
     }
     led = leads;
     if (forwarder.open()) {
-      sendOwnCommands();
+      own.sendPending();
       clients.sendPending();
     }
     readService.endOfTurn();
@@ -338,29 +292,7 @@ public final class Replica implements ReplicatedStateMachine, Applier.ApplyListe
   }
 
   public long waiting() {
-    return own.size() + clients.waiting();
-  }
-
-  @Override
-  public void opened(long nonce, long session) {
-    openings.opened(nonce, session);
-  }
-
-  @Override
-  public void answered(long session, long sequence, Outcome outcome) {
-    if (session != ownSession || !own.answered(sequence, outcome)) {
-      clients.answered(session, sequence, outcome);
-    }
-  }
-
-  @Override
-  public void expired(long session) {
-    if (session == ownSession) {
-      ownSession = NO_SESSION;
-      own.expired();
-      openOwnSessionIfNeeded();
-    }
-    clients.expired(session);
+    return own.waiting() + clients.waiting();
   }
 
   private record Waiter(Consumer<Outcome> then) implements PendingCommands.Waiter {

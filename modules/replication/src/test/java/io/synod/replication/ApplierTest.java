@@ -1,8 +1,5 @@
 package io.synod.replication;
 
-import io.synod.testkit.fake.LayerHarness;
-import io.synod.testkit.fake.FakeSnapshots;
-import io.synod.testkit.fake.ListMachine;
 import static io.synod.testkit.fake.LayerHarness.at;
 import static io.synod.testkit.fake.LayerHarness.bytes;
 import static io.synod.testkit.fake.LayerHarness.text;
@@ -19,6 +16,9 @@ import io.synod.api.replication.Limits;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
+import io.synod.testkit.fake.FakeSnapshots;
+import io.synod.testkit.fake.LayerHarness;
+import io.synod.testkit.fake.ListMachine;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -45,7 +45,7 @@ class ApplierTest {
   private KnownConfigurations restored;
 
   private Applier applier(StateMachine over) {
-    return new Applier(over, new SessionTable(), new Applier.ApplyListener() {
+    return new Applier(over, new SessionTable(), new Applier.Callers() {
       @Override
       public void opened(long nonce, long session) {
         reported.add("opened " + nonce + " as " + session);

@@ -37,7 +37,7 @@ class CommandSkipperTest {
       Batch.encode(4, List.of(LogEntry.skip(new LogPosition(at(2), 1))));
 
   /** One replica that applies commands, with this setting. */
-  private static final class Replica implements Applier.ApplyListener {
+  private static final class Replica implements Applier.Callers {
     private final LayerHarness harness;
     private final FakeBroadcast broadcast = new FakeBroadcast();
     private final ListMachine machine = new ListMachine();

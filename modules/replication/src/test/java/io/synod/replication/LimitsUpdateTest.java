@@ -1,8 +1,5 @@
 package io.synod.replication;
 
-import io.synod.testkit.fake.LayerHarness;
-import io.synod.testkit.fake.FakeBroadcast;
-import io.synod.testkit.fake.ListMachine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +8,9 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Limits;
 import io.synod.api.replication.Outcome;
+import io.synod.testkit.fake.FakeBroadcast;
+import io.synod.testkit.fake.LayerHarness;
+import io.synod.testkit.fake.ListMachine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,7 @@ class LimitsUpdateTest {
   private final NodeContext context = harness.context(Settings.DEFAULTS
       .with(ReplicationSettings.SESSION_TIMEOUT, Duration.ofSeconds(10)));
   private final Applier applier =
-      new Applier(new ListMachine(), new SessionTable(), new Applier.ApplyListener() {
+      new Applier(new ListMachine(), new SessionTable(), new Applier.Callers() {
         @Override
         public void opened(long nonce, long session) {}
 

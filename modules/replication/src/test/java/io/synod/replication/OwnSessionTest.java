@@ -1,6 +1,5 @@
 package io.synod.replication;
 
-import static io.synod.testkit.fake.LayerHarness.applied;
 import static io.synod.testkit.fake.LayerHarness.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -46,8 +45,16 @@ class OwnSessionTest {
   }
 
   private void logTimeIs(long millis) {
-    replica.deliver(replica.applied().next(), Batch.encode(millis, List.of()));
+    decide(millis);
     harness.advance(50);
+  }
+
+  private void decide(long millis, byte[]... entries) {
+    replica.deliver(replica.applied().next(), Batch.encode(millis, List.of(entries)));
+  }
+
+  private void open(long nonce, long session) {
+    decide(0, LogEntry.open(nonce, session, replica.applied()));
   }
 
   private long nonce() {
@@ -64,12 +71,13 @@ class OwnSessionTest {
     long nonce = nonce();
     replica.endOfTurn();
     assertThat(sent()).isEmpty();
-    replica.opened(nonce, 4);
+    open(nonce, 4);
     replica.endOfTurn();
     assertThat(sent()).containsExactly(
         LogEntry.command(4, 1, 1, bytes("a")), LogEntry.command(4, 2, 1, bytes("b")));
-    replica.answered(4, 1, applied(2, "x"));
-    replica.answered(5, 2, applied(2, "x")); // another session
+    open(55, 5);
+    decide(1, LogEntry.command(4, 1, 1, bytes("a")), LogEntry.command(5, 1, 1, bytes("x")),
+        LogEntry.command(5, 2, 1, bytes("y"))); // the last two are of another session
     assertThat(outcomes).containsExactly(Outcome.Applied.class);
     assertThat(replica.waiting()).isEqualTo(1);
   }
@@ -86,7 +94,7 @@ class OwnSessionTest {
   @Test
   void afterATimeoutUnsentCommandsAreRejectedAndSentOnesIndeterminate() {
     submit("a");
-    replica.opened(nonce(), 4);
+    open(nonce(), 4);
     replica.endOfTurn();
     broadcast.leading(false);
     submit("b");
@@ -98,15 +106,16 @@ class OwnSessionTest {
   @Test
   void afterAnExpiredSessionUnsentCommandsUseANewOne() {
     submit("a");
-    replica.opened(nonce(), 4);
+    open(nonce(), 4);
     replica.endOfTurn();
     broadcast.take();
     submit("b");
-    replica.expired(3);
+    decide(1, LogEntry.keepAlive(3)); // there is no such session
     assertThat(outcomes).as("not its session").isEmpty();
-    replica.expired(4);
+    decide(2 * Limits.DEFAULT.sessionTimeoutMillis());
+    decide(1, LogEntry.keepAlive(4));
     assertThat(outcomes).containsExactly(Outcome.Indeterminate.class);
-    replica.opened(nonce(), 6);
+    open(nonce(), 6);
     replica.endOfTurn();
     assertThat(sent()).containsExactly(LogEntry.command(6, 1, 1, bytes("b")));
   }
@@ -114,7 +123,7 @@ class OwnSessionTest {
   @Test
   void anIdleSessionIsKeptAliveByLogTime() {
     submit("a");
-    replica.opened(nonce(), 4);
+    open(nonce(), 4);
     long quarter = Limits.DEFAULT.sessionTimeoutMillis() / 4;
     logTimeIs(quarter);
     assertThat(sent()).isEmpty();

@@ -1,0 +1,121 @@
+package io.synod.replication;
+
+import io.synod.api.plugin.NodeContext;
+import io.synod.api.plugin.Settings;
+import io.synod.api.replication.Outcome;
+import io.synod.api.replication.Outcome.Rejected.Reason;
+import java.util.Optional;
+
+/**
+ * The session of the embedding program, with its unfinished commands. It is opened with the first
+ * command, and again after it has expired.
+ */
+final class OwnSession {
+  static final long NO_SESSION = -1;
+
+  private final NodeContext context;
+  private final PendingSessions openings;
+  private final LeaderForwarder forwarder;
+  private final PendingCommands commands;
+  private final int maxCommand;
+  private final long requestTimeoutNanos;
+  private final int maxWaiting;
+  private final long maxWaitingBytes;
+  private long number = NO_SESSION;
+  private boolean opening;
+  private long aliveAtMillis;
+
+  OwnSession(
+      NodeContext context, PendingSessions openings, LeaderForwarder forwarder,
+      PendingCommands.RetransmissionFactory retransmissions) {
+    Settings settings = context.settings();
+    this.context = context;
+    this.openings = openings;
+    this.forwarder = forwarder;
+    this.commands = new PendingCommands(() -> number, 1, forwarder::offer, retransmissions);
+    this.maxCommand = Math.toIntExact(settings.get(ReplicationSettings.MAX_COMMAND));
+    this.requestTimeoutNanos = settings.nanos(ReplicationSettings.REQUEST_TIMEOUT);
+    this.maxWaiting = settings.get(ReplicationSettings.MAX_WAITING);
+    this.maxWaitingBytes = settings.get(ReplicationSettings.MAX_WAITING_BYTES);
+  }
+
+  /** Rejects a command of that size if it is too large, or if too many commands wait. */
+  Optional<Outcome> rejection(int bytes) {
+    if (bytes > maxCommand) {
+      return Optional.of(
+          new Outcome.Rejected(Reason.TOO_LARGE, bytes + " bytes; the limit is " + maxCommand));
+    }
+    return hasRoomFor(bytes) ? Optional.empty() : Optional.of(new Outcome.Rejected(
+        Reason.OVERLOADED, commands.size() + " commands of " + commands.bytes()
+            + " bytes wait: see " + ReplicationSettings.MAX_WAITING.key() + " and "
+            + ReplicationSettings.MAX_WAITING_BYTES.key()));
+  }
+
+  /** A command that timed out after it was sent may still take effect, so it still counts. */
+  private boolean hasRoomFor(int bytes) {
+    return commands.size() < maxWaiting
+        && (commands.isEmpty() || commands.bytes() + bytes <= maxWaitingBytes);
+  }
+
+  /** Takes a command that has no number yet. */
+  void add(PendingCommands.Pending command) {
+    commands.add(command);
+    openIfNeeded();
+  }
+
+  private long deadline() {
+    return context.clock().nanos() + requestTimeoutNanos;
+  }
+
+  private void openIfNeeded() {
+    if (number == NO_SESSION && commands.hasUnsent() && !opening) {
+      opening = true;
+      openings.open(context.random().nextLong(), deadline(), opened -> {
+        opening = false;
+        number = opened;
+        openIfNeeded(); // after a time-out there is no session yet
+      });
+    }
+  }
+
+  void sendPending() {
+    if (number != NO_SESSION && commands.hasUnsent()) {
+      commands.sendPending();
+    }
+  }
+
+  void sendAgain() {
+    commands.rewind();
+    sendPending();
+  }
+
+  /** Sends four entries in each session timeout, measured in log time. */
+  void keepAlive(long logMillis, long timeoutMillis) {
+    if (number != NO_SESSION && logMillis - aliveAtMillis > timeoutMillis / 4) {
+      aliveAtMillis = logMillis;
+      forwarder.offer(LogEntry.keepAlive(number));
+    }
+  }
+
+  void expireDeadlines(long now) {
+    commands.expireDeadlines(now);
+  }
+
+  /** Returns whether the command was waiting here. */
+  boolean answered(long session, long sequence, Outcome outcome) {
+    return session == number && commands.answered(sequence, outcome);
+  }
+
+  void expired(long session) {
+    if (session == number) {
+      number = NO_SESSION;
+      commands.expired();
+      openIfNeeded();
+    }
+  }
+
+  int waiting() {
+    return commands.size();
+  }
+
+}
