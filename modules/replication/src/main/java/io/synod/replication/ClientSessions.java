@@ -3,7 +3,6 @@ package io.synod.replication;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReplicatedStateMachine.SessionListener;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +16,6 @@ final class ClientSessions {
   private final LeaderForwarder forwarder;
   private final PendingCommands.RetransmissionFactory retransmissions;
   private final Map<Long, Attached> attached = new LinkedHashMap<>();
-  private final List<Attached> inOrder = new ArrayList<>();
   private final int maxWaiting;
   private final long maxWaitingBytes;
   private long waiting;
@@ -118,7 +116,6 @@ final class ClientSessions {
     }
     Attached anew = new Attached(run.session(), run.sequence(), listener);
     attached.put(run.session(), anew);
-    inOrder.add(anew);
     return anew;
   }
 
@@ -166,7 +163,6 @@ final class ClientSessions {
     waiting -= client.pendingCommands.drop();
     client.count();
     attached.remove(client.session, client);
-    inOrder.remove(client);
   }
 
   /** An idle session needs at most four log entries in each session timeout. */
@@ -178,23 +174,22 @@ final class ClientSessions {
   }
 
   void sendPending() {
-    for (int i = 0; i < inOrder.size(); i++) {
-      PendingCommands pendingCommands = inOrder.get(i).pendingCommands;
-      if (pendingCommands.hasUnsent()) {
-        pendingCommands.sendPending();
+    for (Attached client : attached.values()) {
+      if (client.pendingCommands.hasUnsent()) {
+        client.pendingCommands.sendPending();
       }
     }
   }
 
   void sendAgain() {
-    inOrder.forEach(client -> {
+    for (Attached client : attached.values()) {
       client.pendingCommands.rewind();
       client.pendingCommands.sendPending();
-    });
+    }
   }
 
   void expireDeadlines(long now) {
-    for (Attached client : new ArrayList<>(inOrder)) {
+    for (Attached client : List.copyOf(attached.values())) {
       client.pendingCommands.expireDeadlines(now);
     }
   }

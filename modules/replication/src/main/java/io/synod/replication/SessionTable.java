@@ -7,12 +7,12 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * All sessions; a part of the replicated state and of snapshots. Their numbers are random, so that
@@ -29,8 +29,11 @@ final class SessionTable {
   static final int MAX_ANSWERS = 1 << 20;
 
   private static final long SWEEP_MILLIS = 1_000;
+  private static final Comparator<Session> BY_ANSWERS =
+      Comparator.<Session>comparingInt(Session::kept)
+          .thenComparing(Session::number, Comparator.reverseOrder());
 
-  private final TreeMap<Long, Session> inOrder = new TreeMap<>();
+  /** Its order differs after a restore, so nothing in the replicated state may depend on it. */
   private final Map<Long, Session> byNumber = new LinkedHashMap<>();
   private ResultCache answers = new ResultCache();
   /** The last instance in which a session was closed. */
@@ -42,10 +45,10 @@ final class SessionTable {
    * session was closed after {@code applied}, which may have been this one.
    */
   boolean open(long number, InstanceId applied, long now) {
-    boolean opens = !applied.before(closed) && inOrder.size() < MAX
+    boolean opens = !applied.before(closed) && byNumber.size() < MAX
         && !byNumber.containsKey(number);
     if (opens) {
-      put(number, new Session(number, answers, 0, now));
+      byNumber.put(number, new Session(number, answers, 0, now));
     }
     return opens;
   }
@@ -55,12 +58,7 @@ final class SessionTable {
   }
 
   int size() {
-    return inOrder.size();
-  }
-
-  private void put(long number, Session session) {
-    inOrder.put(number, session);
-    byNumber.put(number, session);
+    return byNumber.size();
   }
 
   /**
@@ -71,17 +69,15 @@ final class SessionTable {
   void limitResults(InstanceId instance, long bytes) {
     answers.limit(bytes);
     if (answers.count() > MAX_ANSWERS) {
-      inOrder.values().stream().max(Comparator.comparingInt(Session::kept)).ifPresent(session -> {
-        inOrder.remove(session.number());
-        close(instance, session);
-      });
+      Session largest = Collections.max(byNumber.values(), BY_ANSWERS);
+      close(instance, largest);
+      byNumber.remove(largest.number());
     }
   }
 
   private void close(InstanceId instance, Session session) {
     session.close();
     closed = instance;
-    byNumber.remove(session.number());
   }
 
   /**
@@ -93,7 +89,7 @@ final class SessionTable {
       return;
     }
     sweptAt = now;
-    Iterator<Session> all = inOrder.values().iterator();
+    Iterator<Session> all = byNumber.values().iterator();
     while (all.hasNext()) {
       Session session = all.next();
       if (now - session.lastActive() > timeoutMillis) {
@@ -110,9 +106,10 @@ final class SessionTable {
   SnapshotContent snapshot() {
     long closedNow = closed.number();
     long sweptNow = sweptAt;
-    List<Head> sessions = new ArrayList<>(inOrder.size());
-    inOrder.forEach((number, session) ->
+    List<Head> sessions = new ArrayList<>(byNumber.size());
+    byNumber.forEach((number, session) ->
         sessions.add(new Head(number, session.last(), session.lastActive())));
+    sessions.sort(Comparator.comparingLong(Head::number));
     List<Answer> kept = new ArrayList<>(answers.count());
     answers.forEach((session, outcome) -> kept.add(new Answer(session, outcome)));
     return stream -> {
@@ -140,7 +137,6 @@ final class SessionTable {
 
   /** Replaces the table by the content of a snapshot. */
   void readFrom(DataInputStream in) throws IOException {
-    inOrder.clear();
     byNumber.clear();
     answers = new ResultCache();
     closed = InstanceId.of(in.readLong());
@@ -149,7 +145,7 @@ final class SessionTable {
     check(count >= 0 && count <= MAX, "it has " + count + " sessions");
     for (int i = 0; i < count; i++) {
       long number = in.readLong();
-      put(number, new Session(number, answers, in.readLong(), in.readLong()));
+      byNumber.put(number, new Session(number, answers, in.readLong(), in.readLong()));
     }
     int kept = in.readInt();
     for (int i = 0; i < kept; i++) {
