@@ -123,7 +123,6 @@ public final class NodeCore
     this.reconfigurationClient =
         new ReconfigurationClient(context, layers, tracker, diagnosis::problem);
     reconfigurationClient.onPending(notices::tell);
-    replica.disk(disks::isFull);
     this.automaticReconfigurer =
         new AutomaticReconfigurer(context, layers, tracker, reconfiguration);
     this.policy = new SnapshotPolicy(context, layers.snapshots(), this);
@@ -254,8 +253,10 @@ public final class NodeCore
       time.onRequest(from, m);
     } else if (message instanceof ReplicationMessage.TimeReply m) {
       time.onReply(from, m);
+    } else if (message instanceof Forward m) {
+      replica.onForward(from, check.valid(from, m), disks.isFull());
     } else if (message instanceof ReplicationMessage m) {
-      replica.onMessage(from, m instanceof Forward forward ? check.valid(from, forward) : m);
+      replica.onMessage(from, m);
     } else if (message instanceof ElectionMessage m) {
       layers.election().onMessage(from, m);
     } else if (message instanceof StoreCheckMessage m) {

@@ -9,7 +9,6 @@ import io.synod.api.plugin.NodeContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 
 /**
  * Sends log entries to the leader. If this node leads, it passes them to its own broadcast;
@@ -23,7 +22,6 @@ final class LeaderForwarder {
   private final List<byte[]> outgoing = new ArrayList<>();
   private Optional<NodeId> leader = Optional.empty();
   private int outgoingBytes;
-  private BooleanSupplier full = () -> false;
 
   LeaderForwarder(NodeContext context, TotalOrderBroadcast broadcast) {
     this.context = context;
@@ -68,18 +66,10 @@ final class LeaderForwarder {
     }
   }
 
-  /**
-   * Sets the function that says whether the disk of this node has no space for commands of other
-   * nodes.
-   */
-  void disk(BooleanSupplier isFull) {
-    full = isFull;
-  }
-
   /** Proposes the entries of another node: all, or as many as are accepted. */
-  void onForward(NodeId from, Forward forward) {
+  void onForward(NodeId from, Forward forward, boolean diskIsFull) {
     for (byte[] entry : forward.entries()) {
-      if (full.getAsBoolean() && entry[0] == LogEntry.COMMAND) {
+      if (diskIsFull && entry[0] == LogEntry.COMMAND) {
         context.effects().sendNow(from, new ForwardRefused(leader, true));
         return;
       }

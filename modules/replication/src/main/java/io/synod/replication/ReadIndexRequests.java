@@ -6,10 +6,10 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.retransmission.Retransmission;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.PrimitiveIterator;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
-import java.util.function.LongSupplier;
 
 /**
  * The reads of one mode that need an index from the leader. Reads that arrive while a request is
@@ -22,8 +22,8 @@ final class ReadIndexRequests {
   private final TotalOrderBroadcast broadcast;
   private final LeaderForwarder forwarder;
   private final IndexSource source;
-  private final LongSupplier numbers;
-  private final Consumer<WaitingRead> ready;
+  private final PrimitiveIterator.OfLong numbers;
+  private final IndexedReads indexed;
   private final Retransmission resend;
   /**
    * The reads that wait for the next request, and those that wait for the answer to the last one.
@@ -37,20 +37,19 @@ final class ReadIndexRequests {
       Consumer<LongConsumer> here, LongFunction<ReplicationMessage> there) {}
 
   /**
-   * {@code numbers} provides request numbers that are unique in this node; {@code ready} receives
+   * {@code numbers} provides request numbers that are unique in this node; {@code indexed} receives
    * the reads that have their index.
    */
   ReadIndexRequests(
       NodeContext context, TotalOrderBroadcast broadcast, LeaderForwarder forwarder,
-      IndexSource source,
-      LongSupplier numbers, Consumer<WaitingRead> ready,
+      IndexSource source, PrimitiveIterator.OfLong numbers, IndexedReads indexed,
       PendingCommands.RetransmissionFactory retransmissions) {
     this.context = context;
     this.broadcast = broadcast;
     this.forwarder = forwarder;
     this.source = source;
     this.numbers = numbers;
-    this.ready = ready;
+    this.indexed = indexed;
     this.resend = retransmissions.create(this::askAgain);
   }
 
@@ -64,7 +63,7 @@ final class ReadIndexRequests {
       List<WaitingRead> empty = asked;
       asked = fresh;
       fresh = empty;
-      number = numbers.getAsLong();
+      number = numbers.nextLong();
       resend.start();
       ask();
     }
@@ -96,7 +95,7 @@ final class ReadIndexRequests {
     resend.stop();
     List<WaitingRead> ready = asked;
     asked = new ArrayList<>(ready.size());
-    ready.forEach(read -> this.ready.accept(read.at(index)));
+    ready.forEach(read -> indexed.add(read.at(index)));
   }
 
   /** Moves the overdue reads to {@code late}. */

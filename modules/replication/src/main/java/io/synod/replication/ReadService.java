@@ -10,11 +10,11 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.api.replication.ReplicatedStateMachine.Reader;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
+import java.util.PrimitiveIterator;
 import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
 
 /**
  * Reads without a log entry (Lampson's read optimisation). A linearizable read needs an index from
@@ -24,39 +24,30 @@ import java.util.function.LongConsumer;
  */
 final class ReadService {
   private static final long NOT_LEADING = -1;
-  /** How often such a read is tried again. More often would take time from other requests. */
-  private static final long RETRY_NANOS = Duration.ofMillis(10).toNanos();
 
   private final NodeContext context;
   private final TotalOrderBroadcast broadcast;
-  private final QueryExecutor queryExecutor;
   private final ReadIndexRequests confirmed;
   private final ReadIndexRequests leased;
-  private final List<WaitingRead> waiting = new ArrayList<>();
-  /** Reads that could be answered, but whose callers have no space for the answer. */
-  private final List<WaitingRead> blocked = new ArrayList<>();
-  private long rounds;
+  private final IndexedReads indexed;
 
   ReadService(
       NodeContext context, TotalOrderBroadcast broadcast, QueryExecutor queryExecutor,
       LeaderForwarder forwarder, PendingCommands.RetransmissionFactory retransmissions) {
     this.context = context;
     this.broadcast = broadcast;
-    this.queryExecutor = queryExecutor;
+    this.indexed = new IndexedReads(context.timers(), queryExecutor);
     // A late answer to a request from before a restart must not match a request of this start.
-    this.rounds = context.random().nextLong() >>> 2;
+    long last = context.random().nextLong() >>> 2;
+    PrimitiveIterator.OfLong numbers = LongStream.iterate(last + 1, n -> n + 1).iterator();
     this.confirmed = new ReadIndexRequests(
         context, broadcast, forwarder,
         new ReadIndexRequests.IndexSource(broadcast::readIndex, ReadIndex::new),
-        this::nextRound, this::waitFor, retransmissions);
+        numbers, indexed, retransmissions);
     this.leased = new ReadIndexRequests(
         context, broadcast, forwarder,
         new ReadIndexRequests.IndexSource(broadcast::readIndexUnderLease, LeaseReadIndex::new),
-        this::nextRound, this::waitFor, retransmissions);
-  }
-
-  private long nextRound() {
-    return ++rounds;
+        numbers, indexed, retransmissions);
   }
 
   void read(
@@ -66,33 +57,8 @@ final class ReadService {
     switch (mode) {
       case LINEARIZABLE -> confirmed.add(read);
       case LEASE -> leased.add(read);
-      case STALE -> waitFor(read);
+      case STALE -> indexed.add(read);
     }
-  }
-
-  private void waitFor(WaitingRead read) {
-    if (queryExecutor.applied().number() >= read.index()) {
-      answer(read);
-    } else {
-      waiting.add(read);
-    }
-  }
-
-  private void answer(WaitingRead read) {
-    if (read.then().hasRoom()) {
-      read.then().accept(queryExecutor.ask(read.query()));
-    } else {
-      if (blocked.isEmpty()) {
-        context.timers().after(RETRY_NANOS, this::answerBlocked);
-      }
-      blocked.add(read);
-    }
-  }
-
-  private void answerBlocked() {
-    List<WaitingRead> again = new ArrayList<>(blocked);
-    blocked.clear();
-    again.forEach(this::answer);
   }
 
   void endOfTurn() {
@@ -133,29 +99,16 @@ final class ReadService {
   }
 
   void onApplied() {
-    if (waiting.isEmpty()) {
-      return;
-    }
-    List<WaitingRead> ready = new ArrayList<>();
-    long now = queryExecutor.applied().number();
-    Iterator<WaitingRead> all = waiting.iterator();
-    while (all.hasNext()) {
-      WaitingRead read = all.next();
-      if (read.index() <= now) {
-        ready.add(read);
-        all.remove();
-      }
-    }
-    ready.forEach(this::answer);
+    indexed.onApplied();
   }
 
   void expireDeadlines(long now) {
     List<WaitingRead> late = new ArrayList<>();
-    WaitingRead.takeLate(blocked, now, late);
+    indexed.takeLateBlocked(now, late);
     late.forEach(read -> read.then().accept(new ReadOutcome.Unavailable(
         "answers to earlier requests were not taken in time: read them, or ask for less at once")));
     late.clear();
-    WaitingRead.takeLate(waiting, now, late);
+    indexed.takeLate(now, late);
     confirmed.takeLate(now, late);
     leased.takeLate(now, late);
     late.forEach(read -> read.then().accept(

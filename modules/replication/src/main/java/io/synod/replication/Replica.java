@@ -28,7 +28,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -158,15 +157,18 @@ public final class Replica implements ReplicatedStateMachine {
     readService.read(mode, minIndex, query, deadline(), then);
   }
 
+  /** Entries of another node for the log. A node whose disk is full refuses commands. */
+  public void onForward(NodeId from, Forward forward, boolean diskIsFull) {
+    broadcast.awaited();
+    forwarder.onForward(from, forward, diskIsFull);
+  }
+
   @Override
   public void onMessage(NodeId from, ReplicationMessage message) {
-    if (message instanceof Forward || message instanceof ReadIndex
-        || message instanceof LeaseReadIndex) {
+    if (message instanceof ReadIndex || message instanceof LeaseReadIndex) {
       broadcast.awaited();
     }
-    if (message instanceof Forward m) {
-      forwarder.onForward(from, m);
-    } else if (message instanceof ForwardRefused m) {
+    if (message instanceof ForwardRefused m) {
       onRefused(m);
     } else if (message instanceof ReadIndex m) {
       readService.onRequest(from, m);
@@ -206,14 +208,6 @@ public final class Replica implements ReplicatedStateMachine {
     clients.sendAgain();
     openings.sendAgain();
     readService.askAgain();
-  }
-
-  /**
-   * Sets the function that says whether the disk of this node has no space for commands of other
-   * nodes.
-   */
-  public void disk(BooleanSupplier isFull) {
-    forwarder.disk(isFull);
   }
 
   public void endOfTurn() {
