@@ -20,6 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Fetches missed decisions (UPDATE in figure 9): asks one peer at a time. If the peer no longer has
@@ -36,7 +38,8 @@ final class CatchUpClient {
   private final NodeContext context;
   private final Snapshots snapshots;
   private final int maxBytes;
-  private final CatchUpTarget catchUpTarget;
+  private final Supplier<InstanceId> decided;
+  private final Consumer<InstanceId> install;
   private final Retransmission resend;
   private final Map<NodeId, InstanceId> peers = new TreeMap<>();
   private InstanceId target = InstanceId.NONE;
@@ -49,15 +52,6 @@ final class CatchUpClient {
   private long chunkTimeoutNanos = CHUNK_TIMEOUT_NANOS;
   /** The last snapshot for which the disk had no space. */
   private InstanceId noRoomFor = InstanceId.NONE;
-
-  /** Receives what was fetched. */
-  interface CatchUpTarget {
-    InstanceId decided();
-
-    void decisions(Decisions decisions);
-
-    void installed(InstanceId last);
-  }
 
   /** The state of the next chunk of a snapshot. */
   private enum Chunk { REQUESTED, LATE, WRITING }
@@ -83,11 +77,15 @@ final class CatchUpClient {
     }
   }
 
-  CatchUpClient(NodeContext context, Snapshots snapshots, int maxBytes, CatchUpTarget target) {
+  /** {@code decided} and {@code install} are those of the {@link Learner}. */
+  CatchUpClient(
+      NodeContext context, Snapshots snapshots, int maxBytes, Supplier<InstanceId> decided,
+      Consumer<InstanceId> install) {
     this.context = context;
     this.snapshots = snapshots;
     this.maxBytes = maxBytes;
-    this.catchUpTarget = target;
+    this.decided = decided;
+    this.install = install;
     this.resend = new Retransmission(
         context.timers(), context.clock(), RESEND_NANOS, RESEND_MAX_NANOS, this::silent);
   }
@@ -113,22 +111,22 @@ final class CatchUpClient {
    * themselves.
    */
   void tick() {
-    boolean stuck = catchUpTarget.decided().equals(decidedBefore);
-    decidedBefore = catchUpTarget.decided();
+    boolean stuck = decided.get().equals(decidedBefore);
+    decidedBefore = decided.get();
     if (stuck && asked.isEmpty() && isBehind()) {
       ask(nextPeer());
     }
   }
 
   private boolean isBehind() {
-    return catchUpTarget.decided().before(target);
+    return decided.get().before(target);
   }
 
   private void ask(Optional<NodeId> peer) {
     asked = peer;
     if (peer.isPresent()) {
       mayAnswer.add(peer.get());
-      send(new BroadcastMessage.FetchDecisions(catchUpTarget.decided().next(), maxBytes));
+      send(new BroadcastMessage.FetchDecisions(decided.get().next(), maxBytes));
       resend.start();
     }
   }
@@ -140,8 +138,8 @@ final class CatchUpClient {
   /** The next peer, in the order of ids, that has decided more than this node. */
   private Optional<NodeId> nextPeer() {
     List<NodeId> ahead = new ArrayList<>();
-    peers.forEach((peer, decided) -> {
-      if (catchUpTarget.decided().before(decided) && !peer.equals(context.self())) {
+    peers.forEach((peer, upTo) -> {
+      if (decided.get().before(upTo) && !peer.equals(context.self())) {
         ahead.add(peer);
       }
     });
@@ -186,25 +184,24 @@ final class CatchUpClient {
     return mayAnswer.contains(peer);
   }
 
-  void onDecisions(NodeId from, Decisions decisions) {
+  /** The learner has taken these decisions; {@code progress} says whether any was new. */
+  void onDecisions(NodeId from, Decisions decisions, boolean progress) {
     peers.put(from, decisions.decided()); // may be lower than before, if the peer has restarted
     target = InstanceId.max(target, decisions.decided());
-    InstanceId before = catchUpTarget.decided();
-    catchUpTarget.decisions(decisions);
     if (!asked.equals(Optional.of(from))) {
       return;
     }
     resend.answered();
     if (!isBehind()) {
       done();
-    } else if (before.before(catchUpTarget.decided())) {
+    } else if (progress) {
       // ask again at once only after progress, because duplicate answers must not multiply
       ask(asked);
     }
   }
 
   void onOffer(NodeId from, SnapshotOffer offer) {
-    if (!asked.equals(Optional.of(from)) || !catchUpTarget.decided().before(offer.last())) {
+    if (!asked.equals(Optional.of(from)) || !decided.get().before(offer.last())) {
       return;
     }
     resend.answered();
@@ -276,8 +273,8 @@ final class CatchUpClient {
 
   private void onCommitted(Receiving now, boolean ok) {
     receiving = null;
-    if (ok && catchUpTarget.decided().before(now.last)) {
-      catchUpTarget.installed(now.last);
+    if (ok && decided.get().before(now.last)) {
+      install.accept(now.last);
     } else if (!ok) {
       context.log().info("the snapshot as of " + now.last + " arrived damaged; copying it"
           + " again");

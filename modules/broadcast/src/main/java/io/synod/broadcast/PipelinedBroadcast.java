@@ -41,8 +41,7 @@ import java.util.function.LongSupplier;
  * Total order broadcast with several instances at a time (Deconstructing Paxos, figure 9). The
  * package description shows the path of a message. {@code NodeCore} calls it.
  */
-final class PipelinedBroadcast
-    implements TotalOrderBroadcast, CatchUpClient.CatchUpTarget {
+final class PipelinedBroadcast implements TotalOrderBroadcast {
   /** After a command or a read of another node, more of them are expected for this time. */
   private static final long AWAITED_NANOS = Duration.ofSeconds(1).toNanos();
   private static final long ANNOUNCED_WITHIN_NANOS = Duration.ofMillis(2).toNanos();
@@ -86,7 +85,8 @@ final class PipelinedBroadcast
     this.leaderReadIndex = new LeaderReadIndex(
         consensus, learner::decided, VoteDelivery.byAll(settings), event -> events.accept(event));
     int catchUpBytes = Math.toIntExact(settings.get(BroadcastSettings.CATCH_UP_BYTES));
-    this.catchUp = new CatchUpClient(context, snapshots, catchUpBytes, this);
+    this.catchUp =
+        new CatchUpClient(context, snapshots, catchUpBytes, learner::decided, learner::install);
     this.server = new CatchUpServer(
         context, snapshots, learner.log(), this::highestDecidedBallot, catchUpBytes);
   }
@@ -265,8 +265,7 @@ final class PipelinedBroadcast
       server.onCatchUp(from, m);
     } else if (message instanceof Decisions m) {
       if (catchUp.isAsked(from)) {
-        learningFrom(m.ballot());
-        catchUp.onDecisions(from, m);
+        onFetched(from, m);
       }
     } else if (message instanceof SnapshotOffer m) {
       if (catchUp.isAsked(from)) {
@@ -301,15 +300,12 @@ final class PipelinedBroadcast
     }
   }
 
-  @Override
-  public void decisions(Decisions decisions) {
+  private void onFetched(NodeId from, Decisions decisions) {
+    learningFrom(decisions.ballot());
+    InstanceId before = learner.decided();
     learner.learn(decisions.first(), decisions.values());
     learned();
-  }
-
-  @Override
-  public void installed(InstanceId last) {
-    learner.install(last);
+    catchUp.onDecisions(from, decisions, before.before(learner.decided()));
   }
 
   @Override

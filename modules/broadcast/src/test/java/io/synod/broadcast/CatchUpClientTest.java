@@ -33,26 +33,20 @@ class CatchUpClientTest {
   private final FakeSnapshots snapshots = new FakeSnapshots();
   private final List<InstanceId> installed = new ArrayList<>();
   private InstanceId decided = InstanceId.NONE;
-  private final CatchUpClient catchUp =
-      new CatchUpClient(harness.context(Settings.DEFAULTS), snapshots, MAX,
-          new CatchUpClient.CatchUpTarget() {
-        @Override
-        public InstanceId decided() {
-          return decided;
-        }
+  private final CatchUpClient catchUp = new CatchUpClient(
+      harness.context(Settings.DEFAULTS), snapshots, MAX, () -> decided, this::install);
 
-        @Override
-        public void decisions(Decisions decisions) {
-          InstanceId last = decisions.first().plus(decisions.values().size() - 1L);
-          decided = InstanceId.max(decided, last);
-        }
+  private void install(InstanceId last) {
+    installed.add(last);
+    decided = last;
+  }
 
-        @Override
-        public void installed(InstanceId last) {
-          installed.add(last);
-          decided = last;
-        }
-      });
+  private void receive(NodeId from, Decisions decisions) {
+    InstanceId last = decisions.first().plus(decisions.values().size() - 1L);
+    boolean progress = decided.before(last);
+    decided = InstanceId.max(decided, last);
+    catchUp.onDecisions(from, decisions, progress);
+  }
 
   private static LayerHarness.Sent asks(NodeId peer, long from) {
     return new LayerHarness.Sent(peer, new BroadcastMessage.FetchDecisions(at(from), MAX));
@@ -85,9 +79,9 @@ class CatchUpClientTest {
     assertThat(harness.takeSent()).containsExactly(asks(N3, 1));
     catchUp.behind(at(4), Optional.of(N2));
     assertThat(harness.takeSent()).as("one peer at a time").isEmpty();
-    catchUp.onDecisions(N3, new Decisions(MINE, at(1), values(1, 2), at(4)));
+    receive(N3, new Decisions(MINE, at(1), values(1, 2), at(4)));
     assertThat(harness.takeSent()).containsExactly(asks(N3, 3));
-    catchUp.onDecisions(N3, new Decisions(MINE, at(3), values(3, 4), at(4)));
+    receive(N3, new Decisions(MINE, at(3), values(3, 4), at(4)));
     assertThat(harness.takeSent()).isEmpty();
     assertThat(harness.timers()).as("nothing is sent again").isZero();
   }
@@ -144,7 +138,7 @@ class CatchUpClientTest {
     progress(N3, 9);
     catchUp.behind(at(9), Optional.of(N2));
     harness.takeSent();
-    catchUp.onDecisions(N2, new Decisions(MINE, at(1), values(), at(0)));
+    receive(N2, new Decisions(MINE, at(1), values(), at(0)));
     harness.advance(100);
     assertThat(harness.takeSent()).containsExactly(asks(N3, 1));
   }
@@ -155,7 +149,7 @@ class CatchUpClientTest {
     catchUp.behind(at(9), Optional.of(N2));
     harness.takeSent();
     for (int copy = 0; copy < 3; copy++) {
-      catchUp.onDecisions(N2, new Decisions(MINE, at(1), values(), at(9)));
+      receive(N2, new Decisions(MINE, at(1), values(), at(9)));
     }
     assertThat(harness.takeSent()).isEmpty();
   }

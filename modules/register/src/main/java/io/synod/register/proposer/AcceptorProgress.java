@@ -26,7 +26,6 @@ final class AcceptorProgress {
   private final StartBallot startBallot;
   private final boolean opens;
   private final Retransmission retransmission;
-  private final Runnable whenSilent;
   private boolean stored;
   private boolean hasPrefix;
   private boolean probing;
@@ -38,24 +37,18 @@ final class AcceptorProgress {
   /**
    * With {@code opens}, repeats the 1c until the acceptor holds everything below it.
    *
-   * @param whenSilent called when there is no answer for a longer time
+   * @param retransmission its task must call {@link #resend}
    */
   AcceptorProgress(
       NodeId acceptor, Effects effects, StartBallot startBallot, boolean opens,
-      RetransmissionFactory retransmissions, Runnable whenSilent) {
+      Retransmission retransmission) {
     this.acceptor = acceptor;
     this.effects = effects;
     this.startBallot = startBallot;
     this.opens = opens;
     this.acked = startBallot.phase1c().firstUndecided().plus(-1);
     this.sent = startBallot.phase1c().windowEnd();
-    this.whenSilent = whenSilent;
-    this.retransmission = retransmissions.create(this::again);
-  }
-
-  /** Creates a retransmission that runs {@code resend}. */
-  interface RetransmissionFactory {
-    Retransmission create(Runnable resend);
+    this.retransmission = retransmission;
   }
 
   void open() {
@@ -157,7 +150,8 @@ final class AcceptorProgress {
         && !(probing && acked.before(sent));
   }
 
-  private void again() {
+  /** No answer came in time. Returns true if the acceptor counts as silent from now on. */
+  boolean resend() {
     probing = true;
     if (!stored) {
       sendPhase1c();
@@ -169,8 +163,6 @@ final class AcceptorProgress {
       sendPhase1c();
     }
     unanswered++;
-    if (unanswered == SILENT) {
-      whenSilent.run(); // must be last, because it may end this ballot
-    }
+    return unanswered == SILENT;
   }
 }

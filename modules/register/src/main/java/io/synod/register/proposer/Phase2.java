@@ -22,6 +22,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.model.Phase1c;
 import io.synod.api.model.QuorumSystem;
 import io.synod.api.model.Value;
+import io.synod.retransmission.Retransmission;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -87,7 +89,7 @@ final class Phase2 {
   Phase2(
       BallotStart ballotStart, Effects effects, QuorumSystem quorums,
       Consumer<RegisterEvent> events,
-      AcceptorProgress.RetransmissionFactory retransmissions, long streamBytes) {
+      Function<Runnable, Retransmission> retransmissions, long streamBytes) {
     this.phase1c = ballotStart.startBallot().phase1c();
     this.opens = ballotStart.opens();
     this.effects = effects;
@@ -104,8 +106,8 @@ final class Phase2 {
     for (int i = 0; i < byIndex.length; i++) {
       NodeId id = quorums.acceptors().get(i);
       if (!ballotStart.reserve().contains(id)) {
-        byIndex[i] = new AcceptorProgress(
-            id, effects, ballotStart.startBallot(), opens, retransmissions, this::onSilent);
+        byIndex[i] = new AcceptorProgress(id, effects, ballotStart.startBallot(), opens,
+            retransmissions.apply(() -> resendTo(id)));
         acceptors.put(id, byIndex[i]);
       }
     }
@@ -132,6 +134,12 @@ final class Phase2 {
 
   void close() {
     acceptors.values().forEach(AcceptorProgress::close);
+  }
+
+  private void resendTo(NodeId acceptor) {
+    if (acceptors.get(acceptor).resend()) {
+      onSilent();
+    }
   }
 
   private void onSilent() {
