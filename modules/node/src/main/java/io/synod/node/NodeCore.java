@@ -30,16 +30,13 @@ import io.synod.api.message.ReplicationMessage.Forward;
 import io.synod.api.message.StoreCheckMessage;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Invariant;
-import io.synod.api.model.KnownConfigurations;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.NodeStatus;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
-import io.synod.api.register.LocalAcceptor;
 import io.synod.api.register.PassiveAcceptors;
 import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.api.storage.DurableRecord;
-import io.synod.api.storage.SnapshotContent;
 import io.synod.api.storage.SnapshotInfo;
 import io.synod.api.transport.PeerAddress;
 import io.synod.reconfig.change.ActiveConfiguration;
@@ -53,9 +50,6 @@ import io.synod.replication.LogDigests;
 import io.synod.replication.LogFormatUpgrade;
 import io.synod.replication.Replica;
 import io.synod.replication.SnapshotPolicy;
-import java.io.DataInputStream;
-import java.io.IOException;
-import java.io.InputStream;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;
@@ -68,8 +62,7 @@ import java.util.stream.Stream;
  * One node without threads, clocks or I/O: passes each message to its layer, recovers and takes
  * snapshots. The runtime or the simulator calls it, always on the loop.
  */
-public final class NodeCore
-    implements MessageHandler, SnapshotPolicy.SnapshotSource {
+public final class NodeCore implements MessageHandler {
   private static final long WATCH_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final LayerEventQueue events = new LayerEventQueue();
@@ -89,12 +82,12 @@ public final class NodeCore
   private final ConnectedPeers peers;
   private final MemberDisks disks;
   private final AutomaticReconfigurer automaticReconfigurer;
+  private final NodeState state;
   private final SnapshotPolicy policy;
   private final DurablePrefix durablePrefix;
   private final LogTime time;
   private final MessageCheck check;
   private final LogFormatUpgrade formats;
-  private long epoch;
 
   /** Connects the layers; nothing else happens before {@link #start}. */
   public NodeCore(ProtocolStack layers) {
@@ -125,7 +118,8 @@ public final class NodeCore
     reconfigurationClient.onPending(notices::tell);
     this.automaticReconfigurer =
         new AutomaticReconfigurer(context, layers, tracker, reconfiguration);
-    this.policy = new SnapshotPolicy(context, layers.snapshots(), this);
+    this.state = new NodeState(layers, replica, digests, store, time, tracker);
+    this.policy = new SnapshotPolicy(context, layers.snapshots(), state);
     this.report = new StatusReport(layers, replica, policy, diagnosis);
     this.durablePrefix = new DurablePrefix(context, layers, tracker);
     this.check = new MessageCheck(layers, replica::format);
@@ -167,16 +161,7 @@ public final class NodeCore
 
   /** Replays one record of the journal, in order. */
   public void recover(DurableRecord record) {
-    if (record instanceof DurableRecord.EpochStarted started) {
-      epoch = started.epoch();
-    } else if (record instanceof DurableRecord.Checkpoint checkpoint) {
-      epoch = checkpoint.epoch();
-    }
-    store.recover(record);
-    time.recover(record);
-    layers.configurations().recover(record);
-    layers.acceptor().recover(record);
-    layers.broadcast().recover(record);
+    state.recover(record);
   }
 
   /** All records are replayed: restores the newest snapshot, then takes part. */
@@ -184,10 +169,9 @@ public final class NodeCore
     Snapshots snapshots = layers.snapshots();
     InstanceId snapshot = snapshots.newest().map(SnapshotInfo::last).orElse(InstanceId.NONE);
     if (snapshots.newest().isPresent()) {
-      snapshots.restoreLatest(this::restore);
+      snapshots.restoreLatest(state::restore);
     }
-    epoch++;
-    context.effects().persist(new DurableRecord.EpochStarted(epoch));
+    long epoch = state.nextEpoch();
     tracker.start();
     tracker.afterRestore();
     boolean ahead = layers.broadcast().decided().before(snapshot);
@@ -347,18 +331,9 @@ public final class NodeCore
     return replica;
   }
 
-  private void restore(InputStream snapshot) throws IOException {
-    digests.readFrom(new DataInputStream(snapshot));
-    tracker.restored(replica.restore(snapshot));
-    if (snapshot.read() >= 0) {
-      context.log().warn("restore() of the state machine did not read the whole snapshot, so a"
-          + " part of the state may be missing: compare it with snapshot()");
-    }
-  }
-
   private void install(InstanceId last) {
     layers.snapshots().restoreReceived(content -> {
-      restore(content);
+      state.restore(content);
       Invariant.check(replica.applied().equals(last), "snapshot restored %s, expected %s",
           replica.applied(), last);
     });
@@ -367,43 +342,8 @@ public final class NodeCore
     context.log().info("caught up with a snapshot up to instance " + last);
   }
 
-  @Override
-  public boolean quiet() {
-    return replica.applied().equals(layers.broadcast().decided());
-  }
-
-  @Override
-  public InstanceId applied() {
-    return replica.applied();
-  }
-
-  @Override
-  public DurableRecord.Checkpoint checkpoint() {
-    layers.broadcast().markDecided();
-    time.checkpoint();
-    return layers.acceptor().checkpoint(new LocalAcceptor.CheckpointContext(
-        epoch, store.admission().isAdmitted(), store.admission().met(),
-        layers.configurations().eras(),
-        layers.broadcast().highestDecidedBallot(), replica.applied()));
-  }
-
-  @Override
-  public void checkpointed() {
-    store.checkpointed();
-  }
-
-  @Override
-  public SnapshotContent content() {
-    return content(layers.configurations().asOfSnapshot());
-  }
-
-  SnapshotContent content(KnownConfigurations known) {
-    return digests.before(replica.snapshot(known));
-  }
-
-  @Override
-  public void taken(InstanceId last) {
-    layers.broadcast().snapshotTaken(last);
+  NodeState state() {
+    return state;
   }
 
   /** Runs changes of configuration while this node leads. */
@@ -518,7 +458,7 @@ public final class NodeCore
 
   /** The current state of the node. */
   public NodeStatus status() {
-    return report.status(epoch, votes());
+    return report.status(state.epoch(), votes());
   }
 
   /** Whether the store of this node has a vote. */

@@ -62,10 +62,10 @@ public final class SurvivorState {
   public Found replay() {
     core.start(false);
     InstanceId decided = layers.broadcast().decided();
-    Invariant.check(
-        core.applied().equals(decided), "applied up to %s of %s", core.applied(), decided);
+    InstanceId applied = core.state().applied();
+    Invariant.check(applied.equals(decided), "applied up to %s of %s", applied, decided);
     Map<InstanceId, Value> voted = new TreeMap<>();
-    for (Vote vote : core.checkpoint().votes()) {
+    for (Vote vote : core.state().checkpoint().votes()) {
       voted.put(vote.instance(), vote.value());
     }
     last = decided;
@@ -100,12 +100,12 @@ public final class SurvivorState {
 
   /** A snapshot up to the last instance; it contains {@code alone} as the last configuration. */
   public SnapshotContent snapshot(Configuration alone) {
-    return core.content(eras(alone));
+    return core.state().content(eras(alone));
   }
 
   /** The only record in the first store of the new cluster; it belongs to the snapshot. */
   public DurableRecord.Checkpoint checkpoint(Configuration alone) {
-    DurableRecord.Checkpoint old = core.checkpoint();
+    DurableRecord.Checkpoint old = core.state().checkpoint();
     return new DurableRecord.Checkpoint(
         old.epoch(), true, new TreeMap<>(), old.promised(), Optional.empty(),
         last.next(), last.next(), era, eras(alone), old.decidedIn(), last, List.of());

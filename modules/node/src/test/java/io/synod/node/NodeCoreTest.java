@@ -213,7 +213,7 @@ class NodeCoreTest {
     NodeCore after = core(ALONE, true, Settings.DEFAULTS);
     journal.subList(at, journal.size()).forEach(after::recover);
     after.start(false);
-    assertThat(after.applied()).isEqualTo(before.applied());
+    assertThat(after.machine().applied()).isEqualTo(before.machine().applied());
     assertThat(machine.history()).contains("a@");
   }
 

@@ -1,0 +1,117 @@
+package io.synod.node;
+
+import io.synod.api.model.InstanceId;
+import io.synod.api.model.KnownConfigurations;
+import io.synod.api.plugin.NodeContext;
+import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.register.LocalAcceptor;
+import io.synod.api.storage.DurableRecord;
+import io.synod.api.storage.SnapshotContent;
+import io.synod.reconfig.change.ActiveConfiguration;
+import io.synod.replication.LogDigests;
+import io.synod.replication.Replica;
+import io.synod.replication.SnapshotPolicy;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+
+/**
+ * What a node keeps across a restart: collects it from the layers for a snapshot and its
+ * checkpoint, and gives it back to them after a start. {@link NodeCore} and the
+ * {@link SnapshotPolicy} call it.
+ */
+final class NodeState implements SnapshotPolicy.SnapshotSource {
+  private final ProtocolStack layers;
+  private final NodeContext context;
+  private final Replica replica;
+  private final LogDigests digests;
+  private final StoreChecks store;
+  private final LogTime time;
+  private final ActiveConfiguration tracker;
+  private long epoch;
+
+  NodeState(
+      ProtocolStack layers, Replica replica, LogDigests digests, StoreChecks store, LogTime time,
+      ActiveConfiguration tracker) {
+    this.layers = layers;
+    this.context = layers.context();
+    this.replica = replica;
+    this.digests = digests;
+    this.store = store;
+    this.time = time;
+    this.tracker = tracker;
+  }
+
+  /** Replays one record of the journal, in order. */
+  void recover(DurableRecord record) {
+    if (record instanceof DurableRecord.EpochStarted started) {
+      epoch = started.epoch();
+    } else if (record instanceof DurableRecord.Checkpoint checkpoint) {
+      epoch = checkpoint.epoch();
+    }
+    store.recover(record);
+    time.recover(record);
+    layers.configurations().recover(record);
+    layers.acceptor().recover(record);
+    layers.broadcast().recover(record);
+  }
+
+  /** Counts this start, and returns its number. */
+  long nextEpoch() {
+    epoch++;
+    context.effects().persist(new DurableRecord.EpochStarted(epoch));
+    return epoch;
+  }
+
+  long epoch() {
+    return epoch;
+  }
+
+  void restore(InputStream snapshot) throws IOException {
+    digests.readFrom(new DataInputStream(snapshot));
+    tracker.restored(replica.restore(snapshot));
+    if (snapshot.read() >= 0) {
+      context.log().warn("restore() of the state machine did not read the whole snapshot, so a"
+          + " part of the state may be missing: compare it with snapshot()");
+    }
+  }
+
+  @Override
+  public boolean quiet() {
+    return replica.applied().equals(layers.broadcast().decided());
+  }
+
+  @Override
+  public InstanceId applied() {
+    return replica.applied();
+  }
+
+  @Override
+  public DurableRecord.Checkpoint checkpoint() {
+    layers.broadcast().markDecided();
+    time.checkpoint();
+    return layers.acceptor().checkpoint(new LocalAcceptor.CheckpointContext(
+        epoch, store.admission().isAdmitted(), store.admission().met(),
+        layers.configurations().eras(),
+        layers.broadcast().highestDecidedBallot(), replica.applied()));
+  }
+
+  @Override
+  public void checkpointed() {
+    store.checkpointed();
+  }
+
+  @Override
+  public SnapshotContent content() {
+    return content(layers.configurations().asOfSnapshot());
+  }
+
+  SnapshotContent content(KnownConfigurations known) {
+    return digests.before(replica.snapshot(known));
+  }
+
+  @Override
+  public void taken(InstanceId last) {
+    layers.broadcast().snapshotTaken(last);
+  }
+}
