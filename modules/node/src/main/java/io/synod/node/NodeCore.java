@@ -100,22 +100,18 @@ public final class NodeCore implements MessageHandler {
     this.store = new StoreChecks(layers, replica, digests, events);
     this.votes = new FollowerVoteCounter(
         context.self(), layers.acceptor()::currentBallot, layers.broadcast(), layers.quorums());
-    this.tracker = new ActiveConfiguration(
-        context, layers.configurations(), layers.broadcast(), store::members,
-        store.admission()::met);
-    this.reconfiguration = new ReconfigurationCoordinator(context, layers, tracker);
-    tracker.onRecorded(reconfiguration::onProgress);
-    this.reconfigurationServer = new ReconfigurationServer(context, layers, reconfiguration);
     this.notices =
         new Notices(context, this::notice, layers.configurations()::activeConfiguration);
+    this.tracker = new ActiveConfiguration(context, layers.configurations(), layers.broadcast(),
+        store.admission()::met, notices::withoutVote);
+    this.reconfiguration = new ReconfigurationCoordinator(context, layers, tracker);
+    this.reconfigurationServer = new ReconfigurationServer(context, layers, reconfiguration);
     this.peers = new ConnectedPeers(context, layers, tracker);
     this.disks = new MemberDisks(context, layers, notices, peers);
     this.diagnosis =
         new Diagnosis(context, layers, tracker, store, peers, disks, replica::waiting);
-    tracker.saysWithoutVote(notices::withoutVote);
     this.reconfigurationClient =
         new ReconfigurationClient(context, layers, tracker, diagnosis::problem);
-    reconfigurationClient.onPending(notices::tell);
     this.automaticReconfigurer =
         new AutomaticReconfigurer(context, layers, tracker, reconfiguration);
     this.state = new NodeState(layers, replica, digests, store, time, tracker);
@@ -136,6 +132,7 @@ public final class NodeCore implements MessageHandler {
     layers.consensus().onEvent(events.to(layers.broadcast()::handle));
     layers.broadcast().onEvent(events.to(this::onBroadcastEvent));
     layers.election().onChange(events.to(this::onLeader));
+    reconfigurationClient.onEvent(events.to(changed -> notices.tell()));
   }
 
   void onBroadcastEvent(BroadcastEvent event) {
@@ -149,7 +146,7 @@ public final class NodeCore implements MessageHandler {
     } else if (event instanceof ReadIndexAnswered e) {
       e.receiver().accept(e.index());
     } else if (event instanceof ConfigurationActivated e) {
-      tracker.activated(e.era(), e.configuration());
+      onActivated(e);
       automaticReconfigurer.check();
       events.afterwards(layers.consensus()::resume); // this node may no longer lead
     } else if (event instanceof AcceptorsNeeded e) {
@@ -157,6 +154,14 @@ public final class NodeCore implements MessageHandler {
     } else {
       layers.election().onDeposed();
     }
+  }
+
+  /** A new configuration is active. The own ballot, the log, a peer or a snapshot shows this. */
+  private void onActivated(ConfigurationActivated event) {
+    tracker.activated(event.era(), event.configuration());
+    context.effects().afterSync(reconfiguration::onProgress);
+    store.members(event.configuration());
+    tracker.announce(event.configuration());
   }
 
   /** Replays one record of the journal, in order. */
@@ -173,7 +178,8 @@ public final class NodeCore implements MessageHandler {
     }
     long epoch = state.nextEpoch();
     tracker.start();
-    tracker.afterRestore();
+    store.members(layers.configurations().activeConfiguration());
+    tracker.afterRestore().ifPresent(this::onActivated);
     boolean ahead = layers.broadcast().decided().before(snapshot);
     layers.broadcast().start(snapshot);
     events.dispatch();
@@ -287,7 +293,7 @@ public final class NodeCore implements MessageHandler {
 
   private void onReconfig(NodeId from, ReconfigMessage message) {
     if (message instanceof ReconfigMessage.ConfigurationActive m) {
-      tracker.onMessage(from, m);
+      tracker.onMessage(from, m).ifPresent(this::onActivated);
     } else if (message instanceof ReconfigMessage.RequestReconfiguration m) {
       reconfigurationServer.onRequest(from, m);
     } else if (message instanceof ReconfigMessage.ReconfigurationProgress m) {
@@ -337,7 +343,7 @@ public final class NodeCore implements MessageHandler {
       Invariant.check(replica.applied().equals(last), "snapshot restored %s, expected %s",
           replica.applied(), last);
     });
-    tracker.afterRestore();
+    tracker.afterRestore().ifPresent(this::onActivated);
     policy.installed();
     context.log().info("caught up with a snapshot up to instance " + last);
   }

@@ -1,6 +1,7 @@
 package io.synod.reconfig.change;
 
 import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.event.ConfigurationActivated;
 import io.synod.api.message.BroadcastMessage.NodeProgress;
 import io.synod.api.message.ReconfigMessage.ConfigurationActive;
 import io.synod.api.model.Configuration;
@@ -44,13 +45,12 @@ public final class ActiveConfiguration {
   private final NodeContext context;
   private final ConfigurationSource configurations;
   private final TotalOrderBroadcast broadcast;
-  private final Consumer<Configuration> members;
   private final Supplier<Map<NodeId, Incarnation>> met;
+  private final Predicate<NodeId> saysWithoutVote;
   private final Map<NodeId, PeerAddress> addresses = new TreeMap<>();
   private Consumer<Map<NodeId, PeerAddress>> addressBook = book -> {};
   private List<Member> passive = List.of();
   private PassiveAcceptors passiveAcceptors = PassiveAcceptors.NONE;
-  private Runnable onRecorded = () -> {};
   /** The members of a change that is being prepared. */
   private Set<NodeId> invited = new TreeSet<>();
   private long changedAt;
@@ -60,21 +60,26 @@ public final class ActiveConfiguration {
    * The members of configurations that a leader must read, although these may never become active.
    */
   private final Set<NodeId> asked = new TreeSet<>();
-  private Predicate<NodeId> saysWithoutVote = id -> false;
   private Era recorded = Era.ZERO;
   /** The last configuration that this class has reported as active. */
   private Configuration last;
   /** The last era that each node has reported to this one. */
   private final Map<NodeId, Era> told = new TreeMap<>();
 
+  /**
+   * The last two parameters only answer questions.
+   *
+   * @param met the first store that this node has met under each id
+   * @param saysWithoutVote whether a member has reported recently that its store has no vote
+   */
   public ActiveConfiguration(
       NodeContext context, ConfigurationSource configurations, TotalOrderBroadcast broadcast,
-      Consumer<Configuration> members, Supplier<Map<NodeId, Incarnation>> met) {
+      Supplier<Map<NodeId, Incarnation>> met, Predicate<NodeId> saysWithoutVote) {
     this.context = context;
     this.configurations = configurations;
     this.broadcast = broadcast;
-    this.members = members;
     this.met = met;
+    this.saysWithoutVote = saysWithoutVote;
   }
 
   /** Sets the receiver of the nodes' addresses; it is called whenever they change. */
@@ -103,25 +108,11 @@ public final class ActiveConfiguration {
         .flatMap(member -> passiveAcceptors.refused(member).stream()).findFirst();
   }
 
-  /** Sets the listener that is called when this node has an active era on disk. */
-  public void onRecorded(Runnable listener) {
-    onRecorded = listener;
-  }
-
-  /**
-   * Sets the function that knows which members have reported recently that their stores have no
-   * vote. Set once.
-   */
-  public void saysWithoutVote(Predicate<NodeId> known) {
-    saysWithoutVote = known;
-  }
-
   /** Called after all records are replayed. */
   public void start() {
     recorded = configurations.active();
     configurations.eras().configurations().values().forEach(this::reachable);
     last = configurations.activeConfiguration();
-    members.accept(last);
     changedAt = context.clock().nanos();
   }
 
@@ -188,56 +179,50 @@ public final class ActiveConfiguration {
     configurations.eras().configurations().values().forEach(this::reachable);
   }
 
-  /** Records the era that a restored snapshot shows to be active, like any other one. */
-  public void afterRestore() {
+  /** The era that a restored snapshot shows to be active, if this is new to this node. */
+  public Optional<ConfigurationActivated> afterRestore() {
     KnownConfigurations eras = configurations.asOfSnapshot();
-    if (eras.configurations().containsKey(eras.active())) {
-      active(eras.active(), eras.configurations().get(eras.active()));
-    }
+    return Optional.ofNullable(eras.configurations().get(eras.active()))
+        .flatMap(configuration -> activate(eras.active(), configuration));
   }
 
-  void active(Era era, Configuration configuration) {
-    if (configurations.activate(era, configuration)) {
-      activated(era, configuration);
-    }
+  private Optional<ConfigurationActivated> activate(Era era, Configuration configuration) {
+    return configurations.activate(era, configuration)
+        ? Optional.of(new ConfigurationActivated(era, configuration)) : Optional.empty();
   }
 
-  /** The configuration source has just learned that {@code era} is active. */
+  /** Persists that {@code era} is active, and makes its members reachable. */
   public void activated(Era era, Configuration configuration) {
     context.log().info("the members are now " + configuration.ids() + " (era " + era + ")");
     context.effects().persist(new DurableRecord.Activated(era, configuration));
-    context.effects().afterSync(() -> recorded(era));
+    context.effects().afterSync(() -> recorded = Era.max(recorded, era));
     asked.clear();
     reachable(configuration);
-    members.accept(configuration);
-    tell(last, configuration);
-    last = configuration;
     changedAt = context.clock().nanos();
   }
 
-  private void recorded(Era era) {
-    recorded = Era.max(recorded, era);
-    onRecorded.run();
-  }
-
-  private void tell(Configuration before, Configuration now) {
-    TreeSet<NodeId> concerned = new TreeSet<>(before.ids());
+  /** Tells the former and the new members that this configuration is active. */
+  public void announce(Configuration now) {
+    TreeSet<NodeId> concerned = new TreeSet<>(last.ids());
     concerned.addAll(now.ids());
     concerned.remove(context.self());
     for (NodeId id : concerned) {
       context.effects().sendNow(id, new ConfigurationActive(configurations.active(), now));
     }
     broadcast.report();
+    last = now;
   }
 
-  /** If the era is not new to this node, the message asks for its progress. */
-  public void onMessage(NodeId from, ConfigurationActive message) {
+  /** Returns the era if it is new to this node. Otherwise the message asks for its progress. */
+  public Optional<ConfigurationActivated> onMessage(NodeId from, ConfigurationActive message) {
     if (message.era().compareTo(configurations.active()) > 0) {
       told.put(from, message.era());
-      active(message.era(), message.configuration());
-    } else if (!isAuxiliary() || message.era().equals(told.put(from, message.era()))) {
+      return activate(message.era(), message.configuration());
+    }
+    if (!isAuxiliary() || message.era().equals(told.put(from, message.era()))) {
       broadcast.reportTo(from);
     }
+    return Optional.empty();
   }
 
   /** An auxiliary answers the second time only. */

@@ -51,8 +51,11 @@ public final class ReconfigurationClient {
   private final Supplier<Optional<String>> problem;
   private final Map<Long, Ask> asks = new LinkedHashMap<>();
   private final Map<Long, Cancel> cancels = new LinkedHashMap<>();
-  private Runnable onPending = () -> {};
+  private Consumer<PendingChanged> events = event -> {};
   private Timers.Timer timer;
+
+  /** The event that {@link #pending} has gained or lost a change. */
+  public record PendingChanged() {}
 
   /** Receives the progress of a change. */
   public interface Listener {
@@ -111,9 +114,9 @@ public final class ReconfigurationClient {
     this.problem = problem;
   }
 
-  /** Sets the listener that is called when the pending changes have changed. */
-  public void onPending(Runnable listener) {
-    onPending = listener;
+  /** Sets the receiver of the events. Set once, before the start. */
+  public void onEvent(Consumer<PendingChanged> receiver) {
+    events = receiver;
   }
 
   /** The changes that were requested at this node and whose outcome is not known yet. */
@@ -154,7 +157,7 @@ public final class ReconfigurationClient {
     }
     asks.put(ask.message.number(), ask);
     send(ask);
-    onPending.run();
+    events.accept(new PendingChanged());
   }
 
   private void schedule() {
@@ -212,7 +215,7 @@ public final class ReconfigurationClient {
   private void end(Ask ask, ChangeOutcome outcome) {
     asks.remove(ask.message.number());
     ask.listener.done(outcome);
-    onPending.run();
+    events.accept(new PendingChanged());
   }
 
   /** A leader reports on a change that was requested at this node. */

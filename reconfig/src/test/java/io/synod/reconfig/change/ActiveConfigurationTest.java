@@ -1,7 +1,5 @@
 package io.synod.reconfig.change;
 
-import io.synod.testkit.fake.LayerHarness;
-import io.synod.testkit.fake.FakeBroadcast;
 import static io.synod.testkit.fake.LayerHarness.N1;
 import static io.synod.testkit.fake.LayerHarness.N2;
 import static io.synod.testkit.fake.LayerHarness.N3;
@@ -10,6 +8,7 @@ import static io.synod.testkit.fake.LayerHarness.STORE;
 import static io.synod.testkit.fake.LayerHarness.THREE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.api.event.ConfigurationActivated;
 import io.synod.api.message.ReconfigMessage.ConfigurationActive;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
@@ -25,6 +24,8 @@ import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.storage.DurableRecord.Activated;
 import io.synod.api.transport.PeerAddress;
 import io.synod.reconfig.log.LogReconfigPlugin;
+import io.synod.testkit.fake.FakeBroadcast;
+import io.synod.testkit.fake.LayerHarness;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,11 +44,11 @@ class ActiveConfigurationTest {
   private final FakeBroadcast broadcast = new FakeBroadcast();
   private final NodeContext context = harness.context(Settings.DEFAULTS);
   private final ConfigurationSource configurations = new LogReconfigPlugin().create(context);
-  private final List<Configuration> elected = new ArrayList<>();
+  private final List<Configuration> activated = new ArrayList<>();
   private final List<Map<NodeId, PeerAddress>> books = new ArrayList<>();
   private final Map<NodeId, Incarnation> met = new TreeMap<>();
   private final ActiveConfiguration tracker =
-      new ActiveConfiguration(context, configurations, broadcast, elected::add, () -> met);
+      new ActiveConfiguration(context, configurations, broadcast, () -> met, id -> false);
 
   @BeforeEach
   void started() {
@@ -55,16 +56,27 @@ class ActiveConfigurationTest {
     tracker.start();
   }
 
+  private void receive(NodeId from, Era era, Configuration configuration) {
+    tracker.onMessage(from, new ConfigurationActive(era, configuration))
+        .ifPresent(this::onActivated);
+  }
+
+  /** As the core of the node does. */
+  private void onActivated(ConfigurationActivated event) {
+    activated.add(event.configuration());
+    tracker.activated(event.era(), event.configuration());
+    tracker.announce(event.configuration());
+  }
+
   @Test
-  void theActiveEraIsPassedToTheElectionAndTheNetwork() {
-    assertThat(elected).containsExactly(THREE);
+  void theAddressesOfTheActiveEraArePassedToTheNetwork() {
     assertThat(books).singleElement().satisfies(book -> assertThat(book)
         .containsOnlyKeys(N1, N2, N3).containsEntry(N2, PeerAddress.parse("n2:1")));
   }
 
   @Test
   void anActiveEraCountsAsRecordedWhenItIsOnDisk() {
-    tracker.onMessage(N2, new ConfigurationActive(ONE, LATER));
+    receive(N2, ONE, LATER);
     assertThat(harness.takePersisted()).containsExactly(new Activated(ONE, LATER));
     assertThat(configurations.active()).isEqualTo(ONE);
     assertThat(tracker.recorded(N1, ONE)).as("not on disk yet").isFalse();
@@ -83,44 +95,34 @@ class ActiveConfigurationTest {
 
   @Test
   void anActiveEraIsSentToOldAndNewMembers() {
-    tracker.active(ONE, LATER);
+    receive(N2, ONE, LATER);
     ConfigurationActive news = new ConfigurationActive(ONE, LATER);
     assertThat(harness.takeSent()).containsExactly(
         new LayerHarness.Sent(N2, news), new LayerHarness.Sent(N3, news),
         new LayerHarness.Sent(N4, news));
     assertThat(broadcast.reports()).isEqualTo(1);
-    assertThat(elected).containsExactly(THREE, LATER);
+    assertThat(activated).containsExactly(LATER);
   }
 
   @Test
   void aKnownEraIsNeitherRecordedNorSent() {
-    tracker.active(TWO, LATER);
+    receive(N2, TWO, LATER);
     harness.takePersisted();
     harness.takeSent();
-    tracker.active(TWO, LATER);
-    tracker.active(ONE, LayerHarness.members("n2", "n3"));
+    receive(N2, TWO, LATER);
+    receive(N2, ONE, LayerHarness.members("n2", "n3"));
     assertThat(harness.takePersisted()).isEmpty();
     assertThat(harness.takeSent()).isEmpty();
-    assertThat(elected).containsExactly(THREE, LATER);
+    assertThat(activated).containsExactly(LATER);
     assertThat(configurations.active()).isEqualTo(TWO);
   }
 
   @Test
   void aSenderOfAKnownEraReceivesAProgressReport() {
-    tracker.onMessage(N3, new ConfigurationActive(ONE, LATER));
+    receive(N3, ONE, LATER);
     assertThat(broadcast.reportedTo()).as("news is told to all").isEmpty();
-    tracker.onMessage(N2, new ConfigurationActive(ONE, LATER));
+    receive(N2, ONE, LATER);
     assertThat(broadcast.reportedTo()).containsExactly(N2);
-  }
-
-  @Test
-  void theListenerIsCalledWhenTheEraIsOnDisk() {
-    List<Boolean> recorded = new ArrayList<>();
-    tracker.onRecorded(() -> recorded.add(tracker.recorded(N1, ONE)));
-    tracker.onMessage(N2, new ConfigurationActive(ONE, LATER));
-    assertThat(recorded).isEmpty();
-    harness.forced();
-    assertThat(recorded).containsExactly(true);
   }
 
   @Test
@@ -156,12 +158,12 @@ class ActiveConfigurationTest {
   void aSnapshotContainsTheDecidedAndTheActiveEra() {
     Configuration third = LayerHarness.members("n3", "n4", "n5");
     tracker.restored(new KnownConfigurations(ONE, TWO, Map.of(ONE, LATER, TWO, third)));
-    tracker.afterRestore();
+    tracker.afterRestore().ifPresent(this::onActivated);
     assertThat(configurations.latestDecided()).isEqualTo(TWO);
     assertThat(configurations.active()).isEqualTo(ONE);
     assertThat(configurations.configuration(TWO)).isEqualTo(third);
     assertThat(harness.takePersisted()).containsExactly(new Activated(ONE, LATER));
-    assertThat(elected).last().isEqualTo(LATER);
+    assertThat(activated).containsExactly(LATER);
     assertThat(books.get(books.size() - 1)).containsKey(NodeId.of("n5"));
   }
 
@@ -170,15 +172,15 @@ class ActiveConfigurationTest {
     configurations.recover(new Activated(ONE, LATER));
     configurations.decided(new Reconfigure(Era.ZERO, LATER).encode());
     tracker.start();
-    tracker.afterRestore();
+    tracker.afterRestore().ifPresent(this::onActivated);
     assertThat(tracker.recorded(N1, ONE)).isTrue();
     assertThat(harness.takePersisted()).isEmpty();
-    assertThat(elected).last().isEqualTo(LATER);
+    assertThat(activated).isEmpty();
   }
 
   @Test
   void aRemovedMemberIsContactedOnlyForSomeSeconds() {
-    tracker.active(ONE, LATER);
+    receive(N2, ONE, LATER);
     tracker.forgetFormerMembers();
     assertThat(tracker.contacts(N2)).isTrue();
     harness.advance(5_000);

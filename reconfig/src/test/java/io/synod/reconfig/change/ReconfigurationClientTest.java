@@ -1,11 +1,5 @@
 package io.synod.reconfig.change;
 
-import io.synod.api.plugin.ProtocolStack;
-import io.synod.testkit.fake.LayerHarness;
-import io.synod.testkit.fake.FakeBroadcast;
-import io.synod.testkit.fake.FakeElection;
-import io.synod.testkit.fake.ForbiddenPlaces;
-import io.synod.testkit.fake.Majorities;
 import static io.synod.testkit.fake.LayerHarness.N2;
 import static io.synod.testkit.fake.LayerHarness.N4;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -25,10 +19,16 @@ import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Reconfigure;
 import io.synod.api.plugin.NodeContext;
+import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.plugin.Settings;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.transport.PeerAddress;
 import io.synod.reconfig.log.LogReconfigPlugin;
+import io.synod.testkit.fake.FakeBroadcast;
+import io.synod.testkit.fake.FakeElection;
+import io.synod.testkit.fake.ForbiddenPlaces;
+import io.synod.testkit.fake.LayerHarness;
+import io.synod.testkit.fake.Majorities;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +54,7 @@ class ReconfigurationClientTest {
   @BeforeEach
   void following() {
     ActiveConfiguration tracker =
-        new ActiveConfiguration(context, configurations, broadcast, members -> { }, Map::of);
+        new ActiveConfiguration(context, configurations, broadcast, Map::of, id -> false);
     tracker.start();
     tracker.passives(new ForbiddenPlaces());
     ProtocolStack layers = new ProtocolStack(

@@ -1,10 +1,5 @@
 package io.synod.reconfig.change;
 
-import io.synod.api.plugin.ProtocolStack;
-import io.synod.testkit.fake.LayerHarness;
-import io.synod.testkit.fake.FakeBroadcast;
-import io.synod.testkit.fake.FakeElection;
-import io.synod.testkit.fake.Majorities;
 import static io.synod.testkit.fake.LayerHarness.N2;
 import static io.synod.testkit.fake.LayerHarness.N3;
 import static io.synod.testkit.fake.LayerHarness.N4;
@@ -23,10 +18,15 @@ import io.synod.api.model.NodeId;
 import io.synod.api.model.Reconfigure;
 import io.synod.api.model.Role;
 import io.synod.api.plugin.NodeContext;
+import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.plugin.Settings;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.quorum.FlexiblePlugin;
 import io.synod.reconfig.log.LogReconfigPlugin;
+import io.synod.testkit.fake.FakeBroadcast;
+import io.synod.testkit.fake.FakeElection;
+import io.synod.testkit.fake.LayerHarness;
+import io.synod.testkit.fake.Majorities;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -61,7 +61,7 @@ class ReconfigurationCoordinatorTest {
   @BeforeEach
   void leading() {
     tracker =
-        new ActiveConfiguration(context, configurations, broadcast, members -> { }, () -> met);
+        new ActiveConfiguration(context, configurations, broadcast, () -> met, id -> false);
     tracker.start();
     reconfiguration = reconfiguration(context);
     broadcast.leading(true);
@@ -86,6 +86,11 @@ class ReconfigurationCoordinatorTest {
   private void change(Configuration wanted) {
     reconfiguration.change(Era.ZERO, wanted, outcomes::add);
     harness.advance(100);
+  }
+
+  private void activate(Era era, Configuration configuration) {
+    configurations.activate(era, configuration);
+    tracker.activated(era, configuration);
   }
 
   private String refusal() {
@@ -332,7 +337,7 @@ class ReconfigurationCoordinatorTest {
     change(WANTED);
     Configuration made = chosen();
     harness.advance(100);
-    tracker.active(ONE, made);
+    activate(ONE, made);
     recorded(N3, new Incarnation(3));
     assertThat(outcomes).as("n3 is no member; n1 has not forced it yet").isEmpty();
     recorded(N4, FOURTH);
@@ -354,7 +359,7 @@ class ReconfigurationCoordinatorTest {
     broadcast.heard(N4, 9, FOURTH, Era.ZERO);
     reconfiguration.onProgress();
     Configuration made = chosen();
-    tracker.active(ONE, made);
+    activate(ONE, made);
     broadcast.heard(N2, 9, FOUND, ONE);
     broadcast.heard(N4, 9, FOURTH, ONE);
     reconfiguration.onProgress();
@@ -424,7 +429,7 @@ class ReconfigurationCoordinatorTest {
     configurations.decided(new Reconfigure(Era.ZERO, WANTED).encode());
     harness.advance(20);
     assertThat(outcomes).as("not active yet").isEmpty();
-    tracker.active(ONE, WANTED);
+    activate(ONE, WANTED);
     harness.forced();
     recorded(N2, FOUND);
     assertThat(outcomes).containsExactly(new ChangeOutcome.Active(ONE, WANTED, List.of(N3)));

@@ -1,0 +1,122 @@
+package io.synod.reconfig.change;
+
+import io.synod.api.membership.ChangeOutcome;
+import io.synod.api.message.ReconfigMessage.ChangeSignal;
+import io.synod.api.message.ReconfigMessage.ReconfigurationProgress;
+import io.synod.api.message.ReconfigMessage.Signal;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.NodeContext;
+import io.synod.api.plugin.ProtocolStack;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * A request for a change, at the leader. Checks that a quorum and the node that received the
+ * request still answer, and tells that node the outcome.
+ */
+final class RemoteRequest implements ReconfigurationCoordinator.Request {
+  /** The time between two requests to a quorum, or to the node that received the request. */
+  private static final long CONFIRM_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final long ASK_NANOS = Duration.ofMillis(100).toNanos();
+  /** After this time without an answer, the quorum or that node counts as not answering. */
+  private static final long SILENT_NANOS = Duration.ofSeconds(2).toNanos();
+
+  private final NodeContext context;
+  private final ProtocolStack layers;
+  private final ReconfigurationCoordinator coordinator;
+  private final NodeId asker;
+  private final long number;
+  private Optional<ChangeOutcome> outcome = Optional.empty();
+  private long askedAt;
+  /** The time of the last request that a quorum has answered; null before the first one. */
+  private Long confirmedAt;
+  private boolean confirming;
+  private boolean wanted;
+  private long readyAt;
+
+  RemoteRequest(
+      NodeContext context, ProtocolStack layers, ReconfigurationCoordinator coordinator,
+      NodeId asker, long number) {
+    this.context = context;
+    this.layers = layers;
+    this.coordinator = coordinator;
+    this.asker = asker;
+    this.number = number;
+    this.askedAt = context.clock().nanos();
+    this.readyAt = askedAt - ASK_NANOS;
+  }
+
+  @Override
+  public String waitsFor() {
+    long now = context.clock().nanos();
+    if (layers.configurations().decidedByLog()) {
+      confirm(now);
+      if (confirmedAt == null || now - confirmedAt > SILENT_NANOS) {
+        return "no quorum of the acceptors answers the leader " + context.self();
+      }
+    }
+    return now - askedAt <= SILENT_NANOS ? ""
+        : asker + ", which received the request, does not answer the leader " + context.self();
+  }
+
+  private void confirm(long now) {
+    if (confirming || confirmedAt != null && now - confirmedAt < CONFIRM_NANOS) {
+      return;
+    }
+    confirming = true;
+    layers.broadcast().readIndex(index -> {
+      confirming = false;
+      if (index >= 0) {
+        confirmedAt = now;
+        continueChange();
+      }
+    });
+  }
+
+  @Override
+  public boolean isWanted() {
+    long now = context.clock().nanos();
+    if (!wanted && now - readyAt >= ASK_NANOS) {
+      readyAt = now;
+      context.effects().sendNow(asker, new ChangeSignal(number, Signal.READY));
+    }
+    return wanted;
+  }
+
+  /** The node that received the request has said that the change may be proposed. */
+  void stillWanted() {
+    wanted = true;
+    continueChange();
+  }
+
+  /** In a later step, so that the coordinator is never called while it is running. */
+  private void continueChange() {
+    context.timers().after(0, coordinator::onProgress);
+  }
+
+  @Override
+  public void done(ChangeOutcome what) {
+    outcome = Optional.of(what);
+    tellProgress("");
+  }
+
+  /** The request has arrived again. If it is done, the outcome may have been lost. */
+  void repeated() {
+    askedAt = context.clock().nanos();
+    if (isDone()) {
+      tellProgress("");
+    }
+  }
+
+  void tellProgress(String doing) {
+    context.effects().sendNow(asker, new ReconfigurationProgress(number, doing, outcome));
+  }
+
+  boolean isDone() {
+    return outcome.isPresent();
+  }
+
+  boolean isLeftToNextLeader() {
+    return isDone() && outcome.get() instanceof ChangeOutcome.NotLeader;
+  }
+}
