@@ -5,11 +5,10 @@ import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
+import io.synod.api.storage.ForwardingStorage;
 import io.synod.api.storage.Journal;
-import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
-import io.synod.api.storage.StoreIdentity;
 import io.synod.storage.file.FileStoragePlugin;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -44,39 +43,7 @@ public final class ForgetfulStoragePlugin implements Plugins.StoragePlugin {
       Path directory, String cluster, NodeId self, Incarnation newIncarnation, Settings settings)
       throws StorageException {
     Storage storage = files.open(directory, cluster, self, newIncarnation, settings);
-    return new ForgetfulStorage(storage, new ForgetfulJournal(storage.journal()));
-  }
-
-  private record ForgetfulStorage(Storage inner, Journal journal) implements Storage {
-    @Override
-    public StoreIdentity identity() {
-      return inner.identity();
-    }
-
-    @Override
-    public boolean fresh() {
-      return inner.fresh();
-    }
-
-    @Override
-    public boolean durable() {
-      return inner.durable();
-    }
-
-    @Override
-    public long growth() {
-      return inner.growth();
-    }
-
-    @Override
-    public SnapshotStore snapshots() {
-      return inner.snapshots();
-    }
-
-    @Override
-    public void close() {
-      inner.close();
-    }
+    return new ForwardingStorage(storage, new ForgetfulJournal(storage.journal()));
   }
 
   private static final class ForgetfulJournal implements Journal {

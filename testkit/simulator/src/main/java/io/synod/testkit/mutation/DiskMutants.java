@@ -17,6 +17,7 @@ import io.synod.api.storage.DurableRecord.Promised;
 import io.synod.api.storage.DurableRecord.Voted;
 import io.synod.testkit.decorator.ForwardingConsensus;
 import io.synod.testkit.decorator.ForwardingEffects;
+import io.synod.testkit.decorator.ForwardingProcess;
 import io.synod.testkit.simulator.NodeParts;
 import io.synod.testkit.simulator.NodeProcess;
 import java.util.ArrayList;

@@ -6,6 +6,7 @@ import io.synod.api.message.RegisterMessage.StartBallot;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.NodeId;
 import io.synod.retransmission.VoteDelivery;
+import io.synod.testkit.decorator.ForwardingProcess;
 import io.synod.testkit.simulator.NodeParts;
 import io.synod.testkit.simulator.NodeProcess;
 import java.util.List;

@@ -7,6 +7,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.register.RoundBasedRegister;
 import io.synod.api.storage.DurableRecord;
 import io.synod.testkit.decorator.ForwardingEffects;
+import io.synod.testkit.decorator.ForwardingProcess;
 import io.synod.testkit.decorator.ForwardingRegister;
 import io.synod.testkit.simulator.NodeProcess;
 import java.util.function.Predicate;

@@ -11,6 +11,7 @@ import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.api.replication.StateMachine;
 import io.synod.replication.ReplicationSettings;
 import io.synod.testkit.decorator.ForwardingMachine;
+import io.synod.testkit.decorator.ForwardingProcess;
 import io.synod.testkit.decorator.ForwardingReplica;
 import io.synod.testkit.simulator.NodeParts;
 import io.synod.testkit.simulator.NodeProcess;

@@ -3,13 +3,9 @@ package io.synod.testkit.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.synod.api.message.Message;
-import io.synod.api.model.InstanceId;
-import io.synod.api.model.KnownConfigurations;
-import io.synod.api.model.NodeId;
-import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.api.storage.DurableRecord;
 import io.synod.codec.KryoCodec;
+import io.synod.testkit.decorator.ForwardingProcess;
 import io.synod.testkit.shrink.Shrinker;
 import io.synod.testkit.shrink.Shrunk;
 import java.util.Set;
@@ -112,42 +108,16 @@ class ShrinkerTest {
   }
 
   /** Loses all votes at a restart. */
-  private record Forgetful(NodeProcess inner) implements NodeProcess {
+  private static final class Forgetful extends ForwardingProcess {
+    Forgetful(NodeProcess inner) {
+      super(inner);
+    }
+
     @Override
     public void recover(DurableRecord record) {
       if (!(record instanceof DurableRecord.Voted)) {
         inner.recover(record);
       }
-    }
-
-    @Override
-    public void start(boolean freshStore) {
-      inner.start(freshStore);
-    }
-
-    @Override
-    public void onMessage(NodeId from, Message message) {
-      inner.onMessage(from, message);
-    }
-
-    @Override
-    public void endOfTurn() {
-      inner.endOfTurn();
-    }
-
-    @Override
-    public ReplicatedStateMachine machine() {
-      return inner.machine();
-    }
-
-    @Override
-    public KnownConfigurations eras() {
-      return inner.eras();
-    }
-
-    @Override
-    public InstanceId applied() {
-      return inner.applied();
     }
   }
 }

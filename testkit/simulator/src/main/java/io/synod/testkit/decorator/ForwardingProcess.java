@@ -1,4 +1,4 @@
-package io.synod.testkit.mutation;
+package io.synod.testkit.decorator;
 
 import io.synod.abd.AbdReplica;
 import io.synod.api.membership.MembershipStatus;
@@ -13,10 +13,10 @@ import io.synod.testkit.simulator.NodeProcess;
 import java.util.Optional;
 
 /** Forwards all calls to another node. Subclasses override some of them. */
-abstract class ForwardingProcess implements NodeProcess {
+public abstract class ForwardingProcess implements NodeProcess {
   protected final NodeProcess inner;
 
-  ForwardingProcess(NodeProcess inner) {
+  protected ForwardingProcess(NodeProcess inner) {
     this.inner = inner;
   }
 
