@@ -2,7 +2,6 @@ package io.synod.testkit.contracts;
 
 import io.synod.api.effect.Clock;
 import io.synod.api.effect.Effects;
-import io.synod.api.effect.EventLog;
 import io.synod.api.effect.Timers;
 import io.synod.api.election.LeaderSupport;
 import io.synod.api.election.WeakLeaderElection;
@@ -18,7 +17,10 @@ import io.synod.api.plugin.Quorums;
 import io.synod.api.plugin.Settings;
 import io.synod.api.storage.DurableRecord;
 import io.synod.quorum.ExplicitPlugin;
+import io.synod.quorum.FlexiblePlugin;
+import io.synod.quorum.GridPlugin;
 import io.synod.quorum.MajorityPlugin;
+import io.synod.quorum.WeightedPlugin;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -39,7 +41,9 @@ final class SimulatedElections {
   static final long MS = 1_000_000;
 
   private static final Map<String, Plugins.Quorum> QUORUMS = Map.of(
-      "majority", new MajorityPlugin(), "explicit", new ExplicitPlugin());
+      "majority", new MajorityPlugin(), "weighted", new WeightedPlugin(),
+      "explicit", new ExplicitPlugin(), "grid", new GridPlugin(),
+      "flexible", new FlexiblePlugin());
   private static final Function<Configuration, LeaderSupport> SUPPORT =
       LeaderSupport.of(new Quorums(QUORUMS::get), true);
 
@@ -89,6 +93,11 @@ final class SimulatedElections {
 
   boolean isUp(String id) {
     return process(id).election != null;
+  }
+
+  /** Pauses the process; its messages wait. */
+  void stall(String id, long millis) {
+    process(id).stalledUntil = now + millis * MS;
   }
 
   void cut(String from, String to) {
@@ -171,7 +180,30 @@ final class SimulatedElections {
   }
 
   void forgetHistory() {
-    processes.values().forEach(process -> process.history.clear());
+    processes.values().forEach(process -> {
+      process.history.clear();
+      process.sent.clear();
+    });
+  }
+
+  /** Every line noted by any process. */
+  List<String> notes() {
+    return processes.values().stream().flatMap(p -> p.notes.stream()).toList();
+  }
+
+  /** Everything that a process sent, as "receiver message". */
+  List<String> sent(String id) {
+    return process(id).sent.stream().map(sent -> sent.to() + " " + sent.message()).toList();
+  }
+
+  /** What a process sent last. */
+  ElectionMessage lastSent(String id) {
+    List<Sent> sent = process(id).sent;
+    return sent.get(sent.size() - 1).message();
+  }
+
+  void boots(String id, long count) {
+    process(id).boots = count;
   }
 
   private Process process(String id) {
@@ -181,6 +213,8 @@ final class SimulatedElections {
   private void at(long time, Runnable task) {
     events.add(new Event(time, eventCount++, task));
   }
+
+  private record Sent(NodeId to, ElectionMessage message) {}
 
   private record Event(long at, long order, Runnable task) implements Comparable<Event> {
     @Override
@@ -196,9 +230,12 @@ final class SimulatedElections {
     private final List<String> history = new ArrayList<>();
     /** As long as no message is lost, a link keeps the order, like a connection. */
     private final Map<NodeId, Long> arrivals = new LinkedHashMap<>();
+    private final List<String> notes = new ArrayList<>();
+    private final List<Sent> sent = new ArrayList<>();
     private WeakLeaderElection election;
     private long boots;
     private int run;
+    private long stalledUntil;
 
     Process(NodeId id) {
       this.id = id;
@@ -210,7 +247,7 @@ final class SimulatedElections {
       }
       boots++;
       NodeContext context = new NodeContext(id, Incarnation.FOUNDING,
-          configuration, this, this, this, new Random(random.nextLong()), EventLog.NONE, settings);
+          configuration, this, this, this, new Random(random.nextLong()), notes::add, settings);
       election = plugin.create(context, SUPPORT);
       election.onChange(next -> history.add(next.map(NodeId::name).orElse("-")));
       election.start(boots);
@@ -219,7 +256,12 @@ final class SimulatedElections {
     private void later(long time, Runnable task) {
       int scheduledIn = run;
       at(time, () -> {
-        if (run == scheduledIn && election != null) {
+        if (run != scheduledIn || election == null) {
+          return;
+        }
+        if (now < stalledUntil) {
+          later(stalledUntil, task);
+        } else {
           task.run();
         }
       });
@@ -227,6 +269,7 @@ final class SimulatedElections {
 
     @Override
     public void sendNow(NodeId to, Message message) {
+      sent.add(new Sent(to, (ElectionMessage) message));
       Process receiver = processes.get(to);
       if (receiver == null || random.nextDouble() < loss) {
         return;

@@ -1,4 +1,4 @@
-package io.synod.election.omega;
+package io.synod.testkit.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,6 +13,7 @@ import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.api.plugin.Settings;
+import io.synod.election.omega.OmegaPlugin;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,7 @@ class OmegaMessagesTest {
   private static final NodeId N2 = NodeId.of("n2");
   private static final NodeId N3 = NodeId.of("n3");
 
-  private final ElectionWorld world = ElectionWorld.of(3);
+  private final SimulatedElections world = Omega.of(3);
 
   @Test
   void recoveredIsSentOnceWithItsEpoch() {
@@ -171,7 +172,7 @@ class OmegaMessagesTest {
 
   @Test
   void aLearnerNeitherLeadsNorConfirms() {
-    ElectionWorld mixed = new ElectionWorld(new Configuration(List.of(
+    SimulatedElections mixed = Omega.of(new Configuration(List.of(
         member("n1", Role.ACCEPTOR), member("n2", Role.LEARNER), member("n3", Role.ACCEPTOR)),
         "majority"), 1, Settings.DEFAULTS);
     mixed.start("n1");
@@ -189,7 +190,7 @@ class OmegaMessagesTest {
 
   @Test
   void anAuxiliaryConfirmsTheLastMainAcceptor() {
-    ElectionWorld mixed = new ElectionWorld(new Configuration(List.of(
+    SimulatedElections mixed = Omega.of(new Configuration(List.of(
         member("n1", Role.AUXILIARY), member("n2", Role.ACCEPTOR), member("n3", Role.ACCEPTOR)),
         "majority"), 1, Settings.DEFAULTS);
     // By its epoch n1 would be preferred to both.
@@ -209,9 +210,9 @@ class OmegaMessagesTest {
 
   @Test
   void aRemovedLeaderLeadsUntilAnotherOneDoes() {
-    ElectionWorld shrinking = ElectionWorld.running(3);
+    SimulatedElections shrinking = Omega.running(3);
     String removed = shrinking.leaderAt("n1");
-    Configuration rest = new Configuration(ElectionWorld.founders(3).members().stream()
+    Configuration rest = new Configuration(SimulatedElections.founders(3).members().stream()
         .filter(member -> !member.id().name().equals(removed)).toList(), "majority");
     shrinking.ids().forEach(id -> shrinking.election(id).members(rest));
     assertThat(shrinking.leaderAt(removed)).as("nobody else leads yet").isEqualTo(removed);
@@ -221,29 +222,29 @@ class OmegaMessagesTest {
 
   @Test
   void aNewMemberFollowsTheCurrentLeader() {
-    ElectionWorld growing = ElectionWorld.of(4);
-    Configuration three = ElectionWorld.founders(3);
+    SimulatedElections growing = Omega.of(4);
+    Configuration three = SimulatedElections.founders(3);
     growing.ids().forEach(id -> {
       growing.start(id);
       growing.election(id).members(three);
     });
     growing.run(500);
     String leader = growing.leaderAt("n1");
-    growing.ids().forEach(id -> growing.election(id).members(ElectionWorld.founders(4)));
+    growing.ids().forEach(id -> growing.election(id).members(SimulatedElections.founders(4)));
     growing.run(5_000);
     assertThat(growing.leaders()).containsExactly(leader);
   }
 
   @Test
   void aChangeOfMembersKeepsTheLeader() {
-    ElectionWorld growing = ElectionWorld.of(5);
+    SimulatedElections growing = Omega.of(5);
     growing.start("n2");
     WeakLeaderElection two = growing.election("n2");
     two.members(members("n2", "n3"));
     two.onMessage(N3, alive(N3, 1, N2));
     assertThat(growing.leaderAt("n2")).isEqualTo("n2");
     growing.forgetHistory();
-    two.members(ElectionWorld.founders(5));
+    two.members(SimulatedElections.founders(5));
     assertThat(growing.history("n2")).as("not even for a moment").isEmpty();
     Map<NodeId, Long> epochs = ((Alive) growing.lastSent("n2")).epochs();
     assertThat(epochs.get(N1)).as("n1 comes after n2").isGreaterThan(epochs.get(N2));
@@ -253,12 +254,12 @@ class OmegaMessagesTest {
 
   @Test
   void newMembersCountForTheLeaderUntilTheyReport() {
-    ElectionWorld growing = ElectionWorld.of(5);
+    SimulatedElections growing = Omega.of(5);
     growing.start("n2");
     WeakLeaderElection two = growing.election("n2");
     two.members(members("n2", "n3"));
     two.onMessage(N3, alive(N3, 1, N2));
-    two.members(ElectionWorld.founders(5));
+    two.members(SimulatedElections.founders(5));
     for (String id : List.of("n1", "n4", "n5")) {
       two.onMessage(NodeId.of(id), new Alive(Map.of(NodeId.of(id), 0L), Optional.empty()));
     }
@@ -267,8 +268,8 @@ class OmegaMessagesTest {
 
   @Test
   void plainOmegaNeedsNoConfirmation() {
-    Settings plain = Settings.DEFAULTS.with(OmegaPlugin.CONFIRM, OmegaTimeouts.SELF);
-    ElectionWorld alone = new ElectionWorld(3, 1, plain);
+    Settings plain = Settings.DEFAULTS.with(OmegaPlugin.CONFIRM, "self");
+    SimulatedElections alone = Omega.of(3, 1, plain);
     alone.start("n3");
     assertThat(alone.leaderAt("n3")).isEqualTo("-");
     alone.run(400);

@@ -1,4 +1,4 @@
-package io.synod.election.omega;
+package io.synod.testkit.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,11 +28,11 @@ class OmegaRandomTest {
   private static void oneLeaderRemains(int from, int to) {
     for (int seed = from; seed < to; seed++) {
       Random random = new Random(seed);
-      ElectionWorld world = new ElectionWorld(2 + random.nextInt(4), seed, Settings.DEFAULTS);
+      SimulatedElections world = Omega.of(2 + random.nextInt(4), seed, Settings.DEFAULTS);
       world.startAll();
       trouble(world, random);
       heal(world);
-      assertThat(world.runUntil(10_000, ElectionWorld::agreed)).as("seed %d", seed)
+      assertThat(world.runUntil(10_000, SimulatedElections::agreed)).as("seed %d", seed)
           .isNotNegative();
       world.run(5_000);
       world.forgetHistory();
@@ -44,7 +44,7 @@ class OmegaRandomTest {
     }
   }
 
-  private static void trouble(ElectionWorld world, Random random) {
+  private static void trouble(SimulatedElections world, Random random) {
     for (int i = 0; i < 30; i++) {
       List<String> ids = world.ids();
       String one = ids.get(random.nextInt(ids.size()));
@@ -63,24 +63,24 @@ class OmegaRandomTest {
     }
   }
 
-  private static void crash(ElectionWorld world, String id) {
+  private static void crash(SimulatedElections world, String id) {
     if (world.isUp(id)) {
       world.crash(id);
     }
   }
 
-  private static void restart(ElectionWorld world, String id) {
+  private static void restart(SimulatedElections world, String id) {
     crash(world, id);
     world.start(id);
   }
 
-  private static void depose(ElectionWorld world, Random random, String id) {
+  private static void depose(SimulatedElections world, Random random, String id) {
     if (random.nextInt(5) == 0 && world.isUp(id)) {
       world.election(id).onDeposed();
     }
   }
 
-  private static void heal(ElectionWorld world) {
+  private static void heal(SimulatedElections world) {
     world.healLinks();
     world.lossy(0, 5);
     world.ids().stream().filter(id -> !world.isUp(id)).forEach(world::start);

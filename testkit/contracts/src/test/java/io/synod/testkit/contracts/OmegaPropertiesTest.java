@@ -1,9 +1,10 @@
-package io.synod.election.omega;
+package io.synod.testkit.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Settings;
+import io.synod.election.omega.OmegaPlugin;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,9 +15,9 @@ class OmegaPropertiesTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5, 7})
   void eventuallyAllFollowOneCorrectProcessForever(int size) {
-    ElectionWorld world = ElectionWorld.of(size);
+    SimulatedElections world = Omega.of(size);
     world.startAll();
-    assertThat(world.runUntil(100, ElectionWorld::agreed)).isNotNegative();
+    assertThat(world.runUntil(100, SimulatedElections::agreed)).isNotNegative();
     world.forgetHistory();
     world.run(600_000);
     assertThat(world.agreed()).isTrue();
@@ -25,31 +26,31 @@ class OmegaPropertiesTest {
 
   @Test
   void aSingleProcessLeadsAtOnce() {
-    ElectionWorld world = ElectionWorld.of(1);
+    SimulatedElections world = Omega.of(1);
     world.start("n1");
     assertThat(world.leaderAt("n1")).isEqualTo("n1");
   }
 
   @Test
   void noProcessLeadsWithoutAMajority() {
-    ElectionWorld world = ElectionWorld.of(3);
+    SimulatedElections world = Omega.of(3);
     world.start("n1");
     world.run(5_000);
     assertThat(world.leaders()).containsExactly("-");
     world.start("n3");
-    assertThat(world.runUntil(100, ElectionWorld::agreed)).isNotNegative();
+    assertThat(world.runUntil(100, SimulatedElections::agreed)).isNotNegative();
   }
 
   @ParameterizedTest
   @ValueSource(ints = {3, 5})
   void aKilledLeaderIsReplacedInTime(int size) {
     for (int seed = 0; seed < 50; seed++) {
-      ElectionWorld world = new ElectionWorld(size, seed, Settings.DEFAULTS);
+      SimulatedElections world = Omega.of(size, seed, Settings.DEFAULTS);
       world.startAll();
       world.run(500 + seed * 7);
       String killed = world.leaderAt("n1");
       world.crash(killed);
-      long took = world.runUntil(2_000, ElectionWorld::agreed);
+      long took = world.runUntil(2_000, SimulatedElections::agreed);
       assertThat(took).as("seed %d", seed).isBetween(200L, 450L);
       assertThat(world.leaders()).doesNotContain(killed);
     }
@@ -57,7 +58,7 @@ class OmegaPropertiesTest {
 
   @Test
   void anUnstableProcessDoesNotStayLeader() {
-    ElectionWorld world = ElectionWorld.running(3);
+    SimulatedElections world = Omega.running(3);
     String unstable = world.leaderAt("n1");
     for (int i = 0; i < 30; i++) {
       world.crash(unstable);
@@ -77,7 +78,7 @@ class OmegaPropertiesTest {
 
   @Test
   void aRestartedProcessDoesNotTakeLeadershipBack() {
-    ElectionWorld world = ElectionWorld.of(3);
+    SimulatedElections world = Omega.of(3);
     // By the counts of starts alone n2 would lead again after its restart.
     world.boots("n1", 5);
     world.boots("n2", 1);
@@ -99,7 +100,7 @@ class OmegaPropertiesTest {
 
   @Test
   void aLateProcessDoesNotDisturb() {
-    ElectionWorld world = ElectionWorld.of(3);
+    SimulatedElections world = Omega.of(3);
     world.start("n2");
     world.start("n3");
     world.run(300);
@@ -113,7 +114,7 @@ class OmegaPropertiesTest {
 
   @Test
   void aDeposedLeaderIsReplaced() {
-    ElectionWorld world = ElectionWorld.running(3);
+    SimulatedElections world = Omega.running(3);
     String deposed = world.leaderAt("n1");
     world.election(deposed).onDeposed();
     world.run(60_000);
@@ -123,7 +124,7 @@ class OmegaPropertiesTest {
 
   @Test
   void aProcessThatMayNotLeadNeverDoes() {
-    ElectionWorld world = ElectionWorld.of(3);
+    SimulatedElections world = Omega.of(3);
     world.startAll();
     world.election("n1").eligible(false);
     world.run(1_000);
@@ -141,11 +142,11 @@ class OmegaPropertiesTest {
 
   @Test
   void aLeaderThatMayNoLongerLeadIsReplacedAtOnce() {
-    ElectionWorld world = ElectionWorld.running(3);
+    SimulatedElections world = Omega.running(3);
     String leader = world.leaderAt("n1");
     world.election(leader).eligible(false);
     assertThat(world.leaderAt(leader)).isNotEqualTo(leader);
-    assertThat(world.runUntil(50, ElectionWorld::agreed)).isNotNegative();
+    assertThat(world.runUntil(50, SimulatedElections::agreed)).isNotNegative();
     String next = world.leaderAt(leader);
     assertThat(next).isNotEqualTo(leader);
     world.election(leader).eligible(true);
@@ -156,8 +157,8 @@ class OmegaPropertiesTest {
   /** Without confirmations the process itself must not take over leadership. */
   @Test
   void aProcessThatMayLeadAgainKeepsTheCurrentLeader() {
-    ElectionWorld world = new ElectionWorld(
-        3, 7, Settings.DEFAULTS.with(OmegaPlugin.CONFIRM, OmegaTimeouts.SELF));
+    SimulatedElections world = Omega.of(
+        3, 7, Settings.DEFAULTS.with(OmegaPlugin.CONFIRM, "self"));
     world.startAll();
     world.election("n1").eligible(false);
     world.run(1_000);
@@ -171,7 +172,7 @@ class OmegaPropertiesTest {
 
   @Test
   void otherMessagesCountAsHeartbeats() {
-    ElectionWorld world = ElectionWorld.running(3);
+    SimulatedElections world = Omega.running(3);
     String leader = world.leaderAt("n1");
     world.ids().stream().filter(id -> !id.equals(leader)).forEach(id -> world.cut(leader, id));
     for (int i = 0; i < 100; i++) {
@@ -185,7 +186,7 @@ class OmegaPropertiesTest {
 
   @Test
   void aPausedProcessDoesNotSuspectOthers() {
-    ElectionWorld world = ElectionWorld.running(3);
+    SimulatedElections world = Omega.running(3);
     String leader = world.leaderAt("n1");
     String staller = leader.equals("n1") ? "n2" : "n1";
     // Between two heartbeats: on waking up, its own tick comes before any waiting message.
@@ -198,7 +199,7 @@ class OmegaPropertiesTest {
 
   @Test
   void aPausedLeaderDoesNotUseOldReports() {
-    ElectionWorld world = ElectionWorld.running(3);
+    SimulatedElections world = Omega.running(3);
     String leader = world.leaderAt("n1");
     world.run(20);
     world.isolate(leader);
@@ -209,7 +210,7 @@ class OmegaPropertiesTest {
 
   @Test
   void aPausedLeaderDoesNotLeadAgain() {
-    ElectionWorld world = ElectionWorld.running(3);
+    SimulatedElections world = Omega.running(3);
     String leader = world.leaderAt("n1");
     world.stall(leader, 2_000);
     world.run(1_000);

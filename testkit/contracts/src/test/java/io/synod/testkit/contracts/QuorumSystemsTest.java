@@ -1,4 +1,4 @@
-package io.synod.election.omega;
+package io.synod.testkit.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,9 +11,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Leadership depends on the quorums of the configuration, not on the number of members. */
 class QuorumSystemsTest {
-  private static ElectionWorld world(int size, String quorum) {
-    Configuration members = ElectionWorld.founders(size).quorum(quorum);
-    ElectionWorld world = new ElectionWorld(members, 7, Settings.DEFAULTS);
+  private static SimulatedElections world(int size, String quorum) {
+    Configuration members = SimulatedElections.founders(size).quorum(quorum);
+    SimulatedElections world = Omega.of(members, 7, Settings.DEFAULTS);
     world.startAll();
     world.run(1_000);
     assertThat(world.agreed()).as(quorum).isTrue();
@@ -28,7 +28,7 @@ class QuorumSystemsTest {
       "4, 'grid:rows=2',                     n1+n2+n3",
       "5, 'flexible:read=1',                 n1+n2+n3+n4+n5"})
   void aConnectedQuorumHasALeader(int size, String quorum, String connected) {
-    ElectionWorld world = world(size, quorum);
+    SimulatedElections world = world(size, quorum);
     List<String> left = List.of(connected.split("\\+"));
     world.ids().stream().filter(id -> !left.contains(id)).forEach(world::crash);
     world.run(2_000);
@@ -42,7 +42,7 @@ class QuorumSystemsTest {
       "5, 'explicit:read=n2+n4/n1+n2+n3', n1+n3+n4+n5",
       "4, 'grid:rows=2',                  n1+n3"})
   void withoutAQuorumNoProcessLeads(int size, String quorum, String connected) {
-    ElectionWorld world = world(size, quorum);
+    SimulatedElections world = world(size, quorum);
     List<String> left = List.of(connected.split("\\+"));
     world.ids().stream().filter(id -> !left.contains(id)).forEach(world::crash);
     world.run(5_000);
@@ -53,7 +53,7 @@ class QuorumSystemsTest {
   @ParameterizedTest
   @CsvSource({"5, flexible:write=2, 2", "3, flexible:read=1, 1"})
   void aCurrentLeaderStaysWithEitherQuorum(int size, String quorum, int left) {
-    ElectionWorld world = world(size, quorum);
+    SimulatedElections world = world(size, quorum);
     String leader = world.leaderAt("n1");
     world.forgetHistory();
     world.ids().stream().filter(id -> !id.equals(leader)).skip(left - 1).forEach(world::crash);
@@ -64,7 +64,7 @@ class QuorumSystemsTest {
 
   @Test
   void aLeaderWithoutAQuorumIsReplaced() {
-    ElectionWorld world = world(5, "flexible:read=2");
+    SimulatedElections world = world(5, "flexible:read=2");
     String leader = world.leaderAt("n1");
     String friend = leader.equals("n1") ? "n2" : "n1";
     world.ids().stream().filter(id -> !id.equals(friend)).forEach(id -> world.cutBoth(id, leader));

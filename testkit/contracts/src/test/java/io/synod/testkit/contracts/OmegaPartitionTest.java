@@ -1,4 +1,4 @@
-package io.synod.election.omega;
+package io.synod.testkit.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class OmegaPartitionTest {
   @Test
   void aMinorityHasNoLeader() {
-    ElectionWorld world = ElectionWorld.running(5);
+    SimulatedElections world = Omega.running(5);
     split(world, List.of("n1", "n2"), List.of("n3", "n4", "n5"));
     world.run(1_000);
     assertThat(leadersAt(world, "n1", "n2")).containsExactly("-");
@@ -21,18 +21,18 @@ class OmegaPartitionTest {
 
   @Test
   void twoEqualHalvesHaveNoLeader() {
-    ElectionWorld world = ElectionWorld.running(4);
+    SimulatedElections world = Omega.running(4);
     split(world, List.of("n1", "n2"), List.of("n3", "n4"));
     world.run(1_000);
     assertThat(world.leaders()).containsExactly("-");
     world.healLinks();
-    assertThat(world.runUntil(1_000, ElectionWorld::agreed)).isNotNegative();
+    assertThat(world.runUntil(1_000, SimulatedElections::agreed)).isNotNegative();
   }
 
   @Test
   void aReconnectedLeaderDoesNotLeadAgain() {
     for (int size : new int[] {3, 5}) {
-      ElectionWorld world = ElectionWorld.running(size);
+      SimulatedElections world = Omega.running(size);
       String former = world.leaderAt("n1");
       world.isolate(former);
       world.run(3_000);
@@ -49,7 +49,7 @@ class OmegaPartitionTest {
 
   @Test
   void aReconnectedFollowerDoesNotDeposeTheLeader() {
-    ElectionWorld world = ElectionWorld.running(3);
+    SimulatedElections world = Omega.running(3);
     String leader = world.leaderAt("n1");
     String follower = leader.equals("n1") ? "n2" : "n1";
     for (int i = 0; i < 20; i++) {
@@ -64,7 +64,7 @@ class OmegaPartitionTest {
 
   @Test
   void aLeaderThatReceivesNoMessagesResigns() {
-    ElectionWorld world = ElectionWorld.running(3);
+    SimulatedElections world = Omega.running(3);
     String deaf = world.leaderAt("n1");
     world.ids().forEach(id -> world.cut(id, deaf));
     world.run(1_000);
@@ -78,7 +78,7 @@ class OmegaPartitionTest {
 
   @Test
   void aLeaderWhoseMessagesAreLostIsReplaced() {
-    ElectionWorld world = ElectionWorld.running(3);
+    SimulatedElections world = Omega.running(3);
     String mute = world.leaderAt("n1");
     world.ids().forEach(id -> world.cut(mute, id));
     world.run(1_000);
@@ -87,7 +87,7 @@ class OmegaPartitionTest {
 
   @Test
   void aFollowerThatMissesTheLeaderDoesNotDisturb() {
-    ElectionWorld world = ElectionWorld.running(3);
+    SimulatedElections world = Omega.running(3);
     String leader = world.leaderAt("n1");
     String deaf = others(world, leader)[0];
     world.forgetHistory();
@@ -102,7 +102,7 @@ class OmegaPartitionTest {
   @Test
   void theOnlyProcessConnectedToAMajorityLeads() {
     for (String hub : List.of("n1", "n3", "n5")) {
-      ElectionWorld world = ElectionWorld.running(5);
+      SimulatedElections world = Omega.running(5);
       for (String one : others(world, hub)) {
         for (String other : others(world, hub)) {
           world.cut(one, other);
@@ -115,7 +115,7 @@ class OmegaPartitionTest {
 
   @Test
   void aChainHasOneStableLeader() {
-    ElectionWorld world = ElectionWorld.running(5);
+    SimulatedElections world = Omega.running(5);
     for (int i = 1; i <= 5; i++) {
       for (int j = i + 2; j <= 5; j++) {
         world.cutBoth("n" + i, "n" + j);
@@ -131,7 +131,7 @@ class OmegaPartitionTest {
   @Test
   void candidatesWithoutAQuorumAreReplaced() {
     // n1 and n2 hear everybody, but only n4 hears n1 and only n5 hears n2: two votes each.
-    ElectionWorld world = new ElectionWorld(5, 3, Settings.DEFAULTS);
+    SimulatedElections world = Omega.of(5, 3, Settings.DEFAULTS);
     List.of("n2", "n3", "n5").forEach(id -> world.cut("n1", id));
     List.of("n1", "n3", "n4").forEach(id -> world.cut("n2", id));
     world.startAll();
@@ -143,15 +143,15 @@ class OmegaPartitionTest {
     world.ids().forEach(id -> assertThat(world.history(id)).as(id).isEmpty());
   }
 
-  private static void split(ElectionWorld world, List<String> left, List<String> right) {
+  private static void split(SimulatedElections world, List<String> left, List<String> right) {
     left.forEach(one -> right.forEach(other -> world.cutBoth(one, other)));
   }
 
-  private static String[] others(ElectionWorld world, String id) {
+  private static String[] others(SimulatedElections world, String id) {
     return world.ids().stream().filter(other -> !other.equals(id)).toArray(String[]::new);
   }
 
-  private static Set<String> leadersAt(ElectionWorld world, String... ids) {
+  private static Set<String> leadersAt(SimulatedElections world, String... ids) {
     Set<String> all = new TreeSet<>();
     for (String id : ids) {
       all.add(world.leaderAt(id));
