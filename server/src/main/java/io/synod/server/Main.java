@@ -2,11 +2,11 @@ package io.synod.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.synod.server.backup.BackupCommand;
+import io.synod.server.backup.RestoreCommand;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.Tool;
-import io.synod.server.backup.BackupCommand;
-import io.synod.server.backup.RestoreCommand;
 import io.synod.server.command.CheckConfigCommand;
 import io.synod.server.command.ConfigCommand;
 import io.synod.server.command.ExplainCommand;
@@ -87,6 +87,7 @@ public final class Main implements Callable<Integer> {
     ServiceLoader.load(Tool.class).forEach(line::addSubcommand);
     line.setCaseInsensitiveEnumValuesAllowed(true);
     tellVersion(line);
+    HelpText.install(line);
     line.getSubcommands().get("generate-completion").getCommandSpec().usageMessage()
         .footer("", "Example: synod generate-completion > /etc/bash_completion.d/synod");
     line.setParameterExceptionHandler((e, args) -> {
