@@ -9,16 +9,16 @@ final class InFlightLimit {
   private static final int COUNT_SHIFT = 40;
   private static final long BYTES_MASK = (1L << COUNT_SHIFT) - 1;
 
-  private final long mostCount;
-  private final long mostBytes;
+  private final long maxCount;
+  private final long maxBytes;
   private final AtomicLong used = new AtomicLong();
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition room = lock.newCondition();
   private volatile boolean waiting;
 
-  InFlightLimit(int mostCount, long mostBytes) {
-    this.mostCount = mostCount;
-    this.mostBytes = mostBytes;
+  InFlightLimit(int maxCount, long maxBytes) {
+    this.maxCount = maxCount;
+    this.maxBytes = maxBytes;
   }
 
   /** Takes space for one request; false, and takes nothing, if there is not enough. */
@@ -82,6 +82,6 @@ final class InFlightLimit {
   /** If nothing is outstanding, a request of any size is accepted. */
   private boolean fits(long before, int bytes) {
     long count = before >>> COUNT_SHIFT;
-    return count == 0 || count < mostCount && (before & BYTES_MASK) + bytes <= mostBytes;
+    return count == 0 || count < maxCount && (before & BYTES_MASK) + bytes <= maxBytes;
   }
 }

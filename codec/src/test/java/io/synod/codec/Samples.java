@@ -170,7 +170,7 @@ final class Samples {
         new RequestReconfiguration(-7, new Era(4), configuration()), news(Optional.empty()),
         news(Optional.of(new ChangeOutcome.Active(
             new Era(5), configuration(), List.of(NodeId.of("n1"), NodeId.of("n2"))))),
-        news(Optional.of(new ChangeOutcome.Refused("era 5 is in force, not 4"))),
+        news(Optional.of(new ChangeOutcome.Refused("era 5 is active, not 4"))),
         news(Optional.of(new ChangeOutcome.NotLeader(Optional.of(NodeId.of("n2"))))),
         news(Optional.of(new ChangeOutcome.NotLeader(Optional.empty()))),
         news(Optional.of(new ChangeOutcome.Indeterminate("nobody answers"))),

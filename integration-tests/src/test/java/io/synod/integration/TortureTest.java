@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class TortureTest {
   private static final String CLASS_PATH = System.getProperty("java.class.path");
   private static final String APPLY = "result = machine.apply(this, command);";
-  private static final long MOST_MILLIS = TimeUnit.MINUTES.toMillis(15);
+  private static final long MAX_MILLIS = TimeUnit.MINUTES.toMillis(15);
 
   @TempDir
   private Path directory;
@@ -40,7 +40,7 @@ class TortureTest {
     arguments.addAll(List.of(options));
     try (ServerProcess process = ServerProcess.start(directory,
         ServerProcess.command(classPath, arguments.toArray(String[]::new)), Map.of())) {
-      int exit = process.exitCode(MOST_MILLIS).orElseThrow();
+      int exit = process.exitCode(MAX_MILLIS).orElseThrow();
       List<String> lines = process.out().lines().toList();
       assertThat(lines).as(process.err()).isNotEmpty();
       return new Result(
@@ -87,8 +87,9 @@ class TortureTest {
 
   @Test
   void aServiceThatNeedsTooLongIsFound() throws Exception {
-    Result result = torture(CLASS_PATH, "--minutes", "0.1", "--patience", "1", "--faults", "kill",
-        "-D", "synod.election.timeout=60s", "-D", "synod.election.timeout-max=60s");
+    Result result = torture(CLASS_PATH, "--minutes", "0.1", "--recovery-timeout", "1",
+        "--faults", "kill", "-D", "synod.election.timeout=60s",
+        "-D", "synod.election.timeout-max=60s");
 
     assertThat(result.exit()).as(result.err()).isEqualTo(1);
     assertThat(result.line().path("findings").toString()).contains("was not healthy in time after");

@@ -36,7 +36,7 @@ final class LayerRules {
         .resideInAPackage(root + ".api..")
         .should()
         .dependOnClassesThat(not(resideInAnyPackage("java..", root + ".api..")))
-        .because("whoever compiles against the api must not inherit our choice of libraries")
+        .because("code that uses the api must not inherit our choice of libraries")
         .allowEmptyShould(true);
   }
 

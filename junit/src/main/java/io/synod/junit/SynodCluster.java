@@ -39,7 +39,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  */
 public final class SynodCluster
     implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
-  private static final long PATIENCE_SECONDS = 60;
+  private static final long TIMEOUT_SECONDS = 60;
   private static final long TICK_MILLIS = 2;
 
   private final Supplier<? extends StateMachine> machines;
@@ -108,7 +108,7 @@ public final class SynodCluster
   /** Blocks until one of these nodes has such a status, and returns its id. */
   private String await(Set<String> ids, Predicate<NodeStatus> wanted, String failure)
       throws InterruptedException {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
     CountDownLatch never = new CountDownLatch(1);
     while (System.nanoTime() - end < 0) {
       for (String id : ids) {
@@ -118,14 +118,14 @@ public final class SynodCluster
       }
       never.await(TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
-    throw new AssertionError(failure + " after " + PATIENCE_SECONDS + " s; running: "
+    throw new AssertionError(failure + " after " + TIMEOUT_SECONDS + " s; running: "
         + running.keySet() + " of " + members.keySet());
   }
 
   private static boolean has(Node node, Predicate<NodeStatus> wanted) throws InterruptedException {
     try {
       return wanted.test(
-          node.status().toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS));
+          node.status().toCompletableFuture().get(TIMEOUT_SECONDS, TimeUnit.SECONDS));
     } catch (ExecutionException | TimeoutException e) {
       return false; // It has stopped, or its state machine does not return.
     }

@@ -31,7 +31,7 @@ import java.util.function.ToDoubleFunction;
  */
 public final class NodeMetrics implements NodeObserver {
   private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
-  private static final long PATIENCE_MILLIS = 100;
+  private static final long TIMEOUT_MILLIS = 100;
   private static final String STAGE = "stage";
   private static final String PEER = "peer";
 
@@ -134,7 +134,7 @@ public final class NodeMetrics implements NodeObserver {
 
   private void awaitUpdate() {
     try {
-      update().toCompletableFuture().get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+      update().toCompletableFuture().get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {

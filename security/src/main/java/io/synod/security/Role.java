@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What somebody may do. Each role may also do everything that the roles before it may do. */
+/** What a user or node may do. Each role may also do everything that the roles before it may do. */
 public enum Role {
   /** May read the data and the state of the nodes. */
   READ,

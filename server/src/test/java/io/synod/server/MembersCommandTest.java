@@ -192,7 +192,7 @@ class MembersCommandTest {
     assertThat(out.toString()).contains("would be refused: the service would stop");
     membership.refuse();
     assertThat(run("members plan remove n1 --expected-era 6 --json")).isOne();
-    assertThat(lastLine().path("refusals").get(0).asText()).contains("era 7 is in force, not");
+    assertThat(lastLine().path("refusals").get(0).asText()).contains("era 7 is active, not");
     assertThat(run("members plan remove n9 --json")).isOne();
     assertThat(err.toString()).contains("n9 is not a member");
     assertThat(lastLine().path("error").asText()).contains("n9 is not a member");

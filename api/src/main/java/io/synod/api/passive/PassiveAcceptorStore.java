@@ -32,7 +32,7 @@ public interface PassiveAcceptorStore extends AutoCloseable {
    * its votes replaces a vote in a higher ballot.
    *
    * @throws StorageException if the step may not be written, or the store could not be read;
-   *     the message names the place, for people
+   *     the message names the place
    */
   MergedBlocks writeThenRead(BlockUpdate update) throws StorageException;
 

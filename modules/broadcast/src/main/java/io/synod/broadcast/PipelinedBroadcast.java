@@ -164,7 +164,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
 
   @Override
   public Optional<NodeProgress> progressOf(NodeId peer) {
-    return tracker.standing(peer);
+    return tracker.progressOf(peer);
   }
 
   @Override

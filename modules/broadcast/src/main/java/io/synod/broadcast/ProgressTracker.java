@@ -51,7 +51,7 @@ final class ProgressTracker {
     }
   }
 
-  Optional<NodeProgress> standing(NodeId peer) {
+  Optional<NodeProgress> progressOf(NodeId peer) {
     return Optional.ofNullable(standings.get(peer)).map(LastReport::progress);
   }
 

@@ -25,7 +25,7 @@ public final class Figure11Retransmission implements Receiver {
     this.receive = receive;
   }
 
-  /** The messages that somebody has not acknowledged: xmitmsg. */
+  /** The messages that a receiver has not acknowledged: xmitmsg. */
   public Set<String> unacknowledged() {
     return dst.keySet();
   }

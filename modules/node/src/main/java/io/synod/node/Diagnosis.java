@@ -74,8 +74,8 @@ final class Diagnosis {
     }
   }
 
-  /** A problem that is logged if it lasts for {@code patience}. */
-  private record Problem(Kind kind, String text, long patience) {
+  /** A problem that is logged if it lasts for {@code timeout}. */
+  private record Problem(Kind kind, String text, long timeout) {
     Problem(Kind kind, String text) {
       this(kind, text, LASTING_NANOS);
     }
@@ -112,7 +112,7 @@ final class Diagnosis {
       workedAt = now;
     }
     found.filter(problem -> logged ? now - loggedAt >= REMIND_NANOS
-        : now - since >= problem.patience()).ifPresent(this::log);
+        : now - since >= problem.timeout()).ifPresent(this::log);
   }
 
   private void log(Problem problem) {
@@ -148,7 +148,7 @@ final class Diagnosis {
   Optional<String> outage() {
     long time = context.settings().nanos(ReplicationSettings.REQUEST_TIMEOUT);
     return last.filter(Diagnosis::isOutage).filter(problem ->
-        context.clock().nanos() - workedAt >= Math.max(time, problem.patience()))
+        context.clock().nanos() - workedAt >= Math.max(time, problem.timeout()))
         .map(Problem::text);
   }
 
@@ -168,7 +168,7 @@ final class Diagnosis {
     }).isPresent();
   }
 
-  /** Why the next failure would do more harm than usual, for people; empty if it would not. */
+  /** Why the next failure would do more harm than usual; empty if it would not. */
   Optional<String> warning() {
     return find().filter(found -> WARNINGS.contains(found.kind())).map(Problem::text);
   }
@@ -209,10 +209,10 @@ final class Diagnosis {
   /** With auxiliaries, the service continues with one main acceptor only. */
   private Optional<Problem> risk(Configuration active) {
     List<NodeId> away = new ArrayList<>(active.learners());
-    List<NodeId> storing = away.stream().filter(id -> standing(id).isVoting()).toList();
+    List<NodeId> storing = away.stream().filter(id -> statusOf(id).isVoting()).toList();
     away.removeAll(storing);
     List<NodeId> silent =
-        active.auxiliaries().stream().map(this::standing)
+        active.auxiliaries().stream().map(this::statusOf)
             .filter(status -> !status.isHeard() && !status.reserve()).map(MemberStatus::id)
             .toList();
     if (!active.auxiliaries().isEmpty() && storing.size() == 1 && !away.isEmpty()) {
@@ -286,7 +286,7 @@ final class Diagnosis {
   private boolean isQuorum(Configuration active, Predicate<MemberStatus> wanted) {
     QuorumSystem quorums = layers.quorums().apply(active);
     Set<NodeId> acceptors = new TreeSet<>(active.acceptors());
-    acceptors.removeIf(id -> !wanted.test(standing(id)));
+    acceptors.removeIf(id -> !wanted.test(statusOf(id)));
     return quorums.isReadQuorum(acceptors) && quorums.isWriteQuorum(acceptors);
   }
 
@@ -295,7 +295,7 @@ final class Diagnosis {
     List<String> all = new ArrayList<>();
     Set<NodeId> silent = new TreeSet<>();
     for (Member member : active.members()) {
-      MemberStatus status = standing(member.id());
+      MemberStatus status = statusOf(member.id());
       if (member.role().votes() && !status.isVoting()) {
         all.add(member.id() + " (" + why(member, status) + ")");
         silent.add(member.id());
@@ -316,7 +316,7 @@ final class Diagnosis {
   }
 
   /** The state of another node as far as this one knows it, or of this node. */
-  MemberStatus standing(NodeId id) {
+  MemberStatus statusOf(NodeId id) {
     boolean acceptor = active().member(id).filter(m -> m.role().votes()).isPresent();
     if (id.equals(context.self())) {
       return new MemberStatus(id, Optional.of(context.incarnation()),
@@ -338,7 +338,7 @@ final class Diagnosis {
     boolean process = active.member(id).filter(Member::isProcess).isPresent();
     return active.isAuxiliary(context.self()) || process && active.isAuxiliary(id)
         && active.acceptors().stream().filter(main -> !active.isAuxiliary(main))
-            .allMatch(main -> standing(main).isHeard());
+            .allMatch(main -> statusOf(main).isHeard());
   }
 
   /** The state of all members, of the pending change and of the nodes in {@code concerned}. */
@@ -353,6 +353,6 @@ final class Diagnosis {
     ids.add(context.self());
     return new MembershipStatus(
         known.active(), active(), decided, pending, change,
-        ids.stream().map(this::standing).toList());
+        ids.stream().map(this::statusOf).toList());
   }
 }

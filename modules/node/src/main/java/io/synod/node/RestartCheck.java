@@ -45,7 +45,7 @@ final class RestartCheck {
    * Peers that have not answered after this time count as unreachable; it is longer than they need
    * to connect.
    */
-  private static final long PATIENCE_NANOS = Duration.ofSeconds(2).toNanos();
+  private static final long TIMEOUT_NANOS = Duration.ofSeconds(2).toNanos();
 
   private final ProtocolStack layers;
   private final NodeContext context;
@@ -125,7 +125,7 @@ final class RestartCheck {
       pass();
     } else {
       resend.start();
-      context.timers().after(PATIENCE_NANOS, this::settle);
+      context.timers().after(TIMEOUT_NANOS, this::settle);
     }
     ask();
     settle();
@@ -239,8 +239,8 @@ final class RestartCheck {
 
   /** Allows the node to vote if all conditions are met now. */
   void settle() {
-    boolean patient = context.clock().nanos() - beganNanos < PATIENCE_NANOS;
-    if (state == State.CHECKING && isQuorum() && !(patient && !answered.containsAll(asked))) {
+    boolean mayWait = context.clock().nanos() - beganNanos < TIMEOUT_NANOS;
+    if (state == State.CHECKING && isQuorum() && !(mayWait && !answered.containsAll(asked))) {
       pass();
     }
   }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Describes for people what each kind of failure does to a configuration with auxiliaries, where
+ * Describes what each kind of failure does to a configuration with auxiliaries, where
  * the number of tolerated failures does not say enough. Pure.
  */
 public final class FailureCases {

@@ -52,7 +52,7 @@ class AcceptorEraTest {
   private final RecordingEffects effects = new RecordingEffects();
   private final NodeContext context =
       Fixtures.context(N3, effects, new Fixtures.ManualTimers());
-  private final ConfigurationSource configurations = Fixtures.authority(context);
+  private final ConfigurationSource configurations = Fixtures.configurations(context);
   private final PaxosAcceptor acceptor =
       new PaxosAcceptor(context, configurations, AcceptorKind.STABLE);
 
@@ -246,7 +246,7 @@ class AcceptorEraTest {
     RecordingEffects later = new RecordingEffects();
     NodeContext again = Fixtures.context(N3, later, new Fixtures.ManualTimers());
     PaxosAcceptor replayed =
-        new PaxosAcceptor(again, Fixtures.authority(again), AcceptorKind.STABLE);
+        new PaxosAcceptor(again, Fixtures.configurations(again), AcceptorKind.STABLE);
     replayed.recover(checkpoint);
     assertThat(replayed.isVoter()).isTrue();
     replayed.onRequest(N1, startBallot(B1.nextForSameLeader(), ONE, NAMED, 5));

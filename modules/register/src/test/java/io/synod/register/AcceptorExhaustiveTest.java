@@ -89,7 +89,7 @@ class AcceptorExhaustiveTest {
   private static PaxosAcceptor acceptor(RecordingEffects effects) {
     NodeContext context = Fixtures.context(N3, effects, new Fixtures.ManualTimers());
     PaxosAcceptor acceptor =
-        new PaxosAcceptor(context, Fixtures.authority(context), AcceptorKind.STABLE);
+        new PaxosAcceptor(context, Fixtures.configurations(context), AcceptorKind.STABLE);
     acceptor.confirmFirstStore(true);
     return acceptor;
   }

@@ -38,7 +38,7 @@ class AcceptorLeaseTest {
   private PaxosAcceptor started(DurableRecord... journal) {
     NodeContext context = Fixtures.context(N3, effects, time);
     PaxosAcceptor node =
-        new PaxosAcceptor(context, Fixtures.authority(context), AcceptorKind.STABLE);
+        new PaxosAcceptor(context, Fixtures.configurations(context), AcceptorKind.STABLE);
     for (DurableRecord record : journal) {
       node.recover(record);
     }

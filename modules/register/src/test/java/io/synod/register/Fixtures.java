@@ -63,8 +63,8 @@ public final class Fixtures {
     return new Phase1c(ballot, Era.ZERO, THREE, InstanceId.of(low), List.of(window));
   }
 
-  /** What a node knows of eras, on the founders' grounds. */
-  public static ConfigurationSource authority(NodeContext context) {
+  /** The configurations that a node knows at its first start. */
+  public static ConfigurationSource configurations(NodeContext context) {
     return new LogReconfigPlugin().create(context);
   }
 

@@ -46,7 +46,7 @@ class PaxosAcceptorTest {
 
   private PaxosAcceptor acceptor(AcceptorKind kind) {
     NodeContext context = Fixtures.context(N3, effects, new Fixtures.ManualTimers());
-    PaxosAcceptor made = new PaxosAcceptor(context, Fixtures.authority(context), kind);
+    PaxosAcceptor made = new PaxosAcceptor(context, Fixtures.configurations(context), kind);
     made.confirmFirstStore(true);
     return made;
   }

@@ -273,7 +273,7 @@ final class CommandSkipper {
           requests.get(position).inLog = true;
         }
       }
-      default -> throw new IllegalStateException("unknown standing in " + message);
+      default -> throw new IllegalStateException("unknown status in " + message);
     }
   }
 

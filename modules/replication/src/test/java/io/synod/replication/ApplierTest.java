@@ -241,7 +241,7 @@ class ApplierTest {
     deliver(100 + TIMEOUT + 2, command(1, 1, "late"));
     assertThat(reported()).containsExactly("expired 1");
     deliver(100 + TIMEOUT + 6_000);
-    assertThat(applier.sessions().size()).as("its command was a sign of life").isEqualTo(1);
+    assertThat(applier.sessions().size()).as("its command kept it alive").isEqualTo(1);
     deliver(60_000);
     assertThat(applier.sessions().size()).as("nobody used the other for long").isZero();
     deliver(60_001, open(3, 3), LogEntry.keepAlive(2));

@@ -14,7 +14,7 @@ public final class Retransmission {
   private final Timers timers;
   private final Clock clock;
   private final long firstNanos;
-  private final long mostNanos;
+  private final long maxNanos;
   private final Runnable resend;
   private Timers.Timer timer;
   private long delayNanos;
@@ -24,11 +24,11 @@ public final class Retransmission {
    * Calls {@code resend} when there was no answer for {@code firstNanos}, then with growing delays.
    */
   public Retransmission(
-      Timers timers, Clock clock, long firstNanos, long mostNanos, Runnable resend) {
+      Timers timers, Clock clock, long firstNanos, long maxNanos, Runnable resend) {
     this.timers = timers;
     this.clock = clock;
     this.firstNanos = firstNanos;
-    this.mostNanos = mostNanos;
+    this.maxNanos = maxNanos;
     this.resend = resend;
   }
 
@@ -70,7 +70,7 @@ public final class Retransmission {
   private void due() {
     long silent = clock.nanos() - heardNanos;
     if (silent >= delayNanos) {
-      delayNanos = Math.min(delayNanos * 2, mostNanos);
+      delayNanos = Math.min(delayNanos * 2, maxNanos);
       timer = timers.after(delayNanos, this::due);
       resend.run();
     } else {

@@ -164,7 +164,7 @@ public final class ActiveConfiguration {
     }
   }
 
-  /** Auxiliary processes report only on request. They count if a main acceptor is silent. */
+  /** Auxiliary processes report only on request. They count if a main acceptor does not answer. */
   public void askAuxiliaries(Set<NodeId> except) {
     Configuration active = configurations.activeConfiguration();
     ConfigurationActive request = new ConfigurationActive(configurations.active(), active);

@@ -81,12 +81,12 @@ public final class ReconfigurationClient {
      */
     private final Set<NodeId> proposers = new TreeSet<>();
 
-    Ask(Optional<Era> given, Change change, Listener listener, long now, long patience) {
+    Ask(Optional<Era> given, Change change, Listener listener, long now, long timeout) {
       this.given = given;
       this.change = change;
       this.listener = listener;
       this.heardAt = now;
-      this.deadline = now + patience;
+      this.deadline = now + timeout;
     }
 
     boolean released() {
@@ -131,9 +131,9 @@ public final class ReconfigurationClient {
    * @param expected the era that must be the last one; if it is empty, any era
    */
   public void change(Optional<Era> expected, Change change, Listener listener) {
-    long patience =
+    long timeout =
         context.settings().nanos(ChangeSettings.MEMBERSHIP_TIMEOUT) + ANSWERED_WITHIN_NANOS;
-    begin(new Ask(expected, change, listener, context.clock().nanos(), patience));
+    begin(new Ask(expected, change, listener, context.clock().nanos(), timeout));
     schedule();
   }
 
@@ -187,8 +187,8 @@ public final class ReconfigurationClient {
     timer = null;
     long now = context.clock().nanos();
     for (Ask ask : List.copyOf(asks.values())) {
-      long patience = ask.released() ? UNKNOWN_NANOS : NO_LEADER_NANOS;
-      if (now - ask.heardAt >= patience || now - ask.deadline >= 0) {
+      long timeout = ask.released() ? UNKNOWN_NANOS : NO_LEADER_NANOS;
+      if (now - ask.heardAt >= timeout || now - ask.deadline >= 0) {
         end(ask, overdue(ask));
       } else {
         send(ask);
@@ -219,19 +219,19 @@ public final class ReconfigurationClient {
   }
 
   /** A leader reports on a change that was requested at this node. */
-  public void onProgress(NodeId from, ReconfigurationProgress news) {
-    Ask ask = asks.get(news.number());
+  public void onProgress(NodeId from, ReconfigurationProgress progress) {
+    Ask ask = asks.get(progress.number());
     if (ask == null) {
       return; // the answer to a duplicate request
     }
-    if (news.outcome().isEmpty()) {
+    if (progress.outcome().isEmpty()) {
       ask.heardAt = context.clock().nanos();
-      if (!news.doing().equals(ask.doing)) {
-        ask.doing = news.doing();
+      if (!progress.doing().equals(ask.doing)) {
+        ask.doing = progress.doing();
         ask.listener.doing(ask.doing);
       }
-    } else if (!(news.outcome().get() instanceof ChangeOutcome.NotLeader)) {
-      conclude(from, ask, news.outcome().get());
+    } else if (!(progress.outcome().get() instanceof ChangeOutcome.NotLeader)) {
+      conclude(from, ask, progress.outcome().get());
     }
   }
 

@@ -29,7 +29,7 @@ class LogConfigurationSourceTest {
   private static final Configuration LATER = members("n1", "n2", "n4");
   private static final Configuration LATEST = members("n2", "n4", "n5");
 
-  private final LogConfigurationSource authority = new LogConfigurationSource(FOUNDERS);
+  private final LogConfigurationSource source = new LogConfigurationSource(FOUNDERS);
 
   private static Configuration members(String... ids) {
     return new Configuration(
@@ -57,161 +57,161 @@ class LogConfigurationSourceTest {
 
   @Test
   void eraZeroContainsTheFounders() {
-    assertThat(authority.active()).isEqualTo(Era.ZERO);
-    assertThat(authority.latestDecided()).isEqualTo(Era.ZERO);
-    assertThat(authority.configuration(Era.ZERO)).isEqualTo(FOUNDERS);
-    assertThat(authority.learners()).isEqualTo(ids("n1", "n2", "n3"));
-    assertThat(authority.eras()).isEqualTo(KnownConfigurations.founding(FOUNDERS));
+    assertThat(source.active()).isEqualTo(Era.ZERO);
+    assertThat(source.latestDecided()).isEqualTo(Era.ZERO);
+    assertThat(source.configuration(Era.ZERO)).isEqualTo(FOUNDERS);
+    assertThat(source.learners()).isEqualTo(ids("n1", "n2", "n3"));
+    assertThat(source.eras()).isEqualTo(KnownConfigurations.founding(FOUNDERS));
   }
 
   @Test
   void anUnknownEraIsRefused() {
-    assertThat(authority.known(new Era(7))).isEmpty();
-    assertThatThrownBy(() -> authority.configuration(new Era(7)))
+    assertThat(source.known(new Era(7))).isEmpty();
+    assertThatThrownBy(() -> source.configuration(new Era(7)))
         .isInstanceOf(Invariant.Broken.class)
         .hasMessageContaining("era 7 is unknown").hasMessageContaining("[0]");
   }
 
   @Test
   void theFirstReconfigureOfTheLatestEraDecidesTheNext() {
-    assertThat(authority.decided(change(Era.ZERO, LATER))).isTrue();
-    assertThat(authority.latestDecided()).isEqualTo(ONE);
-    assertThat(authority.configuration(ONE)).isEqualTo(LATER);
-    assertThat(authority.decided(change(ONE, LATEST))).isTrue();
-    assertThat(authority.latestDecided()).isEqualTo(TWO);
-    assertThat(authority.configuration(TWO)).isEqualTo(LATEST);
+    assertThat(source.decided(change(Era.ZERO, LATER))).isTrue();
+    assertThat(source.latestDecided()).isEqualTo(ONE);
+    assertThat(source.configuration(ONE)).isEqualTo(LATER);
+    assertThat(source.decided(change(ONE, LATEST))).isTrue();
+    assertThat(source.latestDecided()).isEqualTo(TWO);
+    assertThat(source.configuration(TWO)).isEqualTo(LATEST);
   }
 
   @Test
   void aSecondReconfigureOfAnEraHasNoEffect() {
-    authority.decided(change(Era.ZERO, LATER));
-    assertThat(authority.decided(change(Era.ZERO, LATEST))).isFalse();
-    assertThat(authority.latestDecided()).isEqualTo(ONE);
-    assertThat(authority.configuration(ONE)).isEqualTo(LATER);
-    assertThat(authority.learners()).isEqualTo(ids("n1", "n2", "n3", "n4"));
+    source.decided(change(Era.ZERO, LATER));
+    assertThat(source.decided(change(Era.ZERO, LATEST))).isFalse();
+    assertThat(source.latestDecided()).isEqualTo(ONE);
+    assertThat(source.configuration(ONE)).isEqualTo(LATER);
+    assertThat(source.learners()).isEqualTo(ids("n1", "n2", "n3", "n4"));
   }
 
   @Test
   void aReconfigureOfAFutureEraHasNoEffect() {
-    assertThat(authority.decided(change(ONE, LATEST))).isFalse();
-    assertThat(authority.latestDecided()).isEqualTo(Era.ZERO);
-    assertThat(authority.known(TWO)).isEmpty();
+    assertThat(source.decided(change(ONE, LATEST))).isFalse();
+    assertThat(source.latestDecided()).isEqualTo(Era.ZERO);
+    assertThat(source.known(TWO)).isEmpty();
   }
 
   @Test
   void otherValuesDecideNoEra() {
-    assertThat(authority.decided(Value.SKIP)).isFalse();
-    assertThat(authority.decided(Value.of(new byte[] {1, 2}))).isFalse();
-    assertThat(authority.latestDecided()).isEqualTo(Era.ZERO);
+    assertThat(source.decided(Value.SKIP)).isFalse();
+    assertThat(source.decided(Value.of(new byte[] {1, 2}))).isFalse();
+    assertThat(source.latestDecided()).isEqualTo(Era.ZERO);
   }
 
   @Test
   void aDecidedEraIsNotActiveYet() {
-    authority.decided(change(Era.ZERO, LATER));
-    assertThat(authority.active()).isEqualTo(Era.ZERO);
-    assertThat(authority.activate(ONE, LATER)).isTrue();
-    assertThat(authority.active()).isEqualTo(ONE);
-    assertThat(authority.activate(ONE, LATER)).as("no news").isFalse();
-    assertThat(authority.activate(Era.ZERO, FOUNDERS)).as("older than what is").isFalse();
-    assertThat(authority.active()).isEqualTo(ONE);
+    source.decided(change(Era.ZERO, LATER));
+    assertThat(source.active()).isEqualTo(Era.ZERO);
+    assertThat(source.activate(ONE, LATER)).isTrue();
+    assertThat(source.active()).isEqualTo(ONE);
+    assertThat(source.activate(ONE, LATER)).as("no news").isFalse();
+    assertThat(source.activate(Era.ZERO, FOUNDERS)).as("older than what is").isFalse();
+    assertThat(source.active()).isEqualTo(ONE);
   }
 
   @Test
   void anEraMayBeActiveBeforeItsDecisionIsKnown() {
-    assertThat(authority.activate(TWO, LATEST)).isTrue();
-    assertThat(authority.latestDecided()).isEqualTo(Era.ZERO);
-    authority.decided(change(Era.ZERO, LATER));
-    authority.decided(change(ONE, LATEST));
-    assertThat(authority.latestDecided()).isEqualTo(TWO);
-    assertThat(authority.active()).isEqualTo(TWO);
+    assertThat(source.activate(TWO, LATEST)).isTrue();
+    assertThat(source.latestDecided()).isEqualTo(Era.ZERO);
+    source.decided(change(Era.ZERO, LATER));
+    source.decided(change(ONE, LATEST));
+    assertThat(source.latestDecided()).isEqualTo(TWO);
+    assertThat(source.active()).isEqualTo(TWO);
   }
 
   @Test
   void decisionsGoToMembersOfTheActiveAndLaterEras() {
-    authority.decided(change(Era.ZERO, LATER));
-    assertThat(authority.learners()).isEqualTo(ids("n1", "n2", "n3", "n4"));
-    authority.decided(change(ONE, LATEST));
-    assertThat(authority.learners()).isEqualTo(ids("n1", "n2", "n3", "n4", "n5"));
-    authority.activate(ONE, LATER);
-    assertThat(authority.learners()).as("n3 has left").isEqualTo(ids("n1", "n2", "n4", "n5"));
-    authority.activate(TWO, LATEST);
-    assertThat(authority.learners()).isEqualTo(ids("n2", "n4", "n5"));
+    source.decided(change(Era.ZERO, LATER));
+    assertThat(source.learners()).isEqualTo(ids("n1", "n2", "n3", "n4"));
+    source.decided(change(ONE, LATEST));
+    assertThat(source.learners()).isEqualTo(ids("n1", "n2", "n3", "n4", "n5"));
+    source.activate(ONE, LATER);
+    assertThat(source.learners()).as("n3 has left").isEqualTo(ids("n1", "n2", "n4", "n5"));
+    source.activate(TWO, LATEST);
+    assertThat(source.learners()).isEqualTo(ids("n2", "n4", "n5"));
   }
 
   @Test
   void aLearnedEraIsNeitherDecidedNorActive() {
-    authority.learn(ONE, LATER);
-    assertThat(authority.known(ONE)).contains(LATER);
-    assertThat(authority.latestDecided()).isEqualTo(Era.ZERO);
-    assertThat(authority.active()).isEqualTo(Era.ZERO);
-    assertThat(authority.learners()).isEqualTo(ids("n1", "n2", "n3", "n4"));
+    source.learn(ONE, LATER);
+    assertThat(source.known(ONE)).contains(LATER);
+    assertThat(source.latestDecided()).isEqualTo(Era.ZERO);
+    assertThat(source.active()).isEqualTo(Era.ZERO);
+    assertThat(source.learners()).isEqualTo(ids("n1", "n2", "n3", "n4"));
   }
 
   @Test
   void twoConfigurationsOfOneEraBreakAnInvariant() {
-    authority.decided(change(Era.ZERO, LATER));
-    assertThatThrownBy(() -> authority.learn(ONE, LATEST))
+    source.decided(change(Era.ZERO, LATER));
+    assertThatThrownBy(() -> source.learn(ONE, LATEST))
         .isInstanceOf(Invariant.Broken.class).hasMessageContaining("two configurations");
-    assertThat(authority.configuration(ONE)).isEqualTo(LATER);
+    assertThat(source.configuration(ONE)).isEqualTo(LATER);
   }
 
   @Test
   void erasBeforeTheActiveAndThePreviousOneAreDeleted() {
-    authority.decided(change(Era.ZERO, LATER));
-    authority.decided(change(ONE, LATEST));
-    assertThat(authority.known(Era.ZERO)).as("still active").contains(FOUNDERS);
-    authority.activate(TWO, LATEST);
-    assertThat(authority.eras())
+    source.decided(change(Era.ZERO, LATER));
+    source.decided(change(ONE, LATEST));
+    assertThat(source.known(Era.ZERO)).as("still active").contains(FOUNDERS);
+    source.activate(TWO, LATEST);
+    assertThat(source.eras())
         .isEqualTo(new KnownConfigurations(TWO, TWO, Map.of(ONE, LATER, TWO, LATEST)));
   }
 
   @Test
   void aDeletedEraIsNotStoredAgain() {
-    authority.decided(change(Era.ZERO, LATER));
-    authority.decided(change(ONE, LATEST));
-    authority.activate(TWO, LATEST);
-    authority.learn(Era.ZERO, FOUNDERS);
-    assertThat(authority.known(Era.ZERO)).isEmpty();
+    source.decided(change(Era.ZERO, LATER));
+    source.decided(change(ONE, LATEST));
+    source.activate(TWO, LATEST);
+    source.learn(Era.ZERO, FOUNDERS);
+    assertThat(source.known(Era.ZERO)).isEmpty();
   }
 
   @Test
   void erasOfASnapshotAreDecidedButNotActive() {
-    authority.restore(new KnownConfigurations(ONE, TWO, Map.of(ONE, LATER, TWO, LATEST)));
-    assertThat(authority.latestDecided()).isEqualTo(TWO);
-    assertThat(authority.active()).isEqualTo(Era.ZERO);
-    assertThat(authority.configuration(TWO)).isEqualTo(LATEST);
-    assertThat(authority.decided(change(TWO, FOUNDERS))).as("the log goes on there").isTrue();
+    source.restore(new KnownConfigurations(ONE, TWO, Map.of(ONE, LATER, TWO, LATEST)));
+    assertThat(source.latestDecided()).isEqualTo(TWO);
+    assertThat(source.active()).isEqualTo(Era.ZERO);
+    assertThat(source.configuration(TWO)).isEqualTo(LATEST);
+    assertThat(source.decided(change(TWO, FOUNDERS))).as("the log goes on there").isTrue();
   }
 
   @Test
   void anOlderSnapshotChangesNoEra() {
-    authority.decided(change(Era.ZERO, LATER));
-    authority.decided(change(ONE, LATEST));
-    authority.restore(
+    source.decided(change(Era.ZERO, LATER));
+    source.decided(change(ONE, LATEST));
+    source.restore(
         new KnownConfigurations(Era.ZERO, ONE, Map.of(Era.ZERO, FOUNDERS, ONE, LATER)));
-    assertThat(authority.latestDecided()).isEqualTo(TWO);
+    assertThat(source.latestDecided()).isEqualTo(TWO);
   }
 
   @Test
   void aStored1cShowsAConfigurationThatMayNotBeActive() {
-    authority.recover(new DurableRecord.StoredPhase1c(phase1c(ONE, LATER)));
-    assertThat(authority.configuration(ONE)).isEqualTo(LATER);
-    assertThat(authority.active()).isEqualTo(Era.ZERO);
-    assertThat(authority.latestDecided()).isEqualTo(Era.ZERO);
+    source.recover(new DurableRecord.StoredPhase1c(phase1c(ONE, LATER)));
+    assertThat(source.configuration(ONE)).isEqualTo(LATER);
+    assertThat(source.active()).isEqualTo(Era.ZERO);
+    assertThat(source.latestDecided()).isEqualTo(Era.ZERO);
   }
 
   @Test
   void anActivatedRecordShowsTheActiveEra() {
-    authority.recover(new DurableRecord.Activated(ONE, LATER));
-    assertThat(authority.active()).isEqualTo(ONE);
-    assertThat(authority.configuration(ONE)).isEqualTo(LATER);
-    assertThat(authority.latestDecided()).isEqualTo(Era.ZERO);
+    source.recover(new DurableRecord.Activated(ONE, LATER));
+    assertThat(source.active()).isEqualTo(ONE);
+    assertThat(source.configuration(ONE)).isEqualTo(LATER);
+    assertThat(source.latestDecided()).isEqualTo(Era.ZERO);
   }
 
   @Test
   void theFoundersInA1cOverrideTheFile() {
-    authority.recover(new DurableRecord.StoredPhase1c(phase1c(Era.ZERO, LATER)));
-    assertThat(authority.configuration(Era.ZERO)).isEqualTo(LATER);
+    source.recover(new DurableRecord.StoredPhase1c(phase1c(Era.ZERO, LATER)));
+    assertThat(source.configuration(Era.ZERO)).isEqualTo(LATER);
   }
 
   @Test
@@ -229,8 +229,8 @@ class LogConfigurationSourceTest {
     Configuration moved = new Configuration(
         FOUNDERS.ids().stream().map(id -> Member.founding(id.name(), id + ":99")).toList(),
         FOUNDERS.quorum());
-    authority.recover(new DurableRecord.StoredPhase1c(phase1c(Era.ZERO, moved)));
-    assertThat(authority.configuration(Era.ZERO)).isEqualTo(FOUNDERS);
+    source.recover(new DurableRecord.StoredPhase1c(phase1c(Era.ZERO, moved)));
+    assertThat(source.configuration(Era.ZERO)).isEqualTo(FOUNDERS);
   }
 
   @Test
@@ -239,31 +239,31 @@ class LogConfigurationSourceTest {
     former.decided(change(Era.ZERO, LATER));
     former.activate(ONE, LATER);
     former.decided(change(ONE, LATEST));
-    authority.recover(checkpoint(former.eras(), phase1c(TWO, LATEST)));
-    assertThat(authority.eras()).isEqualTo(former.eras());
-    assertThat(authority.learners()).isEqualTo(former.learners());
+    source.recover(checkpoint(former.eras(), phase1c(TWO, LATEST)));
+    assertThat(source.eras()).isEqualTo(former.eras());
+    assertThat(source.learners()).isEqualTo(former.learners());
   }
 
   @Test
   void aCheckpointRestoresTheConfigurationOfIts1c() {
-    authority.recover(checkpoint(KnownConfigurations.founding(FOUNDERS), phase1c(ONE, LATER)));
-    assertThat(authority.configuration(ONE)).isEqualTo(LATER);
-    assertThat(authority.active()).isEqualTo(Era.ZERO);
+    source.recover(checkpoint(KnownConfigurations.founding(FOUNDERS), phase1c(ONE, LATER)));
+    assertThat(source.configuration(ONE)).isEqualTo(LATER);
+    assertThat(source.active()).isEqualTo(Era.ZERO);
   }
 
   @Test
   void theActiveEraNeverDecreases() {
     Map<Era, Configuration> both = Map.of(Era.ZERO, FOUNDERS, ONE, LATER);
-    authority.recover(checkpoint(new KnownConfigurations(ONE, ONE, both), phase1c(ONE, LATER)));
-    authority.recover(
+    source.recover(checkpoint(new KnownConfigurations(ONE, ONE, both), phase1c(ONE, LATER)));
+    source.recover(
         checkpoint(new KnownConfigurations(Era.ZERO, ONE, both), phase1c(ONE, LATER)));
-    assertThat(authority.active()).isEqualTo(ONE);
+    assertThat(source.active()).isEqualTo(ONE);
   }
 
   @Test
   void recordsOfOtherLayersAreIgnored() {
-    authority.recover(new DurableRecord.EpochStarted(4));
-    authority.recover(new DurableRecord.DecidedUpTo(InstanceId.of(9)));
-    assertThat(authority.eras()).isEqualTo(KnownConfigurations.founding(FOUNDERS));
+    source.recover(new DurableRecord.EpochStarted(4));
+    source.recover(new DurableRecord.DecidedUpTo(InstanceId.of(9)));
+    assertThat(source.eras()).isEqualTo(KnownConfigurations.founding(FOUNDERS));
   }
 }

@@ -38,8 +38,8 @@ class MasterConfigurationSourceTest {
   private final List<Runnable> timers = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
   private final List<MasterReply> heard = new ArrayList<>();
-  private final MasterConfigurationSource p = authority(P);
-  private final MasterConfigurationSource q = authority(Q);
+  private final MasterConfigurationSource p = source(P);
+  private final MasterConfigurationSource q = source(Q);
   private byte[] cell = {};
   private long now;
 
@@ -48,7 +48,7 @@ class MasterConfigurationSourceTest {
         Arrays.stream(ids).map(id -> Member.founding(id, id + ":1")).toList(), "all");
   }
 
-  private MasterConfigurationSource authority(NodeId self) {
+  private MasterConfigurationSource source(NodeId self) {
     NodeContext context = new NodeContext(
         self, Incarnation.FOUNDING, FOUNDERS, null, new TestClock(), this::timer, new Random(1),
         notes::add, Settings.DEFAULTS);

@@ -77,18 +77,18 @@ public final class AdminClient {
   }
 
   /** Sends a GET request. */
-  public JsonNode get(String path, Duration patience) {
-    return answer(send(request(path, patience).GET()), patience);
+  public JsonNode get(String path, Duration timeLimit) {
+    return answer(send(request(path, timeLimit).GET()), timeLimit);
   }
 
   /** Sends a POST request without a body. */
-  public JsonNode post(String path, Duration patience) {
-    return post(path, new byte[0], patience);
+  public JsonNode post(String path, Duration timeLimit) {
+    return post(path, new byte[0], timeLimit);
   }
 
   /** Sends a POST request with JSON. */
-  public JsonNode post(String path, byte[] json, Duration patience) {
-    return answer(postLater(path, json, patience), patience);
+  public JsonNode post(String path, byte[] json, Duration timeLimit) {
+    return answer(postLater(path, json, timeLimit), timeLimit);
   }
 
   /**
@@ -116,8 +116,8 @@ public final class AdminClient {
   }
 
   /** Sends a POST request with JSON and does not block; {@link #within} waits for the answer. */
-  public CompletableFuture<JsonNode> postLater(String path, byte[] json, Duration patience) {
-    return send(request(path, patience).header("Content-Type", "application/json")
+  public CompletableFuture<JsonNode> postLater(String path, byte[] json, Duration timeLimit) {
+    return send(request(path, timeLimit).header("Content-Type", "application/json")
         .POST(HttpRequest.BodyPublishers.ofByteArray(json)));
   }
 
@@ -135,14 +135,14 @@ public final class AdminClient {
     }
   }
 
-  private JsonNode answer(CompletableFuture<JsonNode> answer, Duration patience) {
+  private JsonNode answer(CompletableFuture<JsonNode> answer, Duration timeLimit) {
     // The time-out of the request ends first, and closes the connection.
-    return within(answer, patience.plus(CONNECT)).orElseThrow(() ->
-        failure(new IOException("no answer within " + patience.toSeconds() + " s")));
+    return within(answer, timeLimit.plus(CONNECT)).orElseThrow(() ->
+        failure(new IOException("no answer within " + timeLimit.toSeconds() + " s")));
   }
 
-  private HttpRequest.Builder request(String path, Duration patience) {
-    return request(path).timeout(patience);
+  private HttpRequest.Builder request(String path, Duration timeLimit) {
+    return request(path).timeout(timeLimit);
   }
 
   private HttpRequest.Builder request(String path) {

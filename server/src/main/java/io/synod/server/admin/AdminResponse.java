@@ -21,7 +21,7 @@ public record AdminResponse(HttpResponseStatus status, String type, byte[] body)
     return of(HttpResponseStatus.OK, fields);
   }
 
-  /** A failure, with a sentence for people. */
+  /** A failure, with a human-readable sentence. */
   public static AdminResponse error(HttpResponseStatus status, String message) {
     return of(status, Map.of("error", message));
   }

@@ -62,7 +62,7 @@ final class Dashboard {
 
     private static long lag(ClusterView view) {
       return view.known().standings().stream()
-          .filter(MemberStatus::isHeard).flatMap(standing -> standing.decided().stream())
+          .filter(MemberStatus::isHeard).flatMap(member -> member.decided().stream())
           .mapToLong(decided -> view.node().decided().minus(decided)).filter(lag -> lag > 0)
           .max().orElse(0);
     }

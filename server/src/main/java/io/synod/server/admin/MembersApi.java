@@ -52,7 +52,7 @@ final class MembersApi {
   /** The reason to refuse a change that expects another era. */
   private static Optional<String> wrongEra(ChangeRequest wanted, ChangePlan plan) {
     return wanted.expected().filter(era -> !era.equals(plan.expected()))
-        .map(era -> "era " + plan.expected() + " is in force, not era " + era);
+        .map(era -> "era " + plan.expected() + " is active, not era " + era);
   }
 
   CompletionStage<AdminResponse> change(AdminRequest request) {
@@ -86,7 +86,7 @@ final class MembersApi {
     if (outcome instanceof ChangeOutcome.Indeterminate unknown) {
       return AdminResponse.error(HttpResponseStatus.GATEWAY_TIMEOUT,
           "it is not known whether the change takes effect: " + unknown.reason()
-              + "; GET /members shows the era in force");
+              + "; GET /members shows the active era");
     }
     if (outcome instanceof ChangeOutcome.NotLeader other) {
       return AdminResponse.error(HttpResponseStatus.SERVICE_UNAVAILABLE, "nothing was changed: "

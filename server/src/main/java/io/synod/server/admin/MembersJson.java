@@ -35,7 +35,7 @@ final class MembersJson {
     fields.put("made", status.made().number());
     fields.put("quorum", status.configuration().quorum());
     fields.put("mode", mode(status.configuration()));
-    fields.put("members", standing(status.configuration(), node, status.standings()));
+    fields.put("members", statusOf(status.configuration(), node, status.standings()));
     fields.put("pending", status.pending().map(MembersJson::configuration).orElse(null));
     fields.put("others", others(node, status));
     fields.put("change", status.change().orElse(null));
@@ -104,7 +104,7 @@ final class MembersJson {
     return fields;
   }
 
-  private static List<Map<String, Object>> standing(
+  private static List<Map<String, Object>> statusOf(
       Configuration configuration, NodeStatus node, List<MemberStatus> standings) {
     List<Map<String, Object>> members = new ArrayList<>();
     for (Member member : configuration.members()) {

@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
     description = "Makes a node take a snapshot now, and waits until it is on disk.",
     footer = {"", "Example: synod snapshot --server 127.0.0.1:8371"})
 public final class SnapshotCommand implements Callable<Integer> {
-  private static final Duration PATIENCE = Duration.ofMinutes(10);
+  private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
   @Spec
   private CommandSpec spec;
@@ -30,7 +30,7 @@ public final class SnapshotCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    JsonNode taken = admin.client().post("/snapshot", PATIENCE);
+    JsonNode taken = admin.client().post("/snapshot", TIMEOUT);
     if (json) {
       spec.commandLine().getOut().println(taken);
     } else {

@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
     description = "Shows a node's role, leader, ballot, era, log positions, disk use and queue.",
     footer = {"", "Example: synod status --server 127.0.0.1:8371 --watch"})
 public final class StatusCommand implements Callable<Integer> {
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   @Spec
   private CommandSpec spec;
@@ -39,7 +39,7 @@ public final class StatusCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     AdminClient client = admin.client();
-    watch.run(() -> show(client.get("/status", PATIENCE)));
+    watch.run(() -> show(client.get("/status", TIMEOUT)));
     return ExitCodes.DONE;
   }
 

@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
     footer = {"", "Exit codes: 0 change is active, 1 refused or outcome unknown, 2 wrong usage.",
       "", "Example: synod members --server 127.0.0.1:8371 replace n2 n4@127.0.0.1:7374"})
 public final class MembersCommand implements Callable<Integer>, ChangeCommand.Taker {
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
 
   @Spec
@@ -48,7 +48,7 @@ public final class MembersCommand implements Callable<Integer>, ChangeCommand.Ta
   private AdminConnection admin;
 
   @Option(names = "--expected-era", paramLabel = "N", scope = ScopeType.INHERIT,
-      description = "refuses the change if another era is in force")
+      description = "refuses the change if another era is active")
   private Long expectedEra;
 
   @Option(names = "--json", scope = ScopeType.INHERIT,
@@ -68,7 +68,7 @@ public final class MembersCommand implements Callable<Integer>, ChangeCommand.Ta
       footer = {"", "Example: synod members list --server 127.0.0.1:8371 --watch"})
   int list(@Mixin Watch watch) {
     AdminClient client = client();
-    watch.run(() -> show(client.get("/members", PATIENCE)));
+    watch.run(() -> show(client.get("/members", TIMEOUT)));
     return ExitCodes.DONE;
   }
 
@@ -91,7 +91,7 @@ public final class MembersCommand implements Callable<Integer>, ChangeCommand.Ta
   int cancel() {
     JsonNode cancelled;
     try {
-      cancelled = client().post("/members/cancel", PATIENCE).path("cancelled");
+      cancelled = client().post("/members/cancel", TIMEOUT).path("cancelled");
     } catch (CommandFailedException e) {
       if (json && e.exitCode() == ExitCodes.FAILED) {
         new JsonLine().put("cancelled", List.of()).put("error", e.getMessage()).print(out());
@@ -146,7 +146,7 @@ public final class MembersCommand implements Callable<Integer>, ChangeCommand.Ta
   /** The current members, to show them after a refusal; empty if the node does not answer. */
   private static JsonNode known(AdminClient client) {
     try {
-      return client.get("/members", PATIENCE);
+      return client.get("/members", TIMEOUT);
     } catch (CommandFailedException e) {
       return JsonNodeFactory.instance.objectNode();
     }

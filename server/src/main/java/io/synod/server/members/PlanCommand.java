@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
       ChangeCommand.Set.class, ChangeCommand.Quorum.class, ChangeCommand.Mode.class},
     footer = {"", "Example: synod members plan --server 127.0.0.1:8371 remove n1"})
 final class PlanCommand implements Callable<Integer>, ChangeCommand.Taker {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final List<String> STAGES = List.of("before", "during", "after");
 
   @Spec
@@ -51,7 +51,7 @@ final class PlanCommand implements Callable<Integer>, ChangeCommand.Taker {
     PrintWriter out = spec.commandLine().getOut();
     JsonNode plan;
     try {
-      plan = members.client().post("/members/plan", members.request(change).toJson(), PATIENCE);
+      plan = members.client().post("/members/plan", members.request(change).toJson(), TIMEOUT);
     } catch (CommandFailedException e) {
       if (members.json() && e.exitCode() == ExitCodes.FAILED) {
         line(JsonNodeFactory.instance.objectNode()).put("error", e.getMessage()).print(out);

@@ -50,8 +50,8 @@ final class LockScripts {
 
   private static final String REFUSED = "ERR the server runs only the lock scripts of known client"
       + " libraries, no other Lua (docs/redis.md)";
-  private static final int LONGEST = 4096;
-  private static final int MOST_LOADED = 1000;
+  private static final int MAX_LENGTH = 4096;
+  private static final int MAX_LOADED = 1000;
   private static final int KEYS_AT = 2;
 
   /** The scripts that clients have sent, by the SHA-1 of their text. */
@@ -135,12 +135,12 @@ final class LockScripts {
   }
 
   private Optional<LockScript> load(byte[] text) {
-    if (text.length > LONGEST) {
+    if (text.length > MAX_LENGTH) {
       return Optional.empty();
     }
     LockScript script = KNOWN.get(sha1(normalized(ascii(text)).getBytes(StandardCharsets.UTF_8)));
     if (script != null) {
-      if (loaded.size() >= MOST_LOADED) {
+      if (loaded.size() >= MAX_LOADED) {
         loaded.clear(); // clients send their scripts again
       }
       loaded.put(sha1(text), script);

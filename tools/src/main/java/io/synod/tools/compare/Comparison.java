@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 public final class Comparison {
   /** The directory in which {@code ./synod} keeps the other systems that it has built. */
   private static final String BUILT = "synod.benchmarks";
-  private static final int PATIENCE_SECONDS = 180;
+  private static final int TIMEOUT_SECONDS = 180;
   private static final String RESULT = "{\"load\"";
   private static final int SHOWN = 15;
 
@@ -95,7 +95,7 @@ public final class Comparison {
         .redirectErrorStream(true).redirectOutput(output.toFile()).start();
     try {
       boolean ended =
-          process.waitFor((long) loads.size() * seconds + PATIENCE_SECONDS, TimeUnit.SECONDS);
+          process.waitFor((long) loads.size() * seconds + TIMEOUT_SECONDS, TimeUnit.SECONDS);
       List<String> lines = Files.readAllLines(output, StandardCharsets.UTF_8);
       List<JsonNode> results = new ArrayList<>();
       for (String line : lines) {

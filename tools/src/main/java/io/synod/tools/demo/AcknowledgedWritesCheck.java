@@ -26,8 +26,8 @@ import java.util.concurrent.TimeoutException;
  */
 record AcknowledgedWritesCheck(long lost, long duplicated, boolean agree, List<String> silent,
     Ledger state) {
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(20);
-  private static final long LITTLE_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(20);
+  private static final long LITTLE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long PAUSE_MILLIS = 50;
 
   /**
@@ -39,7 +39,7 @@ record AcknowledgedWritesCheck(long lost, long duplicated, boolean agree, List<S
       ClientStatistics statistics)
       throws InterruptedException {
     long until = System.nanoTime()
-        + (statistics.indeterminateCount() == 0 ? LITTLE_PATIENCE_NANOS : PATIENCE_NANOS);
+        + (statistics.indeterminateCount() == 0 ? LITTLE_TIMEOUT_NANOS : TIMEOUT_NANOS);
     AcknowledgedWritesCheck check = once(cluster, replicas, statistics);
     while (!check.agree && until - System.nanoTime() > 0) {
       pause();

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  */
 final class WitnessDemo {
   static final int NODES = 2;
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
+  private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
   private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final DemoPlan plan;
@@ -118,9 +118,9 @@ final class WitnessDemo {
     long began = System.nanoTime();
     while (cluster.status(1 - killed).flatMap(status -> status.configuration().member(id))
         .filter(member -> member.role() == role).isEmpty()) {
-      if (System.nanoTime() - began > PATIENCE_NANOS) {
+      if (System.nanoTime() - began > TIMEOUT_NANOS) {
         throw CommandFailedException.failed(id + " is no " + role + " after "
-            + TimeUnit.NANOSECONDS.toSeconds(PATIENCE_NANOS) + " s");
+            + TimeUnit.NANOSECONDS.toSeconds(TIMEOUT_NANOS) + " s");
       }
       served.tick();
     }

@@ -13,7 +13,7 @@ import java.util.function.Function;
  */
 final class PacedLoad {
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(20);
+  private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(20);
 
   private final Function<byte[], CompletionStage<Outcome>> sender;
   private final long perSecond;
@@ -63,7 +63,7 @@ final class PacedLoad {
   /** Waits for the answers that are still missing. */
   void end() {
     long from = System.nanoTime();
-    while (answered.sum() < sent && System.nanoTime() - from < PATIENCE_NANOS) {
+    while (answered.sum() < sent && System.nanoTime() - from < TIMEOUT_NANOS) {
       LockSupport.parkNanos(TICK_NANOS);
     }
   }

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
  * For one thread.
  */
 public final class ClusterStateMachines implements Supplier<StateMachine> {
-  private static final long PATIENCE_SECONDS = 60;
+  private static final long TIMEOUT_SECONDS = 60;
   private static final int TICK_MILLIS = 1;
 
   private final List<CountingMachine> machines = new ArrayList<>();
@@ -36,11 +36,11 @@ public final class ClusterStateMachines implements Supplier<StateMachine> {
 
   /** Waits until a node has applied this number of commands. */
   public void await(int node, long commands) throws InterruptedException {
-    long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+    long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
     while (commands(node) < commands) {
       if (until - System.nanoTime() < 0) {
         throw CommandFailedException.failed(LocalCluster.id(node) + " did not"
-            + " apply " + commands + " commands within " + PATIENCE_SECONDS + " s");
+            + " apply " + commands + " commands within " + TIMEOUT_SECONDS + " s");
       }
       never.await(TICK_MILLIS, TimeUnit.MILLISECONDS);
     }

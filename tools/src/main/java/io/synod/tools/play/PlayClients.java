@@ -58,9 +58,9 @@ final class PlayClients implements AutoCloseable {
   private long number;
 
   PlayClients(String cluster, List<PeerAddress> nodes) {
-    Settings patient = Settings.DEFAULTS.with(ClientSettings.REQUEST_TIMEOUT, Duration.ofDays(1));
-    transport = ClientTransports.open("netty", cluster, patient);
-    client = SynodClient.builder(cluster).nodes(nodes).settings(patient).transport(transport)
+    Settings noTimeout = Settings.DEFAULTS.with(ClientSettings.REQUEST_TIMEOUT, Duration.ofDays(1));
+    transport = ClientTransports.open("netty", cluster, noTimeout);
+    client = SynodClient.builder(cluster).nodes(nodes).settings(noTimeout).transport(transport)
         .executor(thread).build();
     client.submit(new byte[] {' '}); // opens the session, so that the first number is not slow
   }

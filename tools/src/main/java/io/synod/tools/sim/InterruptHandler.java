@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
  * so far were printed and this handler was closed.
  */
 final class InterruptHandler implements AutoCloseable {
-  private static final long PATIENCE_SECONDS = 30;
+  private static final long TIMEOUT_SECONDS = 30;
 
   private final CountDownLatch printed = new CountDownLatch(1);
   private final Thread hook = new Thread(this::stop, "synod-sim-interrupted");
@@ -26,7 +26,7 @@ final class InterruptHandler implements AutoCloseable {
   private void stop() {
     requested = true;
     try {
-      printed.await(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      printed.await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -52,7 +52,7 @@ final class AcceptorPlaces implements AutoCloseable {
     return seats;
   }
 
-  /** From now on, nobody can open this place. Who has opened a directory may still use it. */
+  /** From now on, this place cannot be opened. A directory that is open may still be used. */
   void takeAway(String id) throws IOException {
     if (databases.containsKey(id)) {
       databases.get(id).close();

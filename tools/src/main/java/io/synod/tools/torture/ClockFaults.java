@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 final class ClockFaults {
   private static final int JUMPS = 4;
   private static final int JUMP_MILLIS = 1_500;
-  private static final int MOST_SECONDS = (int) TimeUnit.HOURS.toSeconds(1);
+  private static final int MAX_SECONDS = (int) TimeUnit.HOURS.toSeconds(1);
   private static final int DRIFT_MILLIS = 8_000;
   /** Longer than a lease. */
   private static final long LEASE_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -56,7 +56,7 @@ final class ClockFaults {
     restart(scene, victim, Map.of("FAKETIME_TIMESTAMP_FILE", offset.toString(),
         "FAKETIME_CACHE_DURATION", "1", "FAKETIME_DONT_FAKE_MONOTONIC", "1"));
     for (int i = 0; i < JUMPS; i++) {
-      int seconds = scene.random.nextInt(2 * MOST_SECONDS) - MOST_SECONDS;
+      int seconds = scene.random.nextInt(2 * MAX_SECONDS) - MAX_SECONDS;
       Files.writeString(offset, (seconds < 0 ? "" : "+") + seconds);
       scene.pause(JUMP_MILLIS);
     }

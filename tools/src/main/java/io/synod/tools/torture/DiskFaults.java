@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 final class DiskFaults {
   private static final int CORRUPTED_BYTES = 64;
   private static final long ALMOST_FULL = 8L << 20;
-  private static final int MOST_SEGMENTS = 64;
+  private static final int MAX_SEGMENTS = 64;
 
   private DiskFaults() {}
 
@@ -51,7 +51,7 @@ final class DiskFaults {
     try {
       disk.fill(ALMOST_FULL);
       scene.hold();
-      for (int i = 0; i < MOST_SEGMENTS && scene.cluster.isAlive(victim); i++) {
+      for (int i = 0; i < MAX_SEGMENTS && scene.cluster.isAlive(victim); i++) {
         disk.fill(0); // each time, because the node first uses and deletes its old segments
         scene.write(TortureCluster.SEGMENT_BYTES);
       }

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
  * the service must become healthy.
  */
 final class FaultRunner {
-  private static final int MOST_STARTS = 3;
+  private static final int MAX_STARTS = 3;
   private static final long PAUSE_MILLIS = 500;
   /** To be healthy, the service may also have to repair a node, which needs longer. */
   private static final int INTERRUPTION_SECONDS = 20;
@@ -47,7 +47,7 @@ final class FaultRunner {
 
   /** Whether the service becomes healthy in time after this start; otherwise adds a finding. */
   boolean isHealthyAfter(String start) throws InterruptedException {
-    Optional<String> problem = health.await(plan.patience().time(), this::allRun);
+    Optional<String> problem = health.await(plan.timeLimit().time(), this::allRun);
     problem.ifPresent(text -> unhealthy(start, text));
     usage = scene.cluster.usage(0);
     return problem.isEmpty();
@@ -128,7 +128,7 @@ final class FaultRunner {
 
   private void compareInterruption(String fault) {
     Duration interruption = meter.interruption();
-    if (interruption.compareTo(plan.patience().scaled(INTERRUPTION_SECONDS)) > 0) {
+    if (interruption.compareTo(plan.timeLimit().scaled(INTERRUPTION_SECONDS)) > 0) {
       timeline.finding("after " + fault + ", clients could change nothing for "
           + interruption.toSeconds() + " s");
     }
@@ -136,7 +136,7 @@ final class FaultRunner {
 
   /** After much load, a node needs a moment to delete its old files. */
   private void compareUsage() throws InterruptedException {
-    long until = System.nanoTime() + plan.patience().time().toNanos();
+    long until = System.nanoTime() + plan.timeLimit().time().toNanos();
     Optional<String> growth = growth();
     while (growth.isPresent() && until - System.nanoTime() > 0) {
       scene.pause(PAUSE_MILLIS);
@@ -162,8 +162,8 @@ final class FaultRunner {
     if (mayLoseVote && health.await(REJOIN, this::allRun).isPresent()) {
       new Repair(scene).letAllVote();
     }
-    for (int i = 0; i < MOST_STARTS; i++) {
-      Optional<String> problem = health.await(plan.patience().time(), this::allRun);
+    for (int i = 0; i < MAX_STARTS; i++) {
+      Optional<String> problem = health.await(plan.timeLimit().time(), this::allRun);
       if (allRun()) {
         return problem;
       }

@@ -23,12 +23,12 @@ final class FinalState {
   private static final long PAUSE_MILLIS = 200;
 
   private final List<PeerAddress> nodes;
-  private final Duration patience;
+  private final Duration timeLimit;
 
   /** The addresses of the nodes for the Java client. */
-  FinalState(List<PeerAddress> nodes, Duration patience) {
+  FinalState(List<PeerAddress> nodes, Duration timeLimit) {
     this.nodes = nodes;
-    this.patience = patience;
+    this.timeLimit = timeLimit;
   }
 
   /** One more read of every key that clients have used; empty if the cluster does not answer. */
@@ -36,7 +36,7 @@ final class FinalState {
     List<String> keys = history.stream().map(Operation::key).distinct().sorted().toList();
     List<Operation> reads = new ArrayList<>();
     try (Session session =
-        new JavaSession(TortureCluster.NAME, nodes, ReadMode.LINEARIZABLE, patience)) {
+        new JavaSession(TortureCluster.NAME, nodes, ReadMode.LINEARIZABLE, timeLimit)) {
       for (int i = 0; i < keys.size(); i += KEYS_PER_READ) {
         List<String> some = keys.subList(i, Math.min(keys.size(), i + KEYS_PER_READ));
         long invoked = System.nanoTime();
@@ -65,7 +65,7 @@ final class FinalState {
    * Waits until all are equal, because commands with an unknown outcome may still arrive.
    */
   Map<String, String> digests(List<Integer> members) throws InterruptedException {
-    long until = System.nanoTime() + patience.toNanos();
+    long until = System.nanoTime() + timeLimit.toNanos();
     CountDownLatch never = new CountDownLatch(1);
     Map<String, String> digests = digestsNow(members);
     while (digests.values().stream().distinct().count() > 1 && until - System.nanoTime() > 0
@@ -77,7 +77,7 @@ final class FinalState {
 
   private Map<String, String> digestsNow(List<Integer> members) {
     Map<String, String> digests = new TreeMap<>();
-    Duration answerTime = patience.compareTo(ANSWER) < 0 ? patience : ANSWER;
+    Duration answerTime = timeLimit.compareTo(ANSWER) < 0 ? timeLimit : ANSWER;
     for (int node : members) {
       try (Session session = new JavaSession(TortureCluster.NAME,
           List.of(nodes.get(node)), ReadMode.STALE, answerTime)) {

@@ -30,8 +30,8 @@ final class Health {
    * Empty when the service is healthy; if that takes too long, or if {@code hope} ends, what is
    * still wrong.
    */
-  Optional<String> await(Duration patience, BooleanSupplier hope) throws InterruptedException {
-    long until = System.nanoTime() + patience.toNanos();
+  Optional<String> await(Duration timeLimit, BooleanSupplier hope) throws InterruptedException {
+    long until = System.nanoTime() + timeLimit.toNanos();
     CountDownLatch never = new CountDownLatch(1);
     Optional<String> problem = problem();
     long told = System.nanoTime();

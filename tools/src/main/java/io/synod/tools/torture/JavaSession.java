@@ -24,9 +24,9 @@ final class JavaSession implements Session {
   private final SynodClient client;
   private final ReadMode readMode;
 
-  JavaSession(String cluster, List<PeerAddress> nodes, ReadMode readMode, Duration patience) {
+  JavaSession(String cluster, List<PeerAddress> nodes, ReadMode readMode, Duration timeLimit) {
     this.client = SynodClient.builder(cluster).nodes(nodes)
-        .settings(Settings.DEFAULTS.with(ClientSettings.REQUEST_TIMEOUT, patience)).build();
+        .settings(Settings.DEFAULTS.with(ClientSettings.REQUEST_TIMEOUT, timeLimit)).build();
     this.readMode = readMode;
   }
 

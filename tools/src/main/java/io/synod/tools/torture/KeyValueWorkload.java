@@ -92,7 +92,7 @@ final class KeyValueWorkload implements Workload {
   @Override
   public List<String> compare(List<Integer> members) throws InterruptedException {
     before = history.operations();
-    FinalState state = new FinalState(cluster.clients(), plan.patience().time());
+    FinalState state = new FinalState(cluster.clients(), plan.timeLimit().time());
     Optional<List<Operation>> reads = state.read(before);
     if (reads.isEmpty()) {
       return List.of("the cluster does not answer at the end");

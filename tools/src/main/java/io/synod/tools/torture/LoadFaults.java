@@ -10,7 +10,7 @@ import java.util.Locale;
 /** Ten times as many clients as are enough to keep the nodes busy. */
 final class LoadFaults {
   /** For each node. With ten times as many, more commands wait than a node accepts. */
-  private static final int CLIENTS = TortureCluster.MOST_WAITING / 5;
+  private static final int CLIENTS = TortureCluster.MAX_WAITING / 5;
   private static final int TIMES = 10;
   private static final int MILLIS = 4_000;
   private static final int ANSWER_SECONDS = 2;
@@ -34,7 +34,7 @@ final class LoadFaults {
     if (overload.rejected() == 0) {
       scene.finding("overloaded nodes rejected nothing");
     }
-    if (overload.p99Millis() > scene.patience(ANSWER_SECONDS).toMillis()) {
+    if (overload.p99Millis() > scene.timeLimit(ANSWER_SECONDS).toMillis()) {
       scene.finding("overloaded nodes needed " + overload.p99Millis() + " ms for an answer");
     }
     awaitRecovery(scene);
@@ -51,12 +51,12 @@ final class LoadFaults {
   private static void awaitRecovery(Scene scene) throws InterruptedException {
     long begin = System.nanoTime();
     Duration time = Duration.ZERO;
-    while (time.compareTo(scene.patience()) < 0 && !scene.replicas().stream()
+    while (time.compareTo(scene.timeLimit()) < 0 && !scene.replicas().stream()
         .allMatch(node -> scene.workload.refusal(node).isEmpty())) {
       scene.pause(PAUSE_MILLIS);
       time = Duration.ofNanos(System.nanoTime() - begin);
     }
-    if (time.compareTo(scene.patience(RECOVERY_SECONDS)) > 0) {
+    if (time.compareTo(scene.timeLimit(RECOVERY_SECONDS)) > 0) {
       scene.finding("after an overload the service needed " + time.toSeconds()
           + " s until all nodes accepted commands");
     }

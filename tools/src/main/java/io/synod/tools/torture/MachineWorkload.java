@@ -141,7 +141,7 @@ final class MachineWorkload implements Workload {
   /** Waits until all members have applied everything. {@link #check} compares what they did. */
   @Override
   public List<String> compare(List<Integer> members) throws InterruptedException {
-    long until = System.nanoTime() + plan.patience().time().toNanos();
+    long until = System.nanoTime() + plan.timeLimit().time().toNanos();
     CountDownLatch never = new CountDownLatch(1);
     while (members.stream().map(this::applied).distinct().count() > 1) {
       if (until - System.nanoTime() < 0 || never.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS)) {

@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
  * faults occur. Changes may be refused or time out, but must not harm the service.
  */
 final class MemberChanges {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
+  private static final Duration TIMEOUT = Duration.ofSeconds(40);
   private static final String MAJORITY = "majority";
 
   private enum Kind { LEADER, REPLACE, QUORUM, MODE, ADD }
@@ -100,7 +100,7 @@ final class MemberChanges {
     return CompletableFuture.runAsync(() -> {
       String outcome;
       try {
-        cluster.admin(at).post(path, body, PATIENCE);
+        cluster.admin(at).post(path, body, TIMEOUT);
         outcome = "done";
       } catch (CommandFailedException e) {
         outcome = e.getMessage();

@@ -47,7 +47,7 @@ final class Repair {
     ChangeRequest change = new ChangeRequest(Optional.empty(),
         new Change.Replace(NodeId.of(TortureCluster.id(node)), scene.cluster.seat(node)));
     String failure = "";
-    long until = System.nanoTime() + scene.patience().toNanos();
+    long until = System.nanoTime() + scene.timeLimit().toNanos();
     for (int i = 0; hasProblem(node); i++) {
       if (until - System.nanoTime() < 0) {
         scene.say("replacing " + TortureCluster.id(node) + " by itself failed: " + failure);

@@ -25,7 +25,7 @@ final class Scene {
   final Workload workload;
   final Random random;
   private final Timeline timeline;
-  private final Patience patience;
+  private final RecoveryTimeout timeLimit;
   private final StringBuilder details = new StringBuilder();
 
   Scene(TortureCluster cluster, Network network, NodeWatch watch, Timeline timeline,
@@ -36,7 +36,7 @@ final class Scene {
     this.workload = workload;
     this.timeline = timeline;
     this.random = new Random(plan.seed());
-    this.patience = plan.patience();
+    this.timeLimit = plan.timeLimit();
   }
 
   /** Reports what the current fault does. */
@@ -51,13 +51,13 @@ final class Scene {
   }
 
   /** How long a healthy service may need for anything. */
-  Duration patience() {
-    return patience.time();
+  Duration timeLimit() {
+    return timeLimit.time();
   }
 
   /** A shorter limit, which a slow machine may exceed in the same proportion. */
-  Duration patience(int seconds) {
-    return patience.scaled(seconds);
+  Duration timeLimit(int seconds) {
+    return timeLimit.scaled(seconds);
   }
 
   /** What was reported since the last call. */
@@ -75,7 +75,7 @@ final class Scene {
   /** Lets the fault of one node last until another member accepts a command, as it must. */
   void holdWithout(int victim) throws InterruptedException {
     hold();
-    long until = System.nanoTime() + patience().toNanos();
+    long until = System.nanoTime() + timeLimit().toNanos();
     Optional<String> refusal = refusalWithout(victim);
     while (refusal.isPresent() && until - System.nanoTime() > 0) {
       refusal = refusalWithout(victim);
@@ -139,14 +139,14 @@ final class Scene {
 
   /** Starts servers with their files, and waits until each listens or has ended. */
   void start(List<Integer> nodes) throws IOException, InterruptedException {
-    start(nodes, patience());
+    start(nodes, timeLimit());
   }
 
   /** Starts all servers for the first time. This shows how slow the machine is. */
   void startAll() throws IOException, InterruptedException {
     long begin = System.nanoTime();
     start(all(), FIRST_START);
-    patience.adapt(Duration.ofNanos(System.nanoTime() - begin));
+    timeLimit.adapt(Duration.ofNanos(System.nanoTime() - begin));
   }
 
   private void start(List<Integer> nodes, Duration limit)
@@ -161,7 +161,7 @@ final class Scene {
 
   /** Waits until a server listens, has ended, or needs very long. */
   void awaitStart(int node) throws InterruptedException {
-    awaitStart(node, patience());
+    awaitStart(node, timeLimit());
   }
 
   private void awaitStart(int node, Duration limit) throws InterruptedException {

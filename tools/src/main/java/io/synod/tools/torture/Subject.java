@@ -57,7 +57,7 @@ record Subject(Variant variant, Map<String, String> keys, Optional<String> machi
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (a, b) -> b));
   }
 
-  /** For people. */
+  /** A human-readable name. */
   String name() {
     return Stream.of(Stream.of(variant.name()), machine.stream(),
         keys.entrySet().stream().map(Object::toString).sorted())

@@ -53,7 +53,7 @@ final class SyncFaults {
     scene.say("the disk of " + id + " fails once");
     if (!inject(scene, victim, "error=EIO:when=1", scene::hold)) {
       scene.say(id + " has not used its disk"); // an idle auxiliary, or a member that was removed
-    } else if (scene.cluster.process(victim).exitCode(scene.patience().toMillis()).isEmpty()) {
+    } else if (scene.cluster.process(victim).exitCode(scene.timeLimit().toMillis()).isEmpty()) {
       scene.finding(id + " goes on after its disk has failed");
     } else {
       scene.say(id + " has stopped: " + scene.cluster.lastWords(victim));

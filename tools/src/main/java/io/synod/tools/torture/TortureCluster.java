@@ -38,7 +38,7 @@ final class TortureCluster implements AutoCloseable {
   static final String NAME = "torture";
   static final int SEGMENT_BYTES = 256 << 10;
   /** How many commands may wait at a node. */
-  static final int MOST_WAITING = 50;
+  static final int MAX_WAITING = 50;
   private static final Duration STATUS = Duration.ofSeconds(2);
 
   private final TorturePlan plan;
@@ -127,7 +127,7 @@ final class TortureCluster implements AutoCloseable {
         // Small, so that new segments, snapshots, their transfers and overload are frequent.
         "synod.storage.file.segment", "" + SEGMENT_BYTES, "synod.snapshot.every-bytes", "128K",
         "synod.broadcast.retain-bytes", "64K",
-        "synod.replication.max-data", "16M", "synod.replication.max-waiting", "" + MOST_WAITING,
+        "synod.replication.max-data", "16M", "synod.replication.max-waiting", "" + MAX_WAITING,
         "synod.resp.timeout", "3s", "synod.membership.timeout", "20s"));
     if (!hasEarlierRelease(node)) {
       keys.put("synod.security", "none"); // only this machine reaches the nodes
@@ -164,7 +164,7 @@ final class TortureCluster implements AutoCloseable {
   /** Stops a server in an orderly way, and starts it with this release. Does not wait for it. */
   void upgrade(int node) throws IOException, InterruptedException {
     process(node).terminate();
-    process(node).exitCode(plan.patience().time().toMillis());
+    process(node).exitCode(plan.timeLimit().time().toMillis());
     kill(List.of(node));
     upgraded.add(node);
     start(node);

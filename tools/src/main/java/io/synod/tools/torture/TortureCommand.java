@@ -43,12 +43,12 @@ import picocli.CommandLine.Spec;
 public final class TortureCommand implements Tool {
   /** Fewer members do not survive the loss of a disk. */
   private static final int LEAST_NODES = 3;
-  private static final int MOST_NODES = 9;
-  private static final int MOST_CLIENTS = 256;
+  private static final int MAX_NODES = 9;
+  private static final int MAX_CLIENTS = 256;
   private static final int DAY_MINUTES = 1_440;
   private static final int MINUTE_MILLIS = 60_000;
-  private static final int MOST_PATIENCE = 86_400;
-  private static final int MOST_SEEDS = 1_000_000;
+  private static final int MAX_TIMEOUT = 86_400;
+  private static final int MAX_SEEDS = 1_000_000;
 
   @Option(names = "--variant", paramLabel = "NAME", split = ",", defaultValue = Variant.DEFAULT,
       description = "Paxos variants, separated by commas, see 'synod variants'; 'all': one after"
@@ -73,10 +73,11 @@ public final class TortureCommand implements Tool {
       description = "faults, separated by commas (default: all that are possible here)")
   private List<String> faults = List.of();
 
-  @Option(names = "--patience", paramLabel = "S", defaultValue = "" + Patience.USUAL_SECONDS,
+  @Option(names = "--recovery-timeout", paramLabel = "S",
+      defaultValue = "" + RecoveryTimeout.USUAL_SECONDS,
       description = "seconds after a fault in which the service must be healthy again;"
           + " more on a machine on which servers start slowly (default: ${DEFAULT-VALUE})")
-  private int patience;
+  private int timeLimit;
 
   @Option(names = "--seed", paramLabel = "N",
       description = "determines the order and the victims of faults, but not their timing; each"
@@ -114,10 +115,10 @@ public final class TortureCommand implements Tool {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    range("--nodes", nodes, LEAST_NODES, MOST_NODES);
-    range("--clients", clients, 1, MOST_CLIENTS);
+    range("--nodes", nodes, LEAST_NODES, MAX_NODES);
+    range("--clients", clients, 1, MAX_CLIENTS);
     range("--minutes", minutes, 0, DAY_MINUTES);
-    range("--patience", patience, 1, MOST_PATIENCE);
+    range("--recovery-timeout", timeLimit, 1, MAX_TIMEOUT);
     boolean inside = Sandbox.isInside();
     Optional<String> obstacle = inside ? Optional.empty() : Sandbox.obstacle();
     boolean sandbox = obstacle.isEmpty();
@@ -154,9 +155,9 @@ public final class TortureCommand implements Tool {
   private List<TorturePlan> plans() {
     List<Subject> subjects = Subject.named(variants, keys, Optional.ofNullable(machine));
     Duration time = Duration.ofMillis(Math.round(minutes * MINUTE_MILLIS / subjects.size()));
-    long first = seed == null ? new Random().nextInt(MOST_SEEDS) : seed;
+    long first = seed == null ? new Random().nextInt(MAX_SEEDS) : seed;
     return IntStream.range(0, subjects.size()).mapToObj(i -> new TorturePlan(
-        subjects.get(i), nodes, clients, time, new Patience(Duration.ofSeconds(patience)),
+        subjects.get(i), nodes, clients, time, new RecoveryTimeout(Duration.ofSeconds(timeLimit)),
         first + i, Optional.ofNullable(earlier))).toList();
   }
 

@@ -9,9 +9,9 @@ import java.util.Optional;
  * @param nodes how many members the cluster has
  * @param clients how many clients send requests
  * @param time how long faults are injected; longer if not each was injected yet
- * @param patience how long the service may need after a fault; afterwards this is a finding
+ * @param timeLimit how long the service may need after a fault; afterwards this is a finding
  * @param seed determines the faults and the requests, but not the timing
  * @param earlier the class path of an earlier release with which all servers start
  */
-record TorturePlan(Subject subject, int nodes, int clients, Duration time, Patience patience,
-    long seed, Optional<String> earlier) {}
+record TorturePlan(Subject subject, int nodes, int clients, Duration time,
+    RecoveryTimeout timeLimit, long seed, Optional<String> earlier) {}

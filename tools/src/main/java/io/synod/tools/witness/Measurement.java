@@ -27,7 +27,7 @@ final class Measurement {
   private static final int OUTSTANDING = 1_024;
   private static final int PAYLOAD = 128;
   private static final long SETTLE_MILLIS = 2_000;
-  private static final long PATIENCE_MILLIS = 60_000;
+  private static final long TIMEOUT_MILLIS = 60_000;
 
   private final Path directory;
   private final int seconds;
@@ -102,9 +102,9 @@ final class Measurement {
     long from = System.nanoTime();
     while (!(survivor.submit(new byte[PAYLOAD]).toCompletableFuture().join()
         instanceof Outcome.Applied)) {
-      if (since(from) > PATIENCE_MILLIS) {
+      if (since(from) > TIMEOUT_MILLIS) {
         throw CommandFailedException.failed("no command was applied within "
-            + TimeUnit.MILLISECONDS.toSeconds(PATIENCE_MILLIS) + " s after a node was killed");
+            + TimeUnit.MILLISECONDS.toSeconds(TIMEOUT_MILLIS) + " s after a node was killed");
       }
     }
     return since(from);

@@ -63,7 +63,7 @@ class LeaseGroupTest {
     return grant;
   }
 
-  private OwnLease tenure(int percent, int drift) {
+  private OwnLease ownLease(int percent, int drift) {
     return new OwnLease(
         clock(percent), ClockDrift.usable(LEASE, Settings.DEFAULTS.with(ClockDrift.BOUND, drift)),
         7);
@@ -107,7 +107,7 @@ class LeaseGroupTest {
 
   @Test
   void aLeaderLeaseNeedsAQuorum() {
-    OwnLease lease = tenure(100, 0);
+    OwnLease lease = ownLease(100, 0);
     long number = lease.ask();
     lease.granted(N1, number);
     lease.granted(N1, number);
@@ -130,7 +130,7 @@ class LeaseGroupTest {
   void theHolderStopsBeforeTheVoterGrantsToAnother(
       int holderPercent, int voterPercent, int drift, long onItsWay) {
     LeaseVote grant = voter(voterPercent);
-    OwnLease lease = tenure(holderPercent, drift);
+    OwnLease lease = ownLease(holderPercent, drift);
     RequestLease asked = asked(lease.ask());
     trueTime += onItsWay;
     assertThat(grant.grant(N1, asked)).isTrue();

@@ -40,7 +40,7 @@ public record LockTimings(long write, long term, long margin, long settling, lon
    * How long to try a step. A holder releases the lease after half of its term; if it has crashed,
    * its term must expire.
    */
-  public long patience() {
+  public long timeLimit() {
     return 2 * expiry + 8 * write;
   }
 

@@ -20,7 +20,7 @@ import java.util.Optional;
  */
 public final class SharedStorageAcceptor {
   /** How often a step that contains only facts waits for another process to write them. */
-  private static final int PATIENCE = 4;
+  private static final int TIMEOUT = 4;
   private static final BlockUpdate NOTHING =
       new BlockUpdate(Ballot.BOTTOM, List.of(), Optional.empty());
 
@@ -108,7 +108,7 @@ public final class SharedStorageAcceptor {
       sought = true;
       return new StorageOperation.ReadDurable();
     }
-    boolean waits = first instanceof StorageOperation.WriteLockRequest && waited < PATIENCE
+    boolean waits = first instanceof StorageOperation.WriteLockRequest && waited < TIMEOUT
         && !update.records().isEmpty()
         && update.records().stream().allMatch(SharedBlock::isFact);
     if (waits) {

@@ -113,7 +113,7 @@ final class AcceptorProgress {
     confirmed = Math.max(confirmed, round);
   }
 
-  /** 2b, cumulative. One without news must not delay the repetition of lost writes either. */
+  /** 2b, cumulative. A repeated one must not delay the repetition of lost writes either. */
   void onAccepted(InstanceId upTo) {
     if (!stored || acked.before(upTo)) {
       retransmission.answered();

@@ -11,14 +11,14 @@ import io.synod.api.plugin.NodeContext;
  */
 public final class AcceptorLease {
   private final Clock clock;
-  private final long mostNanos;
+  private final long maxNanos;
   private NodeId holder;
   private long until;
 
   /** Creates it without a lease. */
   public AcceptorLease(NodeContext context) {
     this.clock = context.clock();
-    this.mostNanos = context.settings().nanos(LeaseSettings.DURATION);
+    this.maxNanos = context.settings().nanos(LeaseSettings.DURATION);
   }
 
   /**
@@ -35,7 +35,7 @@ public final class AcceptorLease {
    * restarted acceptor waits.
    */
   public boolean grant(NodeId proposer, long nanos) {
-    if (nanos <= 0 || nanos > mostNanos || keepsOut(proposer)) {
+    if (nanos <= 0 || nanos > maxNanos || keepsOut(proposer)) {
       return false;
     }
     keep(proposer, nanos);
@@ -47,7 +47,7 @@ public final class AcceptorLease {
    * moment.
    */
   public void mayHaveGranted(NodeId proposer) {
-    keep(proposer, mostNanos);
+    keep(proposer, maxNanos);
   }
 
   private void keep(NodeId proposer, long nanos) {

@@ -81,7 +81,7 @@ class QuorumRegisterTest {
       asked.put(id, new RecordingEffects());
       NodeContext context = Fixtures.context(id, answers.get(id), timers);
       PaxosAcceptor acceptor =
-          new PaxosAcceptor(context, Fixtures.authority(context), AcceptorKind.STABLE);
+          new PaxosAcceptor(context, Fixtures.configurations(context), AcceptorKind.STABLE);
       acceptor.confirmFirstStore(true);
       acceptors.put(id, acceptor);
       registers.put(id, new QuorumRegister(

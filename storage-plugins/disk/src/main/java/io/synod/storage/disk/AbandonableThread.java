@@ -36,15 +36,15 @@ final class AbandonableThread {
 
   /**
    * Runs {@code operation} on the thread and waits for its result. An operation that takes longer
-   * than {@code patience} continues, but its result is lost.
+   * than {@code timeout} continues, but its result is lost.
    */
-  <T> T call(Duration patience, Callable<T> operation) throws StorageException {
+  <T> T call(Duration timeout, Callable<T> operation) throws StorageException {
     Future<T> done = thread.submit(operation);
     try {
-      return done.get(patience.toNanos(), TimeUnit.NANOSECONDS);
+      return done.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException e) {
       throw new StorageException("the disk at " + place + " did not answer within "
-          + patience.toMillis() + "ms (" + key + ")", e);
+          + timeout.toMillis() + "ms (" + key + ")", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new StorageException("interrupted while waiting for the disk at " + place, e);
@@ -58,16 +58,16 @@ final class AbandonableThread {
 
   /**
    * Runs {@code last} after the current operation, then ends the thread. Waits up to {@code
-   * patience} for that.
+   * timeout} for that.
    */
-  void end(Duration patience, Runnable last) {
+  void end(Duration timeout, Runnable last) {
     if (thread.isShutdown()) {
       return;
     }
     thread.execute(last);
     thread.shutdown();
     try {
-      thread.awaitTermination(patience.toMillis(), TimeUnit.MILLISECONDS);
+      thread.awaitTermination(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -59,14 +59,14 @@ public final class DiskPlugin implements Plugins.Passive {
       URI address, Plugins.PassiveClient use, MessageCodec codec, Settings settings)
       throws StorageException {
     DiskAddress where = DiskAddress.of(address);
-    Duration patience = settings.get(TIMEOUT);
+    Duration timeout = settings.get(TIMEOUT);
     DiskBlocks blocks;
     if (where.server().isPresent()) {
       blocks = RemoteBlocks.open(
-          where.server().get(), where.path(), use, patience, Keys.of(settings));
+          where.server().get(), where.path(), use, timeout, Keys.of(settings));
     } else {
       Path directory = Path.of(where.path());
-      blocks = TimeoutDiskBlocks.open(directory.toString(), patience,
+      blocks = TimeoutDiskBlocks.open(directory.toString(), timeout,
           () -> DirectoryBlocks.open(new OsDisk(), directory, use));
     }
     return DiskStore.open(blocks, use, codec);

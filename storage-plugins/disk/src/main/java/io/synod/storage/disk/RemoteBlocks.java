@@ -38,7 +38,7 @@ final class RemoteBlocks implements DiskBlocks {
   private static final int REQUEST_BYTES = DiskProtocol.FRAME_BYTES / 2;
 
   private final String place;
-  private final Duration patience;
+  private final Duration timeout;
   private final EventLoopGroup loop;
   private final ResponseHandler answers = new ResponseHandler();
   private final FrameDecoder cut = new FrameDecoder();
@@ -47,9 +47,9 @@ final class RemoteBlocks implements DiskBlocks {
   private long number;
   private boolean failed;
 
-  private RemoteBlocks(String place, Duration patience) {
+  private RemoteBlocks(String place, Duration timeout) {
     this.place = place;
-    this.patience = patience;
+    this.timeout = timeout;
     this.loop = new MultiThreadIoEventLoopGroup(
         1, new DefaultThreadFactory("synod-disk-client", true), NioIoHandler.newFactory());
   }
@@ -58,9 +58,9 @@ final class RemoteBlocks implements DiskBlocks {
    * Connects to the server and identifies this process. Fails if the server refuses it or does not
    * answer in time.
    */
-  static RemoteBlocks open(PeerAddress server, String disk, PassiveClient use, Duration patience,
+  static RemoteBlocks open(PeerAddress server, String disk, PassiveClient use, Duration timeout,
       Optional<Keys> keys) throws StorageException {
-    RemoteBlocks remote = new RemoteBlocks("disk://" + server + "/" + disk, patience);
+    RemoteBlocks remote = new RemoteBlocks("disk://" + server + "/" + disk, timeout);
     try {
       remote.connect(server, keys);
       remote.greet(disk, use);
@@ -74,7 +74,7 @@ final class RemoteBlocks implements DiskBlocks {
   private void connect(PeerAddress server, Optional<Keys> keys) throws StorageException {
     ChannelFuture connecting = new Bootstrap().group(loop).channel(NioSocketChannel.class)
         .option(ChannelOption.TCP_NODELAY, true)
-        .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) patience.toMillis())
+        .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) timeout.toMillis())
         .handler(new ChannelInitializer<>() {
           @Override
           protected void initChannel(Channel made) {
@@ -131,11 +131,11 @@ final class RemoteBlocks implements DiskBlocks {
 
   private <T> T await(CompletableFuture<T> future) throws StorageException {
     try {
-      return future.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+      return future.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
       failed = true;
       throw new StorageException("the disk server of " + place + " did not answer within "
-          + patience.toMillis() + "ms (" + DiskPlugin.TIMEOUT.key() + ")", e);
+          + timeout.toMillis() + "ms (" + DiskPlugin.TIMEOUT.key() + ")", e);
     } catch (InterruptedException e) {
       failed = true;
       Thread.currentThread().interrupt();

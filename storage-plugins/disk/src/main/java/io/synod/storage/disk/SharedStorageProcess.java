@@ -34,7 +34,7 @@ final class SharedStorageProcess implements PassiveAcceptorStore {
 
   private final SharedStorageAddress where;
   private final LockTimings times;
-  private final Duration patience;
+  private final Duration timeout;
   private final AbandonableThread thread;
   private final WriteDeadline deadline = new WriteDeadline();
   private final LockRecord run;
@@ -53,7 +53,7 @@ final class SharedStorageProcess implements PassiveAcceptorStore {
   private SharedStorageProcess(Terms terms, PassiveClient use) {
     this.where = terms.where();
     this.times = terms.times();
-    this.patience = terms.patience();
+    this.timeout = terms.timeout();
     this.thread = new AbandonableThread(
         where.path(), "write in its address, else " + DiskPlugin.TIMEOUT.key());
     this.run = new LockRecord(use.process(), new SecureRandom().nextLong(), 1, true);
@@ -63,9 +63,9 @@ final class SharedStorageProcess implements PassiveAcceptorStore {
   /**
    * The conditions of use.
    *
-   * @param patience the time limit of operations that have no limit of their own
+   * @param timeout the time limit of operations that have no limit of their own
    */
-  record Terms(SharedStorageAddress where, LockTimings times, Duration patience) {}
+  record Terms(SharedStorageAddress where, LockTimings times, Duration timeout) {}
 
   /** Opens the storage for a new run of the process. */
   static SharedStorageProcess open(Terms terms, Opening opening, PassiveClient use)
@@ -82,9 +82,9 @@ final class SharedStorageProcess implements PassiveAcceptorStore {
   }
 
   private void begin(Opening opening) throws StorageException {
-    files = patiently(() -> opening.open(deadline));
-    LockRecord before = patiently(files.run()::read);
-    write(patience, files.run(), run);
+    files = withTimeout(() -> opening.open(deadline));
+    LockRecord before = withTimeout(files.run()::read);
+    write(timeout, files.run(), run);
     if (before.held()) {
       steps.take();
       move();
@@ -100,7 +100,7 @@ final class SharedStorageProcess implements PassiveAcceptorStore {
   public List<DurableRecord> own() throws StorageException {
     var held = steps.area(System.nanoTime());
     return held.isPresent() ? held.get().own()
-        : SharedBlock.of(patiently(files::records)).own();
+        : SharedBlock.of(withTimeout(files::records)).own();
   }
 
   @Override
@@ -126,7 +126,7 @@ final class SharedStorageProcess implements PassiveAcceptorStore {
   }
 
   private MergedBlocks move() throws StorageException {
-    long end = System.nanoTime() + times.patience();
+    long end = System.nanoTime() + times.timeLimit();
     while (true) {
       long now = System.nanoTime();
       StorageOperation operation = steps.next(now);
@@ -145,9 +145,9 @@ final class SharedStorageProcess implements PassiveAcceptorStore {
     if (operation instanceof StorageOperation.Pause pause) {
       pause(now + pause.nanos());
     } else if (operation instanceof StorageOperation.ReadUnlocked readUnlocked) {
-      steps.looked(patiently(() -> files.look(readUnlocked.votesFrom())));
+      steps.looked(withTimeout(() -> files.look(readUnlocked.votesFrom())));
     } else if (operation instanceof StorageOperation.ReadDurable) {
-      steps.found(SharedBlock.of(patiently(files::durable)));
+      steps.found(SharedBlock.of(withTimeout(files::durable)));
     } else if (operation instanceof StorageOperation.ReadLocked) {
       take();
     } else if (operation instanceof StorageOperation.Write write) {
@@ -159,15 +159,15 @@ final class SharedStorageProcess implements PassiveAcceptorStore {
 
   private void makeOfRecord(StorageOperation operation, long now) throws StorageException {
     if (operation instanceof StorageOperation.ReadLock) {
-      seen = patiently(files.lease()::read);
+      seen = withTimeout(files.lease()::read);
       steps.foundLease(seen, now, System.nanoTime());
     } else if (operation instanceof StorageOperation.WriteLock lease) {
       write(where.write(), files.lease(), lease.record());
       steps.wroteLease(System.nanoTime());
     } else if (operation instanceof StorageOperation.ReadLockRequest) {
-      steps.lockRequestRead(patiently(files.lockRequest()::read));
+      steps.lockRequestRead(withTimeout(files.lockRequest()::read));
     } else if (operation instanceof StorageOperation.WriteLockRequest lockRequest) {
-      write(patience, files.lockRequest(), lockRequest.record());
+      write(timeout, files.lockRequest(), lockRequest.record());
       steps.lockRequestWritten(System.nanoTime());
     }
   }
@@ -184,7 +184,7 @@ final class SharedStorageProcess implements PassiveAcceptorStore {
   }
 
   private void take() throws StorageException {
-    List<DurableRecord> records = patiently(() -> files.take(run));
+    List<DurableRecord> records = withTimeout(() -> files.take(run));
     steps.took(SharedBlock.of(records), System.nanoTime());
     compacted = 0;
     compactIfLong();
@@ -206,7 +206,7 @@ final class SharedStorageProcess implements PassiveAcceptorStore {
     var held = steps.area(now);
     if (held.isPresent() && files.logBytes() > LONG_LOG + 2 * compacted) {
       deadline.set(steps.writableUntil(now));
-      append(patience, List.of(held.get().checkpoint()));
+      append(timeout, List.of(held.get().checkpoint()));
       compacted = files.logBytes();
     }
   }
@@ -226,8 +226,8 @@ final class SharedStorageProcess implements PassiveAcceptorStore {
     });
   }
 
-  private <T> T patiently(Callable<T> operation) throws StorageException {
-    return thread.call(patience, operation);
+  private <T> T withTimeout(Callable<T> operation) throws StorageException {
+    return thread.call(timeout, operation);
   }
 
   /**
@@ -240,7 +240,7 @@ final class SharedStorageProcess implements PassiveAcceptorStore {
       letGo();
     }
     deadline.end();
-    thread.end(patience, () -> {
+    thread.end(timeout, () -> {
       if (files != null) {
         files.close();
       }
@@ -256,7 +256,7 @@ final class SharedStorageProcess implements PassiveAcceptorStore {
         write(where.write(), files.lease(), free.record());
       }
       LockRecord ended = new LockRecord(run.process(), run.run(), 2, false);
-      write(patience, files.run(), ended);
+      write(timeout, files.run(), ended);
       failed(new StorageException("it is closed"));
     } catch (StorageException | RuntimeException e) {
       failed(e);

@@ -18,7 +18,7 @@ import java.util.concurrent.Callable;
 final class TimeoutDiskBlocks implements DiskBlocks {
   private final AbandonableThread thread;
   private final String place;
-  private final Duration patience;
+  private final Duration timeout;
   /** Used only by that thread. */
   private DiskBlocks opened;
 
@@ -28,16 +28,16 @@ final class TimeoutDiskBlocks implements DiskBlocks {
     DiskBlocks open() throws StorageException;
   }
 
-  private TimeoutDiskBlocks(String place, Duration patience) {
+  private TimeoutDiskBlocks(String place, Duration timeout) {
     this.thread = new AbandonableThread(place, DiskPlugin.TIMEOUT.key());
     this.place = place;
-    this.patience = patience;
+    this.timeout = timeout;
   }
 
-  /** Opens the blocks at {@code place}; fails if that takes longer than {@code patience}. */
-  static TimeoutDiskBlocks open(String place, Duration patience, Opening opening)
+  /** Opens the blocks at {@code place}; fails if that takes longer than {@code timeout}. */
+  static TimeoutDiskBlocks open(String place, Duration timeout, Opening opening)
       throws StorageException {
-    TimeoutDiskBlocks timed = new TimeoutDiskBlocks(place, patience);
+    TimeoutDiskBlocks timed = new TimeoutDiskBlocks(place, timeout);
     try {
       timed.call(() -> timed.opened = opening.open());
       return timed;
@@ -48,7 +48,7 @@ final class TimeoutDiskBlocks implements DiskBlocks {
   }
 
   private <T> T call(Callable<T> operation) throws StorageException {
-    return thread.call(patience, operation);
+    return thread.call(timeout, operation);
   }
 
   @Override
@@ -84,7 +84,7 @@ final class TimeoutDiskBlocks implements DiskBlocks {
 
   @Override
   public void close() {
-    thread.end(patience, () -> {
+    thread.end(timeout, () -> {
       if (opened != null) {
         opened.close();
       }

@@ -11,7 +11,7 @@ import java.util.Properties;
 /** A connection to a database. It cannot be used after the first failure. One thread. */
 final class DatabaseSession implements AutoCloseable {
   private final JdbcAddress address;
-  private final Duration patience;
+  private final Duration timeout;
   private final Connection connection;
   private StorageException failure;
 
@@ -20,24 +20,24 @@ final class DatabaseSession implements AutoCloseable {
     T run(Connection connection) throws SQLException, StorageException;
   }
 
-  private DatabaseSession(JdbcAddress address, Duration patience, Connection connection) {
+  private DatabaseSession(JdbcAddress address, Duration timeout, Connection connection) {
     this.address = address;
-    this.patience = patience;
+    this.timeout = timeout;
     this.connection = connection;
   }
 
   /** Logs in. Creates no tables yet, but H2 creates an empty database. May block. */
   static DatabaseSession open(JdbcAddress address, Settings settings) throws StorageException {
-    Duration patience = settings.get(JdbcPlugin.TIMEOUT);
+    Duration timeout = settings.get(JdbcPlugin.TIMEOUT);
     Properties login = address.login(
         settings.get(JdbcPlugin.USER), settings.get(JdbcPlugin.PASSWORD));
-    address.dialect().bound(login, patience);
+    address.dialect().bound(login, timeout);
     DatabaseSession session;
     try {
       session = new DatabaseSession(
-          address, patience, DriverManager.getConnection(address.url(), login));
+          address, timeout, DriverManager.getConnection(address.url(), login));
     } catch (SQLException e) {
-      throw SqlErrorText.of(address, patience, e);
+      throw SqlErrorText.of(address, timeout, e);
     }
     session.begin();
     return session;
@@ -45,7 +45,7 @@ final class DatabaseSession implements AutoCloseable {
 
   private void begin() throws StorageException {
     String durabilityProblem = transact(false, open -> {
-      dialect().begin(open, patience);
+      dialect().begin(open, timeout);
       return dialect().durabilityProblem(open);
     });
     if (!durabilityProblem.isEmpty()) {
@@ -82,7 +82,7 @@ final class DatabaseSession implements AutoCloseable {
       }
       return result;
     } catch (SQLException | StorageException | RuntimeException e) {
-      failure = SqlErrorText.of(address, patience, e);
+      failure = SqlErrorText.of(address, timeout, e);
       close();
       throw failure;
     }

@@ -13,15 +13,15 @@ enum Dialect {
   /** Commits reach the disk some time later, unless a session waits for that. */
   H2("jdbc:h2:", "VARBINARY(128)", "BLOB") {
     @Override
-    void bound(Properties login, Duration patience) {
+    void bound(Properties login, Duration timeout) {
       // No network time-out is needed: the database is in this process, or its own time-outs for
       // locks and queries limit the waiting.
     }
 
     @Override
-    List<String> session(Duration patience) {
-      return List.of("SET LOCK_TIMEOUT " + patience.toMillis(),
-          "SET QUERY_TIMEOUT " + patience.toMillis());
+    List<String> session(Duration timeout) {
+      return List.of("SET LOCK_TIMEOUT " + timeout.toMillis(),
+          "SET QUERY_TIMEOUT " + timeout.toMillis());
     }
 
     @Override
@@ -33,20 +33,20 @@ enum Dialect {
   /** A commit is on the disk, unless an administrator has disabled that. */
   POSTGRESQL("jdbc:postgresql:", "BYTEA", "BYTEA") {
     @Override
-    void bound(Properties login, Duration patience) {
-      String seconds = Long.toString(patience.plusMillis(999).toSeconds());
+    void bound(Properties login, Duration timeout) {
+      String seconds = Long.toString(timeout.plusMillis(999).toSeconds());
       for (String what : List.of("loginTimeout", "connectTimeout", "socketTimeout")) {
         login.setProperty(what, seconds);
       }
     }
 
     @Override
-    List<String> session(Duration patience) {
-      return List.of("SET statement_timeout = " + patience.toMillis(),
-          "SET lock_timeout = " + patience.toMillis(),
+    List<String> session(Duration timeout) {
+      return List.of("SET statement_timeout = " + timeout.toMillis(),
+          "SET lock_timeout = " + timeout.toMillis(),
           // Ends the transaction of a proposer that hangs or has disappeared, so that it releases
           // the row.
-          "SET idle_in_transaction_session_timeout = " + patience.toMillis(),
+          "SET idle_in_transaction_session_timeout = " + timeout.toMillis(),
           "SET synchronous_commit = on");
     }
 
@@ -89,10 +89,10 @@ enum Dialect {
   }
 
   /** Limits the duration of the login. */
-  abstract void bound(Properties login, Duration patience);
+  abstract void bound(Properties login, Duration timeout);
 
   /** The statements that begin a session. */
-  abstract List<String> session(Duration patience);
+  abstract List<String> session(Duration timeout);
 
   /** Returns when what was committed is durable. */
   abstract void force(Connection connection) throws SQLException;
@@ -103,12 +103,12 @@ enum Dialect {
   }
 
   /** Prepares a new connection for use. */
-  void begin(Connection connection, Duration patience) throws SQLException {
+  void begin(Connection connection, Duration timeout) throws SQLException {
     connection.setAutoCommit(false);
     connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
     connection.setNetworkTimeout(
-        Runnable::run, (int) patience.toMillis() + NETWORK_SLACK_MILLIS);
-    for (String statement : session(patience)) {
+        Runnable::run, (int) timeout.toMillis() + NETWORK_SLACK_MILLIS);
+    for (String statement : session(timeout)) {
       execute(connection, statement);
     }
     connection.commit();

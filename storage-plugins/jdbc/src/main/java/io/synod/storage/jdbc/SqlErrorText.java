@@ -16,19 +16,19 @@ final class SqlErrorText {
 
   private SqlErrorText() {}
 
-  static StorageException of(JdbcAddress address, Duration patience, Exception why) {
+  static StorageException of(JdbcAddress address, Duration timeout, Exception why) {
     if (why instanceof StorageException known) {
       return known;
     }
     String said = JdbcAddress.masked(String.valueOf(why.getMessage()));
     return new StorageException(
-        "the database " + address.place() + " " + sentence(why, patience, said), why);
+        "the database " + address.place() + " " + sentence(why, timeout, said), why);
   }
 
-  private static String sentence(Exception why, Duration patience, String said) {
+  private static String sentence(Exception why, Duration timeout, String said) {
     String state = why instanceof SQLException sql ? String.valueOf(sql.getSQLState()) : "";
     if (TIME.contains(state) || timedOut(why)) {
-      return "did not answer within " + patience.toMillis() + " ms (" + JdbcPlugin.TIMEOUT.key()
+      return "did not answer within " + timeout.toMillis() + " ms (" + JdbcPlugin.TIMEOUT.key()
           + "): " + said;
     } else if (RIGHTS.contains(state)) {
       return "denies permissions that are needed: " + said + "; the user must be allowed to create"

@@ -20,7 +20,7 @@ public abstract class ConditionalStoreContract {
   private static final String NAME = "value";
   private static final int WRITERS = 4;
   private static final int ROUNDS = 25;
-  private static final long PATIENCE_SECONDS = 60;
+  private static final long TIMEOUT_SECONDS = 60;
   private static final int LARGE = 512 << 10;
 
   /** Opens the store of this test, which is empty before the test, for one thread. */
@@ -89,7 +89,7 @@ public abstract class ConditionalStoreContract {
       }
       threads.shutdown();
       for (Future<?> writer : writers) {
-        writer.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        writer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       }
       assertThat(number(store.read(NAME))).isEqualTo(WRITERS * ROUNDS);
     }

@@ -129,7 +129,7 @@ public abstract class ConfigurationSourceContract {
     ConfigurationSource configurations = node.configurations();
     configurations.decided(change(Era.ZERO, later));
     assertThat(configurations.active()).isEqualTo(Era.ZERO);
-    assertThat(configurations.activate(ONE, later)).as("news").isTrue();
+    assertThat(configurations.activate(ONE, later)).as("new").isTrue();
     assertThat(configurations.activate(ONE, later)).as("it was active before").isFalse();
     assertThat(configurations.activate(Era.ZERO, founders)).as("older").isFalse();
     assertThat(configurations.active()).isEqualTo(ONE);

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 /** The properties of every plugin for passive acceptors. */
 public abstract class PassiveAcceptorStoreContract extends PassiveFixture {
   private static final int ROUNDS = 100;
-  private static final long PATIENCE_SECONDS = 120;
+  private static final long TIMEOUT_SECONDS = 120;
   private static final Ballot LOW = ballot(3, ONE);
   private static final Ballot HIGH = ballot(5, TWO);
 
@@ -242,7 +242,7 @@ public abstract class PassiveAcceptorStoreContract extends PassiveFixture {
       throws Exception {
     List<Ballot> seen = new ArrayList<>();
     for (int i = 1; i <= rounds(); i++) {
-      start.await(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      start.await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       Ballot ballot = ballot(i, self);
       DurableRecord record = i % 2 == 0 ? new Promised(ballot) : voted(ballot, 1, "v" + self);
       Optional<InstanceId> from = i % 3 == 0 ? ALL : Optional.empty();
@@ -257,8 +257,8 @@ public abstract class PassiveAcceptorStoreContract extends PassiveFixture {
       Future<T> first = threads.submit(one);
       Future<T> second = threads.submit(two);
       List<T> results = new ArrayList<>();
-      results.add(first.get(PATIENCE_SECONDS, TimeUnit.SECONDS));
-      results.add(second.get(PATIENCE_SECONDS, TimeUnit.SECONDS));
+      results.add(first.get(TIMEOUT_SECONDS, TimeUnit.SECONDS));
+      results.add(second.get(TIMEOUT_SECONDS, TimeUnit.SECONDS));
       return results;
     } finally {
       threads.shutdownNow();

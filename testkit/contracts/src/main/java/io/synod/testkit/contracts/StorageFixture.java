@@ -22,7 +22,7 @@ public abstract class StorageFixture {
   static final String CLUSTER = "contract";
   static final NodeId NODE = NodeId.of("n1");
   static final Incarnation FIRST = new Incarnation(0x1234_5678_9abcL);
-  private static final long PATIENCE_SECONDS = 60;
+  private static final long TIMEOUT_SECONDS = 60;
 
   @TempDir
   Path directory;
@@ -77,7 +77,7 @@ public abstract class StorageFixture {
   static long synced(Journal journal) throws Exception {
     CompletableFuture<Long> answer = new CompletableFuture<>();
     journal.sync(listener(answer));
-    return answer.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    return answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   static Journal.SyncListener listener(CompletableFuture<Long> answer) {

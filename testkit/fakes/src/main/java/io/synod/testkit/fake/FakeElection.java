@@ -50,7 +50,7 @@ public final class FakeElection implements WeakLeaderElection {
 
   private Optional<NodeId> preferred = Optional.empty();
 
-  /** Whom somebody wanted to lead last. */
+  /** The target of the last transfer of leadership. */
   public Optional<NodeId> preferred() {
     return preferred;
   }

@@ -123,7 +123,7 @@ public final class LayerHarness implements Effects, Timers, Clock {
     return notes;
   }
 
-  /** Somebody sets the clock. */
+  /** Moves the wall clock. */
   public void moveWall(long millis) {
     wall += millis;
   }

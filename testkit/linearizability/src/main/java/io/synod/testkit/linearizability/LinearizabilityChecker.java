@@ -15,7 +15,7 @@ public final class LinearizabilityChecker {
   private static final int MAX_CONFIGURATIONS = 2_000_000;
 
   private final Model model;
-  private final int mostConfigurations;
+  private final int maxConfigurations;
 
   /** Checks keys that behave like {@code model}. */
   public LinearizabilityChecker(Model model) {
@@ -26,9 +26,9 @@ public final class LinearizabilityChecker {
    * Like the other constructor, but gives up on a key if one step needs more configurations than
    * this limit.
    */
-  public LinearizabilityChecker(Model model, int mostConfigurations) {
+  public LinearizabilityChecker(Model model, int maxConfigurations) {
     this.model = model;
-    this.mostConfigurations = mostConfigurations;
+    this.maxConfigurations = maxConfigurations;
   }
 
   /**
@@ -56,14 +56,14 @@ public final class LinearizabilityChecker {
 
   private Verdict check(String key, List<Operation> ofKey) {
     KeySearch.Result result = KeySearch.search(
-        model, ofKey, new Budget(mostConfigurations, Long.MAX_VALUE));
+        model, ofKey, new Budget(maxConfigurations, Long.MAX_VALUE));
     if (result instanceof KeySearch.Result.Contradiction found) {
       List<Operation> prefix = Explanation.prefix(ofKey, found.culprit());
       return new Verdict.Violation(key, found.culprit(), prefix.size(),
           new Explanation(model).essential(prefix), found.concurrent(), found.states());
     }
     return result instanceof KeySearch.Result.GaveUp
-        ? new Verdict.Undecided(key, mostConfigurations)
+        ? new Verdict.Undecided(key, maxConfigurations)
         : new Verdict.Linearizable(ofKey.size(), 1);
   }
 }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * A real etcd on a free port; {@code etcd} must be on the PATH.
  */
 public final class EtcdServer implements AutoCloseable {
-  private static final long PATIENCE_NANOS = Duration.ofMinutes(1).toNanos();
+  private static final long TIMEOUT_NANOS = Duration.ofMinutes(1).toNanos();
   private static final long PAUSE_MILLIS = 50;
   private static final Path MEMORY = Path.of("/dev/shm");
 
@@ -62,7 +62,7 @@ public final class EtcdServer implements AutoCloseable {
 
   /** Waits until a server that was just started is ready, as long as its process runs. */
   public static void await(Callable<Boolean> ready, Process process, Path log) throws Exception {
-    long deadline = System.nanoTime() + PATIENCE_NANOS;
+    long deadline = System.nanoTime() + TIMEOUT_NANOS;
     CountDownLatch never = new CountDownLatch(1);
     while (!ready.call()) {
       if (!process.isAlive() || System.nanoTime() - deadline > 0) {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  */
 public final class PostgresServer implements AutoCloseable {
   private static final Path DEBIAN = Path.of("/usr/lib/postgresql");
-  private static final long PATIENCE_SECONDS = 180;
+  private static final long TIMEOUT_SECONDS = 180;
 
   private final Path directory;
   private final Path programs;
@@ -119,7 +119,7 @@ public final class PostgresServer implements AutoCloseable {
     File said = directory.resolve(program + ".out").toFile();
     Process process = new ProcessBuilder(command).directory(directory.toFile())
         .redirectErrorStream(true).redirectOutput(said).start();
-    if (!process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
+    if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
       process.destroyForcibly();
       throw new IOException(String.join(" ", command) + ": " + Files.readString(said.toPath()));
     }

@@ -10,7 +10,7 @@ import java.time.Duration;
 
 /** Answers one HTTP request, but stops in the middle of the body. */
 public final class StallingServer implements AutoCloseable {
-  private static final long PATIENCE_MILLIS = Duration.ofMinutes(1).toMillis();
+  private static final long TIMEOUT_MILLIS = Duration.ofMinutes(1).toMillis();
 
   private final ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
   private final Thread thread = new Thread(this::answer, "stalling-server");
@@ -38,7 +38,7 @@ public final class StallingServer implements AutoCloseable {
 
   /** Waits until the client has closed its connection; returns false if it does not. */
   public boolean isLeft() throws InterruptedException {
-    thread.join(PATIENCE_MILLIS);
+    thread.join(TIMEOUT_MILLIS);
     return !thread.isAlive();
   }
 

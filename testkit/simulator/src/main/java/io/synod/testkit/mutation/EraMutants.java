@@ -109,17 +109,17 @@ final class EraMutants {
   }
 
   private static final class Early extends ForwardingConsensus {
-    private final ConfigurationSource[] authority;
+    private final ConfigurationSource[] source;
 
-    Early(RoundBasedConsensus inner, ConfigurationSource[] authority) {
+    Early(RoundBasedConsensus inner, ConfigurationSource[] source) {
       super(inner);
-      this.authority = authority;
+      this.source = source;
     }
 
     @Override
     public void propose(Value value) {
       inner.propose(value);
-      authority[0].decided(value);
+      source[0].decided(value);
     }
   }
 

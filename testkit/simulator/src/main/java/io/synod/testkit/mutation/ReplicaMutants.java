@@ -50,7 +50,7 @@ final class ReplicaMutants {
         new Mutant(
             "retry-with-new-number", "a node sends an unanswered command under a new number",
             "a retry is the same command (fault C2)",
-            parts -> parts.process(replica(machine -> new Impatient(machine, parts.context())))),
+            parts -> parts.process(replica(machine -> new EarlyTimeout(machine, parts.context())))),
         new Mutant(
             "timeout-as-rejected", "an unknown outcome is reported as a refusal",
             "a refused command never takes effect (fault C6)",
@@ -169,10 +169,10 @@ final class ReplicaMutants {
     }
   }
 
-  private static final class Impatient extends ForwardingReplica {
+  private static final class EarlyTimeout extends ForwardingReplica {
     private final NodeContext node;
 
-    Impatient(ReplicatedStateMachine inner, NodeContext node) {
+    EarlyTimeout(ReplicatedStateMachine inner, NodeContext node) {
       super(inner);
       this.node = node;
     }

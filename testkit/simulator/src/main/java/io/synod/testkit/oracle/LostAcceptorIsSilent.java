@@ -47,7 +47,7 @@ public final class LostAcceptorIsSilent extends Oracle {
     if (!speaker.first() && reply instanceof Promise promise && promise.firstStore()) {
       violated(
           "another store had answered before as " + from.node(),
-          from + " sent " + text(reply) + " as that of a founder");
+          from + " sent " + text(reply) + " as that of an initial member");
     }
   }
 

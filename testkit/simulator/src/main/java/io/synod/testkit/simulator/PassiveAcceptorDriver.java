@@ -37,7 +37,7 @@ final class PassiveAcceptorDriver implements PassiveAcceptors {
   private InstanceId durableAtAll = InstanceId.NONE;
   private InstanceId durableAtMost = InstanceId.NONE;
   private NodeContext context;
-  private Function<NodeContext, ConfigurationSource> authorities;
+  private Function<NodeContext, ConfigurationSource> sources;
   private PassiveAcceptorMutation tamper = PassiveAcceptorMutation.NONE;
 
   /**
@@ -57,9 +57,9 @@ final class PassiveAcceptorDriver implements PassiveAcceptors {
 
   /** Sets the context from which the node is composed. */
   PassiveAcceptorDriver of(NodeContext newContext,
-      Function<NodeContext, ConfigurationSource> newAuthorities) {
+      Function<NodeContext, ConfigurationSource> newSources) {
     context = newContext;
-    authorities = newAuthorities;
+    sources = newSources;
     return this;
   }
 
@@ -115,7 +115,7 @@ final class PassiveAcceptorDriver implements PassiveAcceptors {
     Driver(Member member) {
       this.id = member.id();
       this.idle = member.role() == Role.AUXILIARY ? IDLE_LOOK : 0;
-      this.passiveAcceptorProxy = new PassiveAcceptorProxy(context, id, authorities, this::answer);
+      this.passiveAcceptorProxy = new PassiveAcceptorProxy(context, id, sources, this::answer);
       this.access = passives.access(run.node(), id, this::gone, tamper);
     }
 

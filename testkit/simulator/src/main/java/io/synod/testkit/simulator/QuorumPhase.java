@@ -77,7 +77,7 @@ final class QuorumPhase {
     part(connected, others);
     configuration.passive().forEach(
         disk -> passives.away(disk.id(), !connected.contains(disk.id())));
-    simulator.runUntil(simulator.now() + NOTICED + passives.patience());
+    simulator.runUntil(simulator.now() + NOTICED + passives.timeLimit());
     if (!decides(connected) && counts(configuration)) {
       simulator.violated(new Violation(
           "ProgressWithQuorum",

@@ -72,7 +72,7 @@ final class RecoveryPhase {
         simulator.violated(new Violation(
             "DifferentLogsFound", "an old copy of a store has voted, and no node could know it",
             MAX / EventSimulator.SECOND + " s after all faults ended a node leads, and the replicas"
-                + " stand at " + members.get().stream().map(this::standing).toList(),
+                + " are at " + members.get().stream().map(this::statusOf).toList(),
             simulator.now()));
       }
       simulator.runUntil(simulator.now() + LOOK);
@@ -148,7 +148,7 @@ final class RecoveryPhase {
     return true;
   }
 
-  private String standing(SimulatedNode node) {
+  private String statusOf(SimulatedNode node) {
     return node.up() ? node.replica().toString() : node.id() + " is down";
   }
 
@@ -161,7 +161,7 @@ final class RecoveryPhase {
     simulator.violated(new Violation(
         "Liveness",
         "all faults ended " + MAX / EventSimulator.SECOND + " s ago",
-        facts + "; the replicas stand at " + members.get().stream().map(this::standing).toList(),
+        facts + "; the replicas are at " + members.get().stream().map(this::statusOf).toList(),
         simulator.now()));
   }
 }

@@ -80,7 +80,7 @@ final class SharedStorageAccess implements PassiveAccess {
   private void moves(Consumer<MergedBlocks> whenDone, Runnable whenLost) {
     done = whenDone;
     lost = whenLost;
-    end = clock() + times.patience();
+    end = clock() + times.timeLimit();
     move();
   }
 

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  * later time.
  */
 final class SimulatedAbdClient {
-  private static final long PATIENCE = 2 * EventSimulator.SECOND;
+  private static final long TIMEOUT = 2 * EventSimulator.SECOND;
   private static final long NETWORK = 300_000;
 
   private final EventSimulator simulator;
@@ -104,7 +104,7 @@ final class SimulatedAbdClient {
       finalAnswers += last ? 1 : 0;
       goOn();
     });
-    simulator.after(PATIENCE, () -> {
+    simulator.after(TIMEOUT, () -> {
       if (!over[0]) {
         over[0] = true;
         goOn();

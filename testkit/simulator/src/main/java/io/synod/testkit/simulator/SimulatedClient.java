@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  * unanswered commands stay open, and the client opens a new session.
  */
 final class SimulatedClient {
-  private static final long PATIENCE = 400 * EventSimulator.MILLI;
+  private static final long TIMEOUT = 400 * EventSimulator.MILLI;
   private static final long NETWORK = 300_000;
 
   private final Workload workload;
@@ -56,7 +56,7 @@ final class SimulatedClient {
   void start() {
     target = random.nextInt(nodes.size());
     openSession();
-    simulator.after(random.exponential(PATIENCE), this::watch);
+    simulator.after(random.exponential(TIMEOUT), this::watch);
     simulator.after(random.exponential(workload.thinkNanos()), this::act);
   }
 
@@ -97,7 +97,7 @@ final class SimulatedClient {
 
   /** Checks regularly for missing answers. */
   private void watch() {
-    if (simulator.now() - heard >= PATIENCE && !(session >= 0 && unanswered.isEmpty())) {
+    if (simulator.now() - heard >= TIMEOUT && !(session >= 0 && unanswered.isEmpty())) {
       heard = simulator.now();
       target = random.nextInt(nodes.size());
       if (session < 0) {
@@ -106,7 +106,7 @@ final class SimulatedClient {
         submit(all(), target);
       }
     }
-    simulator.after(PATIENCE / 2 + random.nextLong(PATIENCE), this::watch);
+    simulator.after(TIMEOUT / 2 + random.nextLong(TIMEOUT), this::watch);
   }
 
   private void openSession() {
@@ -257,7 +257,7 @@ final class SimulatedClient {
                 read.request(), read.mode(), CheckedStateMachine.count(answer.result()));
           }
         })));
-    simulator.after(2 * PATIENCE, () -> {
+    simulator.after(2 * TIMEOUT, () -> {
       if (!done[0]) {
         done[0] = true;
         tryRead(read, random.nextInt(nodes.size()));

@@ -107,8 +107,8 @@ final class SimulatedPassiveAcceptors {
   }
 
   /** The longest time that a step may wait for other writers; 0 for disks. */
-  long patience() {
-    return scheme.equals("leased") ? lockTimings.patience() : 0;
+  long timeLimit() {
+    return scheme.equals("leased") ? lockTimings.timeLimit() : 0;
   }
 
   /** The rate of a process' clock when it uses shared storage. */

@@ -271,7 +271,7 @@ final class SimulationRun {
     long lease = variant.settings().nanos(LeaseSettings.DURATION);
     // An acceptor that has granted a lease does not answer a new leader until the lease ends; then
     // the leader sends its request again.
-    long silence = (lease == 0 ? 0 : lease + resend) + passives.patience();
+    long silence = (lease == 0 ? 0 : lease + resend) + passives.timeLimit();
     LeaderDecidesInTime inTime = new LeaderDecidesInTime(
         reporter(), variant.settings().nanos(OmegaPlugin.TIMEOUT) + silence,
         simulator.now() + resend);
@@ -283,7 +283,7 @@ final class SimulationRun {
   private void calm() {
     networkFaults.calm();
     // Pending operations at passive acceptors are complete by now.
-    simulator.runUntil(simulator.now() + CALM / 2 + passives.patience());
+    simulator.runUntil(simulator.now() + CALM / 2 + passives.timeLimit());
     observer.calm();
     observer.idle();
     simulator.runUntil(simulator.now() + CALM);

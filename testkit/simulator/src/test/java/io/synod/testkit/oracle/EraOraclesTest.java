@@ -256,7 +256,7 @@ class EraOraclesTest {
     send(blank(L1), new Promise(
         NEW, blank(L1).incarnation(), true, at(1), at(3), Era.ZERO, Era.ZERO, Map.of(),
         List.of()));
-    findings.red(LostAcceptorIsSilent.class, "as that of a founder");
+    findings.red(LostAcceptorIsSilent.class, "as that of an initial member");
   }
 
   @Test

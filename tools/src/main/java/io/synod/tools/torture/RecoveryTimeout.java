@@ -6,13 +6,13 @@ import java.time.Duration;
  * How long the service may need until it is healthy. A slow machine gets more time: the first start
  * of the servers shows how slow it is. Any thread.
  */
-final class Patience {
+final class RecoveryTimeout {
   static final int USUAL_SECONDS = 90;
   private static final Duration USUAL_START = Duration.ofSeconds(10);
 
   private volatile Duration time;
 
-  Patience(Duration time) {
+  RecoveryTimeout(Duration time) {
     this.time = time;
   }
 
