@@ -85,7 +85,8 @@ public final class KryoCodec implements MessageCodec {
   private <T> T read(Class<T> family, ByteBuffer bytes) throws MalformedException {
     in.open(bytes);
     try {
-      T object = family.cast(kryo.readObject(in, type(family)));
+      Registration type = type(family);
+      T object = family.cast(kryo.readObject(in, (Class<?>) type.getType(), type.getSerializer()));
       if (in.remaining() > 0) {
         throw new KryoException(in.remaining() + " bytes too many");
       }
@@ -102,12 +103,12 @@ public final class KryoCodec implements MessageCodec {
    * Reads the number of the type first, before any field, because Kryo also knows types that are
    * not registered here.
    */
-  private Class<?> type(Class<?> family) {
+  private Registration type(Class<?> family) {
     Registration announced = kryo.readClass(in);
     if (announced == null || !family.isAssignableFrom(announced.getType())) {
       throw new KryoException(
           "a " + (announced == null ? "null" : announced.getType().getSimpleName()));
     }
-    return announced.getType();
+    return announced;
   }
 }

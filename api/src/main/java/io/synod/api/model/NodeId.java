@@ -18,6 +18,7 @@ public record NodeId(String name) implements Comparable<NodeId> {
           "a node id is 1 to 64 letters, digits, '-' or '_', but was "
               + (name.length() > MAX ? name.length() + " characters long" : "'" + name + "'"));
     }
+    name = name.intern(); // each message compares several ids
   }
 
   /** Short form of the constructor. */
@@ -29,10 +30,10 @@ public record NodeId(String name) implements Comparable<NodeId> {
     return c < 128 && (Character.isLetterOrDigit(c) || c == '-' || c == '_');
   }
 
-  /** Written out because it runs for every message, and the generated method is slower. */
+  /** Names are interned, so equal names are the same object. */
   @Override
   public boolean equals(Object other) {
-    return other == this || other instanceof NodeId id && compareTo(id) == 0;
+    return other instanceof NodeId id && name == id.name;
   }
 
   @Override
@@ -42,6 +43,9 @@ public record NodeId(String name) implements Comparable<NodeId> {
 
   @Override
   public int compareTo(NodeId other) {
+    if (name == other.name) {
+      return 0;
+    }
     int order = name.length() - other.name.length();
     for (int i = 0; order == 0 && i < name.length(); i++) { // faster than String for short names
       order = name.charAt(i) - other.name.charAt(i);

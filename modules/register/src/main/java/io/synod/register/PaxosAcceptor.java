@@ -330,7 +330,10 @@ public final class PaxosAcceptor implements LocalAcceptor {
    * All votes together must fit into one promise and into one checkpoint.
    */
   private boolean withinWindow(Accept accept) {
-    long bytes = accept.values().stream().mapToLong(Value::size).sum();
+    long bytes = 0;
+    for (int i = 0; i < accept.values().size(); i++) {
+      bytes += accept.values().get(i).size();
+    }
     return voteBytes + bytes <= Phase1c.MAX_WINDOW_BYTES
         && votes.size() + accept.values().size() <= MAX_VOTES
         && accept.last().minus(contiguous) <= MAX_VOTES;
