@@ -11,15 +11,17 @@ import io.synod.reconfig.master.MasterState;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Several observers as one; they are called in order. */
 public final class Observers implements Observer {
-  private static final ClassValue<List<String>> OVERRIDDEN = new ClassValue<>() {
+  private static final ClassValue<Set<String>> OVERRIDDEN = new ClassValue<>() {
     @Override
-    protected List<String> computeValue(Class<?> type) {
+    protected Set<String> computeValue(Class<?> type) {
       return Arrays.stream(type.getMethods())
           .filter(method -> method.getDeclaringClass() != Observer.class)
-          .map(Method::getName).toList();
+          .map(Method::getName).collect(Collectors.toUnmodifiableSet());
     }
   };
 
@@ -29,11 +31,19 @@ public final class Observers implements Observer {
   private final Observer[] queued;
   private final Observer[] sent;
   private final Observer[] sentInBallot;
+  /** For each of {@link #sentInBallot}, whether it also wants all other messages. */
+  private final boolean[] hearsAll;
   private final Observer[] received;
   private final Observer[] delivered;
   private final Observer[] applied;
   private final Observer[] layer;
   private final Observer[] recovered;
+  private final Observer[] readAnswered;
+  private final Observer[] readInvoked;
+  private final Observer[] proposed;
+  private final Observer[] deadline;
+  private final Observer[] acknowledged;
+  private final Observer[] invoked;
 
   /** Combines these observers. */
   public Observers(List<? extends Observer> all) {
@@ -43,11 +53,21 @@ public final class Observers implements Observer {
     this.queued = thoseThatHear("queued");
     this.sent = thoseThatHear("sent");
     this.sentInBallot = thoseThatHear("sent", "sentInBallot");
+    this.hearsAll = new boolean[sentInBallot.length];
+    for (int i = 0; i < hearsAll.length; i++) {
+      hearsAll[i] = OVERRIDDEN.get(sentInBallot[i].getClass()).contains("sent");
+    }
     this.received = thoseThatHear("received");
     this.delivered = thoseThatHear("delivered");
     this.applied = thoseThatHear("applied");
     this.layer = thoseThatHear("layer");
     this.recovered = thoseThatHear("recovered");
+    this.readAnswered = thoseThatHear("readAnswered");
+    this.readInvoked = thoseThatHear("readInvoked");
+    this.proposed = thoseThatHear("proposed");
+    this.deadline = thoseThatHear("deadline");
+    this.acknowledged = thoseThatHear("acknowledged");
+    this.invoked = thoseThatHear("invoked");
   }
 
   /**
@@ -110,8 +130,18 @@ public final class Observers implements Observer {
 
   @Override
   public void sent(NodeRun from, NodeId to, Message message) {
-    for (Observer each : message instanceof RegisterMessage ? sentInBallot : sent) {
-      each.sent(from, to, message);
+    if (message instanceof RegisterMessage inBallot) {
+      for (int i = 0; i < sentInBallot.length; i++) {
+        if (hearsAll[i]) {
+          sentInBallot[i].sent(from, to, message);
+        } else {
+          sentInBallot[i].sentInBallot(from, to, inBallot);
+        }
+      }
+    } else {
+      for (Observer each : sent) {
+        each.sent(from, to, message);
+      }
     }
   }
 
@@ -131,7 +161,7 @@ public final class Observers implements Observer {
 
   @Override
   public void proposed(NodeRun run, Value value) {
-    for (Observer each : all) {
+    for (Observer each : proposed) {
       each.proposed(run, value);
     }
   }
@@ -159,21 +189,21 @@ public final class Observers implements Observer {
 
   @Override
   public void deadline(NodeRun run, long atMillis) {
-    for (Observer each : all) {
+    for (Observer each : deadline) {
       each.deadline(run, atMillis);
     }
   }
 
   @Override
   public void invoked(Command command) {
-    for (Observer each : all) {
+    for (Observer each : invoked) {
       each.invoked(command);
     }
   }
 
   @Override
   public void acknowledged(Command command, InstanceId instance, long count) {
-    for (Observer each : all) {
+    for (Observer each : acknowledged) {
       each.acknowledged(command, instance, count);
     }
   }
@@ -187,14 +217,14 @@ public final class Observers implements Observer {
 
   @Override
   public void readInvoked(long request, ReadMode mode) {
-    for (Observer each : all) {
+    for (Observer each : readInvoked) {
       each.readInvoked(request, mode);
     }
   }
 
   @Override
   public void readAnswered(long request, ReadMode mode, long count) {
-    for (Observer each : all) {
+    for (Observer each : readAnswered) {
       each.readAnswered(request, mode, count);
     }
   }

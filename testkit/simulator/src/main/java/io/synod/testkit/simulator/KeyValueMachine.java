@@ -6,26 +6,22 @@ import io.synod.testkit.linearizability.Operation.Kind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.List;
+import java.util.Arrays;
 import java.util.Objects;
-import java.util.TreeMap;
 
 /** The simulator's own application: keys with numbers, and keys with growing text. */
 final class KeyValueMachine implements StateMachine {
-  private final TreeMap<Integer, Object> values = new TreeMap<>();
+  private static final byte[] ABSENT = KeyValueRequest.encoded(null);
+
+  /** By key; null if absent. Encoded, because the oracles take a snapshot every few commands. */
+  private final byte[][] values = new byte[KeyValueRequest.KEYS][];
 
   @Override
   public byte[] apply(Context context, ByteBuffer command) {
     KeyValueRequest request = KeyValueRequest.read(command);
-    Object before = values.get(request.key());
+    Object before = KeyValueRequest.value(get(request.key()));
     Object after = after(before, request);
-    if (after == null) {
-      values.remove(request.key());
-    } else {
-      values.put(request.key(), after);
-    }
+    values[request.key()] = after == null ? null : KeyValueRequest.encoded(after);
     return KeyValueRequest.encoded(switch (request.kind()) {
       case CAS -> Objects.equals(before, request.expected());
       case ADD -> after;
@@ -33,6 +29,10 @@ final class KeyValueMachine implements StateMachine {
       case DELETE -> before != null;
       case READ, WRITE -> null;
     });
+  }
+
+  private byte[] get(int key) {
+    return values[key] == null ? ABSENT : values[key];
   }
 
   private static Object after(Object before, KeyValueRequest request) {
@@ -52,33 +52,36 @@ final class KeyValueMachine implements StateMachine {
     if (request.kind() != Kind.READ) {
       throw new IllegalArgumentException(request + " is not a query");
     }
-    return KeyValueRequest.encoded(values.get(request.key()));
+    return get(request.key()).clone();
   }
 
   @Override
   public SnapshotContent snapshot() {
-    List<byte[]> encoded = new ArrayList<>(values.size());
+    int count = 0;
     int size = Integer.BYTES;
-    for (Object value : values.values()) {
-      byte[] bytes = KeyValueRequest.encoded(value);
-      encoded.add(bytes);
-      size += 2 * Integer.BYTES + bytes.length;
+    for (byte[] value : values) {
+      if (value != null) {
+        count++;
+        size += 2 * Integer.BYTES + value.length;
+      }
     }
-    ByteBuffer view = ByteBuffer.allocate(size).putInt(values.size());
-    Iterator<Integer> keys = values.keySet().iterator();
-    encoded.forEach(bytes -> view.putInt(keys.next()).putInt(bytes.length).put(bytes));
+    ByteBuffer view = ByteBuffer.allocate(size).putInt(count);
+    for (int key = 0; key < values.length; key++) {
+      if (values[key] != null) {
+        view.putInt(key).putInt(values[key].length).put(values[key]);
+      }
+    }
     return out -> out.write(view.array());
   }
 
   @Override
   public void restore(InputStream snapshot) throws IOException {
-    values.clear();
+    Arrays.fill(values, null);
     ByteBuffer in = ByteBuffer.wrap(snapshot.readAllBytes());
     for (int left = in.getInt(); left > 0; left--) {
       int key = in.getInt();
-      byte[] value = new byte[in.getInt()];
-      in.get(value);
-      values.put(key, KeyValueRequest.value(value));
+      values[key] = new byte[in.getInt()];
+      in.get(values[key]);
     }
   }
 }

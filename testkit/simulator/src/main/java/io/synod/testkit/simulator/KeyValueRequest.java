@@ -9,14 +9,16 @@ import java.util.random.RandomGenerator;
 record KeyValueRequest(Kind kind, int key, Object argument, Object expected) {
   private static final int NUMBERS = 32;
   private static final int TEXTS = 8;
+  static final int KEYS = NUMBERS + TEXTS;
   private static final int VALUES = 20;
+  private static final Kind[] KINDS = Kind.values();
   private static final Kind[] OF_NUMBERS =
       {Kind.ADD, Kind.ADD, Kind.ADD, Kind.WRITE, Kind.WRITE, Kind.CAS, Kind.DELETE};
   private static final Kind[] OF_TEXTS = {Kind.APPEND, Kind.APPEND, Kind.DELETE};
 
   /** Draws a command. */
   static KeyValueRequest command(RandomGenerator random) {
-    int key = random.nextInt(NUMBERS + TEXTS);
+    int key = random.nextInt(KEYS);
     Kind kind = key < NUMBERS ? OF_NUMBERS[random.nextInt(OF_NUMBERS.length)]
         : OF_TEXTS[random.nextInt(OF_TEXTS.length)];
     long number = random.nextInt(VALUES);
@@ -29,7 +31,7 @@ record KeyValueRequest(Kind kind, int key, Object argument, Object expected) {
 
   /** Draws a query. */
   static KeyValueRequest query(RandomGenerator random) {
-    return new KeyValueRequest(Kind.READ, random.nextInt(NUMBERS + TEXTS), null, null);
+    return new KeyValueRequest(Kind.READ, random.nextInt(KEYS), null, null);
   }
 
   /** The encoded request, padded to {@code length} if it is shorter. */
@@ -44,7 +46,7 @@ record KeyValueRequest(Kind kind, int key, Object argument, Object expected) {
   }
 
   static KeyValueRequest read(ByteBuffer bytes) {
-    Kind kind = Kind.values()[bytes.get()];
+    Kind kind = KINDS[bytes.get()];
     return new KeyValueRequest(kind, bytes.get(), part(bytes), part(bytes));
   }
 
