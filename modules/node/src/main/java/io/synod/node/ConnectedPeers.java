@@ -29,8 +29,8 @@ public final class ConnectedPeers {
   private final NodeContext context;
   private final ProtocolStack layers;
   private final ActiveConfiguration eras;
-  /** The time of the last message of each node. Changed by each message. */
-  private final Map<NodeId, Long> heardAt = new LinkedHashMap<>();
+  /** The time of each node's last message; in an array, so that a message allocates nothing. */
+  private final Map<NodeId, long[]> heardAt = new LinkedHashMap<>();
   private Consumer<Boolean> listensToAll = all -> {};
   private BiConsumer<NodeId, LeaderChange> leaderListener = (leader, reason) -> {};
   private Optional<NodeId> lastLeader = Optional.empty();
@@ -71,7 +71,7 @@ public final class ConnectedPeers {
   }
 
   void heard(NodeId from) {
-    heardAt.put(from, context.clock().nanos());
+    heardAt.computeIfAbsent(from, id -> new long[1])[0] = context.clock().nanos();
   }
 
   /** Whether that node has sent a message in the last seconds. */
@@ -80,8 +80,8 @@ public final class ConnectedPeers {
   }
 
   private boolean heardWithin(NodeId id, long nanos) {
-    Long heard = heardAt.get(id);
-    return heard != null && context.clock().nanos() - heard <= nanos;
+    long[] heard = heardAt.get(id);
+    return heard != null && context.clock().nanos() - heard[0] <= nanos;
   }
 
   /** Whether that node may need messages of this one; otherwise none is sent to it. */
