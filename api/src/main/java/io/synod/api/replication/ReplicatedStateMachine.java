@@ -1,8 +1,6 @@
 package io.synod.api.replication;
 
-import io.synod.api.message.ReplicationMessage;
 import io.synod.api.model.InstanceId;
-import io.synod.api.model.NodeId;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -45,9 +43,6 @@ public interface ReplicatedStateMachine {
    * {@code query} is null, the state machine is not asked, and the answer is only the index.
    */
   void read(ReadMode mode, InstanceId minIndex, byte[] query, Reader then);
-
-  /** Receives a message of a peer's replicated state machine. */
-  void onMessage(NodeId from, ReplicationMessage message);
 
   /** The last applied instance. */
   InstanceId applied();

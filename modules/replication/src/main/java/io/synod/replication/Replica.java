@@ -163,7 +163,7 @@ public final class Replica implements ReplicatedStateMachine {
     forwarder.onForward(from, forward, diskIsFull);
   }
 
-  @Override
+  /** Any message of another replica except {@link Forward}. */
   public void onMessage(NodeId from, ReplicationMessage message) {
     if (message instanceof ReadIndex || message instanceof LeaseReadIndex) {
       broadcast.awaited();

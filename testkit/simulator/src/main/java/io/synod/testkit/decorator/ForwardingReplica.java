@@ -1,8 +1,6 @@
 package io.synod.testkit.decorator;
 
-import io.synod.api.message.ReplicationMessage;
 import io.synod.api.model.InstanceId;
-import io.synod.api.model.NodeId;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReplicatedStateMachine;
@@ -48,11 +46,6 @@ public abstract class ForwardingReplica implements ReplicatedStateMachine {
   @Override
   public void read(ReadMode mode, InstanceId minIndex, byte[] query, Reader then) {
     inner.read(mode, minIndex, query, then);
-  }
-
-  @Override
-  public void onMessage(NodeId from, ReplicationMessage message) {
-    inner.onMessage(from, message);
   }
 
   @Override

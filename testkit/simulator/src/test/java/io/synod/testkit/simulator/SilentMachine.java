@@ -1,8 +1,6 @@
 package io.synod.testkit.simulator;
 
-import io.synod.api.message.ReplicationMessage;
 import io.synod.api.model.InstanceId;
-import io.synod.api.model.NodeId;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReplicatedStateMachine;
@@ -31,9 +29,6 @@ final class SilentMachine implements ReplicatedStateMachine {
   @Override
   public void read(
       ReadMode mode, InstanceId minIndex, byte[] query, Reader then) {}
-
-  @Override
-  public void onMessage(NodeId from, ReplicationMessage message) {}
 
   @Override
   public InstanceId applied() {
