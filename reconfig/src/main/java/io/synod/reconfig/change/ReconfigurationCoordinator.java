@@ -4,6 +4,7 @@ import io.synod.api.broadcast.TotalOrderBroadcast.SubmitResult;
 import io.synod.api.effect.Timers;
 import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.membership.MembershipStatus.MemberStatus;
+import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.Incarnation;
@@ -17,6 +18,7 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -88,6 +90,7 @@ public final class ReconfigurationCoordinator {
     private final Era makes;
     private final Configuration before;
     private Stage stage = new Preparing();
+    private Ballot proposedIn = Ballot.BOTTOM;
     private String doing = "begins";
     private long answeredAt;
 
@@ -241,8 +244,7 @@ public final class ReconfigurationCoordinator {
     } else if (!layers.configurations().decidedByLog()) {
       awaitMaster(change, proposed.target());
     } else if (change.overdue()) {
-      end(change, new ChangeOutcome.Indeterminate("leadership was lost after the change was"
-          + " proposed; see whether era " + change.makes + " becomes active"));
+      end(change, leadershipLost(change));
     }
     if (running == change) {
       timer = context.timers().after(CHECK_NANOS, this::tick);
@@ -320,8 +322,13 @@ public final class ReconfigurationCoordinator {
       return change.joiningMembers.behind();
     }
     Configuration target = change.joiningMembers.resolved();
+    return whoLacks(target, target.acceptors());
+  }
+
+  /** Empty if the acceptors are a quorum without the silent ones among {@code expected}. */
+  private String whoLacks(Configuration target, Collection<NodeId> expected) {
     Set<NodeId> heard = new TreeSet<>(target.acceptors());
-    heard.removeIf(id -> !tracker.isAlive(id, SILENT_NANOS));
+    heard.removeIf(id -> expected.contains(id) && !tracker.isAlive(id, SILENT_NANOS));
     QuorumSystem quorums = layers.quorums().apply(target);
     boolean alive = quorums.isReadQuorum(heard) && quorums.isWriteQuorum(heard);
     return alive ? "" : "of the acceptors " + target.acceptors() + " only " + heard
@@ -362,6 +369,7 @@ public final class ReconfigurationCoordinator {
     SubmitResult result = layers.broadcast().reconfigure(new Reconfigure(expected, target));
     if (result == SubmitResult.ACCEPTED) {
       change.stage = new Proposed(target);
+      change.proposedIn = layers.consensus().ballot().orElseThrow();
       change.doing = "era " + change.makes + " is proposed";
     } else if (change.overdue()) {
       end(change, new ChangeOutcome.Refused("another change did not end in time"));
@@ -382,21 +390,41 @@ public final class ReconfigurationCoordinator {
   }
 
   /**
-   * Whether a change may begin that is necessary because acceptors do not answer. With a master, a
-   * decided change may wait for them forever. It is then ended in favour of the next one.
+   * Whether a change may begin that is necessary because acceptors do not answer. The service may
+   * stand still without it. So a running change that cannot go on is ended in favour of it.
    */
   boolean canStartChange() {
     Change change = running;
-    if (change == null) {
-      return true;
+    if (change != null) {
+      outcomeIfStuck(change).ifPresent(outcome -> end(change, outcome));
     }
-    boolean stuck = !layers.configurations().decidedByLog() && change.stage instanceof Proposed
-        && layers.configurations().latestDecided().equals(change.makes);
-    if (stuck) {
-      end(change, new ChangeOutcome.Indeterminate("era " + change.makes
+    return running == null;
+  }
+
+  private Optional<ChangeOutcome> outcomeIfStuck(Change change) {
+    boolean decided = layers.configurations().latestDecided().compareTo(change.makes) >= 0;
+    boolean byLog = layers.configurations().decidedByLog();
+    if (change.stage instanceof Preparing) {
+      // New members have their own time limit.
+      String lacks = whoLacks(change.joiningMembers.wanted(), change.before.ids());
+      return lacks.isEmpty() ? Optional.empty()
+          : Optional.of(new ChangeOutcome.Refused(lacks + "; a change without the others follows"));
+    } else if (byLog && !decided && !stillLeadsIn(change.proposedIn)) {
+      return Optional.of(leadershipLost(change));
+    } else if (!byLog && decided) {
+      return Optional.of(new ChangeOutcome.Indeterminate("era " + change.makes
           + " is decided, but not all of its acceptors answer; a change without them follows"));
     }
-    return stuck;
+    return Optional.empty();
+  }
+
+  private boolean stillLeadsIn(Ballot ballot) {
+    return layers.consensus().ballot().filter(ballot::sameLeader).isPresent();
+  }
+
+  private static ChangeOutcome leadershipLost(Change change) {
+    return new ChangeOutcome.Indeterminate("leadership was lost after the change was proposed;"
+        + " see whether era " + change.makes + " becomes active");
   }
 
   private void awaitActive(Change change, Configuration target) {

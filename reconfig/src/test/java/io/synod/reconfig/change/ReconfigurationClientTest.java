@@ -13,6 +13,7 @@ import io.synod.api.message.ReconfigMessage.PendingChange;
 import io.synod.api.message.ReconfigMessage.ReconfigurationProgress;
 import io.synod.api.message.ReconfigMessage.RequestReconfiguration;
 import io.synod.api.message.ReconfigMessage.Signal;
+import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.Incarnation;
@@ -58,8 +59,8 @@ class ReconfigurationClientTest {
     tracker.start();
     tracker.passives(new ForbiddenPlaces());
     ProtocolStack layers = new ProtocolStack(
-        context, true, true, Majorities.of(context), configurations, null, null, null,
-        new FakeElection(), broadcast, null, null);
+        context, true, true, Majorities.of(context), configurations, null, null,
+        BallotOnly.of(() -> Ballot.BOTTOM), new FakeElection(), broadcast, null, null);
     client = new ReconfigurationClient(context, layers, tracker, () -> Optional.of("n2 is silent"));
     server = new ReconfigurationServer(context, layers,
         new ReconfigurationCoordinator(context, layers, tracker));

@@ -1,5 +1,6 @@
 package io.synod.reconfig.change;
 
+import static io.synod.testkit.fake.LayerHarness.N1;
 import static io.synod.testkit.fake.LayerHarness.N2;
 import static io.synod.testkit.fake.LayerHarness.N3;
 import static io.synod.testkit.fake.LayerHarness.N4;
@@ -10,6 +11,7 @@ import io.synod.api.broadcast.TotalOrderBroadcast.SubmitResult;
 import io.synod.api.membership.Change;
 import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.membership.Seat;
+import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.Incarnation;
@@ -55,6 +57,7 @@ class ReconfigurationCoordinatorTest {
   private final ConfigurationSource configurations = new LogReconfigPlugin().create(context);
   private final Map<NodeId, Incarnation> met = new TreeMap<>(Map.of(N2, FOUND));
   private final List<ChangeOutcome> outcomes = new ArrayList<>();
+  private Ballot ballot = new Ballot(1, N1, 0);
   private ActiveConfiguration tracker;
   private ReconfigurationCoordinator reconfiguration;
 
@@ -79,7 +82,8 @@ class ReconfigurationCoordinatorTest {
             configuration -> configuration.quorum().equals(flexible.name())
                 ? flexible.create(configuration.acceptors(), SETTINGS)
                 : Majorities.of(context).apply(configuration),
-            configurations, null, null, null, election, broadcast, null, null),
+            configurations, null, null, BallotOnly.of(() -> ballot), election, broadcast, null,
+            null),
         tracker);
   }
 
@@ -400,6 +404,27 @@ class ReconfigurationCoordinatorTest {
     assertThat(outcomes).as("it may still be chosen").isEmpty();
     harness.advance(1000);
     assertThat(outcomes).singleElement().isInstanceOf(ChangeOutcome.Indeterminate.class);
+  }
+
+  @Test
+  void aProposalOfAnEarlierLeadershipDoesNotBlockANecessaryChange() {
+    broadcast.heard(N4, 9, FOURTH, Era.ZERO);
+    change(WANTED);
+    ballot = ballot.nextForSameLeader();
+    assertThat(reconfiguration.canStartChange()).as("it is still proposed").isFalse();
+    ballot = new Ballot(3, N1, 0);
+    assertThat(reconfiguration.canStartChange()).isTrue();
+    assertThat(outcomes).singleElement().isInstanceOf(ChangeOutcome.Indeterminate.class);
+  }
+
+  @Test
+  void aChangeThatWaitsForSilentMembersDoesNotBlockANecessaryChange() {
+    change(LayerHarness.members("n1", "n2", "n3", "n4"));
+    broadcast.silent(N3);
+    assertThat(reconfiguration.canStartChange()).as("n4 may still start").isFalse();
+    broadcast.silent(N2);
+    assertThat(reconfiguration.canStartChange()).isTrue();
+    assertThat(refusal()).contains("which is no quorum");
   }
 
   @Test
