@@ -79,6 +79,7 @@ public interface ConfigurationSource {
    * Called before phase 1 of a new leader's ballot. Ensures that no lower ballot can make an era
    * from now on, and learns which eras are decided. {@code then} is called on the loop, within this
    * call if the log makes eras. It is never called if this node registers another ballot meanwhile.
+   * With {@link Ballot#BOTTOM} it registers nothing, and only asks which era is active.
    */
   default void register(Ballot ballot, Consumer<MasterReply> then) {
     then.accept(new MasterReply(Ballot.BOTTOM, active()));

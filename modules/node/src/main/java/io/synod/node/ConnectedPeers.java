@@ -102,6 +102,11 @@ public final class ConnectedPeers {
     return layers.configurations().activeConfiguration();
   }
 
+  /** Whether this node knows no leader although it should. Auxiliaries hear no heartbeats. */
+  boolean lacksLeader() {
+    return layers.election().leader().isEmpty() && !isAuxiliary();
+  }
+
   /**
    * Called every second. All members that this node knows may have been replaced while it was
    * stopped. If it hears none of them, it must accept messages of other nodes. Members that do not
@@ -114,8 +119,7 @@ public final class ConnectedPeers {
     TreeSet<NodeId> silent = new TreeSet<>(others);
     silent.removeIf(this::hears);
     listensToAll.accept(!others.isEmpty() && silent.equals(others));
-    boolean leaderless = layers.election().leader().isEmpty() && !isAuxiliary();
-    if (isMember() && (layers.broadcast().leading() || leaderless)) {
+    if (isMember() && (layers.broadcast().leading() || lacksLeader())) {
       silent.forEach(eras::remind);
     }
     if (layers.broadcast().leading() && silent.stream().anyMatch(active().acceptors()::contains)) {

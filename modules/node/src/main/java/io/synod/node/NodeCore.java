@@ -204,6 +204,9 @@ public final class NodeCore implements MessageHandler {
     context.timers().after(WATCH_NANOS, this::watch);
     diagnosis.check();
     peers.check();
+    if (peers.lacksLeader()) {
+      tracker.askMaster(events.to(this::onActivated));
+    }
     disks.check();
   }
 

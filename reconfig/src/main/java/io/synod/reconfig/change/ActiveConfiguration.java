@@ -4,6 +4,7 @@ import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.event.ConfigurationActivated;
 import io.synod.api.message.BroadcastMessage.NodeProgress;
 import io.synod.api.message.ReconfigMessage.ConfigurationActive;
+import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.Incarnation;
@@ -161,6 +162,18 @@ public final class ActiveConfiguration {
     if (!active.equals(Era.ZERO)) {
       context.effects()
           .sendNow(id, new ConfigurationActive(active, configurations.configuration(active)));
+    }
+  }
+
+  /**
+   * Called while no leader is known. This node may have stored the 1c of an era in which it is the
+   * only acceptor left, and may have missed that the era became active. A master knows that.
+   */
+  public void askMaster(Consumer<ConfigurationActivated> events) {
+    if (!configurations.decidedByLog() && configurations.eras().configurations().keySet().stream()
+        .anyMatch(era -> era.compareTo(configurations.active()) > 0)) {
+      configurations.register(Ballot.BOTTOM, reply -> configurations.known(reply.active())
+          .ifPresent(active -> configurations.activate(reply.active(), active, events)));
     }
   }
 

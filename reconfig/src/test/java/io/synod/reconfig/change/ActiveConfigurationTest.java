@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.event.ConfigurationActivated;
 import io.synod.api.message.ReconfigMessage.ConfigurationActive;
+import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.Incarnation;
@@ -24,6 +25,9 @@ import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.storage.DurableRecord.Activated;
 import io.synod.api.transport.PeerAddress;
 import io.synod.reconfig.log.LogReconfigPlugin;
+import io.synod.reconfig.master.MasterCommand;
+import io.synod.reconfig.master.MasterReconfigPlugin;
+import io.synod.reconfig.master.MasterState;
 import io.synod.testkit.fake.FakeBroadcast;
 import io.synod.testkit.fake.LayerHarness;
 import java.net.URI;
@@ -102,6 +106,25 @@ class ActiveConfigurationTest {
         new LayerHarness.Sent(N4, news));
     assertThat(broadcast.reports()).isEqualTo(1);
     assertThat(activated).containsExactly(LATER);
+  }
+
+  @Test
+  void aMasterIsAskedWhetherALaterEraHasBecomeActive() {
+    Ballot ballot = new Ballot(1, N2, 0);
+    MasterState state = MasterState.founding(THREE)
+        .apply(new MasterCommand.Make(Era.ZERO, ballot, LATER))
+        .apply(new MasterCommand.Complete(ONE));
+    ConfigurationSource source = new MasterReconfigPlugin()
+        .create(context, (expected, update, then) -> then.accept(state.encode()));
+    ActiveConfiguration alone =
+        new ActiveConfiguration(context, source, broadcast, () -> met, id -> false);
+    List<ConfigurationActivated> events = new ArrayList<>();
+    alone.start();
+    alone.askMaster(events::add);
+    assertThat(source.active()).as("no later era is known").isEqualTo(Era.ZERO);
+    source.learn(ONE, LATER); // from a 1c
+    alone.askMaster(events::add);
+    assertThat(events).containsExactly(new ConfigurationActivated(ONE, LATER));
   }
 
   @Test
