@@ -35,7 +35,10 @@ public interface TotalOrderBroadcast {
     CHANGE_IN_PROGRESS
   }
 
-  /** toBroadcast(m): accepts a message if this node leads. */
+  /**
+   * toBroadcast(m): accepts a message if this node leads. Equal messages that wait at the same time
+   * may be delivered only once.
+   */
   SubmitResult broadcast(byte[] message);
 
   /**

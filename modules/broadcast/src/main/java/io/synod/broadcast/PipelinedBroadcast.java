@@ -51,7 +51,6 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
   private final LocalAcceptor acceptor;
   private final ConfigurationSource configurations;
   private final ProgressTracker tracker;
-  private final ProposalQueue queue;
   private final BatchProposer proposer;
   private final Learner learner;
   private final PrepareRetry prepareRetry;
@@ -77,7 +76,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
     this.configurations = configurations;
     this.awaitedUntil = context.clock().nanos();
     this.tracker = new ProgressTracker(context, configurations);
-    this.queue = new ProposalQueue(
+    ProposalQueue queue = new ProposalQueue(
         settings.get(BroadcastSettings.QUEUE_BYTES), settings.get(BroadcastSettings.QUEUE_COUNT));
     this.learner = new Learner(context, acceptor, configurations, event -> events.accept(event));
     this.proposer = new BatchProposer(context, consensus, learner, queue);
@@ -197,7 +196,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
 
   @Override
   public SubmitResult broadcast(byte[] message) {
-    return leading() ? queue.add(message) : SubmitResult.NOT_LEADER;
+    return leading() ? proposer.add(message) : SubmitResult.NOT_LEADER;
   }
 
   @Override

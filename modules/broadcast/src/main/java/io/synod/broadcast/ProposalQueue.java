@@ -5,11 +5,15 @@ import io.synod.api.broadcast.TotalOrderBroadcast.SubmitResult;
 import io.synod.api.model.Value;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.TreeSet;
 
 /** Messages that are accepted and not proposed yet; their number and total size are limited. */
 final class ProposalQueue {
   private final ArrayDeque<byte[]> messages = new ArrayDeque<>();
+  /** The waiting messages that were added by {@link #addOnce}. */
+  private final TreeSet<byte[]> backlog = new TreeSet<>(Arrays::compare);
   private final long maxBytes;
   private final int maxCount;
   private long bytes;
@@ -31,6 +35,18 @@ final class ProposalQueue {
     return SubmitResult.ACCEPTED;
   }
 
+  /** As {@link #add}, but drops the copy of a waiting message that was added in this way. */
+  SubmitResult addOnce(byte[] message) {
+    if (backlog.contains(message)) {
+      return SubmitResult.ACCEPTED;
+    }
+    SubmitResult result = add(message);
+    if (result == SubmitResult.ACCEPTED) {
+      backlog.add(message);
+    }
+    return result;
+  }
+
   boolean isEmpty() {
     return messages.isEmpty();
   }
@@ -49,7 +65,7 @@ final class ProposalQueue {
   }
 
   /** Whether the next batch is full, so that no later message could be part of it. */
-  boolean fills(int batchCount, long batchBytes) {
+  boolean fills(long batchCount, long batchBytes) {
     return messages.size() >= batchCount || batched >= batchBytes;
   }
 
@@ -63,6 +79,9 @@ final class ProposalQueue {
         break;
       }
       byte[] message = messages.poll();
+      if (!backlog.isEmpty()) {
+        backlog.remove(message);
+      }
       bytes -= message.length;
       batched -= Batch.sizeOf(message.length);
       batch.add(message);
@@ -72,6 +91,7 @@ final class ProposalQueue {
 
   void clear() {
     messages.clear();
+    backlog.clear();
     bytes = 0;
     batched = 0;
   }
