@@ -10,7 +10,8 @@ import java.util.List;
  * of messages (4), then the length (4) and the bytes of each message. Big-endian.
  */
 public final class Batch {
-  private static final int HEADER = 1 + Long.BYTES + Integer.BYTES;
+  /** The size of a batch without messages. */
+  public static final int HEADER = 1 + Long.BYTES + Integer.BYTES;
 
   private Batch() {}
 

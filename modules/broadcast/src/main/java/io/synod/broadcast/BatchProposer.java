@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
 
 /** Decides when the leader proposes the messages in the queue, and puts them into batches. */
 final class BatchProposer {
-  /** What an acceptor stores for an instance besides its messages. */
+  /** What an acceptor stores for an instance besides its value. */
   private static final long INSTANCE_OVERHEAD = 200;
 
   private final RoundBasedConsensus consensus;
@@ -106,7 +106,7 @@ final class BatchProposer {
     boolean may =
         leading() && (proposing || idle && learner.delivered().equals(learner.decided()));
     while (wanted && may && consensus.inFlight() < window) {
-      long room = room() - INSTANCE_OVERHEAD;
+      long room = room() - INSTANCE_OVERHEAD - Batch.HEADER;
       long now = room < queue.firstBytes() ? TimeSource.UNKNOWN : time.write(!proposing);
       if (now == TimeSource.UNKNOWN) {
         return;

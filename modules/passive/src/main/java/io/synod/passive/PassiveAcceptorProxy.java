@@ -263,7 +263,8 @@ public final class PassiveAcceptorProxy {
   /**
    * The first values of the request, as many as the store can hold. After an interruption the
    * proposer also repeats values that were decided without this acceptor meanwhile, and all of them
-   * together may be too many. It sends the others again.
+   * together may be too many. It sends the others again. A change of members uses the space that
+   * the store reserves for it, because only such a change may be able to empty the store.
    */
   private Optional<Accept> fitting(Accept request) {
     int count = 0;
@@ -272,7 +273,7 @@ public final class PassiveAcceptorProxy {
       boolean voted = !durableAtAll.before(instance)
           || acceptor.voteIn(request.ballot(), instance) != null;
       long size = voted ? 0 : value.size() + VOTE_OVERHEAD;
-      if (size > room) {
+      if (size > room && value.kind() != Value.Kind.RECONFIGURE) {
         break;
       }
       room -= size;

@@ -29,6 +29,7 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Phase1c;
+import io.synod.api.model.Reconfigure;
 import io.synod.api.model.Role;
 import io.synod.api.model.Value;
 import io.synod.api.model.Vote;
@@ -325,6 +326,18 @@ class PassiveAcceptorProxyTest {
     one.passiveAcceptorProxy.room(500);
     assertThat(one.asks(new Accept(B1, InstanceId.FIRST, values, InstanceId.NONE)))
         .containsExactly(new Accepted(B1, DISK, InstanceId.of(2)));
+  }
+
+  @Test
+  void aFullStoreStillVotesForAChangeOfMembers() {
+    one.asks(prepare(B1));
+    one.asks(startBallot(B1, Era.ZERO, 1));
+    one.passiveAcceptorProxy.room(0);
+    Value change = new Reconfigure(
+        Era.ZERO, new Configuration(List.of(Member.founding("n1", "n1:1")), "majority")).encode();
+    List<Value> values = List.of(change, Value.of(new byte[1]));
+    assertThat(one.asks(new Accept(B1, InstanceId.FIRST, values, InstanceId.NONE)))
+        .containsExactly(new Accepted(B1, DISK, InstanceId.FIRST));
   }
 
   @Test
