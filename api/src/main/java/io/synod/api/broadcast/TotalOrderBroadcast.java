@@ -180,10 +180,10 @@ public interface TotalOrderBroadcast {
     long write(boolean first);
 
     /**
-     * Whether the time of the first entry may be far behind the clock of an earlier leader. Then
-     * undecided entries of that leader must never be chosen after it, because time would jump.
+     * Asked before the first entry is written: whether the time could jump between that entry and
+     * an undecided entry of an earlier leader. Then such instances must be decided first.
      */
-    default boolean isBehind() {
+    default boolean couldJump() {
       return false;
     }
   }

@@ -105,16 +105,17 @@ final class BatchProposer {
     // The log time continues from the time in the entries of earlier leaders.
     boolean may =
         leading() && (proposing || idle && learner.delivered().equals(learner.decided()));
+    if (wanted && may && !proposing && skipped <= window && (skipped > 0 || time.couldJump())) {
+      skipInstancesOfEarlierLeaders();
+      return;
+    }
     while (wanted && may && consensus.inFlight() < window) {
       long room = room() - INSTANCE_OVERHEAD - Batch.HEADER;
       long now = room < queue.firstBytes() ? TimeSource.UNKNOWN : time.write(!proposing);
       if (now == TimeSource.UNKNOWN) {
         return;
       }
-      if (!proposing && skipped <= window && (skipped > 0 || time.isBehind())) {
-        skipInstancesOfEarlierLeaders();
-        return;
-      } else if (!proposing) {
+      if (!proposing) {
         proposing = true;
         firstProposed = learner.decided().next(); // nothing else is in flight
       }
@@ -129,8 +130,8 @@ final class BatchProposer {
 
   /**
    * An earlier leader may have proposed a window of batches and a change of members that phase 1
-   * has not found. A later leader could still find them, and choose them after this leader's
-   * entries. That is impossible once SKIP is chosen in their instances.
+   * has not found. A later phase 1 could still find them, and choose them next to this leader's
+   * entries. That is impossible once their instances are decided.
    */
   private void skipInstancesOfEarlierLeaders() {
     while (skipped <= window && consensus.inFlight() < window && room() > INSTANCE_OVERHEAD) {

@@ -116,7 +116,7 @@ class PipelinedBroadcastTest {
       }
 
       @Override
-      public boolean isBehind() {
+      public boolean couldJump() {
         return true;
       }
     });

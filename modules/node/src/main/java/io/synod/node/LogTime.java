@@ -8,6 +8,7 @@ import io.synod.api.message.ReplicationMessage;
 import io.synod.api.message.ReplicationMessage.RequestTime;
 import io.synod.api.message.ReplicationMessage.TimeReply;
 import io.synod.api.model.Configuration;
+import io.synod.api.model.ConsensusMode;
 import io.synod.api.model.Era;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Value;
@@ -275,32 +276,45 @@ final class LogTime implements TotalOrderBroadcast.TimeSource {
   @Override
   public long write(boolean first) {
     long now = now();
+    // With passive acceptors another node can lead without hearing this one, and its time may be
+    // behind. Its entries may replace the undecided ones of this node, while a later entry of this
+    // node is still chosen after them. So that entry must be close to the decided time.
+    boolean known = knowsTime(first, now)
+        && !(isFarAhead(now) && layers.consensus().inFlight() > 0 && !active().passive().isEmpty());
+    return known ? clock.write(now) : UNKNOWN;
+  }
+
+  private boolean knowsTime(boolean first, long now) {
     if (first) {
       readNewestEntry(now);
       replies.values().forEach(answer -> useQuickReply(answer, now));
     }
-    boolean known = clock.running() ? !first || hasAsked(now) : resume(now);
-    return known && !couldJump(now) ? clock.write(now) : UNKNOWN;
+    return clock.running() ? !first || hasAsked(now) : resume(now);
+  }
+
+  /**
+   * If this node has lost time, entries of an earlier leader must not follow its own. In the mode
+   * classic they may also precede its own, because each round reads again. That leader may have
+   * lost time, but its entries are not older than the decided ones.
+   */
+  @Override
+  public boolean couldJump() {
+    long now = now();
+    boolean readsAgain = active().mode().equals(Optional.of(ConsensusMode.CLASSIC));
+    return knowsTime(true, now)
+        && (isBehind(now) || readsAgain && deliveredMillis.getAsLong() != 0 && isFarAhead(now));
   }
 
   /** Time is lost if no node that answers knows the age of the newest entry. */
-  @Override
-  public boolean isBehind() {
-    long now = now();
+  private boolean isBehind(long now) {
     long limit = clock.read(now) + LOST_MILLIS;
     return furthestMillis > limit - now / MILLI || replies.values().stream()
         .filter(t -> t.time().ageNanos() >= 0).anyMatch(t ->
             t.time().entryMillis() + (t.time().ageNanos() + now - t.atNanos()) / MILLI > limit);
   }
 
-  /**
-   * With passive acceptors another node can lead without hearing this one, and its time may be
-   * behind. Its entries may replace the undecided ones of this node, while a later entry of this
-   * node is still chosen after them. So that entry must be close to the decided time.
-   */
-  private boolean couldJump(long now) {
-    return clock.read(now) - deliveredMillis.getAsLong() > UNDECIDED_MILLIS
-        && layers.consensus().inFlight() > 0 && !active().passive().isEmpty();
+  private boolean isFarAhead(long now) {
+    return clock.read(now) - deliveredMillis.getAsLong() > UNDECIDED_MILLIS;
   }
 
   /** A new leader may have learned the newest entry late, so others may know a greater age. */

@@ -13,6 +13,7 @@ import io.synod.api.broadcast.TotalOrderBroadcast.TimeSource;
 import io.synod.api.message.ReplicationMessage.RequestTime;
 import io.synod.api.message.ReplicationMessage.TimeReply;
 import io.synod.api.model.Configuration;
+import io.synod.api.model.ConsensusMode;
 import io.synod.api.model.Era;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
@@ -24,6 +25,8 @@ import io.synod.api.storage.DurableRecord.ClockOffset;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** How log time continues after a restart, and how clocks affect it later. */
 class LogTimeTest {
@@ -166,6 +169,17 @@ class LogTimeTest {
     time.endOfTurn();
     harness.advance(60_000);
     assertThat(time.write(true)).isEqualTo(LAST + 2 * HOUR + 60_000);
+  }
+
+  /** The read of its first round may find an entry of a leader that had lost time. */
+  @ParameterizedTest
+  @CsvSource({"CLASSIC, 600, true", "CLASSIC, 400, false", "FAST, 600, false"})
+  void theTimeCouldJumpIfEachRoundReadsAgain(ConsensusMode mode, long age, boolean couldJump) {
+    time = of(LayerHarness.THREE.mode(mode));
+    leads();
+    assertThat(time.couldJump()).as("the time is not known yet").isFalse();
+    reply(N2, now(), age * LogClock.MILLI, 0);
+    assertThat(time.couldJump()).isEqualTo(couldJump);
   }
 
   @Test
