@@ -77,8 +77,10 @@ final class QuorumPhase {
     part(connected, others);
     configuration.passive().forEach(
         disk -> passives.away(disk.id(), !connected.contains(disk.id())));
+    List<SimulatedNode> unconfirmable = unconfirmable(configuration, connected);
+    long starts = starts(unconfirmable);
     simulator.runUntil(simulator.now() + NOTICED + passives.timeLimit());
-    if (!decides(connected) && counts(configuration)) {
+    if (!decides(connected) && counts(configuration) && starts(unconfirmable) == starts) {
       simulator.violated(new Violation(
           "ProgressWithQuorum",
           connected + keptLeader.map(id -> " with the leader " + id).orElse("")
@@ -97,6 +99,24 @@ final class QuorumPhase {
    */
   private boolean counts(Configuration configuration) {
     return !reconfigurer.changing() && reconfigurer.inForce().equals(configuration);
+  }
+
+  /**
+   * The connected acceptors that could not vote again after a restart, which a broken command from
+   * the time of the faults can still cause. Passive acceptors cannot tell whether a store is an old
+   * copy, so a restarted acceptor waits for processes that are a quorum with it.
+   */
+  private List<SimulatedNode> unconfirmable(Configuration configuration, Set<NodeId> connected) {
+    QuorumSystem quorums = variant.quorums(configuration);
+    Set<NodeId> processes = new TreeSet<>(connected);
+    configuration.passive().forEach(member -> processes.remove(member.id()));
+    return quorums.isReadQuorum(processes) || quorums.isWriteQuorum(processes) ? List.of()
+        : nodes.stream().filter(node -> processes.contains(node.id()))
+            .filter(node -> configuration.acceptors().contains(node.id())).toList();
+  }
+
+  private static long starts(List<SimulatedNode> those) {
+    return those.stream().mapToLong(SimulatedNode::starts).sum();
   }
 
   /** With a master, the disconnected nodes could still change the configuration. */
