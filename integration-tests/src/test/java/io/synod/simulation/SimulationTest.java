@@ -139,6 +139,45 @@ class SimulationTest {
     assertThat(shortRun("crash-stop", 5_000_384).reconfigure(true).run().violations()).isEmpty();
   }
 
+  /** The second read of a classic leader finds an entry of a leader that had lost time. */
+  @Test
+  void anEntryThatALaterReadFindsDoesNotLetTheTimeJump() {
+    assertThat(shortRun("paxos+crash-stop", 5_001_490).reconfigure(true).run().violations())
+        .isEmpty();
+  }
+
+  /** One command in each instance, and a burst of commands that are repeated while they wait. */
+  @Test
+  void repeatedCommandsDoNotKeepTheLeaderBusy() {
+    assertThat(shortRun("paxos", 5_000_140).run().violations()).isEmpty();
+  }
+
+  /** A witness has room for the messages of a batch, but not for its header. */
+  @Test
+  void aFullWitnessDoesNotBlockAChange() {
+    assertThat(shortRun(Variants.WITNESS, 5_000_189).run().violations()).isEmpty();
+  }
+
+  /** The earlier change waits for members that have failed, or its proposal was lost. */
+  @ParameterizedTest
+  @CsvSource({"vertical-paxos, 5001458", "witness, 5001565"})
+  void anEarlierChangeDoesNotKeepSilentAcceptors(String variant, long seed) {
+    assertThat(shortRun(variant, seed).run().violations()).isEmpty();
+  }
+
+  /** All others fail before they have told it that its era is active. */
+  @ParameterizedTest
+  @CsvSource({"vertical-paxos, 5001516, false", "unstable-processes+vertical-paxos, 5001085, true"})
+  void theLastAcceptorLearnsItsEraFromTheMaster(String variant, long seed, boolean reconfigure) {
+    assertThat(shortRun(variant, seed).reconfigure(reconfigure).run().violations()).isEmpty();
+  }
+
+  /** A broken command restarts the only machine that is connected to the witnesses. */
+  @Test
+  void theOraclesAllowThatARestartedMachineWaitsForAnotherOne() {
+    assertThat(shortRun(Variants.WITNESS, 5_001_808).run().violations()).isEmpty();
+  }
+
   /** Before its first 1c, the auxiliary has promised a higher ballot to a member that leaves. */
   @Test
   void aNewAuxiliaryTellsTheLeaderOfAHigherPromise() {

@@ -237,6 +237,41 @@ class PipelinedBroadcastTest {
   }
 
   @Test
+  void theHeaderOfABatchNeedsRoomToo() {
+    PipelinedBroadcast broadcast = leading(Settings.DEFAULTS);
+    long needed = 200 + Batch.encode(0, List.of()).size();
+    AtomicLong room = new AtomicLong(needed - 1);
+    broadcast.limitUndecided(room::get);
+    broadcast.tellTime();
+    broadcast.endOfTurn();
+    assertThat(consensus.proposed()).isEmpty();
+    room.set(needed);
+    broadcast.tellTime();
+    broadcast.endOfTurn();
+    assertThat(consensus.proposed()).hasSize(1);
+  }
+
+  @Test
+  void copiesOfWaitingMessagesDoNotLengthenABacklog() {
+    PipelinedBroadcast broadcast = leading(Settings.DEFAULTS
+        .with(BroadcastSettings.WINDOW, 1).with(BroadcastSettings.BATCH_COUNT, 1));
+    for (int tag : List.of(1, 2, 3, 2, 3, 4)) {
+      assertThat(broadcast.broadcast(message(tag))).isEqualTo(SubmitResult.ACCEPTED);
+    }
+    for (int i = 0; i < 3; i++) {
+      broadcast.endOfTurn();
+      consensus.decideNext();
+    }
+    broadcast.broadcast(message(2)); // it does not wait any more, so this may be needed
+    for (int i = 0; i < 2; i++) {
+      broadcast.endOfTurn();
+      consensus.decideNext();
+    }
+    assertThat(consensus.proposed())
+        .containsExactly(value(1), value(2), value(3), value(4), value(2));
+  }
+
+  @Test
   void theWindowContainsSeveralFullBatches() {
     long two = 2L * Batch.sizeOf(1);
     PipelinedBroadcast broadcast =
