@@ -26,6 +26,7 @@ final class RemoteRequest implements ReconfigurationCoordinator.Request {
   private final ReconfigurationCoordinator coordinator;
   private final NodeId asker;
   private final long number;
+  private final long begunAt;
   private Optional<ChangeOutcome> outcome = Optional.empty();
   private long askedAt;
   /** The time of the last request that a quorum has answered; null before the first one. */
@@ -42,7 +43,8 @@ final class RemoteRequest implements ReconfigurationCoordinator.Request {
     this.coordinator = coordinator;
     this.asker = asker;
     this.number = number;
-    this.askedAt = context.clock().nanos();
+    this.begunAt = context.clock().nanos();
+    this.askedAt = begunAt;
     this.readyAt = askedAt - ASK_NANOS;
   }
 
@@ -52,7 +54,9 @@ final class RemoteRequest implements ReconfigurationCoordinator.Request {
     if (layers.configurations().decidedByLog()) {
       confirm(now);
       if (confirmedAt == null || now - confirmedAt > SILENT_NANOS) {
-        return "no quorum of the acceptors answers the leader " + context.self();
+        return now - begunAt < CONFIRM_NANOS
+            ? "asking the acceptors whether " + context.self() + " still leads"
+            : "no quorum of the acceptors answers the leader " + context.self();
       }
     }
     return now - askedAt <= SILENT_NANOS ? ""

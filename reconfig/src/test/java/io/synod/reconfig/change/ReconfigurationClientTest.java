@@ -254,6 +254,15 @@ class ReconfigurationClientTest {
   }
 
   @Test
+  void aQuorumIsNotReportedAsMissingBeforeItCouldAnswer() {
+    leading();
+    server.onRequest(N2, REMOVE_N3);
+    assertThat(harness.takeSent()).map(LayerHarness.Sent::message).contains(
+        new ReconfigurationProgress(
+            REMOVE_N3.number(), "asking the acceptors whether n1 still leads", Optional.empty()));
+  }
+
+  @Test
   void aLeaderWithoutAQuorumRefusesWithinSeconds() {
     leading();
     askAgainAndAgain(3_200);
