@@ -17,6 +17,7 @@ import io.synod.api.model.Value;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
 import io.synod.testkit.simulator.Variants;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -179,10 +180,10 @@ public abstract class BroadcastContract {
     LayerTestCluster<BroadcastNode> world = led();
     BroadcastNode n1 = world.node(N1);
     world.lose(sent -> sent.remote() && sent.message() instanceof Accept);
-    byte[] large = new byte[1 << 16];
     SubmitResult answer = SubmitResult.ACCEPTED;
     for (int i = 0; i < 1 << 20 && answer == SubmitResult.ACCEPTED; i++) {
-      answer = n1.broadcast().broadcast(large);
+      // Different messages, because the copy of a waiting message needs no space.
+      answer = n1.broadcast().broadcast(ByteBuffer.allocate(1 << 16).putInt(i).array());
       n1.endOfTurn();
     }
     assertThat(answer).isEqualTo(SubmitResult.OVERLOADED);
