@@ -146,6 +146,12 @@ class SimulationTest {
         .isEmpty();
   }
 
+  /** A leader has lost time, and all nodes stop while they deliver its first entry. */
+  @Test
+  void lostTimeDoesNotComeBackWithARestart() {
+    assertThat(shortRun("paxos+unstable-processes", 5_000_019).run().violations()).isEmpty();
+  }
+
   /** One command in each instance, and a burst of commands that are repeated while they wait. */
   @Test
   void repeatedCommandsDoNotKeepTheLeaderBusy() {

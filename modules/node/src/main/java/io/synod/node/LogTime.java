@@ -230,11 +230,23 @@ final class LogTime implements TotalOrderBroadcast.TimeSource {
 
   /** The age of an entry counts from the moment when this node voted for it or learned it. */
   private void readNewestEntry(long now) {
-    Value newest = layers.acceptor().newest();
-    long millis = newest != null && newest.kind() == Value.Kind.BATCH
-        ? Batch.timeMillis(newest) : deliveredMillis.getAsLong();
+    long millis = newestMillis();
     clock.onEntry(millis, now, clock.knows(millis)
         ? OptionalLong.empty() : reportedAge(millis, now));
+  }
+
+  private long newestMillis() {
+    Value newest = layers.acceptor().newest();
+    return newest != null && newest.kind() == Value.Kind.BATCH
+        ? Batch.timeMillis(newest) : deliveredMillis.getAsLong();
+  }
+
+  /**
+   * While a decided entry waits for the disk, it may be neither a vote nor delivered. The clock
+   * must not go back to the entry before it, whose writer may have had another time.
+   */
+  private boolean awaitsDelivery() {
+    return layers.broadcast().delivered().before(layers.broadcast().decided());
   }
 
   /** Nodes that had the entry earlier may have reported its age. */
@@ -253,7 +265,7 @@ final class LogTime implements TotalOrderBroadcast.TimeSource {
     long delivered = deliveredMillis.getAsLong();
     if (layers.broadcast().leading() && delivered <= clock.entryMillis()) {
       clock.decided(delivered);
-    } else {
+    } else if (!awaitsDelivery() || newestMillis() > clock.entryMillis()) {
       readNewestEntry(now);
     }
     if (clock.running()) {

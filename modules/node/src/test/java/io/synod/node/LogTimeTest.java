@@ -51,14 +51,18 @@ class LogTimeTest {
 
   /** As if this node led. */
   private LogTime leading() {
-    ProtocolStack layers = RealLayers.layers(
-        harness.context(Settings.DEFAULTS), true, new ListMachine(), new FakeSnapshots());
     FakeBroadcast leads = new FakeBroadcast();
     leads.leading(true);
+    return with(leads);
+  }
+
+  private LogTime with(FakeBroadcast broadcast) {
+    ProtocolStack layers = RealLayers.layers(
+        harness.context(Settings.DEFAULTS), true, new ListMachine(), new FakeSnapshots());
     return new LogTime(
         layers.context(), new ProtocolStack(
             layers.context(), true, true, layers.quorums(), layers.configurations(),
-            layers.acceptor(), layers.register(), layers.consensus(), layers.election(), leads,
+            layers.acceptor(), layers.register(), layers.consensus(), layers.election(), broadcast,
             layers.machine(), layers.snapshots()),
         () -> applied);
   }
@@ -169,6 +173,22 @@ class LogTimeTest {
     time.endOfTurn();
     harness.advance(60_000);
     assertThat(time.write(true)).isEqualTo(LAST + 2 * HOUR + 60_000);
+  }
+
+  /** Otherwise it would store the offset of an older entry, and use it after a restart. */
+  @Test
+  void theClockKeepsAnEntryThatWaitsForItsDelivery() {
+    FakeBroadcast broadcast = new FakeBroadcast();
+    time = with(broadcast);
+    time.start();
+    broadcast.decided(7);
+    broadcast.undelivered(1);
+    applied = LAST - 50; // all that is left when the vote for the newest entry is deleted
+    time.endOfTurn();
+    harness.takeSent();
+    time.onRequest(N2, new RequestTime(77));
+    assertThat(harness.takeSent()).extracting(sent -> ((TimeReply) sent.message()).entryMillis())
+        .containsExactly(LAST);
   }
 
   /** The read of its first round may find an entry of a leader that had lost time. */

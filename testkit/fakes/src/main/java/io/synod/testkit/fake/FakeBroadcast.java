@@ -37,6 +37,7 @@ public final class FakeBroadcast implements TotalOrderBroadcast {
   private final List<NodeId> reportedTo = new ArrayList<>();
   private final List<String> decisionsHeard = new ArrayList<>();
   private int reports;
+  private int undelivered;
   private boolean leading;
   private int room = Integer.MAX_VALUE;
   private long leaseIndex = -1;
@@ -222,7 +223,12 @@ public final class FakeBroadcast implements TotalOrderBroadcast {
 
   @Override
   public InstanceId delivered() {
-    throw notHere();
+    return decided.plus(-undelivered);
+  }
+
+  /** So many of the decided instances wait for their delivery. */
+  public void undelivered(int count) {
+    undelivered = count;
   }
 
   @Override
