@@ -1,7 +1,6 @@
 package io.synod.broadcast;
 
 import io.synod.api.broadcast.Batch;
-import io.synod.api.broadcast.TotalOrderBroadcast.SubmitResult;
 import io.synod.api.broadcast.TotalOrderBroadcast.TimeSource;
 import io.synod.api.consensus.RoundBasedConsensus;
 import io.synod.api.consensus.RoundBasedConsensus.Status;
@@ -50,15 +49,6 @@ final class BatchProposer {
 
   void limitUndecided(LongSupplier bytes) {
     undecidedLimit = bytes;
-  }
-
-  /**
-   * Senders repeat a message that waits for long. If the copies waited too, the queue would get
-   * slower with each repetition. While it is short, looking for copies is not worth the time.
-   */
-  SubmitResult add(byte[] message) {
-    boolean backlog = queue.fills((long) window * batchCount, window * batchBytes);
-    return backlog ? queue.addOnce(message) : queue.add(message);
   }
 
   /** The log time must be proposed soon, also if no message waits. */

@@ -51,6 +51,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
   private final LocalAcceptor acceptor;
   private final ConfigurationSource configurations;
   private final ProgressTracker tracker;
+  private final ProposalQueue queue;
   private final BatchProposer proposer;
   private final Learner learner;
   private final PrepareRetry prepareRetry;
@@ -76,8 +77,11 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
     this.configurations = configurations;
     this.awaitedUntil = context.clock().nanos();
     this.tracker = new ProgressTracker(context, configurations);
-    ProposalQueue queue = new ProposalQueue(
-        settings.get(BroadcastSettings.QUEUE_BYTES), settings.get(BroadcastSettings.QUEUE_COUNT));
+    long window = settings.get(BroadcastSettings.WINDOW);
+    this.queue = new ProposalQueue(
+        settings.get(BroadcastSettings.QUEUE_BYTES), settings.get(BroadcastSettings.QUEUE_COUNT),
+        window * settings.get(BroadcastSettings.BATCH_COUNT),
+        window * settings.get(BroadcastSettings.BATCH_BYTES));
     this.learner = new Learner(context, acceptor, configurations, event -> events.accept(event));
     this.proposer = new BatchProposer(context, consensus, learner, queue);
     this.prepareRetry = new PrepareRetry(context, consensus, learner::decided);
@@ -196,7 +200,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
 
   @Override
   public SubmitResult broadcast(byte[] message) {
-    return leading() ? proposer.add(message) : SubmitResult.NOT_LEADER;
+    return leading() ? queue.add(message) : SubmitResult.NOT_LEADER;
   }
 
   @Override

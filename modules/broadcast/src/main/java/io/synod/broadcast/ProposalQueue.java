@@ -12,39 +12,43 @@ import java.util.TreeSet;
 /** Messages that are accepted and not proposed yet; their number and total size are limited. */
 final class ProposalQueue {
   private final ArrayDeque<byte[]> messages = new ArrayDeque<>();
-  /** The waiting messages that were added by {@link #addOnce}. */
+  /** The waiting messages that arrived when a whole window of batches was already waiting. */
   private final TreeSet<byte[]> backlog = new TreeSet<>(Arrays::compare);
   private final long maxBytes;
   private final int maxCount;
+  private final long windowCount;
+  private final long windowBytes;
   private long bytes;
   /** The size that all of them would take in one batch. */
   private long batched;
 
-  ProposalQueue(long maxBytes, int maxCount) {
+  /** {@code windowCount} and {@code windowBytes} fill all instances that may be in progress. */
+  ProposalQueue(long maxBytes, int maxCount, long windowCount, long windowBytes) {
     this.maxBytes = maxBytes;
     this.maxCount = maxCount;
+    this.windowCount = windowCount;
+    this.windowBytes = windowBytes;
   }
 
+  /**
+   * Senders repeat a message that waits for long. If the copies waited too, the queue would get
+   * slower with each repetition. While it is short, looking for copies is not worth the time.
+   */
   SubmitResult add(byte[] message) {
+    boolean isLong = fills(windowCount, windowBytes);
+    if (isLong && backlog.contains(message)) {
+      return SubmitResult.ACCEPTED;
+    }
     if (messages.size() >= maxCount || bytes + message.length > maxBytes && bytes > 0) {
       return SubmitResult.OVERLOADED;
+    }
+    if (isLong) {
+      backlog.add(message);
     }
     messages.add(message);
     bytes += message.length;
     batched += Batch.sizeOf(message.length);
     return SubmitResult.ACCEPTED;
-  }
-
-  /** As {@link #add}, but drops the copy of a waiting message that was added in this way. */
-  SubmitResult addOnce(byte[] message) {
-    if (backlog.contains(message)) {
-      return SubmitResult.ACCEPTED;
-    }
-    SubmitResult result = add(message);
-    if (result == SubmitResult.ACCEPTED) {
-      backlog.add(message);
-    }
-    return result;
   }
 
   boolean isEmpty() {

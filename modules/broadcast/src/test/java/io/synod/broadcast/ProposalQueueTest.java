@@ -25,7 +25,7 @@ class ProposalQueueTest {
 
   @Test
   void aQueueWithTooManyMessagesRefusesMore() {
-    ProposalQueue queue = new ProposalQueue(1000, 2);
+    ProposalQueue queue = new ProposalQueue(1000, 2, 100, 1000);
     assertThat(queue.add(message(1, 1))).isEqualTo(SubmitResult.ACCEPTED);
     assertThat(queue.add(message(2, 1))).isEqualTo(SubmitResult.ACCEPTED);
     assertThat(queue.add(message(3, 1))).isEqualTo(SubmitResult.OVERLOADED);
@@ -35,7 +35,7 @@ class ProposalQueueTest {
 
   @Test
   void aQueueWithTooManyBytesRefusesMore() {
-    ProposalQueue queue = new ProposalQueue(10, 100);
+    ProposalQueue queue = new ProposalQueue(10, 100, 100, 1000);
     assertThat(queue.add(message(1, 20))).isEqualTo(SubmitResult.ACCEPTED);
     assertThat(queue.add(message(2, 1))).isEqualTo(SubmitResult.OVERLOADED);
     queue.takeBatch(0, 100, 1000);
@@ -46,7 +46,7 @@ class ProposalQueueTest {
 
   @Test
   void aBatchContainsAtLeastOneMessage() {
-    ProposalQueue queue = new ProposalQueue(1000, 100);
+    ProposalQueue queue = new ProposalQueue(1000, 100, 100, 1000);
     for (int i = 1; i <= 4; i++) {
       queue.add(message(i, 6));
     }
@@ -60,14 +60,14 @@ class ProposalQueueTest {
 
   @Test
   void aBatchCarriesTheTime() {
-    ProposalQueue queue = new ProposalQueue(1000, 100);
+    ProposalQueue queue = new ProposalQueue(1000, 100, 100, 1000);
     queue.add(message(1, 1));
     assertThat(Batch.timeMillis(queue.takeBatch(77, 100, 1000))).isEqualTo(77);
   }
 
   @Test
   void aClearedQueueAcceptsMessagesAgain() {
-    ProposalQueue queue = new ProposalQueue(10, 100);
+    ProposalQueue queue = new ProposalQueue(10, 100, 100, 1000);
     queue.add(message(1, 10));
     queue.clear();
     assertThat(queue.isEmpty()).isTrue();
