@@ -109,7 +109,6 @@ class CostOfACommandTest {
     assertThat(bytes).as("bytes a command, of %s", PAYLOAD).isLessThan(3 * PAYLOAD + 3 * 700);
   }
 
-  /** The counter has what is written to the three journals, and not what is sent to sockets. */
   @Test
   void aCommandIsWrittenOnceToEachJournal() {
     assumeTrue(Files.exists(Path.of("/proc/self/io")), "only Linux counts what is written");
@@ -118,7 +117,7 @@ class CostOfACommandTest {
   }
 
   private static long written() {
-    return number(Path.of("/proc/self/io"), "wchar: (\\d+)");
+    return sum("synod-journal", "io", "wchar: (\\d+)");
   }
 
   @Test
@@ -136,12 +135,15 @@ class CostOfACommandTest {
         .isLessThan(0.1);
   }
 
-  /** Of the threads whose names begin with this pattern. */
   private static long switches(String names) {
+    return sum(names, "status", "\nvoluntary_ctxt_switches:\\s+(\\d+)");
+  }
+
+  /** Adds a counter of the threads whose names begin with the pattern {@code names}. */
+  private static long sum(String names, String file, String counter) {
     try (Stream<Path> tasks = Files.list(Path.of("/proc/self/task"))) {
-      return tasks.map(task -> task.resolve("status"))
-          .filter(status -> text(status).matches("(?s)Name:\\s*" + names + ".*"))
-          .mapToLong(task -> number(task, "\nvoluntary_ctxt_switches:\\s+(\\d+)")).sum();
+      return tasks.filter(task -> text(task.resolve("comm")).matches("(?s)" + names + ".*"))
+          .mapToLong(task -> number(task.resolve(file), counter)).sum();
     } catch (IOException e) {
       throw new AssertionError(e);
     }
