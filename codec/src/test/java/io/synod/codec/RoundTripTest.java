@@ -63,7 +63,8 @@ class RoundTripTest {
 
     List<ByteBuffer> parts = codec.encodeRecordInParts(record);
 
-    assertThat(parts).filteredOn(part -> part.array() == large).hasSize(2);
+    assertThat(parts).filteredOn(part -> part.arrayOffset() == 0 && part.array() == large)
+        .hasSize(2);
     ByteBuffer joined = ByteBuffer.allocate(whole.remaining());
     parts.forEach(joined::put);
     assertThat(joined.flip()).isEqualTo(whole);

@@ -239,7 +239,7 @@ class PipelinedBroadcastTest {
   @Test
   void theHeaderOfABatchNeedsRoomToo() {
     PipelinedBroadcast broadcast = leading(Settings.DEFAULTS);
-    long needed = 200 + Batch.encode(0, List.of()).size();
+    long needed = 200L + Batch.encode(0, List.of()).size();
     AtomicLong room = new AtomicLong(needed - 1);
     broadcast.limitUndecided(room::get);
     broadcast.tellTime();
