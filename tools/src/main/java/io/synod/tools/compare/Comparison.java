@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,8 +75,9 @@ public final class Comparison {
   /** Measures each system under each load, in this number of rounds. */
   public void run(List<Load> loads, int rounds, Progress progress)
       throws IOException, InterruptedException {
+    List<String> order = new ArrayList<>(classPaths.keySet());
     for (int round = 1; round <= rounds; round++) {
-      for (String system : classPaths.keySet()) {
+      for (String system : order) {
         progress.show("round " + round + " of " + rounds + ": " + system);
         List<JsonNode> lines = measure(system, loads);
         for (int i = 0; i < loads.size(); i++) {
@@ -83,6 +85,7 @@ public final class Comparison {
               .computeIfAbsent(system, s -> new ArrayList<>()).add(Sample.of(lines.get(i)));
         }
       }
+      Collections.reverse(order); // no system always follows the same one
     }
   }
 
@@ -94,8 +97,8 @@ public final class Comparison {
     Process process = new ProcessBuilder(command(system, loads, files))
         .redirectErrorStream(true).redirectOutput(output.toFile()).start();
     try {
-      boolean ended =
-          process.waitFor((long) loads.size() * seconds + TIMEOUT_SECONDS, TimeUnit.SECONDS);
+      long measuring = loads.size() * (seconds + 1L) * OneSystem.ATTEMPTS;
+      boolean ended = process.waitFor(measuring + TIMEOUT_SECONDS, TimeUnit.SECONDS);
       List<String> lines = Files.readAllLines(output, StandardCharsets.UTF_8);
       List<JsonNode> results = new ArrayList<>();
       for (String line : lines) {

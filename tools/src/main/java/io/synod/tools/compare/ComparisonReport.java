@@ -26,18 +26,22 @@ public record ComparisonReport(Map<Load, Map<String, Sample>> medians) {
    * system.
    */
   public void print(PrintWriter out) {
-    Table table = new Table("load", "system", "commands/s", "p50 µs", "p99 µs", "cpu µs", "failed");
+    Table table = new Table(
+        "load", "system", "commands/s", "p50 µs", "p99 µs", "cpu µs", "stolen %", "failed");
     Table best = new Table(
         "load", "throughput, × the best other", "p99, × the best other", "cpu, × the best other");
     medians.forEach((load, systems) -> {
       systems.forEach((system, sample) -> table.row(load, system, whole(sample.throughput()),
-          whole(sample.p50()), whole(sample.p99()), tenths(sample.cpu()), sample.failed()));
+          whole(sample.p50()), whole(sample.p99()), tenths(sample.cpu()),
+          tenths(sample.stolenPercent()), sample.failed()));
       if (systems.size() > 1) {
         best.row(load, ratio(systems, Sample::throughput, true),
             ratio(systems, Sample::p99, false), ratio(systems, Sample::cpu, false));
       }
     });
     table.print(out);
+    out.println("stolen: time that the host gave to other virtual machines; above 3 %, repeat the"
+        + " run later");
     out.println();
     best.print(out);
   }
@@ -73,6 +77,7 @@ public record ComparisonReport(Map<Load, Map<String, Sample>> medians) {
       fields.put("p99Micros", sample.p99());
       fields.put("p999Micros", sample.p999());
       fields.put("cpuMicrosPerCommand", sample.cpu());
+      fields.put("stolenPercent", sample.stolenPercent());
       fields.put("failed", sample.failed());
       all.add(fields);
     }));

@@ -23,6 +23,9 @@ public final class OneSystem {
   private static final long WARM_UP_MILLIS = 18_000;
   private static final long SETTLE_MILLIS = 1_000;
   private static final int APPLY_SECONDS = 60;
+  /** A measurement is repeated if the host has taken more of the processors' time. */
+  private static final double MAX_STOLEN_PERCENT = 3;
+  static final int ATTEMPTS = 3;
 
   private final ComparedSystem system;
   private final int nodes;
@@ -47,7 +50,7 @@ public final class OneSystem {
         one.run(load, WARM_UP_MILLIS / loads.size());
       }
       for (Load load : loads) {
-        ClosedLoop.Stretch measured = one.run(load, millis);
+        Attempt measured = one.measure(load, millis);
         one.awaitEqual();
         line(load, measured).print(out);
       }
@@ -62,18 +65,33 @@ public final class OneSystem {
         .filter(offer -> offer.name().equals(name)).findFirst().orElseThrow();
   }
 
-  private ClosedLoop.Stretch run(Load load, long millis) throws InterruptedException {
+  private record Attempt(ClosedLoop.Stretch stretch, double stolenPercent) {}
+
+  /** The least disturbed attempt, whatever its result is. */
+  private Attempt measure(Load load, long millis) throws InterruptedException {
+    Attempt best = run(load, millis);
+    for (int i = 1; i < ATTEMPTS && best.stolenPercent > MAX_STOLEN_PERCENT; i++) {
+      Attempt next = run(load, millis);
+      best = next.stolenPercent < best.stolenPercent ? next : best;
+    }
+    return best;
+  }
+
+  private Attempt run(Load load, long millis) throws InterruptedException {
     ClosedLoop loop =
         new ClosedLoop(system::submit, load.outstanding(), load.payload(), later);
     loop.begin();
     answered += loop.measure(SETTLE_MILLIS).nanos().getTotalCount();
+    StolenTime before = StolenTime.now();
     ClosedLoop.Stretch measured = loop.measure(millis);
+    double stolen = StolenTime.now().percentSince(before);
     answered += measured.nanos().getTotalCount();
     loop.end();
-    return measured;
+    return new Attempt(measured, stolen);
   }
 
-  private static JsonLine line(Load load, ClosedLoop.Stretch measured) {
+  private static JsonLine line(Load load, Attempt attempt) {
+    ClosedLoop.Stretch measured = attempt.stretch;
     return new JsonLine()
         .put("load", load.text())
         .put("throughput", measured.throughput())
@@ -81,6 +99,7 @@ public final class OneSystem {
         .put("p99Micros", measured.micros(99))
         .put("p999Micros", measured.micros(99.9))
         .put("cpuMicrosPerCommand", measured.cpuMicrosPerCommand())
+        .put("stolenPercent", attempt.stolenPercent)
         .put("failed", measured.failed());
   }
 
