@@ -79,7 +79,9 @@ class LostStoreTest {
     for (int i = 0; i < KEYS; i++) {
       assertThat(held).containsEntry("key:" + i, value(i));
     }
-    assertThat(cluster.status(VICTIM).path("speaking").asBoolean()).isTrue();
+    // It answers reads at once, but votes only when its peers have recorded its start.
+    await().atMost(ChildProcess.PATIENCE)
+        .until(() -> cluster.status(VICTIM).path("speaking").asBoolean());
   }
 
   private static String value(int i) {
