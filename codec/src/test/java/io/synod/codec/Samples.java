@@ -250,7 +250,7 @@ final class Samples {
   private static Configuration configuration() {
     return new Configuration(
         List.of(
-            Member.founding("n1", "127.0.0.1:7001"), Member.founding("n2", "host.example:7002"),
+            Member.initial("n1", "127.0.0.1:7001"), Member.initial("n2", "host.example:7002"),
             new Member(NodeId.of("d"), STORE, URI.create("disk:///mnt/a"), Role.PASSIVE),
             new Member(NodeId.of("l"), STORE, URI.create("node://[::1]:1"), Role.LEARNER)),
         "majority");

@@ -123,8 +123,8 @@ class StoredBytesFuzzTest {
 
   @Test
   void anyStateOfAMasterIsReadOrRefused() throws Exception {
-    MasterState state = MasterState.founding(new Configuration(
-        List.of(Member.founding("n1", "n1:1"), Member.founding("n2", "n2:1")), "all"));
+    MasterState state = MasterState.initial(new Configuration(
+        List.of(Member.initial("n1", "n1:1"), Member.initial("n2", "n2:1")), "all"));
     new Fuzz(1, List.of(state.encode()))
         .check(5_000, MasterState::decode, IllegalArgumentException.class);
   }

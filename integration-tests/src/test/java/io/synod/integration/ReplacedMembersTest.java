@@ -44,9 +44,9 @@ class ReplacedMembersTest {
     cluster.start(3);
     cluster.start(4);
     cluster.awaitLeader();
-    for (int founder : List.of(0, 1, AWAY)) {
+    for (int initialMember : List.of(0, 1, AWAY)) {
       await().atMost(ChildProcess.PATIENCE)
-          .until(() -> cluster.status(founder).orElseThrow().voting());
+          .until(() -> cluster.status(initialMember).orElseThrow().voting());
     }
     cluster.stop(AWAY);
     change(0, new Change.SetMembers(Stream.of(AWAY, 3, 4).map(cluster::seat).toList()));

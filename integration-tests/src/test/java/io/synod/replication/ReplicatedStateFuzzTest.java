@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 
 /** Snapshots that peers send, and entries that were decided. */
 class ReplicatedStateFuzzTest {
-  private static final KnownConfigurations ERAS = KnownConfigurations.founding(new Configuration(
-      List.of(Member.founding("n1", "h:1"), Member.founding("n2", "h:2")), "majority"));
+  private static final KnownConfigurations ERAS = KnownConfigurations.initial(new Configuration(
+      List.of(Member.initial("n1", "h:1"), Member.initial("n2", "h:2")), "majority"));
 
   private static final class Echo implements StateMachine {
     @Override

@@ -26,9 +26,9 @@ public abstract class AbstractConfigurationSource implements ConfigurationSource
   private List<NodeId> learners;
 
   /** At first, only era 0 is known. */
-  protected AbstractConfigurationSource(Configuration founders) {
-    known.put(Era.ZERO, founders);
-    learners = founders.learners();
+  protected AbstractConfigurationSource(Configuration initial) {
+    known.put(Era.ZERO, initial);
+    learners = initial.learners();
   }
 
   @Override
@@ -69,7 +69,8 @@ public abstract class AbstractConfigurationSource implements ConfigurationSource
       return; // no node can ask for it any more
     }
     Configuration before = known.get(era);
-    if (before == null || era.equals(Era.ZERO) && !sameFounders(before, configuration)) {
+    if (before == null || era.equals(Era.ZERO)
+        && !sameInitialConfiguration(before, configuration)) {
       known.put(era, configuration);
       changed();
     } else {
@@ -83,10 +84,10 @@ public abstract class AbstractConfigurationSource implements ConfigurationSource
    * The members in the file are used only until a 1c shows who founded the cluster. After that,
    * only their addresses in the file may be newer.
    */
-  private static boolean sameFounders(Configuration file, Configuration founders) {
-    return file.acceptors().equals(founders.acceptors()) && file.ids().equals(founders.ids())
-        && file.quorum().equals(founders.quorum())
-        && file.mode().equals(founders.mode().or(file::mode));
+  private static boolean sameInitialConfiguration(Configuration file, Configuration initial) {
+    return file.acceptors().equals(initial.acceptors()) && file.ids().equals(initial.ids())
+        && file.quorum().equals(initial.quorum())
+        && file.mode().equals(initial.mode().or(file::mode));
   }
 
   @Override

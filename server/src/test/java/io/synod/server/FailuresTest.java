@@ -57,8 +57,8 @@ class FailuresTest {
   @Test
   void statusAndPlansSayThatWritesAreOnOneDiskAfterAFailure() throws IOException {
     FakeNode node = new FakeNode();
-    node.members(Member.founding("n1", "127.0.0.1:7371"), Member.founding("n4", "127.0.0.1:7374"),
-        new Member(NodeId.of("witness"), Incarnation.FOUNDING, URI.create(WITNESS),
+    node.members(Member.initial("n1", "127.0.0.1:7371"), Member.initial("n4", "127.0.0.1:7374"),
+        new Member(NodeId.of("witness"), Incarnation.FIRST_STORE, URI.create(WITNESS),
             Role.AUXILIARY));
     try (AdminServer admin = new AdminServer(
         node, new DiskUse(directory), new ServerMetrics(), Settings.DEFAULTS)) {

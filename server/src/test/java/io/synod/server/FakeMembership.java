@@ -31,8 +31,8 @@ public final class FakeMembership implements Membership {
 
   /** The active configuration. */
   public static final Configuration BEFORE = new Configuration(List.of(
-      Member.founding("n1", "127.0.0.1:7371"), Member.founding("n2", "127.0.0.1:7372"),
-      Member.founding("n3", "127.0.0.1:7373")), "majority", Optional.of(ConsensusMode.FAST));
+      Member.initial("n1", "127.0.0.1:7371"), Member.initial("n2", "127.0.0.1:7372"),
+      Member.initial("n3", "127.0.0.1:7373")), "majority", Optional.of(ConsensusMode.FAST));
   private static final Era ERA = new Era(7);
 
   private final List<Asked> asked = Collections.synchronizedList(new ArrayList<>());

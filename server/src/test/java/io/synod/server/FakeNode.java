@@ -58,7 +58,7 @@ public final class FakeNode implements Node {
   private volatile int logFormat = 2;
   private volatile Membership membership = new FakeMembership();
   private volatile Configuration configuration = new Configuration(
-      List.of(Member.founding("n1", "127.0.0.1:7371")), "majority");
+      List.of(Member.initial("n1", "127.0.0.1:7371")), "majority");
   private final AtomicLong time = new AtomicLong(1_000_000);
   private final AtomicLong instance = new AtomicLong();
 
@@ -183,7 +183,7 @@ public final class FakeNode implements Node {
   public CompletionStage<NodeStatus> status() {
     NodeId self = NodeId.of("n1");
     InstanceId at = InstanceId.of(instance.get());
-    return CompletableFuture.completedFuture(new NodeStatus(self, Incarnation.FOUNDING, 1,
+    return CompletableFuture.completedFuture(new NodeStatus(self, Incarnation.FIRST_STORE, 1,
         leaderless ? Optional.empty() : Optional.of(self), !leaderless, true, Ballot.BOTTOM,
         Era.ZERO, configuration, at, at, at.number(), InstanceId.FIRST, InstanceId.NONE,
         Optional.empty(), 0, leaderless ? Optional.of("no leader is known") : Optional.empty(),

@@ -90,7 +90,7 @@ public record Seat(NodeId id, URI acceptor, Role role) {
    * keeps its store.
    */
   Member member(Configuration before) {
-    Incarnation store = before.member(id).map(Member::incarnation).orElse(Incarnation.FOUNDING);
+    Incarnation store = before.member(id).map(Member::incarnation).orElse(Incarnation.FIRST_STORE);
     return new Member(id, store, acceptor, role);
   }
 

@@ -126,11 +126,11 @@ public record Configuration(List<Member> members, String quorum, Optional<Consen
   /**
    * Whether the store {@code incarnation} of {@code id} votes here; quorums count both.
    *
-   * @param founding whether the store is known to be the first under its id
+   * @param firstStore whether the store is known to be the first under its id
    */
-  public boolean votes(NodeId id, Incarnation incarnation, boolean founding) {
+  public boolean votes(NodeId id, Incarnation incarnation, boolean firstStore) {
     return member(id)
-        .filter(m -> m.role().votes() && m.isStore(incarnation, founding)).isPresent();
+        .filter(m -> m.role().votes() && m.isStore(incarnation, firstStore)).isPresent();
   }
 
   /**
@@ -170,7 +170,7 @@ public record Configuration(List<Member> members, String quorum, Optional<Consen
 
   private List<Member> anyStores() {
     return members.stream()
-        .map(m -> new Member(m.id(), Incarnation.FOUNDING, m.acceptor(), m.role())).toList();
+        .map(m -> new Member(m.id(), Incarnation.FIRST_STORE, m.acceptor(), m.role())).toList();
   }
 
   /**

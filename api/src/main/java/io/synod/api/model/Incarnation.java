@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
  */
 public record Incarnation(long number) {
   /** For a member of era 0: the first store under that id. */
-  public static final Incarnation FOUNDING = new Incarnation(0);
+  public static final Incarnation FIRST_STORE = new Incarnation(0);
 
   /**
    * Only in a requested configuration: the store that answers under that id when the change is
@@ -25,7 +25,7 @@ public record Incarnation(long number) {
 
   /** Whether it identifies a store, and is no placeholder. */
   public boolean isStore() {
-    return !equals(FOUNDING) && !equals(PRESENT);
+    return !equals(FIRST_STORE) && !equals(PRESENT);
   }
 
   @Override

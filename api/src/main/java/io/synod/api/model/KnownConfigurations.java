@@ -25,8 +25,8 @@ public record KnownConfigurations(
   }
 
   /** Era 0 only. */
-  public static KnownConfigurations founding(Configuration founders) {
-    return new KnownConfigurations(Era.ZERO, Era.ZERO, Map.of(Era.ZERO, founders));
+  public static KnownConfigurations initial(Configuration initial) {
+    return new KnownConfigurations(Era.ZERO, Era.ZERO, Map.of(Era.ZERO, initial));
   }
 
   /**

@@ -53,15 +53,15 @@ public record Member(NodeId id, Incarnation incarnation, URI acceptor, Role role
   /**
    * Whether {@code store} is the store of this member: the one named, or the first under its id.
    *
-   * @param founding whether {@code store} is known to be the first under its id
+   * @param firstStore whether {@code store} is known to be the first under its id
    */
-  public boolean isStore(Incarnation store, boolean founding) {
-    return incarnation.equals(Incarnation.FOUNDING) ? founding : incarnation.equals(store);
+  public boolean isStore(Incarnation store, boolean firstStore) {
+    return incarnation.equals(Incarnation.FIRST_STORE) ? firstStore : incarnation.equals(store);
   }
 
   /** A process of the configuration file, at {@code host:port}. */
-  public static Member founding(String id, String hostPort) {
+  public static Member initial(String id, String hostPort) {
     URI address = URI.create("node://" + hostPort);
-    return new Member(NodeId.of(id), Incarnation.FOUNDING, address, Role.ACCEPTOR);
+    return new Member(NodeId.of(id), Incarnation.FIRST_STORE, address, Role.ACCEPTOR);
   }
 }

@@ -14,9 +14,9 @@ import java.util.random.RandomGenerator;
  *
  * @param self the node's id
  * @param incarnation the incarnation of its store
- * @param founders the configuration of era 0
+ * @param initialConfiguration the configuration of era 0
  * @param random a generator with a seed, so that a simulation can repeat a run
  */
 public record NodeContext(
-    NodeId self, Incarnation incarnation, Configuration founders, Effects effects, Clock clock,
-    Timers timers, RandomGenerator random, EventLog log, Settings settings) {}
+    NodeId self, Incarnation incarnation, Configuration initialConfiguration, Effects effects,
+    Clock clock, Timers timers, RandomGenerator random, EventLog log, Settings settings) {}

@@ -19,19 +19,19 @@ import org.junit.jupiter.api.Test;
 class EraBytesTest {
   private static final Era ONE = new Era(1);
   private static final Era TWO = new Era(2);
-  private static final Configuration FOUNDERS = new Configuration(
-      List.of(Member.founding("n1", "127.0.0.1:7001"), Member.founding("n2", "host:7002")),
+  private static final Configuration INITIAL = new Configuration(
+      List.of(Member.initial("n1", "127.0.0.1:7001"), Member.initial("n2", "host:7002")),
       "majority");
   private static final Configuration LATER = new Configuration(
       List.of(
-          Member.founding("n2", "host:7002"),
+          Member.initial("n2", "host:7002"),
           new Member(
               NodeId.of("d"), new Incarnation(-7), URI.create("disk:///mnt/a"), Role.PASSIVE),
           new Member(
               NodeId.of("l"), new Incarnation(9), URI.create("node://[::1]:1"), Role.LEARNER)),
       "flexible");
   private static final KnownConfigurations ERAS =
-      new KnownConfigurations(ONE, TWO, Map.of(Era.ZERO, FOUNDERS, ONE, LATER, TWO, FOUNDERS));
+      new KnownConfigurations(ONE, TWO, Map.of(Era.ZERO, INITIAL, ONE, LATER, TWO, INITIAL));
 
   private static byte[] bytes(KnownConfigurations eras) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -52,7 +52,7 @@ class EraBytesTest {
 
   @Test
   void aReconfigureIsReadBackAsItWasWritten() {
-    for (Configuration next : List.of(FOUNDERS, LATER)) {
+    for (Configuration next : List.of(INITIAL, LATER)) {
       Reconfigure change = new Reconfigure(new Era(1L << 40), next);
       Value value = change.encode();
       assertThat(value.kind()).isEqualTo(Value.Kind.RECONFIGURE);
@@ -68,13 +68,13 @@ class EraBytesTest {
       assertThat(Reconfigure.decode(change.encode())).isEqualTo(change);
     }
     KnownConfigurations eras = new KnownConfigurations(
-        ONE, ONE, Map.of(Era.ZERO, FOUNDERS, ONE, LATER.mode(ConsensusMode.CLASSIC)));
+        ONE, ONE, Map.of(Era.ZERO, INITIAL, ONE, LATER.mode(ConsensusMode.CLASSIC)));
     assertThat(eras(bytes(eras))).isEqualTo(eras);
-    assertThat(new Reconfigure(ONE, FOUNDERS).encode().bytes())
+    assertThat(new Reconfigure(ONE, INITIAL).encode().bytes())
         .as("kind and era, then at once the number of members")
         .startsWith(Value.Kind.RECONFIGURE.ordinal(), 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 2);
     byte[] unknown =
-        new Reconfigure(ONE, FOUNDERS.mode(ConsensusMode.FAST)).encode().bytes();
+        new Reconfigure(ONE, INITIAL.mode(ConsensusMode.FAST)).encode().bytes();
     unknown[13] = 9;
     assertThatThrownBy(() -> Reconfigure.decode(Value.of(unknown)))
         .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("mode");
@@ -118,7 +118,7 @@ class EraBytesTest {
 
   @Test
   void invalidCountsAndRolesAreRefused() {
-    byte[] whole = new Reconfigure(ONE, FOUNDERS).encode().bytes();
+    byte[] whole = new Reconfigure(ONE, INITIAL).encode().bytes();
     byte[] crowd = whole.clone();
     crowd[9] = 1; // the highest byte of the number of members
     assertThatThrownBy(() -> Reconfigure.decode(Value.of(crowd)))
@@ -144,7 +144,7 @@ class EraBytesTest {
   void erasAreAlwaysWrittenInOrder() throws IOException {
     assertThat(ERAS.configurations().keySet()).containsExactly(Era.ZERO, ONE, TWO);
     KnownConfigurations other =
-        new KnownConfigurations(ONE, TWO, Map.of(TWO, FOUNDERS, ONE, LATER, Era.ZERO, FOUNDERS));
+        new KnownConfigurations(ONE, TWO, Map.of(TWO, INITIAL, ONE, LATER, Era.ZERO, INITIAL));
     assertThat(bytes(other)).isEqualTo(bytes(ERAS));
   }
 
@@ -180,21 +180,21 @@ class EraBytesTest {
   @Test
   void theLogShowsTheLatestDecidedEraAndThatThePreviousOneIsActive() {
     assertThat(ERAS.asOfLog()).isEqualTo(
-        new KnownConfigurations(ONE, TWO, Map.of(ONE, LATER, TWO, FOUNDERS)));
+        new KnownConfigurations(ONE, TWO, Map.of(ONE, LATER, TWO, INITIAL)));
     assertThat(new KnownConfigurations(TWO, TWO, ERAS.configurations()).asOfLog())
         .as("whatever is known here")
         .isEqualTo(ERAS.asOfLog());
-    assertThat(KnownConfigurations.founding(FOUNDERS).asOfLog())
-        .isEqualTo(KnownConfigurations.founding(FOUNDERS));
+    assertThat(KnownConfigurations.initial(INITIAL).asOfLog())
+        .isEqualTo(KnownConfigurations.initial(INITIAL));
   }
 
   @Test
   void aVoteCountsOnlyForTheConfiguredStore() {
     Incarnation any = new Incarnation(5);
     NodeId n2 = NodeId.of("n2");
-    assertThat(FOUNDERS.votes(n2, any, true)).isTrue();
-    assertThat(FOUNDERS.votes(n2, any, false)).as("not the first").isFalse();
-    assertThat(FOUNDERS.votes(NodeId.of("n3"), any, true)).as("no member").isFalse();
+    assertThat(INITIAL.votes(n2, any, true)).isTrue();
+    assertThat(INITIAL.votes(n2, any, false)).as("not the first").isFalse();
+    assertThat(INITIAL.votes(NodeId.of("n3"), any, true)).as("no member").isFalse();
     NodeId disk = NodeId.of("d");
     assertThat(LATER.votes(disk, new Incarnation(-7), false)).isTrue();
     assertThat(LATER.votes(disk, any, true)).as("another store than the named").isFalse();

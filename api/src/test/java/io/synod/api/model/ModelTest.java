@@ -116,7 +116,7 @@ class ModelTest {
   @Test
   void membersAreSortedById() {
     Configuration written = new Configuration(
-        List.of(Member.founding("n10", "h:1"), Member.founding("n2", "h:2")), "majority");
+        List.of(Member.initial("n10", "h:1"), Member.initial("n2", "h:2")), "majority");
     assertThat(written.ids()).containsExactly(N2, NodeId.of("n10"));
     assertThat(written.member(N2)).map(Member::acceptor)
         .hasValueSatisfying(uri -> assertThat(uri).hasToString("node://h:2"));
@@ -125,13 +125,13 @@ class ModelTest {
 
   @Test
   void aChangeOfMembersKeepsTheMode() {
-    Configuration one = new Configuration(List.of(Member.founding("n1", "h:1")), "majority");
+    Configuration one = new Configuration(List.of(Member.initial("n1", "h:1")), "majority");
     Configuration classic = one.mode(ConsensusMode.CLASSIC);
     assertThat(one.mode()).isEmpty();
     assertThat(classic.mode()).contains(ConsensusMode.CLASSIC);
     assertThat(classic.sameMembers(one)).isFalse();
     assertThat(classic.quorum("all").mode()).isEqualTo(classic.mode());
-    assertThat(classic.members(List.of(Member.founding("n2", "h:2"))).mode())
+    assertThat(classic.members(List.of(Member.initial("n2", "h:2"))).mode())
         .isEqualTo(classic.mode());
     assertThat(ConsensusMode.parse("fast")).isEqualTo(ConsensusMode.FAST);
     assertThatThrownBy(() -> ConsensusMode.parse("slow"))
@@ -140,8 +140,8 @@ class ModelTest {
 
   @Test
   void learnersCountInNoQuorum() {
-    Member one = Member.founding("n1", "h:1");
-    Member learner = new Member(N2, Incarnation.FOUNDING, one.acceptor(), Role.LEARNER);
+    Member one = Member.initial("n1", "h:1");
+    Member learner = new Member(N2, Incarnation.FIRST_STORE, one.acceptor(), Role.LEARNER);
     Configuration both = new Configuration(List.of(learner, one), "majority");
     assertThat(both.ids()).containsExactly(N1, N2);
     assertThat(both.acceptors()).containsExactly(N1);
@@ -151,13 +151,13 @@ class ModelTest {
 
   @Test
   void twoMembersOfOneIdAreRefusedByName() {
-    List<Member> twice = List.of(Member.founding("n1", "h:1"), Member.founding("n1", "h:2"));
+    List<Member> twice = List.of(Member.initial("n1", "h:1"), Member.initial("n1", "h:2"));
     assertThatThrownBy(() -> new Configuration(twice, "majority")).hasMessageContaining("n1");
   }
 
   @Test
   void theWindowOfA1cEndsAfterItsSafeValues() {
-    Configuration one = new Configuration(List.of(Member.founding("n1", "h:1")), "majority");
+    Configuration one = new Configuration(List.of(Member.initial("n1", "h:1")), "majority");
     Ballot ballot = new Ballot(1, N1, 0);
     List<Value> window = List.of(Value.SKIP, Value.SKIP);
     assertThat(new Phase1c(ballot, Era.ZERO, one, InstanceId.of(4), window).windowEnd())

@@ -28,7 +28,7 @@ class PassiveMembersTest {
 
   private static Member at(String address) {
     return new Member(
-        NodeId.of("d9"), Incarnation.FOUNDING, URI.create(address), Role.PASSIVE);
+        NodeId.of("d9"), Incarnation.FIRST_STORE, URI.create(address), Role.PASSIVE);
   }
 
   @ParameterizedTest

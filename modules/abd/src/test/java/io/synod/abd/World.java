@@ -53,7 +53,7 @@ final class World {
   World(int size, Settings settings, Plugins.Quorum quorum, Settings parameters) {
     this.settings = settings;
     this.members = new Configuration(
-        IntStream.rangeClosed(1, size).mapToObj(i -> Member.founding("n" + i, "h:" + i)).toList(),
+        IntStream.rangeClosed(1, size).mapToObj(i -> Member.initial("n" + i, "h:" + i)).toList(),
         quorum.name());
     this.quorums = quorum.create(members, parameters);
     for (NodeId id : members.acceptors()) {
@@ -227,7 +227,7 @@ final class World {
         }
       };
       return new NodeContext(
-          id, Incarnation.FOUNDING, members, this, clock, this::after, new Random(1),
+          id, Incarnation.FIRST_STORE, members, this, clock, this::after, new Random(1),
           EventLog.NONE, settings);
     }
 

@@ -208,7 +208,7 @@ class ErasTest {
   void theBallotOfDecisionsIsInTheCheckpoint() {
     broadcast.recover(new Checkpoint(
         1, true, Map.of(), Ballot.BOTTOM, Optional.empty(), at(1), at(1), Era.ZERO,
-        KnownConfigurations.founding(LayerHarness.THREE), RIVAL, at(0), List.of()));
+        KnownConfigurations.initial(LayerHarness.THREE), RIVAL, at(0), List.of()));
     assertThat(broadcast.highestDecidedBallot()).isEqualTo(RIVAL);
   }
 

@@ -52,7 +52,7 @@ class LearnerTest {
   private static Checkpoint checkpoint(long decided) {
     return new Checkpoint(
         1, true, Map.of(), Ballot.BOTTOM, Optional.empty(), at(decided + 1), at(decided + 1),
-        Era.ZERO, KnownConfigurations.founding(LayerHarness.THREE), Ballot.BOTTOM, at(decided),
+        Era.ZERO, KnownConfigurations.initial(LayerHarness.THREE), Ballot.BOTTOM, at(decided),
         List.of());
   }
 

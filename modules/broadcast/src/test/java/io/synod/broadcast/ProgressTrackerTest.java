@@ -27,8 +27,9 @@ class ProgressTrackerTest {
   private final LayerHarness harness = new LayerHarness();
 
   private static Member member(String id, Role role) {
-    Member founder = Member.founding(id, "h:1");
-    return new Member(founder.id(), founder.incarnation(), founder.acceptor(), role);
+    Member initialMember = Member.initial(id, "h:1");
+    return new Member(initialMember.id(), initialMember.incarnation(), initialMember.acceptor(),
+        role);
   }
 
   private ProgressTracker of(Role self, Role other) {

@@ -12,7 +12,7 @@ import io.synod.api.reconfig.ConfigurationSource;
  * because messages of it may still arrive. An era names one store for each id. So the number of the
  * first era that names this store distinguishes its ballots from those of other stores:
  * <pre>
- * n = 1, 2, 3, …    the first stores of the founders, which era 0 does not name
+ * n = 1, 2, 3, …    the first stores of the initial members, which era 0 does not name
  * n = 1000 r        the same stores, once a ballot with n ≥ 999 was seen
  * n = 1000 r + c    a store that an era names; c is the number of that era, 1 to 999, then 1 again
  * </pre>
@@ -55,7 +55,7 @@ final class BallotGenerator {
     highest = ballot;
   }
 
-  /** Identifies the store; 0 for the first store of a founder. */
+  /** Identifies the store; 0 for the first store of an initial member. */
   private long storeNumber() {
     return configurations.eras().configurations().entrySet().stream()
         .filter(era -> era.getValue().member(self)

@@ -22,14 +22,14 @@ import org.junit.jupiter.api.Test;
 class BallotGeneratorTest {
   private static final NodeId N1 = NodeId.of("n1");
   private static final NodeId N2 = NodeId.of("n2");
-  private static final Configuration FOUNDERS =
-      new Configuration(List.of(Member.founding("n1", "h:1")), "majority");
+  private static final Configuration INITIAL =
+      new Configuration(List.of(Member.initial("n1", "h:1")), "majority");
   private static final Incarnation FIRST = new Incarnation(1);
   private static final Incarnation SECOND = new Incarnation(2);
   private static final Incarnation THIRD = new Incarnation(3);
 
   private final ConfigurationSource configurations =
-      new World(ConsensusMode.FAST, FOUNDERS).node(N1).configurations();
+      new World(ConsensusMode.FAST, INITIAL).node(N1).configurations();
 
   private static Ballot of(long n, NodeId proposer) {
     return new Ballot(n, proposer, 0);
@@ -50,7 +50,7 @@ class BallotGeneratorTest {
   }
 
   @Test
-  void aFounderCounts() {
+  void anInitialMemberCounts() {
     BallotGenerator ballots = ofStore(FIRST);
     assertThat(ballots.next()).isEqualTo(of(1, N1));
     assertThat(above(ballots, of(1, N2))).isEqualTo(of(2, N1));

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class DisklessTranscriptTest {
   private static final NodeId N4 = NodeId.of("n4");
   private static final String QUORUM = "winter:crashes=1";
-  private static final Configuration FOUR = four(Incarnation.FOUNDING);
+  private static final Configuration FOUR = four(Incarnation.FIRST_STORE);
 
   private final World world = new World(ConsensusMode.FAST, FOUR, new Layers(
       AcceptorKind.VOLATILE, new DisklessPlugin(), Layers.MULTI_PAXOS.authority()));
@@ -32,7 +32,7 @@ class DisklessTranscriptTest {
   private final Transcript transcript = new Transcript();
 
   private static Configuration four(Incarnation storeOfLast) {
-    Member last = Member.founding("n4", "h:4");
+    Member last = Member.initial("n4", "h:4");
     return new Configuration(Stream.concat(World.THREE.members().stream(), Stream.of(
         new Member(last.id(), storeOfLast, last.acceptor(), last.role()))).toList(), QUORUM);
   }
@@ -62,7 +62,7 @@ class DisklessTranscriptTest {
     decided();
     world.lose(sent -> sent.to().equals(N4));
     WorldNode back = world.comesBackEmpty(N4);
-    leader.register().storeLost(N4, Incarnation.FOUNDING);
+    leader.register().storeLost(N4, Incarnation.FIRST_STORE);
     world.hold(sent -> sent.from().equals(N3));
     run("n4 is back without memory, R = {n4}: all starts over in the next ballot, and 2 count;"
         + " n4 itself is silent");

@@ -47,7 +47,7 @@ class ProposerEraTest {
   private final RecordingListener listener = new RecordingListener(events, configurations);
 
   private static Configuration members(String id) {
-    return new Configuration(List.of(Member.founding(id, "h:1")), "majority");
+    return new Configuration(List.of(Member.initial(id, "h:1")), "majority");
   }
 
   private static Value change(Era expected, Configuration next) {

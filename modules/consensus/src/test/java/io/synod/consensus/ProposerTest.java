@@ -28,7 +28,7 @@ class ProposerTest {
   private static final NodeId N2 = NodeId.of("n2");
   private static final Ballot FIRST = new Ballot(1, N1, 0);
   private static final Configuration ONE =
-      new Configuration(List.of(Member.founding("n1", "h:1")), "majority");
+      new Configuration(List.of(Member.initial("n1", "h:1")), "majority");
 
   private final LayerEventQueue events = new LayerEventQueue();
   private final FakeRegister register = new FakeRegister(events);

@@ -28,10 +28,10 @@ final class World {
   static final NodeId N3 = NodeId.of("n3");
   static final Configuration THREE = new Configuration(
       List.of(
-          Member.founding("n1", "h:1"), Member.founding("n2", "h:2"), Member.founding("n3", "h:3")),
+          Member.initial("n1", "h:1"), Member.initial("n2", "h:2"), Member.initial("n3", "h:3")),
       "majority");
 
-  private final Configuration founders;
+  private final Configuration initial;
   private final ConsensusMode mode;
   private final Layers layers;
   private final Map<NodeId, WorldNode> nodes = new LinkedHashMap<>();
@@ -70,15 +70,15 @@ final class World {
     this(mode, THREE);
   }
 
-  World(ConsensusMode mode, Configuration founders) {
-    this(mode, founders, Layers.MULTI_PAXOS);
+  World(ConsensusMode mode, Configuration initial) {
+    this(mode, initial, Layers.MULTI_PAXOS);
   }
 
-  World(ConsensusMode mode, Configuration founders, Layers layers) {
-    this.founders = founders;
+  World(ConsensusMode mode, Configuration initial, Layers layers) {
+    this.initial = initial;
     this.mode = mode;
     this.layers = layers;
-    for (NodeId id : founders.ids()) {
+    for (NodeId id : initial.ids()) {
       nodes.put(id, new WorldNode(id, mode, this, true));
     }
   }
@@ -119,7 +119,7 @@ final class World {
       }
     };
     return new NodeContext(
-        self, store, founders, effects, clock, timers,
+        self, store, initial, effects, clock, timers,
         new Random(1), EventLog.NONE, Settings.DEFAULTS);
   }
 

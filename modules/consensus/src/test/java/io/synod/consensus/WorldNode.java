@@ -42,11 +42,11 @@ final class WorldNode implements Effects {
   private int persistedInTurn;
   private long confirmed;
 
-  /** {@code founding}: with the first store of its id. */
-  WorldNode(NodeId id, ConsensusMode mode, World world, boolean founding) {
+  /** {@code firstStore}: with the first store of its id. */
+  WorldNode(NodeId id, ConsensusMode mode, World world, boolean firstStore) {
     int number = id.name().charAt(1) - '0';
     this.id = id;
-    this.store = new Incarnation(founding ? number : 10 + number);
+    this.store = new Incarnation(firstStore ? number : 10 + number);
     this.world = world;
     Layers layers = world.layers();
     NodeContext context = world.context(id, store, this);
@@ -55,7 +55,7 @@ final class WorldNode implements Effects {
     this.register = new QuorumRegister(context, layers.quorums());
     this.proposer = new Proposer(new BallotGenerator(id, store, configurations), register,
         configurations, mode);
-    acceptor.confirmFirstStore(founding);
+    acceptor.confirmFirstStore(firstStore);
     register.onEvent(events.to(proposer::handle));
     proposer.onEvent(events.to(this::handle));
   }

@@ -53,18 +53,18 @@ final class ProductionNode implements Receiver, Effects, Clock {
   private Optional<Value> second = Optional.empty();
 
   ProductionNode(
-      Channels channels, Configuration founders, Function<Configuration, QuorumSystem> quorums,
+      Channels channels, Configuration initial, Function<Configuration, QuorumSystem> quorums,
       BiFunction<NodeId, Message, Message> network) {
     this.channels = channels;
     this.network = network;
     NodeContext context = new NodeContext(
-        id(channels.self()), new Incarnation(channels.self()), founders, this, this,
+        id(channels.self()), new Incarnation(channels.self()), initial, this, this,
         (delay, task) -> () -> {}, new Random(1), EventLog.NONE, Settings.DEFAULTS);
     configurations = new LogReconfigPlugin().create(context);
     acceptor = new PaxosAcceptor(context, configurations, AcceptorKind.STABLE);
     register = new QuorumRegister(context, quorums);
     proposer = new MultiPaxosPlugin().create(context, register, configurations);
-    acceptor.confirmFirstStore(founders.member(context.self()).isPresent());
+    acceptor.confirmFirstStore(initial.member(context.self()).isPresent());
     register.onEvent(events.to(proposer::handle));
     proposer.onEvent(events.to(this::handle));
   }

@@ -41,9 +41,9 @@ import org.junit.jupiter.api.Test;
  * with the same invariants: 3 acceptors, 2 values, and 3 ballots or, where that is quick, 2.
  */
 class ProductionTest {
-  private static final Member N1 = Member.founding("n1", "h:1");
-  private static final Member N2 = Member.founding("n2", "h:2");
-  private static final Member N3 = Member.founding("n3", "h:3");
+  private static final Member N1 = Member.initial("n1", "h:1");
+  private static final Member N2 = Member.initial("n2", "h:2");
+  private static final Member N3 = Member.initial("n3", "h:3");
   private static final Configuration THREE = new Configuration(List.of(N1, N2, N3), "majority");
   private static final Value A = Value.of(new byte[] {1, 'a'});
   private static final Value B = Value.of(new byte[] {1, 'b'});
@@ -59,10 +59,10 @@ class ProductionTest {
 
   /** {@code network} changes what is sent, or loses it. */
   private Explorer explorer(
-      Configuration founders, List<Value> values, BiFunction<NodeId, Message, Message> network) {
-    ProductionView view = new ProductionView(founders, values);
+      Configuration initial, List<Value> values, BiFunction<NodeId, Message, Message> network) {
+    ProductionView view = new ProductionView(initial, values);
     return new Explorer(processes, (channels, judge) ->
-        new ProductionNode(channels, founders, this::quorums, network))
+        new ProductionNode(channels, initial, this::quorums, network))
         .ignore(NodeContext.class, QuorumSystem.class, ProductionTest.class)
         .values(Message.class, Configuration.class, Phase1c.class, Vote.class, Ballot.class)
         .answers(Promise.class, BallotStarted.class, Accepted.class)
@@ -159,7 +159,7 @@ class ProductionTest {
   @Tag("slow")
   void invariantsHoldInEveryStateWhenOneOfThreeAcceptorsIsReplaced() {
     processes = 4;
-    Member n4 = store(Member.founding("n4", "h:4"));
+    Member n4 = store(Member.initial("n4", "h:4"));
     assertThat(change(List.of(N1, N2, N3), List.of(N2, N3, n4)).explore()).isGreaterThan(500_000);
     assertThat(votes).as("of n4").anyMatch(vote -> vote.acc() == 3);
   }

@@ -41,13 +41,13 @@ final class ProductionView {
   }
 
   private final List<Value> values;
-  private final Set<Integer> founders = new TreeSet<>();
+  private final Set<Integer> initial = new TreeSet<>();
   private final Map<List<Set<Integer>>, PConModel> models = new HashMap<>();
 
   /** All values that may be proposed, and the acceptors of the first ballots. */
-  ProductionView(Configuration founders, List<Value> values) {
+  ProductionView(Configuration initial, List<Value> values) {
     this.values = values;
-    this.founders.addAll(acceptors(founders));
+    this.initial.addAll(acceptors(initial));
   }
 
   private static Set<Integer> acceptors(Configuration configuration) {
@@ -105,7 +105,7 @@ final class ProductionView {
         if (message instanceof StartBallot startBallot) {
           voters.put(startBallot.ballot(), acceptors(startBallot.phase1c().configuration()));
         } else if (message instanceof RegisterMessage other) {
-          voters.putIfAbsent(other.ballot(), founders);
+          voters.putIfAbsent(other.ballot(), initial);
         }
       }
     }

@@ -244,7 +244,7 @@ final class Diagnosis {
     String members = "the members of era " + layers.configurations().active() + " are "
         + active.ids();
     boolean voted = store.isEntitled() || store.admission().isAdmitted()
-        || context.founders().member(context.self()).isPresent();
+        || context.initialConfiguration().member(context.self()).isPresent();
     return voted ? new Problem(Kind.REMOVED, self + " is no longer a member of the cluster: "
         + members + ". Switch it off, or make it a member again with 'synod members add'")
         : new Problem(Kind.NOT_A_MEMBER, self + " is not a member yet and waits for 'synod members"

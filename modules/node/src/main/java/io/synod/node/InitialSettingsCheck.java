@@ -59,8 +59,8 @@ final class InitialSettingsCheck {
    * compared here.
    */
   void start() {
-    if (!recorded && isFounding() && !founding().passive().isEmpty()) {
-      founding().ids().stream().filter(id -> isProcess(id) && !id.equals(context.self()))
+    if (!recorded && isInitialEra() && !initial().passive().isEmpty()) {
+      initial().ids().stream().filter(id -> isProcess(id) && !id.equals(context.self()))
           .forEach(id -> context.effects().sendNow(id, new CompareSettings(values())));
     }
   }
@@ -72,12 +72,12 @@ final class InitialSettingsCheck {
   void admitted() {
     if (!recorded) {
       recorded = true;
-      context.effects().persist(new DurableRecord.Activated(Era.ZERO, founding()));
+      context.effects().persist(new DurableRecord.Activated(Era.ZERO, initial()));
     }
   }
 
-  private Configuration founding() {
-    return configurations.known(Era.ZERO).orElse(context.founders());
+  private Configuration initial() {
+    return configurations.known(Era.ZERO).orElse(context.initialConfiguration());
   }
 
   /** An unknown store has announced itself: its node must compare the values first. */
@@ -90,15 +90,15 @@ final class InitialSettingsCheck {
    * Whether that node must compare first. In later eras, the values in the files have no effect.
    */
   boolean concerns(NodeId from) {
-    return isFounding() && isProcess(from);
+    return isInitialEra() && isProcess(from);
   }
 
-  private boolean isFounding() {
+  private boolean isInitialEra() {
     return configurations.active().equals(Era.ZERO);
   }
 
   private boolean isProcess(NodeId id) {
-    return founding().member(id).filter(Member::isProcess).isPresent();
+    return initial().member(id).filter(Member::isProcess).isPresent();
   }
 
   /** The announcement that waited for this answer. */
@@ -119,7 +119,7 @@ final class InitialSettingsCheck {
     } else if (!recorded) {
       throw new StoreRefusedException("the first members of a cluster need the same values, but "
           + differences + ": correct the configuration and start again");
-    } else if (isFounding() && shown.add(peer)) {
+    } else if (isInitialEra() && shown.add(peer)) {
       context.effects().sendNow(peer, new CompareSettings(values()));
     }
   }
@@ -141,13 +141,13 @@ final class InitialSettingsCheck {
   }
 
   private SortedMap<String, String> values() {
-    Configuration founding = founding();
+    Configuration initial = initial();
     SortedMap<String, String> values = new TreeMap<>(more);
     values.put("synod.members",
-        founding.members().stream().map(InitialSettingsCheck::text)
+        initial.members().stream().map(InitialSettingsCheck::text)
         .collect(Collectors.joining(",")));
-    values.put("synod.quorum", founding.quorum());
-    founding.mode().ifPresent(mode -> values.put("synod.consensus", mode.label()));
+    values.put("synod.quorum", initial.quorum());
+    initial.mode().ifPresent(mode -> values.put("synod.consensus", mode.label()));
     return values;
   }
 

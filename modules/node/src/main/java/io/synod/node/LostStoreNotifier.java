@@ -22,7 +22,7 @@ final class LostStoreNotifier {
 
   private final NodeContext context;
   private final ConfigurationSource configurations;
-  private boolean founderGone;
+  private boolean firstStoreLost;
 
   LostStoreNotifier(NodeContext context, ConfigurationSource configurations) {
     this.context = context;
@@ -39,14 +39,14 @@ final class LostStoreNotifier {
   }
 
   /** The first store under this id was an earlier one. */
-  void founderGone() {
-    founderGone = true;
+  void firstStoreLost() {
+    firstStoreLost = true;
   }
 
   private Optional<Incarnation> lost(Member self) {
     Incarnation named = self.incarnation();
-    boolean gone = named.equals(Incarnation.FOUNDING)
-        ? founderGone : !named.equals(context.incarnation());
+    boolean gone = named.equals(Incarnation.FIRST_STORE)
+        ? firstStoreLost : !named.equals(context.incarnation());
     return gone && self.role().votes() ? Optional.of(named) : Optional.empty();
   }
 

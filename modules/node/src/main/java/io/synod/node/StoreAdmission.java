@@ -46,7 +46,7 @@ final class StoreAdmission {
   private static final int MAX_UNMET = 4;
 
   private final NodeContext context;
-  private final QuorumSystem founders;
+  private final QuorumSystem initialQuorums;
   private final boolean remembered;
   private final Consumer<StoreEvent> events;
   private final Retransmission resend;
@@ -62,10 +62,10 @@ final class StoreAdmission {
    * {@code remembered} says whether peers still know the stores that they have met after a crash.
    */
   StoreAdmission(
-      NodeContext context, QuorumSystem founders, boolean remembered,
+      NodeContext context, QuorumSystem initialQuorums, boolean remembered,
       Consumer<StoreEvent> events) {
     this.context = context;
-    this.founders = founders;
+    this.initialQuorums = initialQuorums;
     this.remembered = remembered;
     this.events = events;
     this.resend = new Retransmission(
@@ -98,8 +98,8 @@ final class StoreAdmission {
   /** The other initial members that a new store still has to meet, if it waits for them. */
   Set<NodeId> unmet() {
     Set<NodeId> unmet = new TreeSet<>();
-    if (!admitted && !refused && founders.acceptors().contains(context.self())) {
-      unmet.addAll(founders.acceptors());
+    if (!admitted && !refused && initialQuorums.acceptors().contains(context.self())) {
+      unmet.addAll(initialQuorums.acceptors());
       unmet.removeAll(answered);
       unmet.remove(context.self());
     }
@@ -126,11 +126,12 @@ final class StoreAdmission {
    * twice.
    */
   private boolean matters(NodeId id) {
-    return founders.acceptors().contains(id) || context.founders().mayLead(id);
+    return initialQuorums.acceptors().contains(id)
+        || context.initialConfiguration().mayLead(id);
   }
 
   private void introduce() {
-    for (NodeId peer : founders.acceptors()) {
+    for (NodeId peer : initialQuorums.acceptors()) {
       if (!peer.equals(context.self()) && !answered.contains(peer)) {
         context.effects().sendNow(peer, new AnnounceStore(context.incarnation()));
         resend.start();
@@ -157,9 +158,9 @@ final class StoreAdmission {
    */
   boolean hasForgotten(NodeId peer, Configuration active) {
     boolean initial = admitted || active.member(context.self())
-        .filter(self -> self.incarnation().equals(Incarnation.FOUNDING)).isPresent();
+        .filter(self -> self.incarnation().equals(Incarnation.FIRST_STORE)).isPresent();
     return remembered && !initial && !met.containsKey(peer)
-        && context.founders().member(peer).filter(Member::isProcess).isPresent();
+        && context.initialConfiguration().member(peer).filter(Member::isProcess).isPresent();
   }
 
   private void onIntroduce(NodeId from, AnnounceStore announceStore) {
@@ -181,7 +182,7 @@ final class StoreAdmission {
   private void onAcknowledge(NodeId from, KnownStore knownStore) {
     boolean mine = knownStore.asked().equals(context.incarnation());
     boolean over = admitted || replaced || refused && remembered;
-    if (over || !mine || !founders.acceptors().contains(from)) {
+    if (over || !mine || !initialQuorums.acceptors().contains(from)) {
       return;
     }
     resend.answered();
@@ -209,7 +210,7 @@ final class StoreAdmission {
   private void replaceIfKnown() {
     Set<NodeId> know = new TreeSet<>(answered);
     know.add(context.self());
-    if (refused && !remembered && founders.isWriteQuorum(know)) {
+    if (refused && !remembered && initialQuorums.isWriteQuorum(know)) {
       replaced = true;
       resend.stop();
       events.accept(new Replaced());
@@ -218,13 +219,13 @@ final class StoreAdmission {
 
   /** No store that answers under that id from now on is the first one. */
   private void onStoreLost(NodeId from, StoreLost gone) {
-    if (gone.lost().equals(Incarnation.FOUNDING)) {
-      met.putIfAbsent(from, Incarnation.FOUNDING);
+    if (gone.lost().equals(Incarnation.FIRST_STORE)) {
+      met.putIfAbsent(from, Incarnation.FIRST_STORE);
     }
   }
 
   private void settle() {
-    Set<NodeId> unmet = new TreeSet<>(founders.acceptors());
+    Set<NodeId> unmet = new TreeSet<>(initialQuorums.acceptors());
     unmet.removeAll(confirmed);
     unmet.remove(context.self());
     if (!admitted && (unmet.isEmpty() || remembered && isEnough(unmet))) {
@@ -245,14 +246,14 @@ final class StoreAdmission {
     met.add(context.self());
     Set<NodeId> others = new TreeSet<>(unmet);
     others.add(context.self());
-    return founders.isWriteQuorum(met) && !founders.isWriteQuorum(others)
+    return initialQuorums.isWriteQuorum(met) && !initialQuorums.isWriteQuorum(others)
         && unmet.size() <= MAX_UNMET
         && !isQuorumWith(unmet, List.copyOf(confirmed), unmet.size());
   }
 
   /** Whether {@code those} and at most {@code more} of the {@code others} are a write quorum. */
   private boolean isQuorumWith(Set<NodeId> those, List<NodeId> others, int more) {
-    if (founders.isWriteQuorum(those)) {
+    if (initialQuorums.isWriteQuorum(those)) {
       return true;
     }
     for (int i = 0; more > 0 && i < others.size(); i++) {

@@ -49,8 +49,8 @@ final class StoreChecks {
     this.replica = replica;
     Consumer<StoreEvent> results = events.to(this::onStoreEvent);
     this.admission = new StoreAdmission(
-        context, layers.quorums().apply(context.founders()), layers.stable() && layers.durable(),
-        results);
+        context, layers.quorums().apply(context.initialConfiguration()),
+        layers.stable() && layers.durable(), results);
     this.first = new InitialSettingsCheck(context, layers.configurations());
     StartHistory starts = new StartHistory();
     this.stores = new PeerStores(context.effects());
@@ -97,7 +97,7 @@ final class StoreChecks {
     if (message instanceof StoreCheckMessage.AnnounceStore announced
         && admission.hasForgotten(from, layers.configurations().activeConfiguration())) {
       context.effects().sendNow(
-          from, new StoreCheckMessage.KnownStore(announced.incarnation(), Incarnation.FOUNDING));
+          from, new StoreCheckMessage.KnownStore(announced.incarnation(), Incarnation.FIRST_STORE));
     } else if (message instanceof StoreCheckMessage.AnnounceStore announceStore
         && first.concerns(from) && !admission.met().containsKey(from)) {
       first.introduced(from, announceStore);
@@ -164,7 +164,7 @@ final class StoreChecks {
     } else if (event instanceof StoreEvent.Refused e) {
       refused(e.peer(), e.known());
     } else if (event instanceof StoreEvent.Replaced) {
-      losses.founderGone();
+      losses.firstStoreLost();
     } else if (event instanceof StoreEvent.RestartChecked
         || event instanceof StoreEvent.LogWaitChanged) {
       layers.election().eligible(mayLead());

@@ -35,7 +35,7 @@ public final class StoreRefusedException extends RuntimeException {
   }
 
   static String otherStore(NodeId self, NodeId peer, Incarnation known, Incarnation store) {
-    String earlier = known.equals(Incarnation.FOUNDING) ? "an earlier store" : "store " + known;
+    String earlier = known.equals(Incarnation.FIRST_STORE) ? "an earlier store" : "store " + known;
     return self + " was a member with " + earlier + " (so says " + peer
         + "), but this store " + store + " is new and empty";
   }

@@ -32,7 +32,7 @@ class FollowerVoteCounterTest {
 
   private static Configuration members(String... ids) {
     return new Configuration(
-        List.of(ids).stream().map(id -> Member.founding(id, id + ":1")).toList(), "majority");
+        List.of(ids).stream().map(id -> Member.initial(id, id + ":1")).toList(), "majority");
   }
 
   private void stores(Ballot ballot, Configuration configuration) {

@@ -115,7 +115,8 @@ class ForgedMessagesTest {
       LayerHarness harness = new LayerHarness(id, store(id));
       kits.put(id, harness);
       NodeContext c = harness.context(Settings.DEFAULTS);
-      NodeContext context = new NodeContext(c.self(), c.incarnation(), c.founders(), c.effects(),
+      NodeContext context =
+          new NodeContext(c.self(), c.incarnation(), c.initialConfiguration(), c.effects(),
           c.clock(), c.timers(), new Random(random.nextLong()), c.log(), c.settings());
       NodeCore core = RealLayers.core(context, true, new ListMachine(), snapshots.get(id));
       journal.forEach(core::recover);
@@ -295,7 +296,7 @@ class ForgedMessagesTest {
       case 0 -> LayerHarness.THREE;
       case 1 -> LayerHarness.THREE.quorum("nonsense");
       case 2 -> new Configuration(List.of(new Member(
-          LayerHarness.N2, Incarnation.FOUNDING, URI.create("node:///nowhere"), Role.ACCEPTOR)),
+          LayerHarness.N2, Incarnation.FIRST_STORE, URI.create("node:///nowhere"), Role.ACCEPTOR)),
           "majority");
       default -> LayerHarness.members("n2", "n3", "n4");
     };

@@ -24,8 +24,8 @@ class InitialSettingsCheckTest {
   private static final NodeId N1 = NodeId.of("n1");
   private static final NodeId N2 = NodeId.of("n2");
 
-  private static InitialSettingsCheck of(LayerHarness harness, Configuration founders) {
-    NodeContext context = harness.context(founders, Settings.DEFAULTS);
+  private static InitialSettingsCheck of(LayerHarness harness, Configuration initial) {
+    NodeContext context = harness.context(initial, Settings.DEFAULTS);
     return new InitialSettingsCheck(context, new LogReconfigPlugin().create(context));
   }
 
@@ -64,15 +64,15 @@ class InitialSettingsCheckTest {
 
   /** Else a node whose file was edited would count votes by other quorums than the rest. */
   @Test
-  void theFoundingConfigurationInTheJournalOverridesTheFile() {
+  void theInitialConfigurationInTheJournalOverridesTheFile() {
     LayerHarness harness = new LayerHarness();
-    Configuration founders = LayerHarness.THREE.quorum("flexible:read=1");
-    of(harness, founders).admitted();
-    Activated recorded = new Activated(Era.ZERO, founders);
+    Configuration initial = LayerHarness.THREE.quorum("flexible:read=1");
+    of(harness, initial).admitted();
+    Activated recorded = new Activated(Era.ZERO, initial);
     assertThat(harness.takePersisted()).containsExactly(recorded);
     ConfigurationSource restarted =
         new LogReconfigPlugin().create(harness.context(LayerHarness.THREE, Settings.DEFAULTS));
     restarted.recover(recorded);
-    assertThat(restarted.configuration(Era.ZERO)).isEqualTo(founders);
+    assertThat(restarted.configuration(Era.ZERO)).isEqualTo(initial);
   }
 }

@@ -33,7 +33,7 @@ class LostStoreNotifierTest {
   private static Configuration naming(Incarnation store, Role role) {
     return new Configuration(
         List.of(new Member(N1, store, URI.create("node://n1:1"), role),
-            Member.founding("n2", "n2:1")), "winter");
+            Member.initial("n2", "n2:1")), "winter");
   }
 
   @Test
@@ -46,12 +46,12 @@ class LostStoreNotifierTest {
   @Test
   void aLaterStoreRepeatsItsNoticeToAllMembers() {
     losses.start();
-    losses.founderGone();
+    losses.firstStoreLost();
     for (int round = 0; round < 3; round++) {
       harness.advance(200);
       assertThat(harness.takeSent()).containsExactly(
-          new LayerHarness.Sent(N2, new StoreLost(Incarnation.FOUNDING)),
-          new LayerHarness.Sent(N3, new StoreLost(Incarnation.FOUNDING)));
+          new LayerHarness.Sent(N2, new StoreLost(Incarnation.FIRST_STORE)),
+          new LayerHarness.Sent(N3, new StoreLost(Incarnation.FIRST_STORE)));
     }
   }
 

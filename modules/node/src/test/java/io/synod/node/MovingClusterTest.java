@@ -214,7 +214,7 @@ class MovingClusterTest {
   }
 
   @Test
-  void allFoundersAreReplacedOneAfterAnother() {
+  void allInitialMembersAreReplacedOneAfterAnother() {
     startAll();
     change(Era.ZERO, "n2", "n3", "n4");
     change(ONE, "n3", "n4", "n5");

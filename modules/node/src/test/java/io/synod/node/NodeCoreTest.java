@@ -51,7 +51,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class NodeCoreTest {
   private static final Incarnation OLD = new Incarnation(5);
   private static final Configuration ALONE =
-      new Configuration(List.of(Member.founding("n1", "h:1")), "majority");
+      new Configuration(List.of(Member.initial("n1", "h:1")), "majority");
 
   private final LayerHarness harness = new LayerHarness();
   private ListMachine machine = new ListMachine();
@@ -59,8 +59,8 @@ class NodeCoreTest {
   private final List<Outcome> outcomes = new ArrayList<>();
   private final List<DurableRecord> journal = new ArrayList<>();
 
-  private NodeCore core(Configuration founders, boolean stable, Settings settings) {
-    return RealLayers.core(harness.context(founders, settings), stable, machine, snapshots);
+  private NodeCore core(Configuration initial, boolean stable, Settings settings) {
+    return RealLayers.core(harness.context(initial, settings), stable, machine, snapshots);
   }
 
   /** Runs turns of the loop: forces records, delivers messages to itself, advances the time. */
@@ -163,7 +163,7 @@ class NodeCoreTest {
     run(core, 1000);
     List<Member> members = new ArrayList<>(ALONE.members());
     members.add(new Member(
-        NodeId.of("d1"), Incarnation.FOUNDING, URI.create("disk:///etc"), Role.PASSIVE));
+        NodeId.of("d1"), Incarnation.FIRST_STORE, URI.create("disk:///etc"), Role.PASSIVE));
     core.onMessage(N2,
         new ReconfigMessage.RequestReconfiguration(1, Era.ZERO, ALONE.members(members)));
     assertThat(harness.takeSent())

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Test;
 class OldCopyTest {
   private final Map<String, Node> nodes = new TreeMap<>();
   private final List<Outcome> outcomes = new ArrayList<>();
-  private Configuration founders = LayerHarness.THREE;
+  private Configuration initial = LayerHarness.THREE;
   private Predicate<Message> delivered = message -> true;
 
   private final class Node {
@@ -71,9 +71,9 @@ class OldCopyTest {
 
     /** As in production, each start uses other random numbers. */
     private NodeContext context() {
-      NodeContext c = harness.context(founders, Settings.DEFAULTS);
+      NodeContext c = harness.context(initial, Settings.DEFAULTS);
       return new NodeContext(
-          c.self(), c.incarnation(), c.founders(), c.effects(), c.clock(), c.timers(),
+          c.self(), c.incarnation(), c.initialConfiguration(), c.effects(), c.clock(), c.timers(),
           new Random(starts++), c.log(), c.settings());
     }
 
@@ -322,10 +322,10 @@ class OldCopyTest {
   void besideManyPassiveAcceptorsAMajorityOfTheProcessesIsEnough() {
     List<Member> members = new ArrayList<>(LayerHarness.THREE.members());
     for (int i = 1; i <= 4; i++) {
-      members.add(new Member(NodeId.of("d" + i), Incarnation.FOUNDING,
+      members.add(new Member(NodeId.of("d" + i), Incarnation.FIRST_STORE,
           URI.create("disk:///d" + i), Role.PASSIVE));
     }
-    founders = new Configuration(members, "majority");
+    initial = new Configuration(members, "majority");
     nodes.clear();
     startAll();
     restart("n1");

@@ -42,9 +42,9 @@ class StoreAdmissionTest {
     return of(new MajorityPlugin().create(ids(nodes), Settings.DEFAULTS), remembered);
   }
 
-  private StoreAdmission of(QuorumSystem founders, boolean remembered) {
+  private StoreAdmission of(QuorumSystem initial, boolean remembered) {
     return new StoreAdmission(
-        harness.context(Settings.DEFAULTS), founders, remembered, event -> {
+        harness.context(Settings.DEFAULTS), initial, remembered, event -> {
           if (event instanceof StoreEvent.Admitted) {
             reported.add("admitted");
           } else if (event instanceof StoreEvent.Refused refused) {
@@ -205,10 +205,10 @@ class StoreAdmissionTest {
   @Test
   void afterTheLossOfTheFirstStoreNoOtherBecomesTheFirst() {
     StoreAdmission admission = of(3);
-    admission.onMessage(N2, new StoreLost(Incarnation.FOUNDING));
+    admission.onMessage(N2, new StoreLost(Incarnation.FIRST_STORE));
     admission.onMessage(N2, new AnnounceStore(OTHER));
     assertThat(harness.takeSent()).containsExactly(
-        new LayerHarness.Sent(N2, new KnownStore(OTHER, Incarnation.FOUNDING)));
+        new LayerHarness.Sent(N2, new KnownStore(OTHER, Incarnation.FIRST_STORE)));
   }
 
   @Test

@@ -90,7 +90,7 @@ class SurvivorStateTest {
   void theNewClusterContinuesTheLogOfTheSurvivor() {
     withTail();
     Configuration alone = new Configuration(
-        List.of(new Member(N1, STORE, Member.founding("n1", "h:1").acceptor(), Role.ACCEPTOR)),
+        List.of(new Member(N1, STORE, Member.initial("n1", "h:1").acceptor(), Role.ACCEPTOR)),
         "majority");
     FakeSnapshots snapshots = new FakeSnapshots();
     snapshots.write(at(5), survivorState.snapshot(alone), Snapshots.Writing.NOBODY);
@@ -99,7 +99,7 @@ class SurvivorStateTest {
     LayerHarness harness = new LayerHarness();
     ListMachine copy = new ListMachine();
     NodeCore core = RealLayers.core(
-        harness.context(new Configuration(List.of(Member.founding("n1", "h:1")), "majority"),
+        harness.context(new Configuration(List.of(Member.initial("n1", "h:1")), "majority"),
             Settings.DEFAULTS), true, copy, snapshots);
     core.recover(survivorState.checkpoint(alone));
     core.start(false);

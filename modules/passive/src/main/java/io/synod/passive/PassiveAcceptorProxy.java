@@ -105,8 +105,8 @@ public final class PassiveAcceptorProxy {
   /** The store can be reached; {@code own} contains the earlier records of this process. */
   public void opened(Incarnation store, List<DurableRecord> own) {
     context = new NodeContext(
-        passive, store, node.founders(), collected, node.clock(), node.timers(), node.random(),
-        node.log(), node.settings().with(LeaseSettings.DURATION, Duration.ZERO));
+        passive, store, node.initialConfiguration(), collected, node.clock(), node.timers(),
+        node.random(), node.log(), node.settings().with(LeaseSettings.DURATION, Duration.ZERO));
     configurations = authorities.apply(context);
     acceptor = new PaxosAcceptor(context, configurations, AcceptorKind.STABLE);
     stored = null;
@@ -355,7 +355,7 @@ public final class PassiveAcceptorProxy {
   }
 
   private List<Message> state() {
-    return first == null && context.founders().acceptors().contains(passive)
+    return first == null && context.initialConfiguration().acceptors().contains(passive)
         ? List.of(new AnnounceStore(context.incarnation()), progress()) : List.of(progress());
   }
 

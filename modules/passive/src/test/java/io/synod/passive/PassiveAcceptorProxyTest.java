@@ -334,7 +334,7 @@ class PassiveAcceptorProxyTest {
     one.asks(startBallot(B1, Era.ZERO, 1));
     one.passiveAcceptorProxy.room(0);
     Value change = new Reconfigure(
-        Era.ZERO, new Configuration(List.of(Member.founding("n1", "n1:1")), "majority")).encode();
+        Era.ZERO, new Configuration(List.of(Member.initial("n1", "n1:1")), "majority")).encode();
     List<Value> values = List.of(change, Value.of(new byte[1]));
     assertThat(one.asks(new Accept(B1, InstanceId.FIRST, values, InstanceId.NONE)))
         .containsExactly(new Accepted(B1, DISK, InstanceId.FIRST));

@@ -30,7 +30,7 @@ class CheapQuorumTest {
     return new Configuration(
         Arrays.stream(seats).map(text -> {
           Seat seat = Seat.parse(text.replaceFirst("^([^=]+)", "$1@$1:1"));
-          return new Member(seat.id(), Incarnation.FOUNDING, seat.acceptor(), seat.role());
+          return new Member(seat.id(), Incarnation.FIRST_STORE, seat.acceptor(), seat.role());
         }).toList(), quorum);
   }
 

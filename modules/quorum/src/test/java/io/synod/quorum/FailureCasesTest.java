@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class FailureCasesTest {
   private static Member member(String id, Role role) {
     return new Member(
-        NodeId.of(id), Incarnation.FOUNDING, URI.create("node://" + id + ":1"), role);
+        NodeId.of(id), Incarnation.FIRST_STORE, URI.create("node://" + id + ":1"), role);
   }
 
   private static List<String> effects(Role second, Set<NodeId> silent) {

@@ -25,7 +25,7 @@ class ListedSystemsTest {
 
   private static QuorumSystem system(int size, String spec) {
     List<Member> members = IntStream.rangeClosed(1, size)
-        .mapToObj(i -> Member.founding("n" + i, "h" + i + ":1")).toList();
+        .mapToObj(i -> Member.initial("n" + i, "h" + i + ":1")).toList();
     return new Quorums(KNOWN::get).apply(new Configuration(members, spec));
   }
 

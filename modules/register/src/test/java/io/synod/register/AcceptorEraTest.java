@@ -63,7 +63,7 @@ class AcceptorEraTest {
 
   private static Configuration with(Incarnation store, Role role) {
     Member own = new Member(N3, store, URI.create("node://h:3"), role);
-    return new Configuration(List.of(Member.founding("n1", "h:1"), own), "majority");
+    return new Configuration(List.of(Member.initial("n1", "h:1"), own), "majority");
   }
 
   private static StartBallot startBallot(Ballot ballot, Era era, Configuration configuration,
@@ -94,7 +94,7 @@ class AcceptorEraTest {
   @Test
   void a1cOfAConfigurationWithoutThisStoreIsNotStored() {
     List<Configuration> without = List.of(
-        new Configuration(List.of(Member.founding("n1", "h:1")), "majority"),
+        new Configuration(List.of(Member.initial("n1", "h:1")), "majority"),
         with(new Incarnation(8), Role.ACCEPTOR), with(STORE, Role.LEARNER));
     for (Configuration configuration : without) {
       acceptor.onRequest(N1, startBallot(B1, ONE, configuration, 1));
@@ -105,7 +105,7 @@ class AcceptorEraTest {
   }
 
   @Test
-  void onlyTheFirstStoreOfAFoundingMemberVotes() {
+  void onlyTheFirstStoreOfAnInitialMemberVotes() {
     acceptor.confirmFirstStore(false);
     acceptor.onRequest(N1, new StartBallot(phase1c(B1, 1)));
     assertThat(effects.take()).isEmpty();
@@ -129,7 +129,7 @@ class AcceptorEraTest {
   }
 
   @Test
-  void a1cOfFoundingMembersNamesNoStore() {
+  void a1cOfInitialMembersNamesNoStore() {
     acceptor.onEvent(event -> assertThat(event).as("any first store is meant")
         .isNotInstanceOf(StoreNamed.class));
     acceptor.onRequest(N1, new StartBallot(phase1c(B1, 1)));

@@ -40,7 +40,7 @@ public final class Fixtures {
   /** All three, by majority. */
   public static final Configuration THREE = new Configuration(
       List.of(
-          Member.founding("n1", "h:1"), Member.founding("n2", "h:2"), Member.founding("n3", "h:3")),
+          Member.initial("n1", "h:1"), Member.initial("n2", "h:2"), Member.initial("n3", "h:3")),
       "majority");
 
   /** The store of the acceptor under test. */
@@ -76,7 +76,7 @@ public final class Fixtures {
   /** What others add to a checkpoint, of one who knows nothing. */
   public static LocalAcceptor.CheckpointContext nothingElse() {
     return new LocalAcceptor.CheckpointContext(
-        1, true, Map.of(), KnownConfigurations.founding(THREE), Ballot.BOTTOM, InstanceId.NONE);
+        1, true, Map.of(), KnownConfigurations.initial(THREE), Ballot.BOTTOM, InstanceId.NONE);
   }
 
   /** A context whose timers never fire by themselves. */

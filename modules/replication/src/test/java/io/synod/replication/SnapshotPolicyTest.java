@@ -66,7 +66,7 @@ class SnapshotPolicyTest {
       public Checkpoint checkpoint() {
         return new Checkpoint(
             1, true, Map.of(), Ballot.BOTTOM, Optional.empty(), at(6), at(6), Era.ZERO,
-            KnownConfigurations.founding(LayerHarness.THREE), Ballot.BOTTOM, at(5), List.of());
+            KnownConfigurations.initial(LayerHarness.THREE), Ballot.BOTTOM, at(5), List.of());
       }
 
       @Override

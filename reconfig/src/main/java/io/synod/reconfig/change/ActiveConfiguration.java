@@ -273,7 +273,7 @@ public final class ActiveConfiguration {
 
   /** The store of a member that votes: the named one, or the first one that was met. */
   Optional<Incarnation> voting(Member member) {
-    return member.incarnation().equals(Incarnation.FOUNDING)
+    return member.incarnation().equals(Incarnation.FIRST_STORE)
         ? Optional.ofNullable(met.get().get(member.id()))
         : Optional.of(member.incarnation());
   }

@@ -150,7 +150,7 @@ final class JoiningMembers {
     for (Member member : wanted.members()) {
       Optional<Member> before = active.member(member.id());
       boolean named = isNew(member.id()) || !member.role().votes();
-      Incarnation unheard = takesPresent(member) ? Incarnation.FOUNDING : member.incarnation();
+      Incarnation unheard = takesPresent(member) ? Incarnation.FIRST_STORE : member.incarnation();
       Incarnation store = named
           ? tracker.store(member.id()).orElse(unheard) : before.orElseThrow().incarnation();
       members.add(new Member(member.id(), store, member.acceptor(), member.role()));

@@ -10,8 +10,8 @@ import io.synod.reconfig.AbstractConfigurationSource;
  * e makes era e + 1.
  */
 final class LogConfigurationSource extends AbstractConfigurationSource {
-  LogConfigurationSource(Configuration founders) {
-    super(founders);
+  LogConfigurationSource(Configuration initial) {
+    super(initial);
   }
 
   /** A compare-and-set: only the first Reconfigure that expects the last era has an effect. */

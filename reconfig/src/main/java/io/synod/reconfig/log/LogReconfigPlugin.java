@@ -18,6 +18,6 @@ public final class LogReconfigPlugin implements Plugins.Reconfig {
 
   @Override
   public ConfigurationSource create(NodeContext context) {
-    return new LogConfigurationSource(context.founders());
+    return new LogConfigurationSource(context.initialConfiguration());
   }
 }

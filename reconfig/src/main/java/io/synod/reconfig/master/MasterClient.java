@@ -26,7 +26,7 @@ final class MasterClient {
 
   private final NodeContext context;
   private final CompareAndSetRegister cell;
-  private final Configuration founders;
+  private final Configuration initial;
   private final Supplier<Era> known;
   private final Retransmission reminder;
   private byte[] last = {};
@@ -47,7 +47,7 @@ final class MasterClient {
   MasterClient(NodeContext context, CompareAndSetRegister cell, Supplier<Era> known) {
     this.context = context;
     this.cell = cell;
-    this.founders = context.founders();
+    this.initial = context.initialConfiguration();
     this.known = known;
     this.reminder = new Retransmission(
         context.timers(), context.clock(), RESEND_NANOS, RESEND_MAX_NANOS, this::remind);
@@ -93,7 +93,7 @@ final class MasterClient {
   private Optional<MasterState> seen() {
     try {
       MasterState state =
-          last.length == 0 ? MasterState.founding(founders) : MasterState.decode(last);
+          last.length == 0 ? MasterState.initial(initial) : MasterState.decode(last);
       if (state.eras().latestDecided().compareTo(known.get()) < 0) {
         // An empty value may only mean that the register was not read yet.
         trouble(last.length == 0 ? "" : "it knows of eras up to " + state.eras().latestDecided()

@@ -30,7 +30,7 @@ final class MasterConfigurationSource extends AbstractConfigurationSource {
   private Era shown = Era.ZERO;
 
   MasterConfigurationSource(NodeContext context, CompareAndSetRegister cell) {
-    super(context.founders());
+    super(context.initialConfiguration());
     this.master = new MasterClient(context, cell, this::active);
   }
 

@@ -27,8 +27,8 @@ public record MasterState(Ballot highest, KnownConfigurations eras) {
   private static final int FORMAT = 1;
 
   /** Era 0 and no ballot. */
-  public static MasterState founding(Configuration founders) {
-    return new MasterState(Ballot.BOTTOM, KnownConfigurations.founding(founders));
+  public static MasterState initial(Configuration initial) {
+    return new MasterState(Ballot.BOTTOM, KnownConfigurations.initial(initial));
   }
 
   /** The state after a command; this same object if the command has no effect. */

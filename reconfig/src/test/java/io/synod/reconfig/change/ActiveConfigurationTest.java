@@ -111,7 +111,7 @@ class ActiveConfigurationTest {
   @Test
   void aMasterIsAskedWhetherALaterEraHasBecomeActive() {
     Ballot ballot = new Ballot(1, N2, 0);
-    MasterState state = MasterState.founding(THREE)
+    MasterState state = MasterState.initial(THREE)
         .apply(new MasterCommand.Make(Era.ZERO, ballot, LATER))
         .apply(new MasterCommand.Complete(ONE));
     ConfigurationSource source = new MasterReconfigPlugin()
@@ -154,7 +154,7 @@ class ActiveConfigurationTest {
     assertThat(books).as("known already").hasSize(1);
     tracker.reachable(new Configuration(
         List.of(
-            Member.founding("n2", "elsewhere:2"),
+            Member.initial("n2", "elsewhere:2"),
             new Member(N4, new Incarnation(4), URI.create("disk://shelf:9"), Role.PASSIVE)),
         "majority"));
     assertThat(books).hasSize(2);
@@ -166,12 +166,12 @@ class ActiveConfigurationTest {
 
   @Test
   void theVotingStoreIsTheNamedOrTheFirstOne() {
-    Member founding = THREE.member(N2).orElseThrow();
-    assertThat(tracker.voting(founding)).isEmpty();
+    Member initialMember = THREE.member(N2).orElseThrow();
+    assertThat(tracker.voting(initialMember)).isEmpty();
     met.put(N2, new Incarnation(5));
-    assertThat(tracker.voting(founding)).contains(new Incarnation(5));
+    assertThat(tracker.voting(initialMember)).contains(new Incarnation(5));
     Member named =
-        new Member(N2, new Incarnation(6), founding.acceptor(), founding.role());
+        new Member(N2, new Incarnation(6), initialMember.acceptor(), initialMember.role());
     assertThat(tracker.voting(named)).contains(new Incarnation(6));
     assertThat(tracker.store(N1)).contains(STORE);
     assertThat(tracker.store(N2)).as("not heard").isEmpty();

@@ -191,7 +191,7 @@ class ReconfigurationCoordinatorTest {
   @Test
   void twoMembersAtOneAddressAreRefused() {
     List<Member> members = new ArrayList<>(THREE.members());
-    members.add(Member.founding("n5", members.get(1).acceptor().getAuthority()));
+    members.add(Member.initial("n5", members.get(1).acceptor().getAuthority()));
     change(new Configuration(members, "majority"));
     assertThat(refusal()).startsWith("n2 and n5 have the same address");
   }
@@ -260,7 +260,7 @@ class ReconfigurationCoordinatorTest {
   void aLearnerIsNotWaitedFor() {
     List<Member> members = new ArrayList<>(THREE.members());
     members.add(new Member(
-        N4, Incarnation.FOUNDING, URI.create("node://n4:1"), Role.LEARNER));
+        N4, Incarnation.FIRST_STORE, URI.create("node://n4:1"), Role.LEARNER));
     change(new Configuration(members, "majority"));
     assertThat(broadcast.changes()).hasSize(1);
   }
@@ -324,7 +324,7 @@ class ReconfigurationCoordinatorTest {
     change(change.applyTo(THREE));
     Configuration proposed = chosen();
     assertThat(proposed.member(N2).orElseThrow().displayAddress()).isEqualTo("elsewhere:1");
-    assertThat(proposed.member(N2).orElseThrow().incarnation()).isEqualTo(Incarnation.FOUNDING);
+    assertThat(proposed.member(N2).orElseThrow().incarnation()).isEqualTo(Incarnation.FIRST_STORE);
   }
 
   @Test

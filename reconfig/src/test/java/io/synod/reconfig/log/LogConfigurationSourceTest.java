@@ -24,16 +24,16 @@ import org.junit.jupiter.api.Test;
 /** Which eras are decided, active and stored. */
 class LogConfigurationSourceTest {
   private static final Era ONE = Era.ZERO.next();
-  private static final Configuration FOUNDERS = members("n1", "n2", "n3");
+  private static final Configuration INITIAL = members("n1", "n2", "n3");
   private static final Era TWO = ONE.next();
   private static final Configuration LATER = members("n1", "n2", "n4");
   private static final Configuration LATEST = members("n2", "n4", "n5");
 
-  private final LogConfigurationSource source = new LogConfigurationSource(FOUNDERS);
+  private final LogConfigurationSource source = new LogConfigurationSource(INITIAL);
 
   private static Configuration members(String... ids) {
     return new Configuration(
-        List.of(ids).stream().map(id -> Member.founding(id, id + ":1")).toList(), "majority");
+        List.of(ids).stream().map(id -> Member.initial(id, id + ":1")).toList(), "majority");
   }
 
   private static Phase1c phase1c(Era era, Configuration configuration) {
@@ -56,12 +56,12 @@ class LogConfigurationSourceTest {
   }
 
   @Test
-  void eraZeroContainsTheFounders() {
+  void eraZeroContainsTheInitialMembers() {
     assertThat(source.active()).isEqualTo(Era.ZERO);
     assertThat(source.latestDecided()).isEqualTo(Era.ZERO);
-    assertThat(source.configuration(Era.ZERO)).isEqualTo(FOUNDERS);
+    assertThat(source.configuration(Era.ZERO)).isEqualTo(INITIAL);
     assertThat(source.learners()).isEqualTo(ids("n1", "n2", "n3"));
-    assertThat(source.eras()).isEqualTo(KnownConfigurations.founding(FOUNDERS));
+    assertThat(source.eras()).isEqualTo(KnownConfigurations.initial(INITIAL));
   }
 
   @Test
@@ -112,7 +112,7 @@ class LogConfigurationSourceTest {
     assertThat(source.activate(ONE, LATER)).isTrue();
     assertThat(source.active()).isEqualTo(ONE);
     assertThat(source.activate(ONE, LATER)).as("no news").isFalse();
-    assertThat(source.activate(Era.ZERO, FOUNDERS)).as("older than what is").isFalse();
+    assertThat(source.activate(Era.ZERO, INITIAL)).as("older than what is").isFalse();
     assertThat(source.active()).isEqualTo(ONE);
   }
 
@@ -159,7 +159,7 @@ class LogConfigurationSourceTest {
   void erasBeforeTheActiveAndThePreviousOneAreDeleted() {
     source.decided(change(Era.ZERO, LATER));
     source.decided(change(ONE, LATEST));
-    assertThat(source.known(Era.ZERO)).as("still active").contains(FOUNDERS);
+    assertThat(source.known(Era.ZERO)).as("still active").contains(INITIAL);
     source.activate(TWO, LATEST);
     assertThat(source.eras())
         .isEqualTo(new KnownConfigurations(TWO, TWO, Map.of(ONE, LATER, TWO, LATEST)));
@@ -170,7 +170,7 @@ class LogConfigurationSourceTest {
     source.decided(change(Era.ZERO, LATER));
     source.decided(change(ONE, LATEST));
     source.activate(TWO, LATEST);
-    source.learn(Era.ZERO, FOUNDERS);
+    source.learn(Era.ZERO, INITIAL);
     assertThat(source.known(Era.ZERO)).isEmpty();
   }
 
@@ -180,7 +180,7 @@ class LogConfigurationSourceTest {
     assertThat(source.latestDecided()).isEqualTo(TWO);
     assertThat(source.active()).isEqualTo(Era.ZERO);
     assertThat(source.configuration(TWO)).isEqualTo(LATEST);
-    assertThat(source.decided(change(TWO, FOUNDERS))).as("the log goes on there").isTrue();
+    assertThat(source.decided(change(TWO, INITIAL))).as("the log goes on there").isTrue();
   }
 
   @Test
@@ -188,7 +188,7 @@ class LogConfigurationSourceTest {
     source.decided(change(Era.ZERO, LATER));
     source.decided(change(ONE, LATEST));
     source.restore(
-        new KnownConfigurations(Era.ZERO, ONE, Map.of(Era.ZERO, FOUNDERS, ONE, LATER)));
+        new KnownConfigurations(Era.ZERO, ONE, Map.of(Era.ZERO, INITIAL, ONE, LATER)));
     assertThat(source.latestDecided()).isEqualTo(TWO);
   }
 
@@ -209,33 +209,33 @@ class LogConfigurationSourceTest {
   }
 
   @Test
-  void theFoundersInA1cOverrideTheFile() {
+  void theInitialMembersInA1cOverrideTheFile() {
     source.recover(new DurableRecord.StoredPhase1c(phase1c(Era.ZERO, LATER)));
     assertThat(source.configuration(Era.ZERO)).isEqualTo(LATER);
   }
 
   @Test
   void theModeInA1cOverridesTheFile() {
-    LogConfigurationSource fast = new LogConfigurationSource(FOUNDERS.mode(ConsensusMode.FAST));
-    fast.recover(new DurableRecord.StoredPhase1c(phase1c(Era.ZERO, FOUNDERS)));
+    LogConfigurationSource fast = new LogConfigurationSource(INITIAL.mode(ConsensusMode.FAST));
+    fast.recover(new DurableRecord.StoredPhase1c(phase1c(Era.ZERO, INITIAL)));
     assertThat(fast.configuration(Era.ZERO).mode()).contains(ConsensusMode.FAST);
     fast.recover(
-        new DurableRecord.StoredPhase1c(phase1c(Era.ZERO, FOUNDERS.mode(ConsensusMode.CLASSIC))));
+        new DurableRecord.StoredPhase1c(phase1c(Era.ZERO, INITIAL.mode(ConsensusMode.CLASSIC))));
     assertThat(fast.configuration(Era.ZERO).mode()).contains(ConsensusMode.CLASSIC);
   }
 
   @Test
-  void onlyTheAddressesOfFoundersAreReadFromTheFile() {
+  void onlyTheAddressesOfInitialMembersAreReadFromTheFile() {
     Configuration moved = new Configuration(
-        FOUNDERS.ids().stream().map(id -> Member.founding(id.name(), id + ":99")).toList(),
-        FOUNDERS.quorum());
+        INITIAL.ids().stream().map(id -> Member.initial(id.name(), id + ":99")).toList(),
+        INITIAL.quorum());
     source.recover(new DurableRecord.StoredPhase1c(phase1c(Era.ZERO, moved)));
-    assertThat(source.configuration(Era.ZERO)).isEqualTo(FOUNDERS);
+    assertThat(source.configuration(Era.ZERO)).isEqualTo(INITIAL);
   }
 
   @Test
   void aCheckpointRestoresAllEras() {
-    LogConfigurationSource former = new LogConfigurationSource(FOUNDERS);
+    LogConfigurationSource former = new LogConfigurationSource(INITIAL);
     former.decided(change(Era.ZERO, LATER));
     former.activate(ONE, LATER);
     former.decided(change(ONE, LATEST));
@@ -246,14 +246,14 @@ class LogConfigurationSourceTest {
 
   @Test
   void aCheckpointRestoresTheConfigurationOfIts1c() {
-    source.recover(checkpoint(KnownConfigurations.founding(FOUNDERS), phase1c(ONE, LATER)));
+    source.recover(checkpoint(KnownConfigurations.initial(INITIAL), phase1c(ONE, LATER)));
     assertThat(source.configuration(ONE)).isEqualTo(LATER);
     assertThat(source.active()).isEqualTo(Era.ZERO);
   }
 
   @Test
   void theActiveEraNeverDecreases() {
-    Map<Era, Configuration> both = Map.of(Era.ZERO, FOUNDERS, ONE, LATER);
+    Map<Era, Configuration> both = Map.of(Era.ZERO, INITIAL, ONE, LATER);
     source.recover(checkpoint(new KnownConfigurations(ONE, ONE, both), phase1c(ONE, LATER)));
     source.recover(
         checkpoint(new KnownConfigurations(Era.ZERO, ONE, both), phase1c(ONE, LATER)));
@@ -264,6 +264,6 @@ class LogConfigurationSourceTest {
   void recordsOfOtherLayersAreIgnored() {
     source.recover(new DurableRecord.EpochStarted(4));
     source.recover(new DurableRecord.DecidedUpTo(InstanceId.of(9)));
-    assertThat(source.eras()).isEqualTo(KnownConfigurations.founding(FOUNDERS));
+    assertThat(source.eras()).isEqualTo(KnownConfigurations.initial(INITIAL));
   }
 }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class MasterConfigurationSourceTest {
   private static final NodeId P = NodeId.of("p");
   private static final NodeId Q = NodeId.of("q");
-  private static final Configuration FOUNDERS = members("p", "q");
+  private static final Configuration INITIAL = members("p", "q");
   private static final Configuration ALONE = members("p");
   private static final Ballot LOW = new Ballot(1, P, 0);
   private static final Ballot HIGH = new Ballot(2, Q, 0);
@@ -45,12 +45,12 @@ class MasterConfigurationSourceTest {
 
   private static Configuration members(String... ids) {
     return new Configuration(
-        Arrays.stream(ids).map(id -> Member.founding(id, id + ":1")).toList(), "all");
+        Arrays.stream(ids).map(id -> Member.initial(id, id + ":1")).toList(), "all");
   }
 
   private MasterConfigurationSource source(NodeId self) {
     NodeContext context = new NodeContext(
-        self, Incarnation.FOUNDING, FOUNDERS, null, new TestClock(), this::timer, new Random(1),
+        self, Incarnation.FIRST_STORE, INITIAL, null, new TestClock(), this::timer, new Random(1),
         notes::add, Settings.DEFAULTS);
     return new MasterConfigurationSource(context, this::swap);
   }
@@ -160,7 +160,7 @@ class MasterConfigurationSourceTest {
     answer();
     late.run();
     answer();
-    assertThat(state()).isEqualTo(new MasterState(HIGH, KnownConfigurations.founding(FOUNDERS)));
+    assertThat(state()).isEqualTo(new MasterState(HIGH, KnownConfigurations.initial(INITIAL)));
     assertThat(p.latestDecided()).isEqualTo(Era.ZERO);
   }
 

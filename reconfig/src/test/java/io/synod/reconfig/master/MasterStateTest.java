@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** The master's state machine, on all states that two leaders and three eras can reach. */
 class MasterStateTest {
-  private static final Configuration FOUNDERS = members("n1", "n2");
+  private static final Configuration INITIAL = members("n1", "n2");
   private static final Configuration LATER = members("n1");
   private static final Ballot LOW = new Ballot(1, NodeId.of("n1"), 0);
   private static final Ballot HIGH = new Ballot(2, NodeId.of("n2"), 0);
@@ -30,11 +30,11 @@ class MasterStateTest {
 
   private static Configuration members(String... ids) {
     return new Configuration(
-        Arrays.stream(ids).map(id -> Member.founding(id, id + ":1")).toList(), "all");
+        Arrays.stream(ids).map(id -> Member.initial(id, id + ":1")).toList(), "all");
   }
 
-  private static MasterState founding() {
-    return MasterState.founding(FOUNDERS);
+  private static MasterState initial() {
+    return MasterState.initial(INITIAL);
   }
 
   private static List<MasterCommand> commands() {
@@ -42,7 +42,7 @@ class MasterStateTest {
     for (Ballot ballot : List.of(LOW, HIGH)) {
       all.add(new Register(ballot));
       for (int era = 0; era < LAST; era++) {
-        all.add(new Make(new Era(era), ballot.nextForSameLeader(), FOUNDERS));
+        all.add(new Make(new Era(era), ballot.nextForSameLeader(), INITIAL));
         all.add(new Make(new Era(era), ballot.nextForSameLeader(), LATER));
       }
     }
@@ -53,7 +53,7 @@ class MasterStateTest {
   }
 
   private static Set<MasterState> reachable() {
-    Set<MasterState> found = new LinkedHashSet<>(List.of(founding()));
+    Set<MasterState> found = new LinkedHashSet<>(List.of(initial()));
     ArrayDeque<MasterState> open = new ArrayDeque<>(found);
     while (!open.isEmpty()) {
       MasterState state = open.poll();
@@ -121,7 +121,7 @@ class MasterStateTest {
 
   @Test
   void aLowerBallotDecidesNoEra() {
-    MasterState state = founding().apply(new Register(LOW)).apply(new Register(HIGH));
+    MasterState state = initial().apply(new Register(LOW)).apply(new Register(HIGH));
     assertThat(state.apply(new Make(Era.ZERO, LOW.nextForSameLeader(), LATER))).isSameAs(state);
     MasterState made = state.apply(new Make(Era.ZERO, HIGH.nextForSameLeader(), LATER));
     assertThat(made.eras().latestDecided()).isEqualTo(ONE);
@@ -132,7 +132,7 @@ class MasterStateTest {
 
   @Test
   void invalidBytesAreRefused() {
-    byte[] sound = founding().encode();
+    byte[] sound = initial().encode();
     assertThatThrownBy(() -> MasterState.decode(Arrays.copyOf(sound, sound.length + 1)))
         .isInstanceOf(IllegalArgumentException.class);
     for (int length = 0; length < sound.length; length++) {

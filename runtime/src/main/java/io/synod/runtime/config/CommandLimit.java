@@ -25,8 +25,8 @@ final class CommandLimit {
   }
 
   /** These settings, with a lower limit if none is given and the first members need one. */
-  Settings fitting(Settings settings, Configuration founders) {
-    long fits = founders.passive().stream().mapToLong(this::fits).min().orElse(Long.MAX_VALUE);
+  Settings fitting(Settings settings, Configuration initial) {
+    long fits = initial.passive().stream().mapToLong(this::fits).min().orElse(Long.MAX_VALUE);
     boolean lowers = !settings.has(ReplicationSettings.MAX_COMMAND)
         && fits < settings.get(ReplicationSettings.MAX_COMMAND);
     return lowers ? settings.with(ReplicationSettings.MAX_COMMAND, fits) : settings;

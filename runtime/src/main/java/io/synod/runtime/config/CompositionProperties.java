@@ -57,7 +57,7 @@ public record CompositionProperties(
    * @throws IllegalArgumentException if these quorums do not intersect
    */
   public static QuorumSystem quorums(NodeConfig config) {
-    return new Quorums(config::quorum).apply(config.founders());
+    return new Quorums(config::quorum).apply(config.initialConfiguration());
   }
 
   /** The properties of a configuration that was checked before. */
@@ -68,13 +68,14 @@ public record CompositionProperties(
         master ? quorums.acceptors() : smallestLoss(config, quorums));
     boolean stable = config.module(Slot.REGISTER, Plugins.Register.class).stable()
         && config.module(Slot.STORAGE, Plugins.StoragePlugin.class).durable();
-    Optional<ConsensusMode> mode = config.founders().mode();
+    Optional<ConsensusMode> mode = config.initialConfiguration().mode();
     int rounds = mode.equals(Optional.of(ConsensusMode.CLASSIC)) ? 2 : 1;
     int delivery = flag(config, "synod.broadcast.forced-delivery") && stable ? 1 : 0;
     return new CompositionProperties(
         quorums.acceptors(), mode, loss.size() - 1, loss, 2 * rounds,
-        2 * rounds + (nonVoters(config.founders()) > 0 ? 3 : countedByAll(config) ? 0 : 1),
-        messages(config, rounds == 1), rounds * busyPassive(config.founders()),
+        2 * rounds
+            + (nonVoters(config.initialConfiguration()) > 0 ? 3 : countedByAll(config) ? 0 : 1),
+        messages(config, rounds == 1), rounds * busyPassive(config.initialConfiguration()),
         (stable ? rounds : 0) + delivery, assumptions(config, quorums, stable),
         reads(config));
   }
@@ -85,21 +86,21 @@ public record CompositionProperties(
    */
   private static List<NodeId> smallestLoss(NodeConfig config, QuorumSystem quorums) {
     List<NodeId> voters = ToleratedFailures.smallestLoss(quorums, Set.of());
-    List<NodeId> leaders =
-        config.founders().ids().stream().filter(config.founders()::mayLead).toList();
+    Configuration initial = config.initialConfiguration();
+    List<NodeId> leaders = initial.ids().stream().filter(initial::mayLead).toList();
     boolean leased = config.modules().get(Slot.ELECTION).name().equals(LeaseElectionPlugin.NAME);
     int needed = leased && passive(config) ? (leaders.size() + 1) / 2 : leaders.size();
     return needed < voters.size() ? leaders.subList(0, needed) : voters;
   }
 
   private static boolean passive(NodeConfig config) {
-    return !config.founders().passive().isEmpty();
+    return !config.initialConfiguration().passive().isEmpty();
   }
 
   /** Disks and databases grant no leases, so the other acceptors must be a write quorum. */
   private static boolean leases(NodeConfig config) {
-    Set<NodeId> granting = new TreeSet<>(config.founders().acceptors());
-    config.founders().passive().forEach(member -> granting.remove(member.id()));
+    Set<NodeId> granting = new TreeSet<>(config.initialConfiguration().acceptors());
+    config.initialConfiguration().passive().forEach(member -> granting.remove(member.id()));
     return !config.get(LeaseSettings.DURATION).isZero()
         && quorums(config).isWriteQuorum(granting);
   }
@@ -116,26 +117,26 @@ public record CompositionProperties(
    * value yet and ask for it.
    */
   private static int messages(NodeConfig config, boolean fast) {
-    Configuration founders = config.founders();
-    int otherLearners = founders.learners().size() - 1;
-    int voters = (int) founders.members().stream()
+    Configuration initial = config.initialConfiguration();
+    int otherLearners = initial.learners().size() - 1;
+    int voters = (int) initial.members().stream()
         .filter(member -> member.role() == Role.ACCEPTOR).count();
     int others = Math.max(0, voters - 1);
     int toAll = countedByAll(config) ? others * others : 0;
-    return (fast ? 2 : 4) * others + toAll + otherLearners + 2 * nonVoters(founders);
+    return (fast ? 2 : 4) * others + toAll + otherLearners + 2 * nonVoters(initial);
   }
 
   /** The number of passive acceptors that take part in every command. */
-  private static int busyPassive(Configuration founders) {
-    return (int) founders.passive().stream()
+  private static int busyPassive(Configuration initial) {
+    return (int) initial.passive().stream()
         .filter(member -> member.role() == Role.PASSIVE).count();
   }
 
   /** The number of learners without a vote, not counting the leader. */
-  private static int nonVoters(Configuration founders) {
-    int learn = (int) founders.learners().stream()
-        .filter(id -> !founders.acceptors().contains(id)).count();
-    boolean leads = founders.acceptors().size() == founders.passive().size();
+  private static int nonVoters(Configuration initial) {
+    int learn = (int) initial.learners().stream()
+        .filter(id -> !initial.acceptors().contains(id)).count();
+    boolean leads = initial.acceptors().size() == initial.passive().size();
     return leads ? learn - 1 : learn;
   }
 
@@ -185,7 +186,7 @@ public record CompositionProperties(
                 + " time-outs"
             : "from some time on messages among a quorum arrive within the election's time-outs")
             + ": progress"));
-    if (config.founders().passive().stream()
+    if (config.initialConfiguration().passive().stream()
         .anyMatch(member -> member.acceptor().getScheme().equals("leased"))) {
       all.add("a write to plain memory takes effect within a bounded time or never, and the drift"
           + " of clocks is bounded: safety");

@@ -47,15 +47,15 @@ final class ConfigurationChecks {
     this.warnings = warnings;
   }
 
-  void check(Optional<Configuration> founders) {
+  void check(Optional<Configuration> initial) {
     modules.forEach((slot, plugin) -> {
       for (String why : plugin.validate(settings)) {
         errors.add(slot.key() + " = " + plugin.name() + ": " + why);
       }
     });
-    founders.ifPresent(this::checkQuorum);
-    founders.ifPresent(this::checkElection);
-    founders.ifPresent(this::checkPassive);
+    initial.ifPresent(this::checkQuorum);
+    initial.ifPresent(this::checkElection);
+    initial.ifPresent(this::checkPassive);
     checkStorage();
     checkWinter();
     checkFrame();
@@ -63,7 +63,7 @@ final class ConfigurationChecks {
     ReplicationSettings.flawOfSkip(settings).ifPresent(errors::add);
     checkMaster();
     checkLeaseholder();
-    founders.ifPresent(this::checkMemory);
+    initial.ifPresent(this::checkMemory);
     if (settings.get(ReplicationSettings.MAX_COMMAND)
         > settings.get(ReplicationSettings.MAX_WAITING_BYTES)) {
       errors.add(ReplicationSettings.MAX_COMMAND.key() + " is above "
@@ -123,24 +123,24 @@ final class ConfigurationChecks {
     }
   }
 
-  private void checkQuorum(Configuration founders) {
+  private void checkQuorum(Configuration initial) {
     if (!(modules.get(Slot.QUORUM) instanceof Plugins.Quorum quorum)) {
       return;
     }
-    founders.validationError()
+    initial.validationError()
         .ifPresent(flaw -> errors.add(RuntimeSettings.MEMBERS.key() + ": " + flaw));
     try {
-      quorum.create(founders, settings);
+      quorum.create(initial, settings);
     } catch (IllegalArgumentException e) {
       errors.add(Slot.QUORUM.key() + " = " + quorum.name() + " over "
-          + founders.ids() + ": " + e.getMessage());
+          + initial.ids() + ": " + e.getMessage());
     }
     boolean cheap = quorum.name().equals(CheapPlugin.NAME);
-    if (cheap == founders.auxiliaries().isEmpty()) {
+    if (cheap == initial.auxiliaries().isEmpty()) {
       errors.add(cheap
           ? Slot.QUORUM.key() + " = " + quorum.name() + " needs auxiliaries: append =auxiliary to"
               + " the addresses of some of " + RuntimeSettings.MEMBERS.key()
-          : RuntimeSettings.MEMBERS.key() + " has auxiliaries " + founders.auxiliaries() + ", but "
+          : RuntimeSettings.MEMBERS.key() + " has auxiliaries " + initial.auxiliaries() + ", but "
               + Slot.QUORUM.key() + " = " + quorum.name() + " uses all acceptors all the time:"
               + " choose "
               + CheapPlugin.NAME);
@@ -160,17 +160,17 @@ final class ConfigurationChecks {
   }
 
   /** A leader named in the configuration must be a member, in a role that may lead. */
-  private void checkElection(Configuration founders) {
+  private void checkElection(Configuration initial) {
     if (!(modules.get(Slot.ELECTION) instanceof Plugins.Election election)
         || !election.validate(settings).isEmpty()) {
       return;
     }
-    election.fixedLeader(settings).filter(id -> !founders.mayLead(id)).ifPresent(id -> {
-      String why = founders.member(id)
+    election.fixedLeader(settings).filter(id -> !initial.mayLead(id)).ifPresent(id -> {
+      String why = initial.member(id)
           .map(member -> id + " may not lead in the role " + member.role())
           .orElse(id + " is no member");
       errors.add(ELECTION_LEADER + " = " + id + ": " + why + " of "
-          + RuntimeSettings.MEMBERS.key() + " = " + founders.ids());
+          + RuntimeSettings.MEMBERS.key() + " = " + initial.ids());
     });
   }
 
@@ -210,11 +210,11 @@ final class ConfigurationChecks {
    * A variant whose acceptors are disks or databases needs some of them, and the processes must
    * keep on disk what is chosen there.
    */
-  private void checkPassive(Configuration founders) {
+  private void checkPassive(Configuration initial) {
     String variant = settings.get(RuntimeSettings.VARIANT);
     List<String> schemes = Variant.named(variant).flatMap(Variant::passive)
         .map(ConfigurationChecks::schemes).orElse(List.of());
-    boolean has = founders.passive().stream()
+    boolean has = initial.passive().stream()
         .anyMatch(member -> schemes.contains(member.acceptor().getScheme()));
     if (!schemes.isEmpty() && !has) {
       errors.add(RuntimeSettings.VARIANT.key() + " = " + variant + " needs acceptors that are not"
@@ -222,11 +222,11 @@ final class ConfigurationChecks {
           + RuntimeSettings.MEMBERS.key()
           + ", and append =proposer to the addresses of processes that must not vote");
     }
-    if (!founders.passive().isEmpty()
+    if (!initial.passive().isEmpty()
         && modules.get(Slot.REGISTER) instanceof Plugins.Register register && !register.stable()) {
       errors.add(Slot.REGISTER.key() + " = " + register.name() + " contradicts "
           + RuntimeSettings.MEMBERS.key() + " with passive acceptors "
-          + founders.passive().stream().map(Member::id).toList() + ": the register "
+          + initial.passive().stream().map(Member::id).toList() + ": the register "
           + register.name() + " forgets its votes in a crash, passive acceptors keep them; choose"
           + " stable, or remove the passive acceptors");
     }
@@ -241,7 +241,7 @@ final class ConfigurationChecks {
    * With atomic registers every replica must remember its copies, and a configured writer must be a
    * member.
    */
-  private void checkMemory(Configuration founders) {
+  private void checkMemory(Configuration initial) {
     if (!settings.get(RuntimeSettings.VARIANT).equals(Variant.ABD)) {
       return;
     }
@@ -250,9 +250,9 @@ final class ConfigurationChecks {
       errors.add(Slot.STORAGE.key() + " = " + storage.name() + " contradicts " + abd + ": a replica"
           + " that loses its copies in a crash makes reads return old values; choose file");
     }
-    if (!founders.passive().isEmpty()) {
+    if (!initial.passive().isEmpty()) {
       errors.add(RuntimeSettings.MEMBERS.key() + " has passive acceptors "
-          + founders.passive().stream().map(Member::id).toList() + ", which contradicts " + abd
+          + initial.passive().stream().map(Member::id).toList() + ", which contradicts " + abd
           + ": only processes can keep registers; remove the passive acceptors");
     }
     String quorum = chosen(Slot.QUORUM);
@@ -261,9 +261,9 @@ final class ConfigurationChecks {
           + " a leader and a log; choose majority, flexible, weighted, grid or explicit");
     }
     String writer = settings.get(AbdSettings.WRITER);
-    if (!writer.isEmpty() && founders.ids().stream().noneMatch(id -> id.name().equals(writer))) {
+    if (!writer.isEmpty() && initial.ids().stream().noneMatch(id -> id.name().equals(writer))) {
       errors.add(AbdSettings.WRITER.key() + " = " + writer + " is not one of the members "
-          + founders.ids());
+          + initial.ids());
     }
   }
 

@@ -61,23 +61,23 @@ final class ConfigurationResolver {
       }
     }
     NodeIdentity identity = new NodeIdentity(settings, this::where, errors);
-    Optional<Configuration> founders = identity.founders(
+    Optional<Configuration> initial = identity.initialConfiguration(
         modules.get(Slot.QUORUM) instanceof Plugins.Quorum quorum ? spec(quorum, settings) : "",
         modules.get(Slot.CONSENSUS) instanceof Plugins.Consensus consensus
             ? consensus.mode() : Optional.empty());
     CommandLimit limit = new CommandLimit(catalog.options(Slot.PASSIVE));
-    if (founders.isPresent()) {
-      settings = limit.fitting(settings, founders.get());
-      checkPassive(founders.get(), limit, settings);
+    if (initial.isPresent()) {
+      settings = limit.fitting(settings, initial.get());
+      checkPassive(initial.get(), limit, settings);
     }
-    new ConfigurationChecks(settings, modules, errors, warnings).check(founders);
+    new ConfigurationChecks(settings, modules, errors, warnings).check(initial);
     checkKeys(settings, identity);
     if (!errors.isEmpty()) {
       throw new InvalidConfigurationException(errors);
     }
     return new NodeConfig(
         identity.node().orElseThrow(), settings.get(RuntimeSettings.CLUSTER), identity.members(),
-        founders.orElseThrow(), identity.listen().orElseThrow(), identity.data(), variant,
+        initial.orElseThrow(), identity.listen().orElseThrow(), identity.data(), variant,
         settings, modules, catalog.options(Slot.QUORUM), catalog.options(Slot.PASSIVE),
         values(settings), warnings);
   }
@@ -86,9 +86,9 @@ final class ConfigurationResolver {
     identity.node().flatMap(node -> Keys.flaw(settings, node.name())).ifPresent(errors::add);
   }
 
-  private void checkPassive(Configuration founders, CommandLimit limit, Settings settings) {
+  private void checkPassive(Configuration initial, CommandLimit limit, Settings settings) {
     Map<String, Plugin> schemes = catalog.options(Slot.PASSIVE);
-    founders.passive().forEach(member -> PassiveMembers.flaw(member, schemes)
+    initial.passive().forEach(member -> PassiveMembers.flaw(member, schemes)
         .or(() -> limit.flaw(member, settings))
         .ifPresent(flaw -> wrong(RuntimeSettings.MEMBERS, flaw)));
   }

@@ -23,7 +23,7 @@ import java.util.TreeMap;
  * A complete, checked configuration of one node. Nothing in it needs to be checked again.
  *
  * @param members the first configuration, sorted by id; this node need not be one of its members
- * @param founders the same members as era 0, with roles and quorums
+ * @param initialConfiguration the same members as era 0, with roles and quorums
  * @param data the directory of the store; the empty path if storage is not durable and none is
  *     given
  * @param modules the plugin chosen for each slot
@@ -33,10 +33,10 @@ import java.util.TreeMap;
  * @param warnings legal settings that are probably mistakes
  */
 public record NodeConfig(
-    NodeId node, String cluster, SortedMap<NodeId, PeerAddress> members, Configuration founders,
-    PeerAddress listen, Path data, Variant variant, Settings settings, Map<Slot, Plugin> modules,
-    Map<String, Plugin> quorums, Map<String, Plugin> passives, List<Value> values,
-    List<String> warnings) {
+    NodeId node, String cluster, SortedMap<NodeId, PeerAddress> members,
+    Configuration initialConfiguration, PeerAddress listen, Path data, Variant variant,
+    Settings settings, Map<Slot, Plugin> modules, Map<String, Plugin> quorums, Map<String,
+    Plugin> passives, List<Value> values, List<String> warnings) {
   private static final Set<String> EQUAL = Set.of(
       "synod.register", "synod.reconfig", "synod.master.servers", "synod.master.key",
       "synod.election", "synod.election.leader", "synod.election.lease", "synod.lease.duration",

@@ -49,7 +49,7 @@ final class NodeIdentity {
   /**
    * Era 0 with these quorums and this mode; empty if the members are invalid, which was reported.
    */
-  Optional<Configuration> founders(String quorum, Optional<ConsensusMode> mode) {
+  Optional<Configuration> initialConfiguration(String quorum, Optional<ConsensusMode> mode) {
     if (seats.stream().noneMatch(seat -> seat.role().votes())) {
       if (!seats.isEmpty()) {
         wrong(RuntimeSettings.MEMBERS, "no member votes: all are learners or proposers");
@@ -57,7 +57,7 @@ final class NodeIdentity {
       return Optional.empty();
     }
     List<Member> all = seats.stream()
-        .map(s -> new Member(s.id(), Incarnation.FOUNDING, s.acceptor(), s.role())).toList();
+        .map(s -> new Member(s.id(), Incarnation.FIRST_STORE, s.acceptor(), s.role())).toList();
     return Optional.of(new Configuration(all, quorum, mode));
   }
 

@@ -30,7 +30,7 @@ public final class PassiveMembers {
         allowed.add(place.strip());
       }
     }
-    config.founders().passive().forEach(member -> allowed.add(place(member)));
+    config.initialConfiguration().passive().forEach(member -> allowed.add(place(member)));
   }
 
   /** The reason why this node may not open a member, with its id; empty if it may. */

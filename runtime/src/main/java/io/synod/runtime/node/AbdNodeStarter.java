@@ -120,14 +120,14 @@ public final class AbdNodeStarter {
   }
 
   private QuorumSystem quorums() {
-    Configuration members = config.founders();
+    Configuration members = config.initialConfiguration();
     return new Quorums(config::quorum).apply(members);
   }
 
   private NodeContext context(Storage storage, DurabilityRule effects) {
     return new NodeContext(
-        self, storage.identity().incarnation(), config.founders(), effects, clock, timers,
-        random, line -> LOG.info("[{}] {}", self, line), config.settings());
+        self, storage.identity().incarnation(), config.initialConfiguration(), effects, clock,
+        timers, random, line -> LOG.info("[{}] {}", self, line), config.settings());
   }
 
   private void listen(Transport transport, Transport.PeerReceiver peers) {

@@ -69,7 +69,7 @@ public final class BackupRestorer {
       throw new StorageException("the backup is of cluster '" + header.cluster() + "': give the new"
           + " cluster another name (synod.cluster), otherwise old members could join it");
     }
-    List<NodeId> members = config.founders().ids();
+    List<NodeId> members = config.initialConfiguration().ids();
     if (!members.equals(List.of(config.node()))) {
       throw new StorageException("synod.members names " + members + ", but must name only "
           + config.node() + " at all nodes of the new cluster: the others are added when it runs,"
@@ -78,9 +78,9 @@ public final class BackupRestorer {
   }
 
   private static NodeConfig at(NodeConfig config, Path data) {
-    return new NodeConfig(config.node(), config.cluster(), config.members(), config.founders(),
-        config.listen(), data, config.variant(), config.settings(), config.modules(),
-        config.quorums(), config.passives(), config.values(), config.warnings());
+    return new NodeConfig(config.node(), config.cluster(), config.members(),
+        config.initialConfiguration(), config.listen(), data, config.variant(), config.settings(),
+        config.modules(), config.quorums(), config.passives(), config.values(), config.warnings());
   }
 
   private static void write(NodeConfig config, StateMachine machine, SnapshotStore backup)
@@ -108,9 +108,9 @@ public final class BackupRestorer {
   }
 
   private static Configuration alone(NodeConfig config, Storage storage) {
-    Member founder = config.founders().member(config.node()).orElseThrow();
-    return config.founders().members(List.of(new Member(founder.id(),
-        storage.identity().incarnation(), founder.acceptor(), founder.role())));
+    Member initialMember = config.initialConfiguration().member(config.node()).orElseThrow();
+    return config.initialConfiguration().members(List.of(new Member(initialMember.id(),
+        storage.identity().incarnation(), initialMember.acceptor(), initialMember.role())));
   }
 
   private static void delete(Path directory) throws StorageException {

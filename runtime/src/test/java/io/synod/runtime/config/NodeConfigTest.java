@@ -47,7 +47,8 @@ class NodeConfigTest {
     assertThat(config.node()).isEqualTo(NodeId.of("n1"));
     assertThat(config.cluster()).isEqualTo("synod");
     assertThat(config.listen()).isEqualTo(new PeerAddress("localhost", 7371));
-    assertThat(config.founders().ids()).extracting(NodeId::name).containsExactly("n1", "n2", "n3");
+    assertThat(config.initialConfiguration().ids()).extracting(NodeId::name).containsExactly("n1",
+        "n2", "n3");
     assertThat(config.data()).isEqualTo(Path.of("/tmp/n1"));
     assertThat(config.get(ReplicationSettings.REQUEST_TIMEOUT)).isEqualTo(Duration.ofMillis(1500));
     assertThat(config.get(ReplicationSettings.MAX_COMMAND)).isEqualTo(65_536);
@@ -59,13 +60,13 @@ class NodeConfigTest {
   void theFirstEraContainsRolesAndQuorumParameters() throws Exception {
     String aided = GOOD.replace("n3@localhost:7373", "n3@localhost:7373=auxiliary");
     NodeConfig cheap = resolve("c.properties", aided + "synod.variant = cheap\n");
-    assertThat(cheap.founders().auxiliaries()).containsExactly(NodeId.of("n3"));
-    assertThat(cheap.founders().quorum()).isEqualTo("cheap");
+    assertThat(cheap.initialConfiguration().auxiliaries()).containsExactly(NodeId.of("n3"));
+    assertThat(cheap.initialConfiguration().quorum()).isEqualTo("cheap");
     NodeConfig flexible = resolve("c.properties", GOOD + """
         synod.quorum = flexible
         synod.quorum.write = 2
         """);
-    assertThat(flexible.founders().quorum()).isEqualTo("flexible:write=2");
+    assertThat(flexible.initialConfiguration().quorum()).isEqualTo("flexible:write=2");
     assertThat(errors("c.properties", GOOD + "synod.variant = cheap\n")).anyMatch(error ->
         error.contains("synod.quorum = cheap needs auxiliaries")
             && error.contains("synod.members"));
@@ -337,7 +338,7 @@ class NodeConfigTest {
         synod.election = unstable-processes
         """);
 
-    assertThat(config.founders().quorum()).isEqualTo("winter");
+    assertThat(config.initialConfiguration().quorum()).isEqualTo("winter");
     assertThat(config.modules().get(Slot.ELECTION).name()).isEqualTo("spring");
     assertThat(new Change.Quorum("diskless:crashes=1").spec()).isEqualTo("winter:crashes=1");
   }

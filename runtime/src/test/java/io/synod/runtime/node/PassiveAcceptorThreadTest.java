@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 /** One thread for each passive acceptor, which is closed with the node. */
 class PassiveAcceptorThreadTest {
   private static final Incarnation STORE = new Incarnation(7);
-  private static final Member D1 = Member.founding("d1", "h:1");
+  private static final Member D1 = Member.initial("d1", "h:1");
 
   private final CountDownLatch entered = new CountDownLatch(1);
   private final CountDownLatch answers = new CountDownLatch(1);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 class ProcessOutputTest {
   private static final Configuration ALONE =
-      new Configuration(List.of(Member.founding("n1", "h:1")), "majority");
+      new Configuration(List.of(Member.initial("n1", "h:1")), "majority");
 
   private static final NodeId SELF = NodeId.of("n1");
   private static final NodeId PEER = NodeId.of("n2");
@@ -283,6 +283,6 @@ class ProcessOutputTest {
   private static DurableRecord checkpoint() {
     return new DurableRecord.Checkpoint(
         1, true, Map.of(), Ballot.BOTTOM, Optional.empty(), InstanceId.FIRST, InstanceId.FIRST,
-        Era.ZERO, KnownConfigurations.founding(ALONE), Ballot.BOTTOM, InstanceId.NONE, List.of());
+        Era.ZERO, KnownConfigurations.initial(ALONE), Ballot.BOTTOM, InstanceId.NONE, List.of());
   }
 }

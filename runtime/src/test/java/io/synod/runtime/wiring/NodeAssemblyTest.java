@@ -76,8 +76,8 @@ class NodeAssemblyTest {
     var modules = new EnumMap<>(c.modules());
     modules.put(Slot.STORAGE, storage);
     return new NodeConfig(
-        c.node(), c.cluster(), c.members(), c.founders(), c.listen(), c.data(), c.variant(),
-        c.settings(), modules, c.quorums(), c.passives(), c.values(), c.warnings());
+        c.node(), c.cluster(), c.members(), c.initialConfiguration(), c.listen(), c.data(),
+        c.variant(), c.settings(), modules, c.quorums(), c.passives(), c.values(), c.warnings());
   }
 
   @Test

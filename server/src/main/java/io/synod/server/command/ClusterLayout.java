@@ -27,8 +27,8 @@ public record ClusterLayout(Variant variant, int processes) {
   }
 
   /**
-   * The role of the process with this index, counted from zero. A process after the founders is a
-   * full member.
+   * The role of the process with this index, counted from zero. A process after the initial members
+   * is a full member.
    */
   public Role role(int index) {
     boolean reserve = CheapPlugin.NAME.equals(variant.defaults().get(Slot.QUORUM.key()));

@@ -112,7 +112,8 @@ public final class ExplainCommand implements Callable<Integer> {
     table.print(out);
     out.println();
     capacity.print(out, !speeds.isEmpty());
-    FailureTable.print(FailureCases.of(config.founders(), Set.of()), "if this happens", out);
+    FailureTable.print(FailureCases.of(config.initialConfiguration(), Set.of()), "if this happens",
+        out);
     out.println();
     out.println("assumptions, each with what depends on it:");
     properties.assumptions().forEach(assumption -> out.println("  " + assumption));
@@ -160,6 +161,6 @@ public final class ExplainCommand implements Callable<Integer> {
         .put("forcedLogs", properties.forcedLogs())
         .put("reads", properties.reads())
         .put("assumptions", properties.assumptions())
-        .put("failures", FailureCases.of(config.founders(), Set.of()));
+        .put("failures", FailureCases.of(config.initialConfiguration(), Set.of()));
   }
 }

@@ -45,7 +45,8 @@ record QuorumCapacity(Map<NodeId, Double> speeds, QuorumLoad writes, QuorumLoad 
    */
   static QuorumCapacity of(NodeConfig config, Map<String, String> given) {
     QuorumSystem quorums =
-        new Mains(CompositionProperties.quorums(config), config.founders().auxiliaries());
+        new Mains(CompositionProperties.quorums(config),
+            config.initialConfiguration().auxiliaries());
     Map<NodeId, Double> speeds = new LinkedHashMap<>();
     for (NodeId id : quorums.acceptors()) {
       String speed = given.isEmpty() ? "1" : given.get(id.name());

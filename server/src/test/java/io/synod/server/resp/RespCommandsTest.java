@@ -183,8 +183,8 @@ class RespCommandsTest {
 
   @Test
   void aNodeWithoutDataNamesTheOthers() throws IOException {
-    Member server = Member.founding("n2", "10.0.0.2:7371");
-    Member self = Member.founding("n1", "10.0.0.1:7371");
+    Member server = Member.initial("n2", "10.0.0.2:7371");
+    Member self = Member.initial("n1", "10.0.0.1:7371");
     fixture.node.members(server, new Member(
         self.id(), self.incarnation(), self.acceptor(), Role.AUXILIARY));
     Awaitility.await().untilAsserted(() -> assertThat(client.ask("GET", "k")).isEqualTo(

@@ -41,7 +41,7 @@ public final class LocalCluster implements AutoCloseable {
   private final Map<String, String> keys;
   private final Supplier<StateMachine> machines;
   private final NodeStarter starter;
-  private final int founders;
+  private final int initialSize;
   private final ClusterLayout layout;
   private final List<PeerAddress> addresses;
   private final Node[] nodes;
@@ -50,23 +50,23 @@ public final class LocalCluster implements AutoCloseable {
   /**
    * Does not start any node yet.
    *
-   * @param founders how many members the first configuration has
+   * @param initialSize how many members the first configuration has
    * @param others how many further nodes there are
    * @param keys the configuration keys that all nodes share
    */
   public LocalCluster(
-      String name, int founders, int others, Path directory, Map<String, String> keys,
+      String name, int initialSize, int others, Path directory, Map<String, String> keys,
       Supplier<StateMachine> machines, NodeStarter starter) {
     this.name = name;
-    this.founders = founders;
-    this.layout = ClusterLayout.of(keys.getOrDefault("synod.variant", ""), founders);
+    this.initialSize = initialSize;
+    this.layout = ClusterLayout.of(keys.getOrDefault("synod.variant", ""), initialSize);
     this.directory = directory;
     this.keys = new LinkedHashMap<>(keys);
     this.machines = machines;
     this.starter = starter;
-    this.addresses = FreePorts.find(founders + others).stream()
+    this.addresses = FreePorts.find(initialSize + others).stream()
         .map(port -> new PeerAddress("127.0.0.1", port)).toList();
-    this.nodes = new Node[founders + others];
+    this.nodes = new Node[initialSize + others];
   }
 
   /** Adds a passive acceptor to the first members. Call it before the start. */
@@ -77,7 +77,7 @@ public final class LocalCluster implements AutoCloseable {
   /** Starts the first members. */
   public void start() {
     passive().forEach(seat -> makePlace(place(seat.id().name())));
-    for (int i = 0; i < founders; i++) {
+    for (int i = 0; i < initialSize; i++) {
       start(i);
     }
   }
@@ -97,7 +97,7 @@ public final class LocalCluster implements AutoCloseable {
     own.put("synod.node", id(index));
     own.put("synod.cluster", name);
     own.put("synod.listen", addresses.get(index).toString());
-    own.put("synod.members", Stream.of(IntStream.range(0, founders).mapToObj(this::seat),
+    own.put("synod.members", Stream.of(IntStream.range(0, initialSize).mapToObj(this::seat),
         passive().stream(), witness.stream()).flatMap(seats -> seats)
         .map(Seat::toString).collect(Collectors.joining(",")));
     own.put("synod.data", directory.resolve(id(index)).toString());

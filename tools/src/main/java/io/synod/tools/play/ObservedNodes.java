@@ -29,9 +29,9 @@ record ObservedNodes(AcceptorBoard board, MessageCounts messages, Disturbances d
     config.passives().forEach((scheme, plugin) ->
         passives.put(scheme, new ObservedPassive((Plugins.Passive) plugin, this)));
     return new NodeConfig(
-        config.node(), config.cluster(), config.members(), config.founders(), config.listen(),
-        config.data(), config.variant(), config.settings(), modules, config.quorums(), passives,
-        config.values(), config.warnings());
+        config.node(), config.cluster(), config.members(), config.initialConfiguration(),
+        config.listen(), config.data(), config.variant(), config.settings(), modules,
+        config.quorums(), passives, config.values(), config.warnings());
   }
 
   static QuorumSystem quorums(NodeConfig config, Configuration configuration) {

@@ -78,7 +78,7 @@ final class PlayCluster implements AutoCloseable {
     dashboards = new Dashboards(resolved -> {
       if (config == null) {
         config = resolved;
-        configure(resolved.founders());
+        configure(resolved.initialConfiguration());
       }
       return observed.apply(resolved);
     });

@@ -67,7 +67,7 @@ final class ConfigurationOptions {
       variant.ifPresent(name -> keys.put("synod.variant", name));
       NodeConfig written = ConfigurationLoader.withoutKeys(file, keys);
       int members = nodes == 0 ? written.members().size() : nodes;
-      List<Seat> witnesses = written.founders().passive().stream()
+      List<Seat> witnesses = written.initialConfiguration().passive().stream()
           .filter(member -> member.role() == Role.AUXILIARY).map(Seat::of).toList();
       NodeConfig config = load(written.variant().name(), members, witnesses);
       return Simulation.of(variant(config.variant().name(), config, written)).nodes(members);
@@ -89,7 +89,7 @@ final class ConfigurationOptions {
   }
 
   private static Variant variant(String name, NodeConfig config, NodeConfig written) {
-    String passive = written.founders().passive().stream().map(Member::acceptor)
+    String passive = written.initialConfiguration().passive().stream().map(Member::acceptor)
         .map(address -> address.getScheme()).findFirst().orElse("none");
     return new Variant(
         VariantNames.wellKnown(name), passive,

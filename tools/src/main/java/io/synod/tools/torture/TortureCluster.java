@@ -31,8 +31,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The servers n1, n2, …: first the founders, then one that is no member at first. The thread of the
- * faults starts and ends them; any thread may ask for their state.
+ * The servers n1, n2, …: first the initial members, then one that is no member at first. The thread
+ * of the faults starts and ends them; any thread may ask for their state.
  */
 final class TortureCluster implements AutoCloseable {
   static final String NAME = "torture";

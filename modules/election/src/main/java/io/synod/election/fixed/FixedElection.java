@@ -21,7 +21,7 @@ final class FixedElection implements WeakLeaderElection {
   FixedElection(NodeContext context, NodeId named) {
     this.context = context;
     this.named = named;
-    this.members = context.founders();
+    this.members = context.initialConfiguration();
   }
 
   @Override

@@ -53,7 +53,7 @@ final class LeaseElection implements WeakLeaderElection {
     this.lease = new OwnLease(
         context.clock(), ClockDrift.usable(leaseNanos, context.settings()),
         context.random().nextLong() >>> 2);
-    this.members = context.founders();
+    this.members = context.initialConfiguration();
     this.support = supports.apply(members);
     candidates.onChange(named -> check());
   }

@@ -77,8 +77,8 @@ public final class LeaseElectionPlugin implements Plugins.Election {
   public WeakLeaderElection create(
       NodeContext c, Function<Configuration, LeaderSupport> support) {
     NodeContext candidates = new NodeContext(
-        c.self(), c.incarnation(), c.founders(), c.effects(), c.clock(), c.timers(), c.random(),
-        line -> c.log().info("next candidate for the lease: " + line), c.settings());
+        c.self(), c.incarnation(), c.initialConfiguration(), c.effects(), c.clock(), c.timers(),
+        c.random(), line -> c.log().info("next candidate for the lease: " + line), c.settings());
     return new LeaseElection(c, new OmegaPlugin().create(candidates, support), support);
   }
 }

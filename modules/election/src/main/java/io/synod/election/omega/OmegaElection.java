@@ -55,7 +55,7 @@ final class OmegaElection implements WeakLeaderElection {
     this.options = timeouts.options();
     this.self = newPeer(context.self());
     this.peers = new PeerTable(self, this::newPeer, support);
-    peers.members(context.founders());
+    peers.members(context.initialConfiguration());
   }
 
   private Peer newPeer(NodeId id) {

@@ -45,7 +45,7 @@ class LeaseGroupTest {
 
   private static LeaderSupport majority(NodeId... acceptors) {
     List<Member> members =
-        Stream.of(acceptors).map(id -> Member.founding(id.name(), id + ":1")).toList();
+        Stream.of(acceptors).map(id -> Member.initial(id.name(), id + ":1")).toList();
     return LeaderSupport.of(
         new Quorums(name -> new MajorityPlugin()), true)
         .apply(new Configuration(members, "majority"));

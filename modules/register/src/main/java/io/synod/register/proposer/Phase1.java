@@ -49,9 +49,9 @@ final class Phase1 {
   private boolean ownAnswered;
 
   /** Promises are counted by the store that gave them. */
-  private record Store(NodeId id, Incarnation incarnation, boolean founding) {
+  private record Store(NodeId id, Incarnation incarnation, boolean firstStore) {
     boolean votesIn(Part part) {
-      return part.configuration().votes(id, incarnation, founding);
+      return part.configuration().votes(id, incarnation, firstStore);
     }
   }
 

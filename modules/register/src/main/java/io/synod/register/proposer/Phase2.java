@@ -254,7 +254,7 @@ final class Phase2 {
 
   void onReply(NodeId from, Reply reply) {
     AcceptorProgress stream = acceptors.get(from);
-    // An acceptor that has stored the 1c has checked that a founding member is the first store of
+    // An acceptor that has stored the 1c has checked that an initial member is the first store of
     // its id.
     boolean votes = phase1c.configuration().votes(from, reply.incarnation(), true);
     if (stream == null || !votes) {

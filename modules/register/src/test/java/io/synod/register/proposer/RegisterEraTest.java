@@ -85,9 +85,9 @@ class RegisterEraTest {
     return new Member(id, STORE, URI.create("node://h:1"), Role.ACCEPTOR);
   }
 
-  private static Promise promise(Incarnation store, boolean founding, Vote... votes) {
+  private static Promise promise(Incarnation store, boolean firstStore, Vote... votes) {
     return new Promise(
-        OLD, store, founding, InstanceId.FIRST, InstanceId.FIRST, Era.ZERO, Era.ZERO, Map.of(),
+        OLD, store, firstStore, InstanceId.FIRST, InstanceId.FIRST, Era.ZERO, Era.ZERO, Map.of(),
         List.of(votes));
   }
 
@@ -101,7 +101,7 @@ class RegisterEraTest {
     return asked.take().stream().map(effect -> ((SentNow) effect).to()).toList();
   }
 
-  private void readFounders() {
+  private void readInitialConfiguration() {
     register.read(OLD, Era.ZERO, THREE, InstanceId.FIRST);
   }
 
@@ -134,8 +134,8 @@ class RegisterEraTest {
   }
 
   @Test
-  void onlyTheFirstStoreOfAFoundingMemberCountsInARead() {
-    readFounders();
+  void onlyTheFirstStoreOfAnInitialMemberCountsInARead() {
+    readInitialConfiguration();
     register.onReply(N1, promise(STORE, true));
     register.onReply(N2, promise(OTHER, false));
     register.onReply(N3, promise(OTHER, false));
@@ -157,7 +157,7 @@ class RegisterEraTest {
 
   @Test
   void answersOfAStoreWithoutAVoteAreIgnored() {
-    readFounders();
+    readInitialConfiguration();
     Vote forgotten = new Vote(InstanceId.FIRST, new Ballot(0, N2, 0), value(9));
     register.onReply(N1, promise(STORE, true));
     register.onReply(N3, promise(OTHER, false, forgotten));
@@ -167,7 +167,7 @@ class RegisterEraTest {
 
   @Test
   void readConfigurationWaitsForAQuorumOfBothConfigurations() {
-    readFounders();
+    readInitialConfiguration();
     Vote low = new Vote(InstanceId.FIRST, new Ballot(0, N2, 0), value(1));
     Vote high = new Vote(InstanceId.FIRST, new Ballot(0, N2, 1), value(2));
     register.onReply(N1, promise(STORE, true, low));
@@ -185,7 +185,7 @@ class RegisterEraTest {
 
   @Test
   void readConfigurationRepeatsLostRequests() {
-    readFounders();
+    readInitialConfiguration();
     register.onReply(N1, promise(STORE, true));
     register.onReply(N2, promise(STORE, true));
     register.readConfiguration(LATER);
@@ -197,17 +197,17 @@ class RegisterEraTest {
 
   @Test
   void readConfigurationCompletesAtOnceIfAllHaveAnswered() {
-    readFounders();
+    readInitialConfiguration();
     register.onReply(N1, promise(STORE, true));
     register.onReply(N2, promise(STORE, true));
     register.readConfiguration(new Configuration(
-        List.of(Member.founding("n1", "h:1"), Member.founding("n2", "h:2")), "majority"));
+        List.of(Member.initial("n1", "h:1"), Member.initial("n2", "h:2")), "majority"));
     assertThat(reads).hasSize(2);
   }
 
   @Test
   void aReadReportsTheHighestErasAndAllConfigurations() {
-    readFounders();
+    readInitialConfiguration();
     register.onReply(N1, new Promise(
         OLD, STORE, true, InstanceId.of(3), InstanceId.of(4), ONE, Era.ZERO, Map.of(ONE, LATER),
         List.of()));

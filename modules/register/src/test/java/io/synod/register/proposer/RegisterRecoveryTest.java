@@ -40,7 +40,7 @@ class RegisterRecoveryTest {
   private static final NodeId N4 = NodeId.of("n4");
   private static final Ballot FIRST = new Ballot(1, N1, 0);
   private static final Ballot SECOND = FIRST.nextForSameLeader();
-  private static final Configuration FOUR = founders("n1", "n2", "n3", "n4");
+  private static final Configuration FOUR = initialConfiguration("n1", "n2", "n3", "n4");
 
   private final RecordingEffects asked = new RecordingEffects();
   private final QuorumRegister register = new QuorumRegister(
@@ -62,9 +62,9 @@ class RegisterRecoveryTest {
     });
   }
 
-  private static Configuration founders(String... ids) {
+  private static Configuration initialConfiguration(String... ids) {
     return new Configuration(
-        Stream.of(ids).map(id -> Member.founding(id, id + ":1")).toList(), "winter");
+        Stream.of(ids).map(id -> Member.initial(id, id + ":1")).toList(), "winter");
   }
 
   private void read(Ballot ballot, Configuration configuration) {
@@ -91,7 +91,7 @@ class RegisterRecoveryTest {
   }
 
   private void recovers(NodeId id) {
-    register.storeLost(id, Incarnation.FOUNDING);
+    register.storeLost(id, Incarnation.FIRST_STORE);
   }
 
   private List<String> taken() {
@@ -152,7 +152,7 @@ class RegisterRecoveryTest {
 
   @Test
   void aRecoveryThatChangesNoQuorumDoesNotRepeatTheRead() {
-    read(FIRST, founders("n1", "n2", "n3"));
+    read(FIRST, initialConfiguration("n1", "n2", "n3"));
     promises(FIRST, N1);
     recovers(N3);
     assertThat(reads).isEmpty();

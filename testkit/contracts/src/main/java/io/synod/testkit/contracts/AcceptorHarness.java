@@ -22,8 +22,8 @@ import java.util.Random;
 /** One acceptor that records everything it does, with a journal to restart it from. */
 final class AcceptorHarness {
   static final Configuration THREE = new Configuration(
-      List.of(Member.founding("n1", "a:1"), Member.founding("n2", "b:1"),
-          Member.founding("n3", "c:1")), "majority");
+      List.of(Member.initial("n1", "a:1"), Member.initial("n2", "b:1"),
+          Member.initial("n3", "c:1")), "majority");
   static final NodeId SELF = NodeId.of("n1");
 
   private final Plugins.Register plugin;

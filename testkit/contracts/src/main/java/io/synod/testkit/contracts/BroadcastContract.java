@@ -42,7 +42,7 @@ public abstract class BroadcastContract {
     return Settings.DEFAULTS;
   }
 
-  /** Three founding members and one other process. */
+  /** Three initial members and one other process. */
   /** The quorum system of the layers below. */
   protected Plugins.Quorum quorum() {
     return new Variants().multiPaxos().quorum();

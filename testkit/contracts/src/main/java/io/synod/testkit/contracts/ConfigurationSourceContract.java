@@ -46,7 +46,7 @@ public abstract class ConfigurationSourceContract {
   private static final Era TWO = new Era(2);
 
   private LayerNode node;
-  private Configuration founders;
+  private Configuration initial;
   private Configuration later;
   private Configuration latest;
 
@@ -62,7 +62,7 @@ public abstract class ConfigurationSourceContract {
   void compose() {
     LayerTestCluster<LayerNode> world = world();
     node = world.node(N1);
-    founders = world.founders();
+    initial = world.initialConfiguration();
     later = world.members(N1, N2, N4);
     latest = world.members(N2, N4);
   }
@@ -92,13 +92,13 @@ public abstract class ConfigurationSourceContract {
   }
 
   @Test
-  void eraZeroContainsTheFounders() {
+  void eraZeroContainsTheInitialMembers() {
     ConfigurationSource configurations = node.configurations();
     assertThat(configurations.active()).isEqualTo(Era.ZERO);
     assertThat(configurations.latestDecided()).isEqualTo(Era.ZERO);
-    assertThat(configurations.configuration(Era.ZERO)).isEqualTo(founders);
+    assertThat(configurations.configuration(Era.ZERO)).isEqualTo(initial);
     assertThat(configurations.learners()).isEqualTo(List.of(N1, N2, N3));
-    assertThat(configurations.eras()).isEqualTo(KnownConfigurations.founding(founders));
+    assertThat(configurations.eras()).isEqualTo(KnownConfigurations.initial(initial));
   }
 
   @Test
@@ -131,7 +131,7 @@ public abstract class ConfigurationSourceContract {
     assertThat(configurations.active()).isEqualTo(Era.ZERO);
     assertThat(configurations.activate(ONE, later)).as("new").isTrue();
     assertThat(configurations.activate(ONE, later)).as("it was active before").isFalse();
-    assertThat(configurations.activate(Era.ZERO, founders)).as("older").isFalse();
+    assertThat(configurations.activate(Era.ZERO, initial)).as("older").isFalse();
     assertThat(configurations.active()).isEqualTo(ONE);
   }
 
@@ -173,7 +173,7 @@ public abstract class ConfigurationSourceContract {
     ConfigurationSource configurations = node.configurations();
     configurations.recover(new DurableRecord.EpochStarted(4));
     configurations.recover(new DurableRecord.DecidedUpTo(InstanceId.of(9)));
-    assertThat(configurations.eras()).isEqualTo(KnownConfigurations.founding(founders));
+    assertThat(configurations.eras()).isEqualTo(KnownConfigurations.initial(initial));
     configurations.recover(new DurableRecord.StoredPhase1c(
         new Phase1c(new Ballot(1, N2, 0), ONE, later, InstanceId.FIRST, List.of())));
     assertThat(configurations.configuration(ONE)).isEqualTo(later);
@@ -182,7 +182,7 @@ public abstract class ConfigurationSourceContract {
     assertThat(configurations.active()).isEqualTo(ONE);
     assertThat(configurations.latestDecided()).as("the log is replayed elsewhere")
         .isEqualTo(Era.ZERO);
-    configurations.recover(checkpoint(KnownConfigurations.founding(founders)));
+    configurations.recover(checkpoint(KnownConfigurations.initial(initial)));
     assertThat(configurations.active()).as("it never decreases").isEqualTo(ONE);
   }
 
@@ -193,12 +193,12 @@ public abstract class ConfigurationSourceContract {
     assertThat(configurations.latestDecided()).isEqualTo(TWO);
     assertThat(configurations.configuration(TWO)).isEqualTo(latest);
     assertThat(configurations.active()).isEqualTo(Era.ZERO);
-    assertThat(configurations.decided(change(ONE, founders))).isFalse();
+    assertThat(configurations.decided(change(ONE, initial))).isFalse();
     configurations.restore(
-        new KnownConfigurations(Era.ZERO, ONE, Map.of(Era.ZERO, founders, ONE, later)));
+        new KnownConfigurations(Era.ZERO, ONE, Map.of(Era.ZERO, initial, ONE, later)));
     assertThat(configurations.latestDecided()).as("an older snapshot changes nothing")
         .isEqualTo(TWO);
-    assertThat(configurations.decided(change(TWO, founders))).isTrue();
+    assertThat(configurations.decided(change(TWO, initial))).isTrue();
   }
 
   /**
@@ -224,7 +224,7 @@ public abstract class ConfigurationSourceContract {
   /** Changes whose expected era is right, outdated or still in the future. */
   private List<Value> log(Random dice) {
     List<Value> log = new ArrayList<>();
-    List<Configuration> some = List.of(founders, later, latest);
+    List<Configuration> some = List.of(initial, later, latest);
     for (int i = 0; i < STEPS; i++) {
       log.add(change(new Era(dice.nextInt(2 + i / 4)), some.get(dice.nextInt(3))));
     }
@@ -233,7 +233,7 @@ public abstract class ConfigurationSourceContract {
 
   /** The eras that this log makes by the rule. */
   private TreeMap<Era, Configuration> made(List<Value> log) {
-    TreeMap<Era, Configuration> made = new TreeMap<>(Map.of(Era.ZERO, founders));
+    TreeMap<Era, Configuration> made = new TreeMap<>(Map.of(Era.ZERO, initial));
     for (Value value : log) {
       Reconfigure change = Reconfigure.decode(value);
       if (change.expected().equals(made.lastKey())) {

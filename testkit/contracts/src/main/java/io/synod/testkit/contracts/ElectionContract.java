@@ -138,7 +138,8 @@ public abstract class ElectionContract {
   @Test
   void aQuorumBelowAMajorityHasALeader() {
     assumeTrue(replacesLeaders());
-    Configuration two = SimulatedElections.founders(5).quorum("explicit:read=n2+n4/n1+n2+n3");
+    Configuration two =
+        SimulatedElections.initialConfiguration(5).quorum("explicit:read=n2+n4/n1+n2+n3");
     for (int seed = 0; seed < SEEDS / 10; seed++) {
       SimulatedElections world = new SimulatedElections(plugin(), settings(), two, seed);
       world.startAll();
@@ -153,7 +154,8 @@ public abstract class ElectionContract {
   void aRemovedLeaderIsReplaced() {
     SimulatedElections world = stable(4, 4);
     String removed = world.leaderAt("n1");
-    Configuration rest = new Configuration(SimulatedElections.founders(4).members().stream()
+    Configuration rest =
+        new Configuration(SimulatedElections.initialConfiguration(4).members().stream()
         .filter(member -> !member.id().name().equals(removed)).toList(), "majority");
     world.ids().forEach(id -> world.election(id).members(rest));
     world.crash(removed);

@@ -43,14 +43,14 @@ class LayerNode implements Effects, Timers, Clock {
     up = true;
     Variant variant = world.variant();
     NodeContext context = new NodeContext(
-        id, LayerTestCluster.incarnation(id), world.founders(), this, this, this,
+        id, LayerTestCluster.incarnation(id), world.initialConfiguration(), this, this, this,
         new Random(LayerTestCluster.incarnation(id).number()), EventLog.NONE, variant.settings());
     configurations = variant.reconfig().create(context);
     acceptor = variant.register().acceptor(context, configurations);
     register = variant.register().register(context, variant::quorums);
     compose(context);
     List.copyOf(journal).forEach(this::recover);
-    acceptor.confirmFirstStore(world.founders().member(id).isPresent());
+    acceptor.confirmFirstStore(world.initialConfiguration().member(id).isPresent());
     turn(this::begin);
   }
 

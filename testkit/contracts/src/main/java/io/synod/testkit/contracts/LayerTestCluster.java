@@ -35,7 +35,7 @@ final class LayerTestCluster<N extends LayerNode> {
   private static final int MAX_MESSAGES = 200_000;
 
   private final Variant variant;
-  private final Configuration founders;
+  private final Configuration initial;
   private final Map<NodeId, N> nodes = new LinkedHashMap<>();
   private final List<Sent> inFlight = new ArrayList<>();
   private final PriorityQueue<Due> due = new PriorityQueue<>();
@@ -64,15 +64,15 @@ final class LayerTestCluster<N extends LayerNode> {
   }
 
   /**
-   * Starts the founding members and {@code spare} more processes that are not in any configuration
+   * Starts the initial members and {@code spare} more processes that are not in any configuration
    * yet.
    */
   LayerTestCluster(
-      Variant variant, int founding, int spare,
+      Variant variant, int initialSize, int spare,
       BiFunction<NodeId, LayerTestCluster<?>, N> factory) {
     this.variant = variant;
-    List<Member> all = SimulatedElections.founders(founding + spare).members();
-    this.founders = new Configuration(all.subList(0, founding), variant.quorum().name());
+    List<Member> all = SimulatedElections.initialConfiguration(initialSize + spare).members();
+    this.initial = new Configuration(all.subList(0, initialSize), variant.quorum().name());
     all.forEach(member -> nodes.put(member.id(), factory.apply(member.id(), this)));
     nodes.values().forEach(LayerNode::start);
   }
@@ -81,8 +81,8 @@ final class LayerTestCluster<N extends LayerNode> {
     return variant;
   }
 
-  Configuration founders() {
-    return founders;
+  Configuration initialConfiguration() {
+    return initial;
   }
 
   /** A configuration of these processes. Spare processes are named together with their stores. */
@@ -92,7 +92,7 @@ final class LayerTestCluster<N extends LayerNode> {
   }
 
   private Member member(NodeId id) {
-    return founders.member(id).orElseGet(() -> new Member(
+    return initial.member(id).orElseGet(() -> new Member(
         id, incarnation(id), URI.create("node://" + id + ":1"), Role.ACCEPTOR));
   }
 

@@ -32,8 +32,8 @@ public abstract class PassiveFixture {
   static final NodeId TWO = NodeId.of("n2");
   static final Incarnation FIRST = new Incarnation(0x1234_5678_9abcL);
   static final Configuration CONFIGURATION = new Configuration(
-      List.of(Member.founding("n1", "127.0.0.1:7001"), Member.founding("n2", "127.0.0.1:7002"),
-          Member.founding("n3", "127.0.0.1:7003")), "majority");
+      List.of(Member.initial("n1", "127.0.0.1:7001"), Member.initial("n2", "127.0.0.1:7002"),
+          Member.initial("n3", "127.0.0.1:7003")), "majority");
   static final Optional<InstanceId> ALL = Optional.of(InstanceId.FIRST);
 
   private final List<PassiveAcceptorStore> opened = Collections.synchronizedList(new ArrayList<>());

@@ -58,7 +58,7 @@ public abstract class RegisterContract {
     return new Variants().multiPaxos().quorum();
   }
 
-  /** Three founding members and one other process. */
+  /** Three initial members and one other process. */
   private LayerTestCluster<RegisterNode> world(Plugins.Quorum quorum) {
     return new LayerTestCluster<>(
         new Variants().multiPaxos().with(settings()).with(plugin()).with(quorum), 3, 1,
@@ -313,7 +313,7 @@ public abstract class RegisterContract {
     n1.read(n1.ballot(1));
     world.run();
     Phase1c phase1c = new Phase1c(
-        n1.ballot(1), Era.ZERO.next(), world.founders(), InstanceId.of(3), List.of());
+        n1.ballot(1), Era.ZERO.next(), world.initialConfiguration(), InstanceId.of(3), List.of());
     n1.startBallot(phase1c, true);
     world.pass(3_000);
     assertThat(n1.told()).containsExactly(new BallotStored(n1.ballot(1)));

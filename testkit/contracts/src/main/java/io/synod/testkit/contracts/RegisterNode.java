@@ -41,7 +41,7 @@ final class RegisterNode extends LayerNode {
 
   void read(Ballot ballot) {
     turn(() -> register().read(
-        ballot, Era.ZERO, world().founders(), InstanceId.FIRST));
+        ballot, Era.ZERO, world().initialConfiguration(), InstanceId.FIRST));
   }
 
   void readAlso(Configuration configuration) {
@@ -50,7 +50,7 @@ final class RegisterNode extends LayerNode {
 
   /** 1c of era 0 from the first instance on. */
   void startBallot(Ballot ballot, Value... window) {
-    startBallot(new Phase1c(ballot, Era.ZERO, world().founders(), InstanceId.FIRST,
+    startBallot(new Phase1c(ballot, Era.ZERO, world().initialConfiguration(), InstanceId.FIRST,
         List.of(window)), false);
   }
 

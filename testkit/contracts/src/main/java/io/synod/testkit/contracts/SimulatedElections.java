@@ -60,7 +60,7 @@ final class SimulatedElections {
   private int slowestMs = 2;
 
   SimulatedElections(Plugins.Election plugin, Settings settings, int size, long seed) {
-    this(plugin, settings, founders(size), seed);
+    this(plugin, settings, initialConfiguration(size), seed);
   }
 
   SimulatedElections(
@@ -72,9 +72,9 @@ final class SimulatedElections {
     configuration.ids().forEach(id -> processes.put(id, new Process(id)));
   }
 
-  static Configuration founders(int size) {
+  static Configuration initialConfiguration(int size) {
     return new Configuration(IntStream.rangeClosed(1, size)
-        .mapToObj(i -> Member.founding("n" + i, "host" + i + ":1")).toList(), "majority");
+        .mapToObj(i -> Member.initial("n" + i, "host" + i + ":1")).toList(), "majority");
   }
 
   void startAll() {
@@ -246,7 +246,7 @@ final class SimulatedElections {
         throw new IllegalStateException(id + " is up");
       }
       boots++;
-      NodeContext context = new NodeContext(id, Incarnation.FOUNDING,
+      NodeContext context = new NodeContext(id, Incarnation.FIRST_STORE,
           configuration, this, this, this, new Random(random.nextLong()), notes::add, settings);
       election = plugin.create(context, SUPPORT);
       election.onChange(next -> history.add(next.map(NodeId::name).orElse("-")));

@@ -13,7 +13,7 @@ final class Omega {
   }
 
   static SimulatedElections of(int size, long seed, Settings settings) {
-    return of(SimulatedElections.founders(size), seed, settings);
+    return of(SimulatedElections.initialConfiguration(size), seed, settings);
   }
 
   static SimulatedElections of(int size) {

@@ -212,7 +212,8 @@ class OmegaMessagesTest {
   void aRemovedLeaderLeadsUntilAnotherOneDoes() {
     SimulatedElections shrinking = Omega.running(3);
     String removed = shrinking.leaderAt("n1");
-    Configuration rest = new Configuration(SimulatedElections.founders(3).members().stream()
+    Configuration rest =
+        new Configuration(SimulatedElections.initialConfiguration(3).members().stream()
         .filter(member -> !member.id().name().equals(removed)).toList(), "majority");
     shrinking.ids().forEach(id -> shrinking.election(id).members(rest));
     assertThat(shrinking.leaderAt(removed)).as("nobody else leads yet").isEqualTo(removed);
@@ -223,14 +224,15 @@ class OmegaMessagesTest {
   @Test
   void aNewMemberFollowsTheCurrentLeader() {
     SimulatedElections growing = Omega.of(4);
-    Configuration three = SimulatedElections.founders(3);
+    Configuration three = SimulatedElections.initialConfiguration(3);
     growing.ids().forEach(id -> {
       growing.start(id);
       growing.election(id).members(three);
     });
     growing.run(500);
     String leader = growing.leaderAt("n1");
-    growing.ids().forEach(id -> growing.election(id).members(SimulatedElections.founders(4)));
+    growing.ids().forEach(
+        id -> growing.election(id).members(SimulatedElections.initialConfiguration(4)));
     growing.run(5_000);
     assertThat(growing.leaders()).containsExactly(leader);
   }
@@ -244,7 +246,7 @@ class OmegaMessagesTest {
     two.onMessage(N3, alive(N3, 1, N2));
     assertThat(growing.leaderAt("n2")).isEqualTo("n2");
     growing.forgetHistory();
-    two.members(SimulatedElections.founders(5));
+    two.members(SimulatedElections.initialConfiguration(5));
     assertThat(growing.history("n2")).as("not even for a moment").isEmpty();
     Map<NodeId, Long> epochs = ((Alive) growing.lastSent("n2")).epochs();
     assertThat(epochs.get(N1)).as("n1 comes after n2").isGreaterThan(epochs.get(N2));
@@ -259,7 +261,7 @@ class OmegaMessagesTest {
     WeakLeaderElection two = growing.election("n2");
     two.members(members("n2", "n3"));
     two.onMessage(N3, alive(N3, 1, N2));
-    two.members(SimulatedElections.founders(5));
+    two.members(SimulatedElections.initialConfiguration(5));
     for (String id : List.of("n1", "n4", "n5")) {
       two.onMessage(NodeId.of(id), new Alive(Map.of(NodeId.of(id), 0L), Optional.empty()));
     }
@@ -300,6 +302,6 @@ class OmegaMessagesTest {
   }
 
   private static Member member(String id, Role role) {
-    return new Member(NodeId.of(id), Incarnation.FOUNDING, URI.create("node://h:1"), role);
+    return new Member(NodeId.of(id), Incarnation.FIRST_STORE, URI.create("node://h:1"), role);
   }
 }

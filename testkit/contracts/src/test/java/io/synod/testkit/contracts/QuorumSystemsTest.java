@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Leadership depends on the quorums of the configuration, not on the number of members. */
 class QuorumSystemsTest {
   private static SimulatedElections world(int size, String quorum) {
-    Configuration members = SimulatedElections.founders(size).quorum(quorum);
+    Configuration members = SimulatedElections.initialConfiguration(size).quorum(quorum);
     SimulatedElections world = Omega.of(members, 7, Settings.DEFAULTS);
     world.startAll();
     world.run(1_000);

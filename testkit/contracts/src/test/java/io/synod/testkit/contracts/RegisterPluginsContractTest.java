@@ -98,8 +98,8 @@ class RegisterPluginsContractTest {
     @Override
     public LocalAcceptor acceptor(NodeContext c, ConfigurationSource configurations) {
       LocalAcceptor inner = new StableRegisterPlugin().acceptor(new NodeContext(
-          c.self(), c.incarnation(), c.founders(), spoiled(c.effects()), c.clock(), c.timers(),
-          c.random(), c.log(), c.settings()), configurations);
+          c.self(), c.incarnation(), c.initialConfiguration(), spoiled(c.effects()), c.clock(),
+          c.timers(), c.random(), c.log(), c.settings()), configurations);
       return (LocalAcceptor) Proxy.newProxyInstance(
           LocalAcceptor.class.getClassLoader(), new Class<?>[] {LocalAcceptor.class},
           (proxy, method, arguments) -> method.getName().equals("recover")

@@ -36,8 +36,8 @@ class ConditionalAcceptorTest extends PassiveAcceptorStoreContract {
   private static final NodeId N2 = NodeId.of("n2");
 
   private static final Configuration CHEAP = new Configuration(List.of(
-      new Member(N1, Incarnation.FOUNDING, URI.create("node://h1:1"), Role.ACCEPTOR),
-      new Member(NodeId.of("d1"), Incarnation.FOUNDING, URI.create("memory://store/acceptor"),
+      new Member(N1, Incarnation.FIRST_STORE, URI.create("node://h1:1"), Role.ACCEPTOR),
+      new Member(NodeId.of("d1"), Incarnation.FIRST_STORE, URI.create("memory://store/acceptor"),
           Role.AUXILIARY)), "cheap");
 
   private final MemoryStore store = new MemoryStore();

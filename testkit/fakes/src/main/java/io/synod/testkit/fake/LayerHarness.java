@@ -61,9 +61,9 @@ public final class LayerHarness implements Effects, Timers, Clock {
     return context(THREE, settings);
   }
 
-  public NodeContext context(Configuration founders, Settings settings) {
+  public NodeContext context(Configuration initial, Settings settings) {
     return new NodeContext(
-        self, store, founders, this, this, this, random, notes::add,
+        self, store, initial, this, this, this, random, notes::add,
         settings);
   }
 
@@ -71,11 +71,11 @@ public final class LayerHarness implements Effects, Timers, Clock {
     return new Retransmission(this, this, 10_000_000, 40_000_000, resend);
   }
 
-  /** A configuration of founding members of these names. */
+  /** A configuration of initial members of these names. */
   public static Configuration members(String... names) {
     List<Member> members = new ArrayList<>();
     for (String name : names) {
-      members.add(Member.founding(name, name + ":1"));
+      members.add(Member.initial(name, name + ":1"));
     }
     return new Configuration(members, "majority");
   }

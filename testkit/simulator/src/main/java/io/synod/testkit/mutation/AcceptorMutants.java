@@ -127,7 +127,7 @@ final class AcceptorMutants {
     @Override
     public void onRequest(NodeId from, Request request) {
       if (request instanceof Prepare prepare && prepare.ballot().before(promised())) {
-        KnownConfigurations eras = KnownConfigurations.founding(context.founders());
+        KnownConfigurations eras = KnownConfigurations.initial(context.initialConfiguration());
         Checkpoint all = checkpoint(new CheckpointContext(
             0, false, Map.of(), eras, Ballot.BOTTOM, prepare.from().plus(-1)));
         answer(from, new Promise(

@@ -168,7 +168,7 @@ final class DiskMutants {
       inner.sendNow(to, message);
       if (message instanceof Prepare prepare && asked.before(prepare.ballot())) {
         asked = prepare.ballot();
-        for (NodeId other : context.founders().acceptors()) {
+        for (NodeId other : context.initialConfiguration().acceptors()) {
           if (!other.equals(context.self())) {
             inner.sendNow(other, message);
           }

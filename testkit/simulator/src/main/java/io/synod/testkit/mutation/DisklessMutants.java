@@ -28,7 +28,8 @@ final class DisklessMutants {
         new Mutant(
             "recovered-answers", "an acceptor that has lost its memory answers as before",
             "a recovered process takes no further part (D fig. 15)",
-            parts -> parts.acceptor((context, inner) -> new Founding(inner))).in("diskless"));
+            parts -> parts.acceptor((context, inner) -> new AlwaysFirstStore(inner)))
+            .in("diskless"));
   }
 
   /**
@@ -83,8 +84,8 @@ final class DisklessMutants {
   }
 
   /** Treats every store as the first one under its id. */
-  private static final class Founding extends ForwardingAcceptor {
-    Founding(LocalAcceptor inner) {
+  private static final class AlwaysFirstStore extends ForwardingAcceptor {
+    AlwaysFirstStore(LocalAcceptor inner) {
       super(inner);
       inner.confirmFirstStore(true);
     }

@@ -57,7 +57,7 @@ final class EraMutants {
             EraMutants::early),
         era("newcomer-as-founder", "a new store answers phase 1 as the first one of its node",
             "quorums count (id, incarnation)",
-            parts -> parts.effects(MutationPoints.sent(EraMutants::asFounder))));
+            parts -> parts.effects(MutationPoints.sent(EraMutants::asFirstStore))));
   }
 
   private static Mutant era(
@@ -94,7 +94,7 @@ final class EraMutants {
         : message;
   }
 
-  private static Message asFounder(Message message) {
+  private static Message asFirstStore(Message message) {
     return message instanceof Promise p
         ? new Promise(
             p.ballot(), p.incarnation(), true, p.firstVote(), p.decidedBelow(), p.active(),

@@ -64,8 +64,8 @@ final class LeaseMutants {
       }
     };
     return new NodeContext(
-        c.self(), c.incarnation(), c.founders(), c.effects(), timeOfDay, c.timers(), c.random(),
-        c.log(), c.settings());
+        c.self(), c.incarnation(), c.initialConfiguration(), c.effects(), timeOfDay, c.timers(),
+        c.random(), c.log(), c.settings());
   }
 
   private static final class FromReceipt extends ForwardingRegister {

@@ -75,8 +75,8 @@ final class AcceptorStores {
     }
 
     /**
-     * Notes that the store has given an answer that counts as the founder's, or in a ballot whose
-     * configuration names it.
+     * Notes that the store has given an answer that counts as the initial member's, or in a ballot
+     * whose configuration names it.
      */
     void counted() {
       counted = true;
@@ -87,10 +87,10 @@ final class AcceptorStores {
       return first;
     }
 
-    /** Whether the configuration names this store: by its incarnation, or as the founding one. */
+    /** Whether the configuration names this store: by its incarnation, or as the first one. */
     boolean countsFor(Member member) {
       return member.id().equals(node)
-          && (member.incarnation().equals(Incarnation.FOUNDING)
+          && (member.incarnation().equals(Incarnation.FIRST_STORE)
               ? first : member.incarnation().equals(store));
     }
 

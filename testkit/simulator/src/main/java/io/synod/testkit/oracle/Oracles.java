@@ -14,16 +14,16 @@ public final class Oracles {
   /**
    * The default oracles, including the ghost state at its place in the order.
    *
-   * @param founding the quorums of the first era
+   * @param initialQuorums the quorums of the first era
    */
   public static List<Observer> all(
-      ViolationReporter reporter, BallotHistory ledger, QuorumSystem founding) {
+      ViolationReporter reporter, BallotHistory ledger, QuorumSystem initialQuorums) {
     List<Observer> all = new ArrayList<>();
     addPcon(all, reporter, ledger);
     addEras(all, reporter, new ConfigurationHistory(ledger, Reconfigurations.inLog()));
     all.add(ledger);
     all.add(new DecidedIsChosen(reporter, ledger));
-    addLayers(all, reporter, ledger, ReadWriteCommit.readsMeet(founding));
+    addLayers(all, reporter, ledger, ReadWriteCommit.readsMeet(initialQuorums));
     addClients(all, reporter);
     return List.copyOf(all);
   }

@@ -27,7 +27,7 @@ public final class PAccInv extends Oracle {
   private final Map<Acceptor, Ballot> answered = new HashMap<>();
   /** The same of all answers of the current run. */
   private final Map<NodeId, Ballot> decided = new HashMap<>();
-  private Acceptor lastAcceptor = new Acceptor(NodeId.of("none"), Incarnation.FOUNDING);
+  private Acceptor lastAcceptor = new Acceptor(NodeId.of("none"), Incarnation.FIRST_STORE);
 
   /** Reports to {@code reporter}; must see a record before {@code acceptors} does. */
   PAccInv(ViolationReporter reporter, AcceptorHistory acceptors) {

@@ -99,7 +99,7 @@ final class AbdSimulationRun {
 
   private Configuration members(int count) {
     List<Member> members = ClusterBuilder.ids(count).stream()
-        .map(id -> Member.founding(id.name(), id + ":1")).toList();
+        .map(id -> Member.initial(id.name(), id + ":1")).toList();
     return new Configuration(members, variant.quorum().spec(variant.settings()));
   }
 

@@ -12,7 +12,7 @@ import java.util.function.Function;
 
 /** What all nodes of a simulated cluster have in common. */
 record ClusterSpec(
-    EventSimulator simulator, Configuration founders, List<NodeId> ids,
+    EventSimulator simulator, Configuration initialConfiguration, List<NodeId> ids,
     NodeProcess.Factory processes,
     MessageCodec codec, Settings settings, Observer observer, ViolationReporter reporter,
     Function<NodeRun, CheckedStateMachine> machines, SimulatedMaster master,

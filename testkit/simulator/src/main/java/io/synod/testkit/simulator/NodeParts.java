@@ -62,16 +62,16 @@ public final class NodeParts {
   public NodeParts effects(UnaryOperator<Effects> change) {
     NodeContext c = context();
     return with(new NodeContext(
-        c.self(), c.incarnation(), c.founders(), change.apply(c.effects()), c.clock(), c.timers(),
-        c.random(), c.log(), c.settings()));
+        c.self(), c.incarnation(), c.initialConfiguration(), change.apply(c.effects()), c.clock(),
+        c.timers(), c.random(), c.log(), c.settings()));
   }
 
   /** Changes the settings of all layers. */
   public NodeParts settings(UnaryOperator<Settings> change) {
     NodeContext c = context();
     return with(new NodeContext(
-        c.self(), c.incarnation(), c.founders(), c.effects(), c.clock(), c.timers(), c.random(),
-        c.log(), change.apply(c.settings())));
+        c.self(), c.incarnation(), c.initialConfiguration(), c.effects(), c.clock(), c.timers(),
+        c.random(), c.log(), change.apply(c.settings())));
   }
 
   private NodeParts with(NodeContext context) {

@@ -35,13 +35,13 @@ final class Reconfigurer implements ReconfigurationClient.Listener {
   private final boolean changesModes;
   private final Variant variant;
   private final List<SimulatedNode> nodes;
-  private final Configuration founders;
+  private final Configuration initial;
   private boolean stopped;
   private long changes;
 
   Reconfigurer(
       EventSimulator simulator, Variant variant, List<SimulatedNode> nodes,
-      Configuration founders) {
+      Configuration initial) {
     this.simulator = simulator;
     this.random = simulator.stream("reconfigurer");
     this.modes = simulator.stream("modes");
@@ -50,7 +50,7 @@ final class Reconfigurer implements ReconfigurationClient.Listener {
     this.changesModes = modes.nextBoolean();
     this.variant = variant;
     this.nodes = nodes;
-    this.founders = founders;
+    this.initial = initial;
   }
 
   void start() {
@@ -93,7 +93,7 @@ final class Reconfigurer implements ReconfigurationClient.Listener {
   }
 
   private KnownConfigurations highest() {
-    KnownConfigurations highest = KnownConfigurations.founding(founders);
+    KnownConfigurations highest = KnownConfigurations.initial(initial);
     for (SimulatedNode node : nodes) {
       KnownConfigurations known = node.up() ? node.eras() : highest;
       highest = known.active().compareTo(highest.active()) > 0 ? known : highest;
@@ -149,7 +149,7 @@ final class Reconfigurer implements ReconfigurationClient.Listener {
     Change.SetWithQuorum wanted = new Change.SetWithQuorum(seats, quorums(acceptors));
     // One store may be lost forever at any time, within the {@link FaultBudget}.
     boolean bears =
-        ToleratedFailures.tolerates(variant.quorums(wanted.applyTo(founders)), Set.of()) > 0;
+        ToleratedFailures.tolerates(variant.quorums(wanted.applyTo(initial)), Set.of()) > 0;
     return bears ? wanted
         : new Change.SetWithQuorum(seats, variant.quorum().spec(variant.settings()));
   }
@@ -157,7 +157,7 @@ final class Reconfigurer implements ReconfigurationClient.Listener {
   /** Usually the first quorum system, sometimes another one. */
   private String quorums(Set<NodeId> members) {
     if (variant.hasAuxiliaries()) {
-      return founders.quorum();
+      return initial.quorum();
     }
     if (variant.countsCrashes()) {
       return "winter:crashes=" + (1 + random.nextInt((members.size() - 1) / 2));

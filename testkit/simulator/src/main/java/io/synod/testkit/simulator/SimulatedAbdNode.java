@@ -15,8 +15,8 @@ final class SimulatedAbdNode implements NodeProcess {
 
   private SimulatedAbdNode(NodeParts parts) {
     this.registers = new AbdReplica(
-        parts.context(), parts.quorums(parts.context().founders()));
-    this.eras = KnownConfigurations.founding(parts.context().founders());
+        parts.context(), parts.quorums(parts.context().initialConfiguration()));
+    this.eras = KnownConfigurations.initial(parts.context().initialConfiguration());
   }
 
   /** Creates nodes with the quorums and settings of that variant, with some parts changed. */

@@ -19,7 +19,7 @@ final class SimulatedDisk {
   private final boolean stable;
   private final DiskFaults faults;
   private JournalImage journal = new JournalImage();
-  private Incarnation incarnation = Incarnation.FOUNDING;
+  private Incarnation incarnation = Incarnation.FIRST_STORE;
   private long appended;
   private long durable;
   private long forcing;
@@ -41,7 +41,7 @@ final class SimulatedDisk {
 
   /** Opens the store; returns true if this has created it. */
   boolean open() {
-    if (!incarnation.equals(Incarnation.FOUNDING)) {
+    if (!incarnation.equals(Incarnation.FIRST_STORE)) {
       return false;
     }
     incarnation = new Incarnation(1 + random.nextLong(Long.MAX_VALUE - 1));
@@ -170,7 +170,7 @@ final class SimulatedDisk {
   void wipe() {
     journal.clear();
     snapshot = null;
-    incarnation = Incarnation.FOUNDING;
+    incarnation = Incarnation.FIRST_STORE;
     appended = 0;
     durable = 0;
     forcing = 0;

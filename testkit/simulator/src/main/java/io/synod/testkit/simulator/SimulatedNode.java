@@ -173,7 +173,7 @@ final class SimulatedNode implements SimulatedEffects.Outlet {
     SimulatedTimers timers = new SimulatedTimers(
         simulator, clock, () -> own == nodeRun && process != null, this::timerFired);
     NodeContext context = new NodeContext(
-        id, own.incarnation(), spec.founders(), effects, clock, timers,
+        id, own.incarnation(), spec.initialConfiguration(), effects, clock, timers,
         simulator.stream("node " + id + " start " + starts), line -> {}, settings);
     return new NodeInputs(own, context, snapshots, machine, observer,
         spec.master().cell((delay, turn) -> later(own, delay, turn)), passiveDriver);

@@ -54,27 +54,27 @@ final class SimulationRun {
   SimulationRun(SimulationOptions options) {
     this.options = options;
     this.simulator = new EventSimulator(options.seed);
-    int founding = options.nodes > 0 ? options.nodes
+    int initialSize = options.nodes > 0 ? options.nodes
         : size(options.variant, simulator.stream("size"));
-    this.variant = settings(options, founding);
-    int size = options.reconfigure ? Math.max(founding, options.candidates) : founding;
+    this.variant = settings(options, initialSize);
+    int size = options.reconfigure ? Math.max(initialSize, options.candidates) : initialSize;
     this.processes = options.processes.apply(variant);
     this.ledger = new BallotHistory(variant::quorums);
-    Configuration founders = drawnQuorums(founders(founding));
+    Configuration initial = drawnQuorums(initialConfiguration(initialSize));
     FaultCounts counts = new FaultCounts();
     this.networkFaults = new NetworkFaults(size, counts);
     this.copies = new OldCopyRejected(reporter(), simulator::loseData);
-    this.observer = new Observers(observers(variant.quorums(founders)));
+    this.observer = new Observers(observers(variant.quorums(initial)));
     this.application = options.application.apply(17 + simulator.stream("commands").nextInt(200));
     this.machines = MachineObservers.oracles(reporter(), application.model());
     this.master = new SimulatedMaster(simulator, observer, !options.faults.isEmpty());
     this.passives = new SimulatedPassiveAcceptors(simulator, observer, counts, variant.passive());
     DiskFaults disks = new DiskFaults(counts);
-    this.network = build(ClusterBuilder.ids(size), founders, disks);
-    this.reconfigurer = new Reconfigurer(simulator, variant, nodes, founders);
+    this.network = build(ClusterBuilder.ids(size), initial, disks);
+    this.reconfigurer = new Reconfigurer(simulator, variant, nodes, initial);
     this.faults = new FaultScheduler(simulator, options, nodes, new FaultScheduler.Targets(
         networkFaults, disks, counts,
-        new FaultBudget(kept(founders, size), processes.stable()),
+        new FaultBudget(kept(initial, size), processes.stable()),
         variant.settings().get(LeaseSettings.DRIFT), this::leaseRead, passives,
         copies));
     if (variant.countsCrashes()) {
@@ -90,22 +90,22 @@ final class SimulationRun {
    * The quorum system in which the nodes that keep their votes always hold a read and a write
    * quorum.
    */
-  private QuorumSystem kept(Configuration founders, int size) {
+  private QuorumSystem kept(Configuration initial, int size) {
     // If a single acceptor may be the only one with all votes, no store may be lost.
     boolean changes = options.reconfigure || variant.hasPassive();
     QuorumSystem quorums = variant.mayHaveOneLeft() ? new AllBut(ClusterBuilder.ids(size), 0)
-        : changes ? new AllBut(ClusterBuilder.ids(size), 1) : variant.quorums(founders);
+        : changes ? new AllBut(ClusterBuilder.ids(size), 1) : variant.quorums(initial);
     return variant.election().fixedLeader(variant.settings())
         .<QuorumSystem>map(leader -> new QuorumsContaining(quorums, leader)).orElse(quorums);
   }
 
-  private Variant settings(SimulationOptions of, int founding) {
+  private Variant settings(SimulationOptions of, int initialSize) {
     boolean cuts =
         of.faults.contains(FaultKind.LEASE_CUT) && FaultScheduler.cutsLeases(simulator);
     Variant wanted = cuts
         ? SeededSettings.forLeases(of.variant, simulator.stream("settings of leases")) : of.variant;
     return SeededSettings.forLearners(
-        SeededSettings.drawn(wanted, founding, simulator.stream("settings")),
+        SeededSettings.drawn(wanted, initialSize, simulator.stream("settings")),
         simulator.stream("settings of learners"));
   }
 
@@ -121,13 +121,13 @@ final class SimulationRun {
     return variant.countsCrashes() ? 3 + random.nextInt(5) : 3 + 2 * random.nextInt(2);
   }
 
-  private List<Observer> observers(QuorumSystem founding) {
+  private List<Observer> observers(QuorumSystem initialQuorums) {
     List<Observer> all = new ArrayList<>(MessageChanges.of(options, networkFaults));
     if (options.trace != null) {
       all.add(recorder());
     }
     all.add(copies);
-    all.addAll(Oracles.all(reporter(), ledger, founding));
+    all.addAll(Oracles.all(reporter(), ledger, initialQuorums));
     all.add(new DeadlinesKept(
         reporter(), simulator::now, variant.settings().get(LeaseSettings.DRIFT),
         variant.mayLeadAlone()));
@@ -166,9 +166,9 @@ final class SimulationRun {
     return bears ? drawn : usual;
   }
 
-  private Configuration founders(int count) {
+  private Configuration initialConfiguration(int count) {
     if (variant.hasWitnesses()) {
-      return founders(ClusterBuilder.withWitnesses(variant, ClusterBuilder.ids(count)));
+      return initialConfiguration(ClusterBuilder.withWitnesses(variant, ClusterBuilder.ids(count)));
     }
     int mains = variant.hasAuxiliaries() ? count / 2 + 1 : count;
     List<Seat> seats = new ArrayList<>();
@@ -180,19 +180,19 @@ final class SimulationRun {
         seats.add(ClusterBuilder.passive(variant, id.name().substring(1)));
       }
     }
-    return founders(seats);
+    return initialConfiguration(seats);
   }
 
-  private Configuration founders(List<Seat> seats) {
+  private Configuration initialConfiguration(List<Seat> seats) {
     List<Member> members = seats.stream().map(seat -> new Member(
-        seat.id(), Incarnation.FOUNDING, seat.acceptor(), seat.role())).toList();
+        seat.id(), Incarnation.FIRST_STORE, seat.acceptor(), seat.role())).toList();
     return new Configuration(
         members, variant.quorum().spec(variant.settings()), variant.consensus().mode());
   }
 
-  private SimulatedNetwork build(List<NodeId> ids, Configuration founders, DiskFaults disks) {
+  private SimulatedNetwork build(List<NodeId> ids, Configuration initial, DiskFaults disks) {
     ClusterSpec spec = new ClusterSpec(
-        simulator, founders, ids, processes, options.codec.get(), variant.settings(), observer,
+        simulator, initial, ids, processes, options.codec.get(), variant.settings(), observer,
         reporter(), run -> new CheckedStateMachine(run, observer, application, machines), master,
         passives);
     return ClusterBuilder.of(spec, networkFaults, disks, nodes);

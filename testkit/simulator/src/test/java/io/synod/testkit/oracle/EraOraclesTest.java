@@ -58,8 +58,9 @@ class EraOraclesTest {
       new NoStaleEra(findings, eras), ledger));
 
   private static Member member(NodeRun run) {
-    Member founding = Member.founding(run.node().name(), "a:1");
-    return new Member(run.node(), run.incarnation(), founding.acceptor(), founding.role());
+    Member initialMember = Member.initial(run.node().name(), "a:1");
+    return new Member(run.node(), run.incarnation(), initialMember.acceptor(),
+        initialMember.role());
   }
 
   private void send(NodeRun from, Message message) {
@@ -249,7 +250,7 @@ class EraOraclesTest {
   }
 
   @Test
-  void anEmptyStoreThatPromisesAsAFounderIsFound() {
+  void anEmptyStoreThatPromisesAsTheFirstStoreIsFound() {
     eraZero();
     promise(NEW, Era.ZERO, Era.ZERO, blank(L1));
     findings.green();

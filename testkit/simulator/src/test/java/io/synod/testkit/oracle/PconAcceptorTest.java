@@ -52,7 +52,7 @@ class PconAcceptorTest {
   private static Checkpoint checkpoint(Ballot promised, long decided, Vote... votes) {
     return new Checkpoint(
         1, true, Map.of(), promised, Optional.empty(), at(decided + 1), at(decided + 1),
-        Era.ZERO, KnownConfigurations.founding(Recorded.THREE), Ballot.BOTTOM, at(decided),
+        Era.ZERO, KnownConfigurations.initial(Recorded.THREE), Ballot.BOTTOM, at(decided),
         List.of(votes));
   }
 

@@ -24,8 +24,8 @@ final class Recorded implements ViolationReporter {
   static final NodeRun L2 = new NodeRun(N2, new Incarnation(12), 1, true);
   static final NodeRun L3 = new NodeRun(N3, new Incarnation(13), 1, true);
   static final Configuration THREE = new Configuration(
-      List.of(Member.founding("n1", "a:1"), Member.founding("n2", "b:1"),
-          Member.founding("n3", "c:1")), "majority");
+      List.of(Member.initial("n1", "a:1"), Member.initial("n2", "b:1"),
+          Member.initial("n3", "c:1")), "majority");
   static final Ballot LOW = new Ballot(1, N1, 0);
   static final Ballot HIGH = new Ballot(2, N2, 0);
 

@@ -76,8 +76,8 @@ record BrokenLeases(
   private static NodeContext changed(
       NodeContext own, Clock clock, Effects effects, Settings settings) {
     return new NodeContext(
-        own.self(), own.incarnation(), own.founders(), effects, clock, own.timers(), own.random(),
-        own.log(), settings);
+        own.self(), own.incarnation(), own.initialConfiguration(), effects, clock, own.timers(),
+        own.random(), own.log(), settings);
   }
 
   @Override

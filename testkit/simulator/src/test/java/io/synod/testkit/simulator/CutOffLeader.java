@@ -45,24 +45,24 @@ final class CutOffLeader {
     ViolationReporter reporter = (property, first, second) ->
         simulator.violated(new Violation(property, first, second, simulator.now()));
     Observer oracle = new Observers(List.of(new Linearizability(reporter), new Proposers()));
-    Configuration founders = new Configuration(
+    Configuration initial = new Configuration(
         IntStream.rangeClosed(1, size)
-            .mapToObj(i -> Member.founding("n" + i, "n" + i + ":1")).toList(),
+            .mapToObj(i -> Member.initial("n" + i, "n" + i + ":1")).toList(),
         variant.quorum().name());
     Application application = KeyValueHistory.application(COMMAND_BYTES);
     ClusterSpec spec = new ClusterSpec(
-        simulator, founders, founders.ids(), SimulatedReplica.factory(variant, alteration),
+        simulator, initial, initial.ids(), SimulatedReplica.factory(variant, alteration),
         new KryoCodec(), variant.settings(), oracle, reporter, run -> new CheckedStateMachine(
             run, oracle, application, MachineObservers.oracles(reporter, application.model())),
         new SimulatedMaster(simulator, oracle, false),
         new SimulatedPassiveAcceptors(simulator, oracle, new FaultCounts(), "none"));
     SimulatedNetwork network = new SimulatedNetwork(
         simulator, size, spec.codec(), faults,
-        (from, to, bytes) -> nodes.get(to).arrived(founders.ids().get(from), bytes));
+        (from, to, bytes) -> nodes.get(to).arrived(initial.ids().get(from), bytes));
     faults.usual(EventSimulator.MILLI / 2);
     for (int i = 0; i < size; i++) {
       SimulatedDisk disk = new SimulatedDisk(
-          simulator, founders.ids().get(i).name(), true, disks);
+          simulator, initial.ids().get(i).name(), true, disks);
       nodes.add(new SimulatedNode(spec, i, network, disk));
     }
     workload = new Workload(

@@ -49,7 +49,7 @@ class DisklessTest {
       simulator.after(WARM, recovered::crash);
       simulator.after(WARM + EventSimulator.SECOND, recovered::start);
       simulator.after(WARM + 3 * EventSimulator.SECOND, () -> {
-        assertThat(named(nodes.get(0), recovered)).isEqualTo(Incarnation.FOUNDING);
+        assertThat(named(nodes.get(0), recovered)).isEqualTo(Incarnation.FIRST_STORE);
         applied[0] = nodes.get(0).applied();
         nodes.get(LAST - 1).crash();
       });

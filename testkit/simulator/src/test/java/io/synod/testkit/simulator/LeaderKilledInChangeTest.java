@@ -30,7 +30,7 @@ class LeaderKilledInChangeTest {
   private static final double LASTS_SECONDS = 5;
   private static final int NEVER = -1;
 
-  /** One change of three founders, asked for at one that is not the leader. */
+  /** One change of three members, asked for at one that is not the leader. */
   static final class Drill implements RunScript, ReconfigurationClient.Listener {
     private final String members;
     private final int killAfter;
@@ -50,13 +50,13 @@ class LeaderKilledInChangeTest {
     public void begin(EventSimulator runs, List<SimulatedNode> nodes) {
       simulator = runs;
       simulator.after(ASKED_AT, () -> {
-        List<SimulatedNode> founders = new ArrayList<>(nodes.subList(0, 3));
-        leader = founders.stream().filter(n -> n.trusts(n.id())).findFirst().orElseThrow();
-        founders.remove(leader);
-        SimulatedNode other = founders.get(0);
+        List<SimulatedNode> initial = new ArrayList<>(nodes.subList(0, 3));
+        leader = initial.stream().filter(n -> n.trusts(n.id())).findFirst().orElseThrow();
+        initial.remove(leader);
+        SimulatedNode other = initial.get(0);
         Change change = change(members
             .replace("leader", leader.id().name()).replace("other1", other.id().name())
-            .replace("other2", founders.get(1).id().name()));
+            .replace("other2", initial.get(1).id().name()));
         stepsBefore = leader.effects().steps();
         leader.effects().crashAfter(killAfter);
         other.event(() -> other.process().membership().change(Optional.empty(), change, this));

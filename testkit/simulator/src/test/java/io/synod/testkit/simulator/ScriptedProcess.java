@@ -52,7 +52,7 @@ final class ScriptedProcess implements NodeProcess {
 
   @Override
   public KnownConfigurations eras() {
-    return KnownConfigurations.founding(world.context().founders());
+    return KnownConfigurations.initial(world.context().initialConfiguration());
   }
 
   @Override

@@ -30,7 +30,7 @@ class SimulatedNodeTest {
 
   private SimulatedNode node() {
     Configuration two = new Configuration(
-        List.of(Member.founding("n1", "n1:1"), Member.founding("n2", "n2:1")), "majority");
+        List.of(Member.initial("n1", "n1:1"), Member.initial("n2", "n2:1")), "majority");
     Application application = KeyValueHistory.application(40);
     ClusterSpec spec = new ClusterSpec(
         simulator, two, two.ids(), ScriptedProcess.factory(lives, Optional.empty()),
