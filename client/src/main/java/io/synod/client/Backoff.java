@@ -7,14 +7,14 @@ import java.util.random.RandomGenerator;
  * half.
  */
 final class Backoff {
-  private final long least;
-  private final long most;
+  private final long min;
+  private final long max;
   private final RandomGenerator random;
   private long current;
 
-  Backoff(long least, long most, RandomGenerator random) {
-    this.least = least;
-    this.most = Math.max(least, most);
+  Backoff(long min, long max, RandomGenerator random) {
+    this.min = min;
+    this.max = Math.max(min, max);
     this.random = random;
   }
 
@@ -23,7 +23,7 @@ final class Backoff {
   }
 
   long next() {
-    current = current == 0 ? least : Math.min(most, current * 2);
+    current = current == 0 ? min : Math.min(max, current * 2);
     return current - random.nextLong(current / 2 + 1);
   }
 }

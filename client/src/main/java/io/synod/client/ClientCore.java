@@ -33,7 +33,7 @@ final class ClientCore {
     this.random = random;
     this.completions = completions;
     this.connection = new Connection(nodes, random.nextInt(nodes.size()), connector, limits,
-        new Backoff(limits.backoffLeast(), limits.backoffMost(), random));
+        new Backoff(limits.backoffMin(), limits.backoffMax(), random));
     this.commands = new CommandWindow(completions, limits.batchBytes());
     this.reads = new ReadTable(completions);
     newNonce();
@@ -182,7 +182,7 @@ final class ClientCore {
     reads.timeOut(now);
     if (connection.onTime(commands.session(), now)) {
       sendAllAgain(true);
-    } else if (connection.isOpen() && owedSince(now) + limits.attempt() - now <= 0) {
+    } else if (connection.isOpen() && awaitingReplySince(now) + limits.attempt() - now <= 0) {
       moveOn(now);
     }
     if (connection.isReady()) {
@@ -205,7 +205,7 @@ final class ClientCore {
    * The time since which the connected node has owed an answer and has sent no part of one;
    * {@code now} if it owes none.
    */
-  private long owedSince(long now) {
+  private long awaitingReplySince(long now) {
     long since = asked ? askedAt : now;
     if (commands.awaitsAnswer()) {
       since = NanoTime.earlier(since, commands.waitingSince());
@@ -220,7 +220,8 @@ final class ClientCore {
   long nextTime(long now) {
     long next = connection.nextTime(now + limits.ping());
     next = commands.nextTimeout(reads.nextTimeout(next));
-    return connection.isOpen() ? NanoTime.earlier(next, owedSince(now) + limits.attempt()) : next;
+    return connection.isOpen() ? NanoTime.earlier(next, awaitingReplySince(now) + limits.attempt())
+        : next;
   }
 
   /** Accepts nothing new from now on; outstanding commands and reads continue. */

@@ -28,7 +28,7 @@ public final class ClientSettings {
           + " connection");
 
   /** First pause between connection attempts. */
-  public static final Setting<Duration> BACKOFF_LEAST = duration("backoff-least", 10,
+  public static final Setting<Duration> BACKOFF_MIN = duration("backoff-least", 10,
       "first pause after a failed attempt; it doubles, with jitter, until an attempt succeeds");
 
   /** Longest pause between connection attempts. */
@@ -70,7 +70,7 @@ public final class ClientSettings {
   /** All settings of this class, in the order of the documentation. */
   public static List<Setting<?>> all() {
     return List.of(REQUEST_TIMEOUT, ATTEMPT_TIMEOUT, CONNECT_TIMEOUT, PING_INTERVAL,
-        SILENCE_TIMEOUT, BACKOFF_LEAST, BACKOFF_MAX, CLOSE_TIMEOUT, OUTSTANDING,
+        SILENCE_TIMEOUT, BACKOFF_MIN, BACKOFF_MAX, CLOSE_TIMEOUT, OUTSTANDING,
         OUTSTANDING_BYTES, WHEN_FULL, COMMAND_BYTES, BATCH_BYTES);
   }
 

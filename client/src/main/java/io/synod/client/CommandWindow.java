@@ -118,9 +118,9 @@ final class CommandWindow {
     return runs.hasRoom() || waitingBytes >= batchBytes;
   }
 
-  private void takeRun(int most) {
+  private void takeRun(int max) {
     long bytes = 0;
-    for (int n = 0; n < most && !waiting.isEmpty(); n++) {
+    for (int n = 0; n < max && !waiting.isEmpty(); n++) {
       int size = waiting.peek().command().length;
       if (n > 0 && bytes + size > batchBytes) {
         return;

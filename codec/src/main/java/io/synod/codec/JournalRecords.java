@@ -45,7 +45,7 @@ final class JournalRecords {
           out.values(r.values());
         },
         in -> new Voted(in.ballot(), in.instance(), in.values()));
-    registry.add(WireIds.STORED_ONE_C, StoredPhase1c.class,
+    registry.add(WireIds.STORED_PHASE_1C, StoredPhase1c.class,
         (out, r) -> out.phase1c(r.phase1c()), in -> new StoredPhase1c(in.phase1c()));
   }
 
@@ -58,7 +58,7 @@ final class JournalRecords {
         in -> new Learned(in.instance(), in.values()));
     registry.add(WireIds.DECIDED_UP_TO, DecidedUpTo.class,
         (out, r) -> out.instance(r.upTo()), in -> new DecidedUpTo(in.instance()));
-    registry.add(WireIds.DECIDED_IN, HighestDecidedBallot.class,
+    registry.add(WireIds.HIGHEST_DECIDED_BALLOT, HighestDecidedBallot.class,
         (out, r) -> out.ballot(r.ballot()), in -> new HighestDecidedBallot(in.ballot()));
     registry.add(WireIds.CLOCK_OFFSET, ClockOffset.class,
         (out, r) -> out.any(r.millis()), in -> new ClockOffset(in.any()));
@@ -71,15 +71,15 @@ final class JournalRecords {
   }
 
   private static void process(TypeRegistry registry) {
-    registry.add(WireIds.BOOTED, EpochStarted.class,
+    registry.add(WireIds.EPOCH_STARTED, EpochStarted.class,
         (out, r) -> out.number(r.epoch()), in -> new EpochStarted(in.number()));
-    registry.add(WireIds.MET, PeerStoreSeen.class,
+    registry.add(WireIds.PEER_STORE_SEEN, PeerStoreSeen.class,
         (out, r) -> {
           out.node(r.node());
           out.incarnation(r.incarnation());
         },
         in -> new PeerStoreSeen(in.node(), in.incarnation()));
-    registry.add(WireIds.ADMITTED, StoreConfirmed.class, (out, r) -> { },
+    registry.add(WireIds.STORE_CONFIRMED, StoreConfirmed.class, (out, r) -> { },
         in -> new StoreConfirmed());
   }
 
@@ -91,12 +91,12 @@ final class JournalRecords {
           out.bytes(r.value());
         },
         in -> new RegisterCopy(in.text(), in.tag(), in.bytes()));
-    registry.add(WireIds.COPIES_FOLLOW, AbdRewriteStart.class,
+    registry.add(WireIds.ABD_REWRITE_START, AbdRewriteStart.class,
         (out, r) -> out.number(r.epoch()), in -> new AbdRewriteStart(in.number()));
   }
 
   private static void stores(TypeRegistry registry) {
-    registry.add(WireIds.STARTED, RecentStarts.class,
+    registry.add(WireIds.RECENT_STARTS, RecentStarts.class,
         (out, r) -> out.starts(r.starts()), in -> new RecentStarts(in.starts()));
     registry.add(WireIds.PEER_STORE, PeerStore.class,
         (out, r) -> {
@@ -112,7 +112,7 @@ final class JournalRecords {
   private static void write(WireOutput out, Checkpoint r) {
     out.number(r.epoch());
     out.writeBoolean(r.admitted());
-    out.byNode(r.met(), Incarnation::number);
+    out.byNode(r.seenStores(), Incarnation::number);
     out.ballot(r.promised());
     out.writeBoolean(r.phase1c().isPresent());
     r.phase1c().ifPresent(out::phase1c);
@@ -120,7 +120,7 @@ final class JournalRecords {
     out.instance(r.decidedBelow());
     out.era(r.adopted());
     out.eras(r.eras());
-    out.ballot(r.decidedIn());
+    out.ballot(r.highestDecidedBallot());
     out.instance(r.decided());
     out.votes(r.votes());
   }

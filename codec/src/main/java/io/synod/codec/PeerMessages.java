@@ -62,7 +62,7 @@ final class PeerMessages {
   }
 
   private static void leases(TypeRegistry registry) {
-    registry.add(WireIds.LEASE_ASKED, RequestLease.class,
+    registry.add(WireIds.REQUEST_LEASE, RequestLease.class,
         (out, m) -> {
           out.any(m.number());
           out.number(m.nanos());
@@ -91,7 +91,7 @@ final class PeerMessages {
           out.instance(m.upTo());
         },
         in -> new Decided(in.ballot(), in.instance()));
-    registry.add(WireIds.PROGRESS, NodeProgress.class,
+    registry.add(WireIds.NODE_PROGRESS, NodeProgress.class,
         (out, m) -> {
           out.instance(m.decided());
           out.instance(m.retained());
@@ -99,7 +99,7 @@ final class PeerMessages {
           out.era(m.active());
         },
         in -> new NodeProgress(in.instance(), in.instance(), in.incarnation(), in.era()));
-    registry.add(WireIds.CATCH_UP, FetchDecisions.class,
+    registry.add(WireIds.FETCH_DECISIONS, FetchDecisions.class,
         (out, m) -> {
           out.instance(m.from());
           out.count(m.maxBytes());
@@ -123,14 +123,14 @@ final class PeerMessages {
           out.number(m.length());
         },
         in -> new SnapshotOffer(in.ballot(), in.instance(), in.number()));
-    registry.add(WireIds.FETCH_CHUNK, FetchSnapshotChunk.class,
+    registry.add(WireIds.FETCH_SNAPSHOT_CHUNK, FetchSnapshotChunk.class,
         (out, m) -> {
           out.instance(m.last());
           out.number(m.offset());
           out.count(m.maxBytes());
         },
         in -> new FetchSnapshotChunk(in.instance(), in.number(), in.count()));
-    registry.add(WireIds.CHUNK, SnapshotChunk.class,
+    registry.add(WireIds.SNAPSHOT_CHUNK, SnapshotChunk.class,
         (out, m) -> {
           out.instance(m.last());
           out.number(m.length());
@@ -143,7 +143,7 @@ final class PeerMessages {
   private static void replication(TypeRegistry registry) {
     registry.add(WireIds.FORWARD, Forward.class,
         (out, m) -> out.blobs(m.entries()), in -> new Forward(in.blobs()));
-    registry.add(WireIds.REFUSED, ForwardRefused.class,
+    registry.add(WireIds.FORWARD_REFUSED, ForwardRefused.class,
         (out, m) -> {
           out.optionalNode(m.leader());
           out.writeBoolean(m.overloaded());
@@ -159,12 +159,12 @@ final class PeerMessages {
         (out, m) -> {
           out.instance(m.instance());
           out.count(m.index());
-          WireEnums.STANDINGS.write(out, m.status());
+          WireEnums.SKIP_STATUSES.write(out, m.status());
         },
-        in -> new Skip(in.instance(), in.count(), WireEnums.STANDINGS.read(in)));
+        in -> new Skip(in.instance(), in.count(), WireEnums.SKIP_STATUSES.read(in)));
     registry.add(WireIds.READ_INDEX, ReadIndex.class,
         (out, m) -> out.any(m.request()), in -> new ReadIndex(in.any()));
-    registry.add(WireIds.LEASE_INDEX, LeaseReadIndex.class,
+    registry.add(WireIds.LEASE_READ_INDEX, LeaseReadIndex.class,
         (out, m) -> out.any(m.request()), in -> new LeaseReadIndex(in.any()));
     registry.add(WireIds.READ_INDEX_REPLY, ReadIndexReply.class,
         (out, m) -> {
@@ -172,9 +172,9 @@ final class PeerMessages {
           out.instance(m.index());
         },
         in -> new ReadIndexReply(in.any(), in.instance()));
-    registry.add(WireIds.ASK_TIME, RequestTime.class,
+    registry.add(WireIds.REQUEST_TIME, RequestTime.class,
         (out, m) -> out.any(m.nanos()), in -> new RequestTime(in.any()));
-    registry.add(WireIds.TIME_TOLD, TimeReply.class,
+    registry.add(WireIds.TIME_REPLY, TimeReply.class,
         (out, m) -> {
           out.any(m.asked());
           out.any(m.wallMillis());
@@ -186,9 +186,9 @@ final class PeerMessages {
   }
 
   private static void admission(TypeRegistry registry) {
-    registry.add(WireIds.INTRODUCE, AnnounceStore.class,
+    registry.add(WireIds.ANNOUNCE_STORE, AnnounceStore.class,
         (out, m) -> out.incarnation(m.incarnation()), in -> new AnnounceStore(in.incarnation()));
-    registry.add(WireIds.ACKNOWLEDGE, KnownStore.class,
+    registry.add(WireIds.KNOWN_STORE, KnownStore.class,
         (out, m) -> {
           out.incarnation(m.asked());
           out.incarnation(m.known());
@@ -203,7 +203,7 @@ final class PeerMessages {
   }
 
   private static void restart(TypeRegistry registry) {
-    registry.add(WireIds.ASK_MARK, RequestMark.class,
+    registry.add(WireIds.REQUEST_MARK, RequestMark.class,
         (out, m) -> {
           out.incarnation(m.store());
           out.any(m.question());

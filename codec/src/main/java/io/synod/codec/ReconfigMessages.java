@@ -25,23 +25,23 @@ final class ReconfigMessages {
   private ReconfigMessages() {}
 
   static void register(TypeRegistry registry) {
-    registry.add(WireIds.ERA_ACTIVE, ConfigurationActive.class,
+    registry.add(WireIds.CONFIGURATION_ACTIVE, ConfigurationActive.class,
         (out, m) -> {
           out.era(m.era());
           out.configuration(m.configuration());
         },
         in -> new ConfigurationActive(in.era(), in.configuration()));
-    registry.add(WireIds.ASK_CHANGE, RequestReconfiguration.class,
+    registry.add(WireIds.REQUEST_RECONFIGURATION, RequestReconfiguration.class,
         (out, m) -> {
           out.any(m.number());
           out.era(m.expected());
           out.configuration(m.wanted());
         },
         in -> new RequestReconfiguration(in.any(), in.era(), in.configuration()));
-    registry.add(WireIds.CHANGE_NEWS, ReconfigurationProgress.class,
+    registry.add(WireIds.RECONFIGURATION_PROGRESS, ReconfigurationProgress.class,
         (out, m) -> {
           out.any(m.number());
-          out.text(m.doing());
+          out.text(m.step());
           writeOutcome(out, m.outcome());
         },
         in -> new ReconfigurationProgress(in.any(), in.text(), readOutcome(in)));

@@ -46,13 +46,13 @@ final class RegisterMessages {
         in -> new Promise(
             in.ballot(), in.incarnation(), in.flag(), in.instance(), in.instance(), in.era(),
             in.era(), in.configurations(), in.votes()));
-    registry.add(WireIds.ADOPT, StartBallot.class,
+    registry.add(WireIds.START_BALLOT, StartBallot.class,
         (out, m) -> {
           out.phase1c(m.phase1c());
           out.writeByte(m.votesToAll() ? 1 : 0);
         },
         in -> new StartBallot(in.phase1c(), in.flag()));
-    registry.add(WireIds.STORED, BallotStarted.class,
+    registry.add(WireIds.BALLOT_STARTED, BallotStarted.class,
         (out, m) -> {
           out.ballot(m.ballot());
           out.incarnation(m.incarnation());
@@ -80,13 +80,13 @@ final class RegisterMessages {
   }
 
   private static void confirming(TypeRegistry registry) {
-    registry.add(WireIds.CONFIRM, ConfirmLeadership.class,
+    registry.add(WireIds.CONFIRM_LEADERSHIP, ConfirmLeadership.class,
         (out, m) -> {
           out.ballot(m.ballot());
           out.any(m.round());
         },
         in -> new ConfirmLeadership(in.ballot(), in.any()));
-    registry.add(WireIds.CONFIRMED, LeadershipConfirmed.class,
+    registry.add(WireIds.LEADERSHIP_CONFIRMED, LeadershipConfirmed.class,
         (out, m) -> {
           out.ballot(m.ballot());
           out.incarnation(m.incarnation());
@@ -103,14 +103,14 @@ final class RegisterMessages {
   }
 
   private static void leasing(TypeRegistry registry) {
-    registry.add(WireIds.LEASE, RequestReadLease.class,
+    registry.add(WireIds.REQUEST_READ_LEASE, RequestReadLease.class,
         (out, m) -> {
           out.ballot(m.ballot());
           out.number(m.number());
           out.number(m.nanos());
         },
         in -> new RequestReadLease(in.ballot(), in.number(), in.number()));
-    registry.add(WireIds.LEASED, ReadLeaseGranted.class,
+    registry.add(WireIds.READ_LEASE_GRANTED, ReadLeaseGranted.class,
         (out, m) -> {
           out.ballot(m.ballot());
           out.incarnation(m.incarnation());

@@ -43,7 +43,7 @@ final class WireEnums<E extends Enum<E>> {
           Outcome.Rejected.Reason.UNAVAILABLE, Outcome.Rejected.Reason.CLOSED,
           Outcome.Rejected.Reason.STATE_MACHINE, Outcome.Rejected.Reason.SKIPPED));
 
-  static final WireEnums<Skip.SkipStatus> STANDINGS =
+  static final WireEnums<Skip.SkipStatus> SKIP_STATUSES =
       new WireEnums<>(List.of(
           Skip.SkipStatus.WANTED, Skip.SkipStatus.WAITS, Skip.SkipStatus.APPLIED,
           Skip.SkipStatus.SKIPPED));

@@ -10,56 +10,56 @@ final class WireIds {
   // The register: 16 to 31.
   static final int PREPARE = 16;
   static final int PROMISE = 17;
-  static final int ADOPT = 18;
-  static final int STORED = 19;
+  static final int START_BALLOT = 18;
+  static final int BALLOT_STARTED = 19;
   static final int ACCEPT = 20;
   static final int ACCEPTED = 21;
-  static final int CONFIRM = 22;
-  static final int CONFIRMED = 23;
+  static final int CONFIRM_LEADERSHIP = 22;
+  static final int LEADERSHIP_CONFIRMED = 23;
   static final int NACK = 24;
-  static final int LEASE = 25;
-  static final int LEASED = 26;
+  static final int REQUEST_READ_LEASE = 25;
+  static final int READ_LEASE_GRANTED = 26;
 
   // The election: 32 to 39.
   static final int ALIVE = 32;
   static final int RECOVERED = 33;
-  static final int LEASE_ASKED = 34;
+  static final int REQUEST_LEASE = 34;
   static final int LEASE_GRANTED = 35;
   static final int LEASE_RELEASED = 36;
 
   // Broadcast: 40 to 55.
   static final int DECIDED = 40;
-  static final int PROGRESS = 41;
-  static final int CATCH_UP = 42;
+  static final int NODE_PROGRESS = 41;
+  static final int FETCH_DECISIONS = 42;
   static final int DECISIONS = 43;
   static final int SNAPSHOT_OFFER = 44;
-  static final int FETCH_CHUNK = 45;
-  static final int CHUNK = 46;
+  static final int FETCH_SNAPSHOT_CHUNK = 45;
+  static final int SNAPSHOT_CHUNK = 46;
 
   // The version of the log's format: 55.
   static final int LOG_FORMAT = 55;
 
   // The replicated state machine: 56 to 63.
   static final int FORWARD = 56;
-  static final int REFUSED = 57;
+  static final int FORWARD_REFUSED = 57;
   static final int READ_INDEX = 58;
   static final int READ_INDEX_REPLY = 59;
-  static final int LEASE_INDEX = 60;
-  static final int ASK_TIME = 61;
-  static final int TIME_TOLD = 62;
+  static final int LEASE_READ_INDEX = 60;
+  static final int REQUEST_TIME = 61;
+  static final int TIME_REPLY = 62;
   static final int SKIP = 63;
 
   // Admission: 64, 65, 71, 94 and 95.
-  static final int INTRODUCE = 64;
-  static final int ACKNOWLEDGE = 65;
+  static final int ANNOUNCE_STORE = 64;
+  static final int KNOWN_STORE = 65;
   static final int COMPARE_SETTINGS = 94;
   static final int SETTINGS_EQUAL = 95;
   static final int STORE_LOST = 71;
 
   // Reconfiguration: 66 to 70.
-  static final int ERA_ACTIVE = 66;
-  static final int ASK_CHANGE = 67;
-  static final int CHANGE_NEWS = 68;
+  static final int CONFIGURATION_ACTIVE = 66;
+  static final int REQUEST_RECONFIGURATION = 67;
+  static final int RECONFIGURATION_PROGRESS = 68;
   static final int CHANGE_SIGNAL = 69;
   static final int NOTICE = 70;
 
@@ -75,19 +75,19 @@ final class WireIds {
   static final int PONG = 80;
 
   // The journal: 96 to 119.
-  static final int BOOTED = 96;
+  static final int EPOCH_STARTED = 96;
   static final int PROMISED = 97;
   static final int VOTED = 98;
-  static final int STORED_ONE_C = 99;
+  static final int STORED_PHASE_1C = 99;
   static final int LEARNED = 100;
   static final int DECIDED_UP_TO = 101;
-  static final int MET = 102;
-  static final int ADMITTED = 103;
+  static final int PEER_STORE_SEEN = 102;
+  static final int STORE_CONFIRMED = 103;
   static final int CHECKPOINT = 104;
-  static final int DECIDED_IN = 105;
+  static final int HIGHEST_DECIDED_BALLOT = 105;
   static final int ACTIVATED = 106;
   static final int REGISTER_COPY = 107;
-  static final int COPIES_FOLLOW = 108;
+  static final int ABD_REWRITE_START = 108;
   static final int CLOCK_OFFSET = 109;
 
   // Atomic registers: 120 to 125.
@@ -98,13 +98,13 @@ final class WireIds {
   static final int COMPLETE = 124;
 
   // What peers remember of a store, as messages and in the journal: 144 to 159.
-  static final int ASK_MARK = 144;
+  static final int REQUEST_MARK = 144;
   static final int MARK = 145;
   static final int RECORD_START = 146;
   static final int START_RECORDED = 147;
   static final int LOG_STATE = 148;
   static final int LOG_DIFFERS = 149;
-  static final int STARTED = 152;
+  static final int RECENT_STARTS = 152;
   static final int PEER_STORE = 153;
   static final int OLD_COPY = 154;
 

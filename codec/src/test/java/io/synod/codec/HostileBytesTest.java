@@ -86,7 +86,7 @@ class HostileBytesTest {
         out.writeVarInt(announced, true);
       });
       refused(out -> {
-        out.writeVarInt(WireIds.CHUNK + 2, true);
+        out.writeVarInt(WireIds.SNAPSHOT_CHUNK + 2, true);
         out.writeBytes(new byte[] {1, 1, 1});
         out.writeVarInt(announced, true);
       });
@@ -124,22 +124,22 @@ class HostileBytesTest {
 
   @Test
   void ballotsOutOfRangeAreRefused() {
-    refused(out -> ballot(out, WireIds.STORED, Ballot.MAX_N + 1, 0).writeLong(1));
-    refused(out -> ballot(out, WireIds.STORED, -1, 0).writeLong(1));
-    refused(out -> ballot(out, WireIds.STORED, 1, -1).writeLong(1));
+    refused(out -> ballot(out, WireIds.BALLOT_STARTED, Ballot.MAX_N + 1, 0).writeLong(1));
+    refused(out -> ballot(out, WireIds.BALLOT_STARTED, -1, 0).writeLong(1));
+    refused(out -> ballot(out, WireIds.BALLOT_STARTED, 1, -1).writeLong(1));
   }
 
   @Test
   void numbersOutOfRangeAreRefused() {
     for (long number : new long[] {-1, Long.MIN_VALUE, Long.MAX_VALUE, 1L << 62}) {
       refused(out -> {
-        out.writeVarInt(WireIds.PROGRESS + 2, true);
+        out.writeVarInt(WireIds.NODE_PROGRESS + 2, true);
         out.writeVarLong(number, true);
         out.writeVarLong(1, true);
       });
     }
     refused(out -> {
-      out.writeVarInt(WireIds.CATCH_UP + 2, true);
+      out.writeVarInt(WireIds.FETCH_DECISIONS + 2, true);
       out.writeVarLong(1, true);
       out.writeVarInt(-5, true);
     });
@@ -149,7 +149,7 @@ class HostileBytesTest {
   void invalidNodeIdsAreRefused() {
     for (String name : List.of("", "a/b", "x".repeat(65), "é")) {
       refused(out -> {
-        out.writeVarInt(WireIds.REFUSED + 2, true);
+        out.writeVarInt(WireIds.FORWARD_REFUSED + 2, true);
         out.writeBoolean(true);
         byte[] bytes = name.getBytes(java.nio.charset.StandardCharsets.UTF_8);
         out.writeVarInt(bytes.length, true);

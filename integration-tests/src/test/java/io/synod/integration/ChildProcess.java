@@ -12,7 +12,7 @@ import java.util.Map;
 /** The command line in a JVM of its own, which never outlives the JVM of the tests. */
 final class ChildProcess implements AutoCloseable {
   /** Long enough for a machine that is busy with other things; nothing waits for it to pass. */
-  static final Duration PATIENCE = Duration.ofSeconds(60);
+  static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /** The result of a command. */
   record Result(int exit, String out, String err) {
@@ -65,7 +65,7 @@ final class ChildProcess implements AutoCloseable {
 
   /** Waits for the line that says that all ports listen. */
   String awaitReady() {
-    await().atMost(PATIENCE).pollInterval(Duration.ofMillis(50))
+    await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(50))
         .until(() -> process.readyLine().isPresent() || !process.isAlive());
     return process.readyLine().orElseThrow(() -> new AssertionError("not ready: " + result()));
   }
@@ -73,8 +73,8 @@ final class ChildProcess implements AutoCloseable {
   /** Waits for the end. */
   Result result() {
     try {
-      int exit = process.exitCode(PATIENCE.toMillis()).orElseThrow(
-          () -> new AssertionError("still runs after " + PATIENCE + ": " + process.err()));
+      int exit = process.exitCode(TIMEOUT.toMillis()).orElseThrow(
+          () -> new AssertionError("still runs after " + TIMEOUT + ": " + process.err()));
       return new Result(exit, process.out(), process.err());
     } catch (InterruptedException e) {
       throw new IllegalStateException("interrupted", e);

@@ -207,7 +207,7 @@ final class Cluster implements AutoCloseable {
   JsonNode get(int index, String path) throws IOException {
     HttpRequest request = HttpRequest.newBuilder(
         URI.create("http://" + admin(index) + path))
-        .timeout(ChildProcess.PATIENCE).build();
+        .timeout(ChildProcess.TIMEOUT).build();
     try {
       return new ObjectMapper().readTree(
           http.send(request, HttpResponse.BodyHandlers.ofString()).body());
@@ -218,7 +218,7 @@ final class Cluster implements AutoCloseable {
 
   /** The node that leads, once all members that run name the same. */
   int awaitLeader() {
-    await().atMost(ChildProcess.PATIENCE).until(() -> leader().isPresent());
+    await().atMost(ChildProcess.TIMEOUT).until(() -> leader().isPresent());
     return leader().orElseGet(this::awaitLeader);
   }
 
@@ -263,7 +263,7 @@ final class Cluster implements AutoCloseable {
 
   /** Waits until every member holds the same as the first; returns it. */
   Map<String, String> awaitAgreement() {
-    await().atMost(ChildProcess.PATIENCE).ignoreExceptions().until(() ->
+    await().atMost(ChildProcess.TIMEOUT).ignoreExceptions().until(() ->
         members.stream().map(this::heldBy).distinct().count() == 1);
     return heldBy(members.get(0));
   }

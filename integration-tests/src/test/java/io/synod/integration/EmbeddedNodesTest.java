@@ -53,7 +53,7 @@ class EmbeddedNodesTest {
             new ReplicaLog(fatal.getOrDefault(own.get("synod.node"), ""))));
     cluster.start();
     client = SynodClient.builder(CLUSTER).nodes(cluster.addresses()).transport(transport)
-        .settings(Settings.DEFAULTS.with(ClientSettings.REQUEST_TIMEOUT, ChildProcess.PATIENCE))
+        .settings(Settings.DEFAULTS.with(ClientSettings.REQUEST_TIMEOUT, ChildProcess.TIMEOUT))
         .build();
     awaitLeader();
   }
@@ -67,7 +67,7 @@ class EmbeddedNodesTest {
   }
 
   private int awaitLeader() {
-    return await().atMost(ChildProcess.PATIENCE).until(cluster::leader, Optional::isPresent)
+    return await().atMost(ChildProcess.TIMEOUT).until(cluster::leader, Optional::isPresent)
         .orElseThrow();
   }
 
@@ -85,7 +85,7 @@ class EmbeddedNodesTest {
 
   private static void allApplied(List<CompletableFuture<Outcome>> answers) {
     assertThat(CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new)))
-        .succeedsWithin(ChildProcess.PATIENCE);
+        .succeedsWithin(ChildProcess.TIMEOUT);
     assertThat(answers).allSatisfy(
         answer -> assertThat(answer.join()).isInstanceOf(Outcome.Applied.class));
   }
@@ -97,7 +97,7 @@ class EmbeddedNodesTest {
   /** The state of one replica, without a request to other nodes. */
   private ReplicaLog.Account heldBy(int index) throws Exception {
     ReadOutcome read = cluster.node(index).read(ReadMode.STALE, InstanceId.NONE, new byte[0])
-        .toCompletableFuture().get(ChildProcess.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        .toCompletableFuture().get(ChildProcess.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     return ReplicaLog.Account.of(((ReadOutcome.Answer) read).result());
   }
 
@@ -105,7 +105,7 @@ class EmbeddedNodesTest {
   private void awaitAgreement() throws Exception {
     for (int i = 0; i < SIZE; i++) {
       int node = i;
-      await().atMost(ChildProcess.PATIENCE).ignoreExceptions().untilAsserted(() ->
+      await().atMost(ChildProcess.TIMEOUT).ignoreExceptions().untilAsserted(() ->
           assertThat(heldBy(node).applied()).isGreaterThanOrEqualTo(submitted));
     }
     ReplicaLog.Account first = heldBy(0);
@@ -124,12 +124,12 @@ class EmbeddedNodesTest {
     Node broken = cluster.node(1);
 
     Outcome outcome = client.submit("boom".getBytes(StandardCharsets.ISO_8859_1))
-        .toCompletableFuture().get(ChildProcess.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        .toCompletableFuture().get(ChildProcess.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     submitted++;
     assertThat(outcome).isInstanceOf(Outcome.Applied.class);
 
     assertThatThrownBy(() -> broken.stopped().toCompletableFuture()
-        .get(ChildProcess.PATIENCE.toSeconds(), TimeUnit.SECONDS))
+        .get(ChildProcess.TIMEOUT.toSeconds(), TimeUnit.SECONDS))
         .hasMessageContaining("n2").hasMessageContaining("this replica cannot apply 'boom'");
     submitAll(50, 0);
     assertThat(heldBy(0).distinct()).isPositive();
@@ -150,7 +150,7 @@ class EmbeddedNodesTest {
     IntStream.of(others).forEach(cluster::kill);
     assertThat(cluster.node(leader).changeLimits(limits -> new Limits(
         limits.sessionTimeoutMillis(), limits.resultBytes(), limits.keptResultBytes(), 12345)))
-        .failsWithin(ChildProcess.PATIENCE).withThrowableThat()
+        .failsWithin(ChildProcess.TIMEOUT).withThrowableThat()
         .withMessageContaining("nothing was changed").withMessageContaining("n" + (others[0] + 1));
 
     IntStream.of(others).forEach(cluster::start);
@@ -177,7 +177,7 @@ class EmbeddedNodesTest {
 
   private long distinctUnderLease(int node) throws Exception {
     ReadOutcome read = cluster.node(node).read(ReadMode.LEASE, InstanceId.NONE, new byte[0])
-        .toCompletableFuture().get(ChildProcess.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        .toCompletableFuture().get(ChildProcess.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     return ReplicaLog.Account.of(((ReadOutcome.Answer) read).result()).distinct();
   }
 
@@ -194,7 +194,7 @@ class EmbeddedNodesTest {
     long had = status(away).applied().number();
     cluster.kill(away);
     submitAll(4_000, 1_000);
-    await().atMost(ChildProcess.PATIENCE).until(() -> IntStream.range(0, SIZE)
+    await().atMost(ChildProcess.TIMEOUT).until(() -> IntStream.range(0, SIZE)
         .filter(i -> i != away).allMatch(i -> status(i).firstIndex().number() > had + 1));
 
     cluster.start(away);
@@ -211,7 +211,7 @@ class EmbeddedNodesTest {
     awaitAgreement();
     for (int i = 0; i < SIZE; i++) {
       cluster.node(i).snapshot().toCompletableFuture()
-          .get(ChildProcess.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+          .get(ChildProcess.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
     submitAll(300, 100);
     long[] snapshots = IntStream.range(0, SIZE)
@@ -259,7 +259,7 @@ class EmbeddedNodesTest {
     cluster.start(0);
 
     assertThatThrownBy(() -> cluster.node(0).stopped().toCompletableFuture()
-        .get(ChildProcess.PATIENCE.toSeconds(), TimeUnit.SECONDS))
+        .get(ChildProcess.TIMEOUT.toSeconds(), TimeUnit.SECONDS))
         .hasMessageContaining("data directory of n1 is an old copy");
     submitAll(20, 0);
   }
@@ -276,7 +276,7 @@ class EmbeddedNodesTest {
       }
       // In the midst of them: some are decided, and their answers never sent.
       answers.get(answers.size() - BURST / 2)
-          .get(ChildProcess.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+          .get(ChildProcess.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
       cluster.kill(leader);
       awaitLeader();
       cluster.start(leader);

@@ -74,7 +74,7 @@ class FullDiskTest {
   }
 
   private void awaitRejected() {
-    await().atMost(ChildProcess.PATIENCE).until(() ->
+    await().atMost(ChildProcess.TIMEOUT).until(() ->
         IntStream.range(0, Cluster.SIZE).noneMatch(this::accepts));
   }
 
@@ -90,9 +90,9 @@ class FullDiskTest {
   void aLeaderWithAFullDiskIsReplaced() throws Exception {
     int full = cluster.awaitLeader();
     occupy(full, 2 * FILLER - (4 << 20));
-    await().atMost(ChildProcess.PATIENCE).until(() -> cluster.awaitLeader() != full);
+    await().atMost(ChildProcess.TIMEOUT).until(() -> cluster.awaitLeader() != full);
     int other = cluster.awaitLeader();
-    await().atMost(ChildProcess.PATIENCE).until(() -> accepts(other));
+    await().atMost(ChildProcess.TIMEOUT).until(() -> accepts(other));
     assertReads();
   }
 
@@ -112,7 +112,7 @@ class FullDiskTest {
     for (int i = 0; i < Cluster.SIZE; i++) {
       free(i);
     }
-    await().atMost(ChildProcess.PATIENCE).until(() ->
+    await().atMost(ChildProcess.TIMEOUT).until(() ->
         IntStream.range(0, Cluster.SIZE).allMatch(this::accepts));
   }
 }

@@ -65,7 +65,7 @@ class HostileInputTest {
     for (Socket socket : sockets) {
       socket.close();
     }
-    await().atMost(ChildProcess.PATIENCE).until(() ->
+    await().atMost(ChildProcess.TIMEOUT).until(() ->
         cluster.get(0, "/ready").path("ready").asBoolean());
     assertThat(cluster.node(0).log()).as("no fault of the node's own").doesNotContain("\n\tat ");
   }

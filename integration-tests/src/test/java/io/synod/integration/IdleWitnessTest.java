@@ -104,15 +104,15 @@ class IdleWitnessTest {
   /** The node that leads first needs the bucket until the other one votes. */
   private static void awaitIdle(S3Server bucket) {
     AtomicInteger before = new AtomicInteger(-1);
-    await().atMost(ChildProcess.PATIENCE).pollInterval(Duration.ofSeconds(2)).until(() -> {
+    await().atMost(ChildProcess.TIMEOUT).pollInterval(Duration.ofSeconds(2)).until(() -> {
       int now = bucket.reads() + bucket.writes();
       return now == before.getAndSet(now);
     });
   }
 
   private static void submit(Node node) {
-    await().atMost(ChildProcess.PATIENCE).until(() -> node.submit(ReplicaLog.command("c", 1, 10))
-        .toCompletableFuture().get(ChildProcess.PATIENCE.toSeconds(), TimeUnit.SECONDS)
+    await().atMost(ChildProcess.TIMEOUT).until(() -> node.submit(ReplicaLog.command("c", 1, 10))
+        .toCompletableFuture().get(ChildProcess.TIMEOUT.toSeconds(), TimeUnit.SECONDS)
         instanceof Outcome.Applied);
   }
 }

@@ -111,7 +111,7 @@ final class Incrementers implements AutoCloseable {
   /** Waits until every client has had so many more increments acknowledged. */
   void awaitMore(int each) {
     List<Long> goals = own.stream().map(counter -> counter.get() + each).toList();
-    await().atMost(ChildProcess.PATIENCE).untilAsserted(() -> assertThat(wrong.isEmpty()
+    await().atMost(ChildProcess.TIMEOUT).untilAsserted(() -> assertThat(wrong.isEmpty()
         && IntStream.range(0, goals.size()).anyMatch(i -> own.get(i).get() < goals.get(i)))
         .as(() -> own + " instead of " + goals + "; last refused " + refused).isFalse());
     assertThat(wrong).isEmpty();
@@ -134,7 +134,7 @@ final class Incrementers implements AutoCloseable {
   private void join() {
     try {
       for (Thread thread : threads) {
-        thread.join(ChildProcess.PATIENCE.toMillis());
+        thread.join(ChildProcess.TIMEOUT.toMillis());
       }
     } catch (InterruptedException e) {
       throw new IllegalStateException("interrupted", e);

@@ -110,7 +110,7 @@ class LostMajorityTest {
 
   private void anOldMemberStaysOut() {
     cluster.launch(0, Map.of()).awaitReady();
-    await().atMost(ChildProcess.PATIENCE).untilAsserted(() -> {
+    await().atMost(ChildProcess.TIMEOUT).untilAsserted(() -> {
       assertThat(cluster.node(0).log()).contains("'" + CLUSTER + "'");
       assertThat(cluster.node(SURVIVOR).log()).contains("cluster 'example'");
     });

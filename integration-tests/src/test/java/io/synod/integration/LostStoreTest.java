@@ -80,7 +80,7 @@ class LostStoreTest {
       assertThat(held).containsEntry("key:" + i, value(i));
     }
     // It answers reads at once, but votes only when its peers have recorded its start.
-    await().atMost(ChildProcess.PATIENCE)
+    await().atMost(ChildProcess.TIMEOUT)
         .until(() -> cluster.status(VICTIM).path("speaking").asBoolean());
   }
 
@@ -174,10 +174,10 @@ class LostStoreTest {
     Directories.delete(store);
 
     cluster.launch(VICTIM, Map.of("synod.storage.new-incarnation", "true")).awaitReady();
-    await().atMost(ChildProcess.PATIENCE).untilAsserted(() ->
+    await().atMost(ChildProcess.TIMEOUT).untilAsserted(() ->
         assertThat(cluster.heldBy(VICTIM)).isEqualTo(cluster.heldBy(0)));
     assertThat(cluster.status(VICTIM).path("speaking").asBoolean()).isFalse();
-    await().atMost(ChildProcess.PATIENCE).untilAsserted(() ->
+    await().atMost(ChildProcess.TIMEOUT).untilAsserted(() ->
         assertThat(cluster.node(VICTIM).log()).contains("n3 was a member with store "));
     theOthersServe();
 

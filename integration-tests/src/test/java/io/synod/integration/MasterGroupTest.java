@@ -65,10 +65,10 @@ class MasterGroupTest {
 
   @Test
   void theServiceContinuesWithOneOfTwoNodes() throws IOException {
-    await().atMost(ChildProcess.PATIENCE).ignoreExceptions()
+    await().atMost(ChildProcess.TIMEOUT).ignoreExceptions()
         .until(() -> "OK".equals(set(FIRST, "before", "1")));
     data.kill(SECOND);
-    await().atMost(ChildProcess.PATIENCE).ignoreExceptions()
+    await().atMost(ChildProcess.TIMEOUT).ignoreExceptions()
         .until(() -> "OK".equals(set(FIRST, "after", "2")));
     assertThat(data.status(FIRST).path("era").asLong()).isPositive();
     assertThat(acceptors(FIRST)).isEqualTo(1);
@@ -79,20 +79,20 @@ class MasterGroupTest {
     data.launch(SECOND, Map.of(
         "synod.members", data.seat(FIRST) + "," + data.seat(SECOND)));
     data.node(SECOND).awaitReady();
-    await().atMost(ChildProcess.PATIENCE).until(() -> acceptors(FIRST) == 2);
-    await().atMost(ChildProcess.PATIENCE).ignoreExceptions()
+    await().atMost(ChildProcess.TIMEOUT).until(() -> acceptors(FIRST) == 2);
+    await().atMost(ChildProcess.TIMEOUT).ignoreExceptions()
         .until(() -> "2".equals(data.heldBy(SECOND).get("after")));
   }
 
   @Test
   void withoutTheMasterTheServiceContinuesUntilANodeFails() {
-    await().atMost(ChildProcess.PATIENCE).ignoreExceptions()
+    await().atMost(ChildProcess.TIMEOUT).ignoreExceptions()
         .until(() -> "OK".equals(set(FIRST, "with", "1")));
     masters.kill(0, 1, 2);
     assertThat(set(FIRST, "without", "2")).isEqualTo("OK");
     data.kill(SECOND);
     masters.startMissing();
-    await().atMost(ChildProcess.PATIENCE).ignoreExceptions()
+    await().atMost(ChildProcess.TIMEOUT).ignoreExceptions()
         .until(() -> "OK".equals(set(FIRST, "again", "3")));
   }
 }

@@ -37,13 +37,13 @@ class MissingFilesTest {
 
   private static void submit(Node node, int number) {
     assertThat(node.submit(ReplicaLog.command("c", number, 100)).toCompletableFuture())
-        .succeedsWithin(ChildProcess.PATIENCE).isInstanceOf(Outcome.Applied.class);
+        .succeedsWithin(ChildProcess.TIMEOUT).isInstanceOf(Outcome.Applied.class);
   }
 
   private void runAndStop(String storage) throws Exception {
     try (Node node = start(storage)) {
       submit(node, 0);
-      assertThat(node.snapshot().toCompletableFuture()).succeedsWithin(ChildProcess.PATIENCE);
+      assertThat(node.snapshot().toCompletableFuture()).succeedsWithin(ChildProcess.TIMEOUT);
       submit(node, 1);
     }
   }

@@ -53,7 +53,7 @@ class OverloadTest {
   private static void worksAgain() {
     for (int i = 0; i < Cluster.SIZE; i++) {
       int node = i;
-      await().atMost(ChildProcess.PATIENCE).ignoreExceptions().until(() -> {
+      await().atMost(ChildProcess.TIMEOUT).ignoreExceptions().until(() -> {
         try (Jedis redis = cluster.redis(node)) {
           return redis.set("works", "yes").equals("OK") && redis.get("works").equals("yes");
         }
@@ -73,7 +73,7 @@ class OverloadTest {
         assertThat(redis.ping()).isEqualTo("PONG");
       }
       assertThat(redis.exists("large")).isFalse();
-      await().atMost(ChildProcess.PATIENCE).ignoreExceptions().until(() ->
+      await().atMost(ChildProcess.TIMEOUT).ignoreExceptions().until(() ->
           redis.set("large", "x".repeat(10_000)).equals("OK"));
     }
   }

@@ -63,14 +63,14 @@ class PackagesTest {
         "-D", "synod.admin.listen=" + address + ports.get(2));
     try (ServerProcess server =
         ServerProcess.start(directory, command, Map.of("SYNOD_JAVA_OPTS", flags))) {
-      await().atMost(ChildProcess.PATIENCE)
+      await().atMost(ChildProcess.TIMEOUT)
           .until(() -> server.readyLine().isPresent() || !server.isAlive());
       try (Jedis redis = new Jedis("127.0.0.1", ports.get(1))) {
         assertThat(redis.set(key, "value")).as(server.err()).isEqualTo("OK");
         assertThat(redis.get("first")).isEqualTo("value");
       }
       server.terminate();
-      assertThat(server.exitCode(ChildProcess.PATIENCE.toMillis())).as(server.err()).isPresent();
+      assertThat(server.exitCode(ChildProcess.TIMEOUT.toMillis())).as(server.err()).isPresent();
     }
   }
 

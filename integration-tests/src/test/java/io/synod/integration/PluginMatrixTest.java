@@ -201,7 +201,7 @@ class PluginMatrixTest {
   private static SynodClient client(
       String name, Combination combination, LocalCluster cluster) {
     return SynodClient.builder(name).nodes(cluster.addresses()).transport(combination.transport)
-        .settings(Settings.DEFAULTS.with(ClientSettings.REQUEST_TIMEOUT, ChildProcess.PATIENCE))
+        .settings(Settings.DEFAULTS.with(ClientSettings.REQUEST_TIMEOUT, ChildProcess.TIMEOUT))
         .build();
   }
 
@@ -211,13 +211,13 @@ class PluginMatrixTest {
       answers.add(client.submit(ReplicaLog.command("c", i, 0)).toCompletableFuture());
     }
     assertThat(answers)
-        .allSatisfy(answer -> assertThat(answer).succeedsWithin(ChildProcess.PATIENCE)
+        .allSatisfy(answer -> assertThat(answer).succeedsWithin(ChildProcess.TIMEOUT)
             .isInstanceOf(Outcome.Applied.class));
   }
 
   /** Every node that keeps a state has all, once each and in one order. */
   private static void awaitAgreement(LocalCluster cluster, long expected) {
-    await().atMost(ChildProcess.PATIENCE).ignoreExceptions().untilAsserted(() -> {
+    await().atMost(ChildProcess.TIMEOUT).ignoreExceptions().untilAsserted(() -> {
       ReplicaLog.Account first = heldBy(cluster, 0);
       assertThat(first.distinct()).isEqualTo(expected);
       assertThat(first.applied()).isEqualTo(expected);
@@ -229,7 +229,7 @@ class PluginMatrixTest {
 
   private static ReplicaLog.Account heldBy(LocalCluster cluster, int index) throws Exception {
     ReadOutcome read = cluster.node(index).read(ReadMode.STALE, InstanceId.NONE, new byte[0])
-        .toCompletableFuture().get(ChildProcess.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        .toCompletableFuture().get(ChildProcess.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     return ReplicaLog.Account.of(((ReadOutcome.Answer) read).result());
   }
 }

@@ -142,7 +142,7 @@ class PublishedArtifactsTest {
     command.addAll(List.of(arguments));
     Process process = new ProcessBuilder(command).redirectErrorStream(true)
         .redirectOutput(out.toFile()).start();
-    if (!process.waitFor(ChildProcess.PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+    if (!process.waitFor(ChildProcess.TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
       process.destroyForcibly();
     }
     return Files.readString(out);

@@ -34,7 +34,7 @@ final class ReaderShell implements AutoCloseable {
   private static final Pattern READY = Pattern.compile("(?m)^(ready node=|ready: disks|open http)");
   private static final String DONE = "@exit ";
   /** Some commands build a project and run its tests. */
-  private static final Duration PATIENCE = Duration.ofMinutes(15);
+  private static final Duration TIMEOUT = Duration.ofMinutes(15);
   private static final Duration POLL = Duration.ofMillis(100);
 
   private final Map<String, Integer> ports = new LinkedHashMap<>();
@@ -93,7 +93,7 @@ final class ReaderShell implements AutoCloseable {
         + "printf '\\n" + DONE + "%s\\n' $?\n");
     commands++;
     servers += SERVER.matcher(line).matches() ? 1 : 0;
-    await().atMost(PATIENCE).pollInterval(POLL)
+    await().atMost(TIMEOUT).pollInterval(POLL)
         .until(() -> count(DONE) == commands || !shell.isAlive());
     awaitOutput(READY, servers);
     String printed = output().substring(before);
@@ -103,14 +103,14 @@ final class ReaderShell implements AutoCloseable {
 
   /** Waits until commands in the background have printed this pattern so many times. */
   void awaitOutput(Pattern pattern, int times) {
-    await().atMost(ChildProcess.PATIENCE).pollDelay(Duration.ZERO).pollInterval(POLL)
+    await().atMost(ChildProcess.TIMEOUT).pollDelay(Duration.ZERO).pollInterval(POLL)
         .untilAsserted(() -> assertThat(pattern.matcher(output()).results().count())
             .as("%s in %s", pattern, output()).isGreaterThanOrEqualTo(times));
   }
 
   /** Repeats a command until it prints this text. */
   void runUntil(String line, String text) {
-    await().atMost(ChildProcess.PATIENCE).pollInterval(POLL)
+    await().atMost(ChildProcess.TIMEOUT).pollInterval(POLL)
         .untilAsserted(() -> assertThat(run(line)).contains(text));
   }
 

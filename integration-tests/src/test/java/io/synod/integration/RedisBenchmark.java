@@ -44,7 +44,7 @@ final class RedisBenchmark implements AutoCloseable {
   /** Waits for the end, which must be a good one; returns what it said. */
   String result() {
     try {
-      assertThat(process.waitFor(ChildProcess.PATIENCE.toSeconds(), TimeUnit.SECONDS))
+      assertThat(process.waitFor(ChildProcess.TIMEOUT.toSeconds(), TimeUnit.SECONDS))
           .as(PROGRAM + " ends in time").isTrue();
       String said = Files.readString(out);
       assertThat(process.exitValue()).as(said).isZero();

@@ -48,7 +48,7 @@ class RedisLibrariesTest {
   private String run(String command) throws InterruptedException {
     try (ServerProcess shell =
         ServerProcess.start(directory, List.of("bash", "-c", command), Map.of())) {
-      int exit = shell.exitCode(ChildProcess.PATIENCE.toMillis()).orElse(-1);
+      int exit = shell.exitCode(ChildProcess.TIMEOUT.toMillis()).orElse(-1);
       return exit == 0 ? "" : "exit code " + exit + ": " + shell.err();
     }
   }

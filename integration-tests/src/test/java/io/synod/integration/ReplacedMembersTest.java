@@ -45,7 +45,7 @@ class ReplacedMembersTest {
     cluster.start(4);
     cluster.awaitLeader();
     for (int initialMember : List.of(0, 1, AWAY)) {
-      await().atMost(ChildProcess.PATIENCE)
+      await().atMost(ChildProcess.TIMEOUT)
           .until(() -> cluster.status(initialMember).orElseThrow().voting());
     }
     cluster.stop(AWAY);
@@ -62,19 +62,19 @@ class ReplacedMembersTest {
 
   private void change(int at, Change change) throws Exception {
     ChangeOutcome outcome = cluster.node(at).membership().change(change, line -> {})
-        .toCompletableFuture().get(ChildProcess.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        .toCompletableFuture().get(ChildProcess.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     assertThat(outcome).isInstanceOf(ChangeOutcome.Active.class);
   }
 
   private void awaitCaughtUp(Node node) throws Exception {
     InstanceId least = cluster.status(cluster.awaitLeader()).orElseThrow().decided();
-    await().atMost(ChildProcess.PATIENCE).until(() -> status(node).voting()
+    await().atMost(ChildProcess.TIMEOUT).until(() -> status(node).voting()
         && !status(node).applied().before(least));
   }
 
   private static NodeStatus status(Node node) throws Exception {
     return node.status().toCompletableFuture()
-        .get(ChildProcess.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        .get(ChildProcess.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
   @Test
@@ -90,7 +90,7 @@ class ReplacedMembersTest {
     cluster.stop(AWAY);
     change(3, new Change.Remove(NodeId.of("n3")));
     cluster.start(AWAY);
-    await().atMost(ChildProcess.PATIENCE).until(() -> cluster.status(AWAY).orElseThrow().problem()
+    await().atMost(ChildProcess.TIMEOUT).until(() -> cluster.status(AWAY).orElseThrow().problem()
         .filter(text -> text.contains("no longer a member")).isPresent());
   }
 

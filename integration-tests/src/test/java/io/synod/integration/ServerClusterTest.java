@@ -135,7 +135,7 @@ class ServerClusterTest {
       assertThat(again.log()).containsPattern(
           Pattern.compile("replayed [1-9][0-9]* records")).doesNotContain("(new)");
       int follower = cluster.awaitFollower();
-      await().atMost(ChildProcess.PATIENCE)
+      await().atMost(ChildProcess.TIMEOUT)
           .until(() -> cluster.status(victim).path("applied").asLong()
               >= cluster.status(follower).path("applied").asLong());
       assertThat(cluster.status(victim).path("speaking").asBoolean()).isTrue();
@@ -176,7 +176,7 @@ class ServerClusterTest {
     assertThat(result.exit()).as(result.out() + result.err()).isZero();
     for (int i = 0; i < Cluster.SIZE; i++) {
       int node = i;
-      await().atMost(ChildProcess.PATIENCE)
+      await().atMost(ChildProcess.TIMEOUT)
           .until(() -> cluster.status(node).path("mode").asText().equals(name));
     }
   }

@@ -65,7 +65,7 @@ class ThirdPartyPluginsTest {
   }
 
   private static void write(Cluster cluster, int node, String key) {
-    await().atMost(ChildProcess.PATIENCE).ignoreExceptions().until(() -> {
+    await().atMost(ChildProcess.TIMEOUT).ignoreExceptions().until(() -> {
       try (Jedis redis = cluster.redis(node)) {
         return "OK".equals(redis.set(key, "1"));
       }

@@ -41,7 +41,7 @@ class UpgradeTest {
         }
         for (int i = 0; i < Cluster.SIZE; i++) {
           int node = i;
-          await().atMost(ChildProcess.PATIENCE).until(() -> format(cluster, node) == 2);
+          await().atMost(ChildProcess.TIMEOUT).until(() -> format(cluster, node) == 2);
         }
         load.awaitMore(SOME);
         load.endAndCheck();

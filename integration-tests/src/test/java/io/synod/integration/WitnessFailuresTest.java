@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class WitnessFailuresTest {
   /** A busy machine needs much time for the first request to the bucket. */
-  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   private static S3Server bucket;
 
@@ -95,13 +95,13 @@ class WitnessFailuresTest {
   }
 
   private static void awaitService(Node node) {
-    await("a command at " + status(node).node()).atMost(PATIENCE)
+    await("a command at " + status(node).node()).atMost(TIMEOUT)
         .until(() -> submit(node) instanceof Outcome.Applied);
   }
 
   private static Outcome submit(Node node) throws Exception {
     return node.submit(ReplicaLog.command("c", 1, 10)).toCompletableFuture()
-        .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
   private static NodeStatus status(Node node) {
@@ -117,12 +117,12 @@ class WitnessFailuresTest {
 
   /** Waits until the configuration has a learner, or none. */
   private static void awaitLearner(Node node, boolean some) {
-    await("learner: " + some).atMost(PATIENCE).until(() -> status(node).configuration().members()
+    await("learner: " + some).atMost(TIMEOUT).until(() -> status(node).configuration().members()
         .stream().anyMatch(member -> member.role() == Role.LEARNER) == some);
   }
 
   private static void awaitText(Node node, boolean problem, String... parts) {
-    await().atMost(PATIENCE).untilAsserted(() -> {
+    await().atMost(TIMEOUT).untilAsserted(() -> {
       Optional<String> text = problem ? status(node).problem() : status(node).warning();
       assertThat(text.orElse("")).contains(parts);
     });
@@ -131,7 +131,7 @@ class WitnessFailuresTest {
   @Test
   void ifTheNodesAreSeparatedOneContinuesAndTheOtherSaysWhyNot() {
     toNodes.forEach(InterruptibleProxy::interrupt);
-    await().atMost(PATIENCE).until(() -> nodes.stream().anyMatch(WitnessFailuresTest::leadsAlone));
+    await().atMost(TIMEOUT).until(() -> nodes.stream().anyMatch(WitnessFailuresTest::leadsAlone));
     int serving = leadsAlone(nodes.get(0)) ? 0 : 1;
     awaitService(nodes.get(serving));
     awaitText(nodes.get(1 - serving), true, Cluster.id(serving) + " (no message for");
@@ -176,7 +176,7 @@ class WitnessFailuresTest {
     toBucket.interrupt();
     nodes.get(0).kill();
     awaitText(nodes.get(1), true, "n1 (no message for", "witness (no message for");
-    await().atMost(PATIENCE).untilAsserted(() -> assertThat(submit(nodes.get(1)))
+    await().atMost(TIMEOUT).untilAsserted(() -> assertThat(submit(nodes.get(1)))
         .isInstanceOfSatisfying(Outcome.Rejected.class, rejected -> assertThat(rejected.detail())
             .contains("n1 (no message for", "witness (no message for")));
     toBucket.restore();

@@ -86,7 +86,7 @@ class WitnessKindsTest {
       Node other = cluster.node(1 - leader);
       awaitCommand(other);
       // The witness also votes at the start, and when a node is slow for a moment.
-      await().atMost(ChildProcess.PATIENCE).untilAsserted(() -> {
+      await().atMost(ChildProcess.TIMEOUT).untilAsserted(() -> {
         uses.set(0);
         IntStream.range(0, COMMANDS).forEach(i -> awaitCommand(other));
         assertThat(uses).as("uses while both nodes answer").hasValue(0);
@@ -101,7 +101,7 @@ class WitnessKindsTest {
   }
 
   private static void awaitCommand(Node node) {
-    await().atMost(ChildProcess.PATIENCE).until(() ->
+    await().atMost(ChildProcess.TIMEOUT).until(() ->
         node.submit(ReplicaLog.command("c", 1, 10)).toCompletableFuture().join()
             instanceof Outcome.Applied);
   }

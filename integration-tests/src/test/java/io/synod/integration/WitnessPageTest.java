@@ -65,7 +65,7 @@ class WitnessPageTest extends PageTest {
 
   /** Runs the commands of the page's test at that machine until the answer is as expected. */
   private void awaitService(int machine, boolean oneDisk) {
-    await().atMost(ChildProcess.PATIENCE).untilAsserted(() -> {
+    await().atMost(ChildProcess.TIMEOUT).untilAsserted(() -> {
       commands("redis-cli").forEach(line -> shell.run(at(machine, line)));
       commands("./synod status").forEach(line -> assertThat(
           shell.run(at(machine, line) + " --json").contains(ONE_DISK)).isEqualTo(oneDisk));

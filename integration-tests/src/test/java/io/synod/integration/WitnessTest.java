@@ -69,7 +69,7 @@ class WitnessTest {
   private void interruptRequests() {
     for (int i = 0; i < INTERRUPTIONS; i++) {
       int before = bucket.writes();
-      await().atMost(ChildProcess.PATIENCE).pollInterval(Duration.ofMillis(1))
+      await().atMost(ChildProcess.TIMEOUT).pollInterval(Duration.ofMillis(1))
           .until(() -> bucket.writes() > before);
       toBucket.interrupt();
       toBucket.restore();
@@ -85,13 +85,13 @@ class WitnessTest {
         cluster.kill(victim);
         interruptRequests();
         load.awaitMore(SOME);
-        await().atMost(ChildProcess.PATIENCE).until(() -> !roles(other).equals(BOTH));
+        await().atMost(ChildProcess.TIMEOUT).until(() -> !roles(other).equals(BOTH));
         assertThat(cluster.status(other).path("warning").asText())
             .contains("new writes are on one disk only, that of " + Cluster.id(other));
         load.awaitMore(SOME);
         launch(victim);
         cluster.node(victim).awaitReady();
-        await().atMost(ChildProcess.PATIENCE).until(() -> roles(other).equals(BOTH));
+        await().atMost(ChildProcess.TIMEOUT).until(() -> roles(other).equals(BOTH));
       }
       load.endAndCheck();
     }

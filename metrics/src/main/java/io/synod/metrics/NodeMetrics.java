@@ -51,7 +51,7 @@ public final class NodeMetrics implements NodeObserver {
   private record State(NodeStatus node, MembershipStatus members, long atNanos) {
     /** How many instances that node is behind this one; NaN if it has not reported lately. */
     double lag(NodeId id) {
-      return members.standings().stream()
+      return members.memberStatuses().stream()
           .filter(member -> member.id().equals(id) && member.isHeard())
           .flatMap(member -> member.decided().stream())
           .mapToDouble(this::behind).findFirst().orElse(Double.NaN);
@@ -157,7 +157,7 @@ public final class NodeMetrics implements NodeObserver {
 
   private Void show(NodeStatus own, MembershipStatus members) {
     state = new State(own, members, System.nanoTime());
-    members.standings().stream().map(MemberStatus::id).filter(id -> !id.equals(own.node()))
+    members.memberStatuses().stream().map(MemberStatus::id).filter(id -> !id.equals(own.node()))
         .forEach(id -> lags.computeIfAbsent(id, this::lag));
     return null;
   }

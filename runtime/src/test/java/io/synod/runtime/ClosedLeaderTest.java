@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ClosedLeaderTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   @TempDir
   private Path directory;
@@ -40,7 +40,7 @@ class ClosedLeaderTest {
           }).stateMachine(new CountingMachine()).start());
     }
     submit();
-    nodes.values().forEach(node -> await().atMost(PATIENCE).until(() -> leader(node) != null));
+    nodes.values().forEach(node -> await().atMost(TIMEOUT).until(() -> leader(node) != null));
     reasons.clear();
   }
 
@@ -51,7 +51,7 @@ class ClosedLeaderTest {
 
   private void submit() {
     assertThat(nodes.values().iterator().next().submit(new byte[1]).toCompletableFuture())
-        .succeedsWithin(PATIENCE).isInstanceOf(Outcome.Applied.class);
+        .succeedsWithin(TIMEOUT).isInstanceOf(Outcome.Applied.class);
   }
 
   private static NodeId leader(Node node) {

@@ -103,7 +103,7 @@ public final class Keys {
    * The reason why a node with this id cannot use the keys of its configuration; empty if it can,
    * or if the configuration has none.
    */
-  public static Optional<String> flaw(Settings settings, String node) {
+  public static Optional<String> validationError(Settings settings, String node) {
     if (SecuritySettings.hasKeys(settings) && SecuritySettings.isNone(settings)) {
       return Optional.of(SecuritySettings.SECURITY.key() + " = none contradicts "
           + SecuritySettings.KEYS.key() + ": remove one of them");

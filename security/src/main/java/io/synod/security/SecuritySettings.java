@@ -48,7 +48,8 @@ public final class SecuritySettings {
    *
    * @param key the configuration key with the address
    */
-  public static Optional<String> flaw(Setting<?> key, PeerAddress listen, Settings settings) {
+  public static Optional<String> validationError(
+      Setting<?> key, PeerAddress listen, Settings settings) {
     if (hasKeys(settings) || isNone(settings) || isLoopback(listen.host())) {
       return Optional.empty();
     }

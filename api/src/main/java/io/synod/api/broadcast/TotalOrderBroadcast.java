@@ -63,10 +63,10 @@ public interface TotalOrderBroadcast {
   OptionalLong sinceLastHeard(NodeId peer);
 
   /**
-   * While {@code invited}, a node that is not a member receives decisions so that it can catch up.
+   * While {@code joining}, a node that is not a member receives decisions so that it can catch up.
    * Each call asks the node again how far it is.
    */
-  void setJoining(NodeId node, boolean invited);
+  void setJoining(NodeId node, boolean joining);
 
   /** The decisions known here may have been chosen in ballots up to this one. */
   Ballot highestDecidedBallot();
@@ -153,7 +153,7 @@ public interface TotalOrderBroadcast {
    * Proposes an entry without messages that contains the log time, unless other entries are being
    * proposed, which contain it too. Does nothing if this node does not lead.
    */
-  void tellTime();
+  void proposeLogTime();
 
   /**
    * Sets the source of the number of bytes that undecided values may have; further messages wait.

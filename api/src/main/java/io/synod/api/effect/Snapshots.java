@@ -21,7 +21,7 @@ public interface Snapshots {
    * The reason why a snapshot of this size must not be written or received now: the disk is too
    * full. Empty if there is space.
    */
-  default Optional<String> obstacle(long bytes) {
+  default Optional<String> refusalReason(long bytes) {
     return Optional.empty();
   }
 

@@ -18,7 +18,7 @@ public final class LeaderSupport {
   /** Whether fewer answers are needed once acceptors are known to have lost their memory. */
   private final boolean countsLosses;
   private final boolean eraInLog;
-  private final Set<NodeId> leftAlone = new TreeSet<>();
+  private final Set<NodeId> passiveVoters = new TreeSet<>();
   private final List<NodeId> electors;
 
   /**
@@ -38,8 +38,8 @@ public final class LeaderSupport {
     this.countsLosses = quorums.excluding(new TreeSet<>(quorums.acceptors())) != quorums;
     this.eraInLog = eraInLog;
     this.electors = configuration.ids().stream().filter(configuration::mayLead).toList();
-    leftAlone.addAll(configuration.acceptors());
-    electors.forEach(leftAlone::remove);
+    passiveVoters.addAll(configuration.acceptors());
+    electors.forEach(passiveVoters::remove);
   }
 
   /** Whether these members are enough for a new leader, which must read and write. */
@@ -59,7 +59,7 @@ public final class LeaderSupport {
 
   /** The members that grant leases on leadership. */
   public Set<NodeId> granters() {
-    return new TreeSet<>(leftAlone.isEmpty() ? quorums.acceptors() : electors);
+    return new TreeSet<>(passiveVoters.isEmpty() ? quorums.acceptors() : electors);
   }
 
   /**
@@ -67,17 +67,17 @@ public final class LeaderSupport {
    * acceptors that are no processes vote, that needs more than half of the processes.
    */
   public boolean leases(Set<NodeId> granters) {
-    return leftAlone.isEmpty()
+    return passiveVoters.isEmpty()
         ? quorums.isReadQuorum(granters) && quorums.isWriteQuorum(granters)
         : 2 * electors.stream().filter(granters::contains).count() > electors.size();
   }
 
   private Set<NodeId> reached(Set<NodeId> members) {
-    if (leftAlone.isEmpty()) {
+    if (passiveVoters.isEmpty()) {
       return members;
     }
     Set<NodeId> reached = new TreeSet<>(members);
-    reached.addAll(leftAlone);
+    reached.addAll(passiveVoters);
     return reached;
   }
 

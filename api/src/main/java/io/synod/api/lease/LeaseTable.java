@@ -93,9 +93,9 @@ public final class LeaseTable {
     return Optional.of(grant);
   }
 
-  /** Removes at most {@code most} ended leases, the earliest first. */
-  public void forgetEnded(long nowMillis, int most) {
-    for (int i = 0; i < most && !ends.isEmpty() && ends.first().at <= nowMillis; i++) {
+  /** Removes at most {@code max} ended leases, the earliest first. */
+  public void forgetEnded(long nowMillis, int max) {
+    for (int i = 0; i < max && !ends.isEmpty() && ends.first().at <= nowMillis; i++) {
       put(ends.first().resource, null);
     }
   }

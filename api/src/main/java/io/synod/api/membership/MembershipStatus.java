@@ -14,17 +14,17 @@ import java.util.Optional;
  *
  * @param active the highest era known to be active
  * @param configuration the configuration of the active era
- * @param made the last decided era, as far as this node knows
- * @param pending the configuration of {@code made} while it is not active yet
+ * @param latestDecided the last decided era, as far as this node knows
+ * @param pending the configuration of {@code latestDecided} while it is not active yet
  * @param change a pending change, no matter which node received the request, and what it waits
  *     for
  */
 public record MembershipStatus(
-    Era active, Configuration configuration, Era made, Optional<Configuration> pending,
-    Optional<String> change, List<MemberStatus> standings) {
+    Era active, Configuration configuration, Era latestDecided, Optional<Configuration> pending,
+    Optional<String> change, List<MemberStatus> memberStatuses) {
   /** Copies the list. */
   public MembershipStatus {
-    standings = List.copyOf(standings);
+    memberStatuses = List.copyOf(memberStatuses);
   }
 
   /**
@@ -32,7 +32,7 @@ public record MembershipStatus(
    * not answer.
    */
   public boolean votes(NodeId id) {
-    return standings.stream().anyMatch(status -> status.id().equals(id) && status.votes());
+    return memberStatuses.stream().anyMatch(status -> status.id().equals(id) && status.votes());
   }
 
   /**

@@ -70,6 +70,6 @@ public sealed interface ReconfigMessage extends Message {
   record PendingChange(long number, String what) {}
 
   /** The current step of the change, as a text, and the outcome once it is known. */
-  record ReconfigurationProgress(long number, String doing, Optional<ChangeOutcome> outcome)
+  record ReconfigurationProgress(long number, String step, Optional<ChangeOutcome> outcome)
       implements ReconfigMessage {}
 }

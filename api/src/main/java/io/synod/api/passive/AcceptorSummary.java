@@ -22,16 +22,16 @@ import java.util.TreeMap;
  *
  * @param merged everything that has an order, including votes and configurations
  * @param phase1c the last 1c stored, without its window
- * @param met the first store that was recorded for each process
+ * @param seenStores the first store that was recorded for each process
  * @param replaces whether the records replace what their process has written before
  * @param nothing whether there were no records
  */
 public record AcceptorSummary(
-    MergedBlocks merged, Optional<Phase1c> phase1c, Map<NodeId, Incarnation> met, boolean replaces,
-    boolean nothing) {
+    MergedBlocks merged, Optional<Phase1c> phase1c, Map<NodeId, Incarnation> seenStores,
+    boolean replaces, boolean nothing) {
   /** Copies the stores in the order of their processes. */
   public AcceptorSummary {
-    met = Collections.unmodifiableMap(new TreeMap<>(met));
+    seenStores = Collections.unmodifiableMap(new TreeMap<>(seenStores));
   }
 
   /** The records that belong to a ballot, and are refused together with it. */
@@ -54,22 +54,23 @@ public record AcceptorSummary(
   public static AcceptorSummary of(List<DurableRecord> records) {
     ProcessBlock block = new ProcessBlock();
     Optional<Phase1c> phase1c = Optional.empty();
-    Map<NodeId, Incarnation> met = new TreeMap<>();
+    Map<NodeId, Incarnation> seenStores = new TreeMap<>();
     boolean replaces = false;
     for (DurableRecord record : records) {
       block.apply(record);
       if (record instanceof DurableRecord.StoredPhase1c stored) {
         phase1c = Optional.of(withoutWindow(stored.phase1c()));
       } else if (record instanceof DurableRecord.PeerStoreSeen first) {
-        met.putIfAbsent(first.node(), first.incarnation());
+        seenStores.putIfAbsent(first.node(), first.incarnation());
       } else if (record instanceof DurableRecord.Checkpoint checkpoint) {
         phase1c = checkpoint.phase1c();
-        checkpoint.met().forEach(met::putIfAbsent);
+        checkpoint.seenStores().forEach(seenStores::putIfAbsent);
         replaces = true;
       }
     }
     return new AcceptorSummary(
-        block.view(Optional.of(InstanceId.FIRST)), phase1c, met, replaces, records.isEmpty());
+        block.view(Optional.of(InstanceId.FIRST)), phase1c, seenStores, replaces,
+        records.isEmpty());
   }
 
   private static Phase1c withoutWindow(Phase1c stored) {
@@ -90,7 +91,7 @@ public record AcceptorSummary(
   public List<DurableRecord> records() {
     List<DurableRecord> records = new ArrayList<>();
     records.add(checkpoint());
-    met.forEach((id, store) -> records.add(new DurableRecord.PeerStoreSeen(id, store)));
+    seenStores.forEach((id, store) -> records.add(new DurableRecord.PeerStoreSeen(id, store)));
     return records;
   }
 
@@ -102,8 +103,8 @@ public record AcceptorSummary(
     MergedBlocks all = withVotes(merged, merged.votes().stream()
         .filter(vote -> !step.replaces || !vote.ballot().proposer().equals(writer)).toList())
         .and(step.merged);
-    Map<NodeId, Incarnation> known = new TreeMap<>(step.met);
-    known.putAll(met);
+    Map<NodeId, Incarnation> known = new TreeMap<>(step.seenStores);
+    known.putAll(seenStores);
     Optional<Phase1c> last = step.phase1c
         .filter(stored -> phase1c.filter(mine -> stored.ballot().before(mine.ballot())).isEmpty())
         .or(() -> phase1c);
@@ -112,7 +113,8 @@ public record AcceptorSummary(
 
   AcceptorSummary withoutVotesBelow(InstanceId first) {
     return new AcceptorSummary(withVotes(merged, merged.votes().stream()
-        .filter(vote -> !vote.instance().before(first)).toList()), phase1c, met, false, false);
+        .filter(vote -> !vote.instance().before(first)).toList()), phase1c, seenStores, false,
+        false);
   }
 
   /** Without decided votes, and without the configurations that no proposer needs any more. */

@@ -163,7 +163,7 @@ public final class Plugins {
     }
 
     /** The error in an address; empty if there is none. Does not connect to it. */
-    Optional<String> flaw(URI address);
+    Optional<String> validationError(URI address);
 
     /**
      * The place that a valid address leads to: {@code host:port}, or the absolute path of a

@@ -14,9 +14,9 @@ import java.util.function.Function;
 public final class Quorums implements Function<Configuration, QuorumSystem> {
   private final Function<String, Plugins.Quorum> byName;
   /** Each ballot asks again, and the check that quorums intersect is expensive. */
-  private volatile Made last;
+  private volatile Cached last;
 
-  private record Made(Configuration configuration, QuorumSystem system) {}
+  private record Cached(Configuration configuration, QuorumSystem system) {}
 
   /** {@code byName} must refuse an unknown name. */
   public Quorums(Function<String, Plugins.Quorum> byName) {
@@ -26,9 +26,9 @@ public final class Quorums implements Function<Configuration, QuorumSystem> {
   /** Refuses an unknown name, wrong or missing parameters, and quorums that do not intersect. */
   @Override
   public QuorumSystem apply(Configuration configuration) {
-    Made made = last;
+    Cached made = last;
     if (made == null || !made.configuration().equals(configuration)) {
-      made = new Made(configuration, create(configuration));
+      made = new Cached(configuration, create(configuration));
       last = made;
     }
     return made.system();
@@ -37,17 +37,17 @@ public final class Quorums implements Function<Configuration, QuorumSystem> {
   private QuorumSystem create(Configuration configuration) {
     String spec = configuration.quorum();
     int colon = spec.indexOf(':');
-    Plugins.Quorum maker = byName.apply(colon < 0 ? spec : spec.substring(0, colon));
+    Plugins.Quorum plugin = byName.apply(colon < 0 ? spec : spec.substring(0, colon));
     Map<String, String> given =
         colon < 0 ? Map.of() : parameters(spec, spec.substring(colon + 1));
-    Settings settings = maker.with(Settings.DEFAULTS, given);
-    List<String> missing = maker.validate(settings);
+    Settings settings = plugin.with(Settings.DEFAULTS, given);
+    List<String> missing = plugin.validate(settings);
     if (given.isEmpty() && !missing.isEmpty()) {
       throw new IllegalArgumentException("the quorums '" + spec + "' need their parameters, as in"
           + " weighted:n1=2,n2=1, because all nodes must use the same: "
           + String.join("; ", missing));
     }
-    return maker.create(configuration, settings);
+    return plugin.create(configuration, settings);
   }
 
   private static Map<String, String> parameters(String spec, String text) {

@@ -21,26 +21,26 @@ public record Setting<T>(
     }
   }
 
-  /** A whole number from {@code least} to {@code most}. */
+  /** A whole number from {@code min} to {@code max}. */
   public static Setting<Integer> integer(
-      String key, int byDefault, int least, int most, String meaning) {
-    return new Setting<>(key, Integer.class, byDefault, meaning, least + " to " + most,
-        v -> v >= least && v <= most);
+      String key, int byDefault, int min, int max, String meaning) {
+    return new Setting<>(key, Integer.class, byDefault, meaning, min + " to " + max,
+        v -> v >= min && v <= max);
   }
 
-  /** A number of bytes from {@code least} to {@code most}. */
+  /** A number of bytes from {@code min} to {@code max}. */
   public static Setting<Long> bytes(
-      String key, long byDefault, long least, long most, String meaning) {
+      String key, long byDefault, long min, long max, String meaning) {
     return new Setting<>(key, Long.class, byDefault, meaning,
-        least + " to " + most + " bytes", v -> v >= least && v <= most);
+        min + " to " + max + " bytes", v -> v >= min && v <= max);
   }
 
-  /** A duration from {@code least} to {@code most}. */
+  /** A duration from {@code min} to {@code max}. */
   public static Setting<Duration> duration(
-      String key, Duration byDefault, Duration least, Duration most, String meaning) {
+      String key, Duration byDefault, Duration min, Duration max, String meaning) {
     return new Setting<>(key, Duration.class, byDefault, meaning,
-        least.toMillis() + "ms to " + most.toMillis() + "ms",
-        v -> v.compareTo(least) >= 0 && v.compareTo(most) <= 0);
+        min.toMillis() + "ms to " + max.toMillis() + "ms",
+        v -> v.compareTo(min) >= 0 && v.compareTo(max) <= 0);
   }
 
   /** True or false. */

@@ -78,6 +78,6 @@ public interface LocalAcceptor {
 
   /** The parts of a checkpoint that other layers provide; see {@link DurableRecord.Checkpoint}. */
   record CheckpointContext(
-      long epoch, boolean admitted, Map<NodeId, Incarnation> met, KnownConfigurations eras,
-      Ballot decidedIn, InstanceId decided) {}
+      long epoch, boolean admitted, Map<NodeId, Incarnation> seenStores, KnownConfigurations eras,
+      Ballot highestDecidedBallot, InstanceId decided) {}
 }

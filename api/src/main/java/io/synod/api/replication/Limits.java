@@ -44,10 +44,10 @@ public record Limits(
     }
   }
 
-  private static void check(String name, String unit, long value, long least, long most) {
-    if (value < least || value > most) {
+  private static void check(String name, String unit, long value, long min, long max) {
+    if (value < min || value > max) {
       throw new IllegalArgumentException(name + " = " + value + " " + unit + " is out of range: "
-          + least + " to " + most + " " + unit + " are possible");
+          + min + " to " + max + " " + unit + " are possible");
     }
   }
 }

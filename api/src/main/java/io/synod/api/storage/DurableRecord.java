@@ -107,13 +107,13 @@ public sealed interface DurableRecord {
    * segment, so that older segments can be deleted.
    */
   record Checkpoint(
-      long epoch, boolean admitted, Map<NodeId, Incarnation> met, Ballot promised,
+      long epoch, boolean admitted, Map<NodeId, Incarnation> seenStores, Ballot promised,
       Optional<Phase1c> phase1c, InstanceId firstVote, InstanceId decidedBelow, Era adopted,
       KnownConfigurations eras,
-      Ballot decidedIn, InstanceId decided, List<Vote> votes) implements DurableRecord {
+      Ballot highestDecidedBallot, InstanceId decided, List<Vote> votes) implements DurableRecord {
     /** Copies the collections; the peers in the order of their ids. */
     public Checkpoint {
-      met = Collections.unmodifiableMap(new TreeMap<>(met));
+      seenStores = Collections.unmodifiableMap(new TreeMap<>(seenStores));
       votes = List.copyOf(votes);
     }
 

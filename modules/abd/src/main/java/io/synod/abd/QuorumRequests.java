@@ -21,7 +21,7 @@ import java.util.function.Consumer;
  * that this node never uses again.
  */
 final class QuorumRequests {
-  private static final int NUMBERS_A_LIFE = 32;
+  private static final int SEQUENCE_BITS = 32;
 
   private final NodeContext context;
   private final QuorumSystem quorums;
@@ -35,7 +35,7 @@ final class QuorumRequests {
 
   /** The number of this start is on disk, so no later start will have it. */
   void begin(long epoch) {
-    last = epoch << NUMBERS_A_LIFE;
+    last = epoch << SEQUENCE_BITS;
   }
 
   /** Asks all replicas for their copies; {@code then} receives those of a read quorum. */

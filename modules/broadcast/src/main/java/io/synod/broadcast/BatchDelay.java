@@ -36,16 +36,16 @@ final class BatchDelay {
   void decided(int waiting) {
     if (waiting > 0 && proposed > 0) { // otherwise an earlier leader proposed it
       long now = context.clock().nanos();
-      long most = Math.min(MAX_NANOS, (now - proposedNanos) / PART);
-      untilNanos = now + most;
+      long max = Math.min(MAX_NANOS, (now - proposedNanos) / PART);
+      untilNanos = now + max;
       expected = proposed + waiting;
-      context.timers().after(most, () -> {});
+      context.timers().after(max, () -> {});
     }
     proposed = 0;
   }
 
   /** Whether the next batch should wait for more than the {@code waiting} messages. */
-  boolean goesOn(int waiting) {
+  boolean shouldWait(int waiting) {
     return waiting < expected && context.clock().nanos() - untilNanos < 0;
   }
 }

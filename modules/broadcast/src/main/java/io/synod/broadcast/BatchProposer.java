@@ -52,7 +52,7 @@ final class BatchProposer {
   }
 
   /** The log time must be proposed soon, also if no message waits. */
-  void tellTime() {
+  void proposeLogTime() {
     timeDue = true;
   }
 
@@ -89,7 +89,7 @@ final class BatchProposer {
    */
   void propose() {
     boolean idle = consensus.inFlight() == 0;
-    boolean wanted = idle && !delay.goesOn(queue.count())
+    boolean wanted = idle && !delay.shouldWait(queue.count())
         ? !queue.isEmpty() || timeDue : queue.fills(batchCount, batchBytes);
     timeDue = false;
     // The log time continues from the time in the entries of earlier leaders.

@@ -218,12 +218,12 @@ final class CatchUpClient {
       chunkTimeoutNanos = Math.min(CHUNK_TIMEOUT_MAX_NANOS, 2 * chunkTimeoutNanos);
     }
     cancelCopy(); // the new copy may need its disk space
-    Optional<String> obstacle = snapshots.obstacle(offer.length());
-    if (obstacle.isPresent()) {
+    Optional<String> refusalReason = snapshots.refusalReason(offer.length());
+    if (refusalReason.isPresent()) {
       if (!offer.last().equals(noRoomFor)) {
         noRoomFor = offer.last();
         context.log().warn("this node is behind and needs the snapshot of " + from + " ("
-            + offer.length() + " bytes): " + obstacle.get());
+            + offer.length() + " bytes): " + refusalReason.get());
       }
       return; // the timer will ask again
     }

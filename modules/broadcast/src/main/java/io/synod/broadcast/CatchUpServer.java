@@ -24,16 +24,16 @@ final class CatchUpServer {
   private final NodeContext context;
   private final Snapshots snapshots;
   private final DecidedLog log;
-  private final Supplier<Ballot> decidedIn;
+  private final Supplier<Ballot> highestDecidedBallot;
   private final int maxBytes;
 
   CatchUpServer(
-      NodeContext context, Snapshots snapshots, DecidedLog log, Supplier<Ballot> decidedIn,
-      int maxBytes) {
+      NodeContext context, Snapshots snapshots, DecidedLog log,
+      Supplier<Ballot> highestDecidedBallot, int maxBytes) {
     this.context = context;
     this.snapshots = snapshots;
     this.log = log;
-    this.decidedIn = decidedIn;
+    this.highestDecidedBallot = highestDecidedBallot;
     this.maxBytes = maxBytes;
   }
 
@@ -42,13 +42,13 @@ final class CatchUpServer {
     if (wanted.before(log.retained())) {
       Optional<SnapshotInfo> newest = snapshots.newest();
       newest.filter(s -> !s.last().before(wanted)).ifPresent(s -> context.effects().sendNow(
-          from, new SnapshotOffer(decidedIn.get(), s.last(), s.length())));
+          from, new SnapshotOffer(highestDecidedBallot.get(), s.last(), s.length())));
     } else {
       int bytes = Math.min(request.maxBytes(), maxBytes);
       var values = log.decided().before(wanted) ? List.<Value>of()
           : log.from(wanted, bytes);
       context.effects().sendNow(
-          from, new Decisions(decidedIn.get(), wanted, values, log.decided()));
+          from, new Decisions(highestDecidedBallot.get(), wanted, values, log.decided()));
     }
   }
 

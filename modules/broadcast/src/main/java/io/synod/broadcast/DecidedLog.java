@@ -28,7 +28,7 @@ final class DecidedLog {
   private final ArrayDeque<Chunk> chunks = new ArrayDeque<>();
   private final ArrayDeque<Chunk> free = new ArrayDeque<>();
   /** The newest values, as they arrived, until they are taken for delivery. */
-  private final ArrayDeque<Value> untaken = new ArrayDeque<>();
+  private final ArrayDeque<Value> undelivered = new ArrayDeque<>();
   /** The number of removed values at the start of the first chunk. */
   private int removed;
   private long first = 1;
@@ -84,7 +84,7 @@ final class DecidedLog {
       chunk.ends = Arrays.copyOf(chunk.ends, 2 * chunk.count);
     }
     chunk.ends[chunk.count++] = at + value.size();
-    untaken.add(value);
+    undelivered.add(value);
     last++;
     bytes += value.size();
     trim();
@@ -104,10 +104,10 @@ final class DecidedLog {
 
   /** Takes a decided value for delivery. Earlier values can no longer be taken. */
   Value take(InstanceId instance) {
-    while (untaken.size() > decided().minus(instance) + 1) {
-      untaken.remove();
+    while (undelivered.size() > decided().minus(instance) + 1) {
+      undelivered.remove();
     }
-    return untaken.remove();
+    return undelivered.remove();
   }
 
   /** Copies of the decisions from {@code from} on: at least one, then as many as fit. */
@@ -145,7 +145,7 @@ final class DecidedLog {
       }
     } else {
       chunks.clear();
-      untaken.clear();
+      undelivered.clear();
       removed = 0;
       bytes = 0;
       first = upTo.number() + 1;

@@ -104,7 +104,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
     if (record instanceof DurableRecord.HighestDecidedBallot highestDecidedBallot) {
       learnedIn = Ballot.max(learnedIn, highestDecidedBallot.ballot());
     } else if (record instanceof DurableRecord.Checkpoint checkpoint) {
-      learnedIn = Ballot.max(learnedIn, checkpoint.decidedIn());
+      learnedIn = Ballot.max(learnedIn, checkpoint.highestDecidedBallot());
     }
     learner.recover(record);
   }
@@ -176,8 +176,8 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
   }
 
   @Override
-  public void setJoining(NodeId node, boolean invited) {
-    tracker.invite(node, invited);
+  public void setJoining(NodeId node, boolean joining) {
+    tracker.invite(node, joining);
   }
 
   @Override
@@ -396,16 +396,16 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
   }
 
   @Override
-  public void tellTime() {
-    proposer.tellTime();
+  public void proposeLogTime() {
+    proposer.proposeLogTime();
   }
 
   @Override
   public void endOfTurn() {
     proposer.propose();
-    boolean ridesAlong = consensus.flush();
+    boolean piggybacked = consensus.flush();
     if (announceIn != null) {
-      if (ridesAlong) {
+      if (piggybacked) {
         announceIn = null;
       } else if (changing || context.clock().nanos() - awaitedUntil < 0) {
         announce();

@@ -28,8 +28,8 @@ final class ProgressTracker {
 
   private final NodeContext context;
   private final ConfigurationSource configurations;
-  private final TreeSet<NodeId> invited = new TreeSet<>();
-  private final Map<NodeId, LastReport> standings = new TreeMap<>();
+  private final TreeSet<NodeId> joiningNodes = new TreeSet<>();
+  private final Map<NodeId, LastReport> lastReports = new TreeMap<>();
   /** The time of the last report at which no decided era waited to become active. */
   private long settledAt;
 
@@ -44,19 +44,19 @@ final class ProgressTracker {
   /** Each invitation asks the node again how far it is. */
   void invite(NodeId node, boolean joining) {
     if (joining) {
-      invited.add(node);
+      joiningNodes.add(node);
       tellActiveEra(node);
     } else {
-      invited.remove(node);
+      joiningNodes.remove(node);
     }
   }
 
   Optional<NodeProgress> progressOf(NodeId peer) {
-    return Optional.ofNullable(standings.get(peer)).map(LastReport::progress);
+    return Optional.ofNullable(lastReports.get(peer)).map(LastReport::progress);
   }
 
   OptionalLong silence(NodeId peer) {
-    LastReport report = standings.get(peer);
+    LastReport report = lastReports.get(peer);
     return report == null ? OptionalLong.empty()
         : OptionalLong.of(context.clock().nanos() - report.atNanos());
   }
@@ -81,7 +81,7 @@ final class ProgressTracker {
         send.accept(id);
       }
     }
-    for (NodeId id : invited) {
+    for (NodeId id : joiningNodes) {
       if (!members.contains(id)) {
         send.accept(id);
       }
@@ -102,7 +102,7 @@ final class ProgressTracker {
 
   /** Receives a report; tells the sender the active era if it does not know it. */
   void heard(NodeId from, NodeProgress progress, NodeProgress own) {
-    standings.put(from, new LastReport(progress, context.clock().nanos()));
+    lastReports.put(from, new LastReport(progress, context.clock().nanos()));
     if (progress.active().compareTo(configurations.active()) < 0) {
       tellActiveEra(from);
     }

@@ -208,9 +208,9 @@ class PipelinedBroadcastTest {
     broadcast.timeFrom(first -> 9);
     broadcast.endOfTurn();
     assertThat(consensus.proposed()).isEmpty();
-    broadcast.tellTime();
+    broadcast.proposeLogTime();
     broadcast.endOfTurn();
-    broadcast.tellTime();
+    broadcast.proposeLogTime();
     broadcast.endOfTurn();
     assertThat(consensus.proposed()).as("the second would say the same").hasSize(1);
     assertThat(Batch.count(consensus.proposed().get(0))).isZero();
@@ -242,11 +242,11 @@ class PipelinedBroadcastTest {
     long needed = 200L + Batch.encode(0, List.of()).size();
     AtomicLong room = new AtomicLong(needed - 1);
     broadcast.limitUndecided(room::get);
-    broadcast.tellTime();
+    broadcast.proposeLogTime();
     broadcast.endOfTurn();
     assertThat(consensus.proposed()).isEmpty();
     room.set(needed);
-    broadcast.tellTime();
+    broadcast.proposeLogTime();
     broadcast.endOfTurn();
     assertThat(consensus.proposed()).hasSize(1);
   }

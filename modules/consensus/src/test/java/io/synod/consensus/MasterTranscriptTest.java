@@ -36,7 +36,7 @@ class MasterTranscriptTest {
   /** One value with compare-and-set; each request is answered one message delay later. */
   private final class Master {
     private final List<Runnable> asked = new ArrayList<>();
-    private byte[] inForce = {};
+    private byte[] current = {};
 
     CompareAndSetRegister at(NodeId node) {
       return (expected, update, then) ->
@@ -44,11 +44,11 @@ class MasterTranscriptTest {
     }
 
     private void swap(NodeId node, byte[][] swap, Consumer<byte[]> then) {
-      boolean done = Arrays.equals(swap[0], inForce);
+      boolean done = Arrays.equals(swap[0], current);
       transcript.line(node + " -> master  " + text(swap[1]));
-      inForce = done ? swap[1] : inForce;
-      transcript.line("master -> " + node + "  " + (done ? "done" : "no: " + text(inForce)));
-      then.accept(inForce);
+      current = done ? swap[1] : current;
+      transcript.line("master -> " + node + "  " + (done ? "done" : "no: " + text(current)));
+      then.accept(current);
     }
 
     private String text(byte[] bytes) {

@@ -85,7 +85,7 @@ public final class ConnectedPeers {
   }
 
   /** Whether that node may need messages of this one; otherwise none is sent to it. */
-  public boolean speaksTo(NodeId id) {
+  public boolean sendsTo(NodeId id) {
     return isMember() && eras.contacts(id) || heardWithin(id, ANSWER_NANOS);
   }
 

@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
  */
 final class Diagnosis {
   /** Elections and restarts are shorter than this. */
-  private static final long LASTING_NANOS = Duration.ofSeconds(4).toNanos();
+  private static final long GRACE_NANOS = Duration.ofSeconds(4).toNanos();
   /** An election on busy machines is shorter than this. */
   private static final long ELECTION_NANOS = Duration.ofSeconds(30).toNanos();
   private static final long REMIND_NANOS = Duration.ofMinutes(10).toNanos();
@@ -77,7 +77,7 @@ final class Diagnosis {
   /** A problem that is logged if it lasts for {@code timeout}. */
   private record Problem(Kind kind, String text, long timeout) {
     Problem(Kind kind, String text) {
-      this(kind, text, LASTING_NANOS);
+      this(kind, text, GRACE_NANOS);
     }
   }
 
@@ -231,7 +231,7 @@ final class Diagnosis {
 
   /** Whether the active configuration names this node as an acceptor, but its store cannot vote. */
   boolean isWithoutVote() {
-    return !store.isEntitled()
+    return !store.mayParticipate()
         && active().member(context.self()).filter(m -> m.role().votes()).isPresent();
   }
 
@@ -243,7 +243,7 @@ final class Diagnosis {
     String self = context.self().name();
     String members = "the members of era " + layers.configurations().active() + " are "
         + active.ids();
-    boolean voted = store.isEntitled() || store.admission().isAdmitted()
+    boolean voted = store.mayParticipate() || store.admission().isAdmitted()
         || context.initialConfiguration().member(context.self()).isPresent();
     return voted ? new Problem(Kind.REMOVED, self + " is no longer a member of the cluster: "
         + members + ". Switch it off, or make it a member again with 'synod members add'")
@@ -321,14 +321,14 @@ final class Diagnosis {
     if (id.equals(context.self())) {
       return new MemberStatus(id, Optional.of(context.incarnation()),
           Optional.of(layers.broadcast().decided()), Optional.of(layers.configurations().active()),
-          Optional.of(Duration.ZERO), acceptor && store.isEntitled(), false, disks.of(id));
+          Optional.of(Duration.ZERO), acceptor && store.mayParticipate(), false, disks.of(id));
     }
-    Optional<NodeProgress> said = layers.broadcast().progressOf(id);
+    Optional<NodeProgress> report = layers.broadcast().progressOf(id);
     Optional<Duration> silence = layers.broadcast().sinceLastHeard(id).stream()
         .mapToObj(Duration::ofNanos).findFirst();
     boolean votes = acceptor && active().member(id).filter(eras::isWithoutVote).isEmpty();
-    return new MemberStatus(id, said.map(NodeProgress::incarnation),
-        said.map(NodeProgress::decided), said.map(NodeProgress::active), silence, votes,
+    return new MemberStatus(id, report.map(NodeProgress::incarnation),
+        report.map(NodeProgress::decided), report.map(NodeProgress::active), silence, votes,
         isInReserve(id), disks.of(id));
   }
 

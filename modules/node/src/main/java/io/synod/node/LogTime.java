@@ -37,7 +37,7 @@ final class LogTime implements TotalOrderBroadcast.TimeSource {
   private static final long TICK_NANOS = Duration.ofMillis(50).toNanos();
   private static final int TICKS_PER_COMPARISON = 20;
   private static final long DEADLINE_RETRY_NANOS = Duration.ofSeconds(5).toNanos();
-  private static final long UNASKED = 0;
+  private static final long NOT_REQUESTED = 0;
   /** Values of {@link TimeReply#ageNanos} if the age of the newest entry is not known. */
   private static final long RESTARTED = -1;
   private static final long UNCERTAIN = -2;
@@ -48,7 +48,7 @@ final class LogTime implements TotalOrderBroadcast.TimeSource {
   /** How long a new leader waits for answers about the newest entry; they take one round trip. */
   private static final long ANSWERS_NANOS = Duration.ofMillis(50).toNanos();
   /** How long a new leader waits for more clocks after a restart, while no majority agrees. */
-  private static final long PATIENCE_NANOS = Duration.ofMillis(500).toNanos();
+  private static final long CLOCK_WAIT_NANOS = Duration.ofMillis(500).toNanos();
   /** Clocks that are synchronized by NTP differ by less. */
   private static final long TOLERANCE_MILLIS = 500;
   /** How far an entry that follows undecided ones may be ahead of the decided time. */
@@ -92,7 +92,7 @@ final class LogTime implements TotalOrderBroadcast.TimeSource {
      * Whether the answer took less than this time. False for an answer to a request from before a
      * restart, which used another clock.
      */
-    boolean cameWithin(long nanos) {
+    boolean arrivedWithin(long nanos) {
       return halfTripNanos() >= 0 && halfTripNanos() < nanos;
     }
   }
@@ -202,7 +202,7 @@ final class LogTime implements TotalOrderBroadcast.TimeSource {
 
   void onReply(NodeId from, TimeReply time) {
     long now = now();
-    if (time.asked() == UNASKED) {
+    if (time.asked() == NOT_REQUESTED) {
       // The message understates the age by the time that it took; only the answer to a request
       // shows how long it took.
       if (time.ageNanos() >= 0) {
@@ -215,14 +215,14 @@ final class LogTime implements TotalOrderBroadcast.TimeSource {
     useQuickReply(answer, now);
     PeerTime before = replies.get(from);
     boolean late = before != null && time.asked() - before.time().asked() < 0;
-    if (!late && answer.cameWithin(FRESH_NANOS)) {
+    if (!late && answer.arrivedWithin(FRESH_NANOS)) {
       replies.put(from, answer);
     }
   }
 
   /** A replica that was not stopped knows how much time has passed. */
   private void useQuickReply(PeerTime answer, long now) {
-    if (answer.cameWithin(QUICK_NANOS) && answer.time().ageNanos() >= 0) {
+    if (answer.arrivedWithin(QUICK_NANOS) && answer.time().ageNanos() >= 0) {
       clock.onReportedAge(answer.time().entryMillis(),
           answer.time().ageNanos() + now - answer.atNanos(), now);
     }
@@ -253,7 +253,7 @@ final class LogTime implements TotalOrderBroadcast.TimeSource {
   private OptionalLong reportedAge(long millis, long now) {
     return replies.values().stream()
         .filter(t -> t.time().entryMillis() == millis && t.time().ageNanos() >= 0)
-        .filter(t -> t.cameWithin(QUICK_NANOS))
+        .filter(t -> t.arrivedWithin(QUICK_NANOS))
         .mapToLong(t -> t.time().ageNanos() + now - t.atNanos()).max();
   }
 
@@ -350,14 +350,14 @@ final class LogTime implements TotalOrderBroadcast.TimeSource {
     });
     List<ClockReading> shown = shown(answered, now, false);
     List<ClockReading> certain = shown(answered, now, true);
-    if (certain.isEmpty() && eraBefore().isPresent() && now - leadsSince < PATIENCE_NANOS) {
+    if (certain.isEmpty() && eraBefore().isPresent() && now - leadsSince < CLOCK_WAIT_NANOS) {
       return false; // the replicas of the era before may know the time
     }
     Optional<ClockReading.Agreement> agreement =
         ClockReading.agreement(certain.isEmpty() ? shown : certain, majority());
     // If other leaders may have been elected without a majority of the replicas, all are asked.
     boolean agreed = agreement.isPresent() && !areQuorum(List.of());
-    boolean waited = now - leadsSince >= PATIENCE_NANOS && areQuorum(answered);
+    boolean waited = now - leadsSince >= CLOCK_WAIT_NANOS && areQuorum(answered);
     if (!agreed && !waited && answered.size() < replicas().size()) {
       return false;
     }
@@ -369,7 +369,7 @@ final class LogTime implements TotalOrderBroadcast.TimeSource {
           + " may last longer. Set the clocks right");
     }
     clock.resume(shortest, now);
-    toOthers(replicas(), tell(UNASKED));
+    toOthers(replicas(), tell(NOT_REQUESTED));
     return true;
   }
 
@@ -430,7 +430,7 @@ final class LogTime implements TotalOrderBroadcast.TimeSource {
       OptionalLong due = layers.machine().nextDeadlineMillis(delivered);
       // The log already contains a time after earlier deadlines, and needs no other entry for them.
       if (due.isPresent() && due.getAsLong() > delivered && due.getAsLong() <= clock.read(now)) {
-        layers.broadcast().tellTime();
+        layers.broadcast().proposeLogTime();
       }
       deadlineFailed = false;
     } catch (Throwable thrown) { // user code may throw anything

@@ -18,7 +18,7 @@ import java.util.TreeSet;
  * existed when it was made, so the current store is newer. Loop thread only.
  */
 final class LostStoreNotifier {
-  private static final long PACE_NANOS = Duration.ofMillis(200).toNanos();
+  private static final long INTERVAL_NANOS = Duration.ofMillis(200).toNanos();
 
   private final NodeContext context;
   private final ConfigurationSource configurations;
@@ -31,7 +31,7 @@ final class LostStoreNotifier {
 
   /** Checks regularly whether there is a lost store to report. */
   void start() {
-    context.timers().after(PACE_NANOS, this::start);
+    context.timers().after(INTERVAL_NANOS, this::start);
     for (Configuration configuration : configurations.eras().configurations().values()) {
       configuration.member(context.self()).flatMap(this::lost)
           .ifPresent(lost -> tell(configuration, lost));

@@ -68,23 +68,23 @@ final class MessageCheck {
 
   /** Whether to handle the message; if not, this has been logged. */
   boolean accepts(NodeId from, Message message) {
-    Optional<String> flaw = flaw(message);
-    flaw.ifPresent(what -> reject(from, message, what));
-    return flaw.isEmpty();
+    Optional<String> error = validationError(message);
+    error.ifPresent(what -> reject(from, message, what));
+    return error.isEmpty();
   }
 
   /** Logs the 1st, 2nd, 4th, 8th, … message, so that many messages do not fill the log. */
-  private void reject(NodeId from, Message message, String flaw) {
+  private void reject(NodeId from, Message message, String error) {
     long count = rejected.merge(from, 1L, Long::sum);
     if (Long.bitCount(count) == 1) {
       context.log().warn("rejected a message from " + from + " ("
-          + message.getClass().getSimpleName() + "): " + flaw + ". Messages of " + from
+          + message.getClass().getSimpleName() + "): " + error + ". Messages of " + from
           + " rejected so far: " + count + ". Check that " + from
           + " runs the same release, and who else can reach the replication port");
     }
   }
 
-  private Optional<String> flaw(Message message) {
+  private Optional<String> validationError(Message message) {
     if (message instanceof Accept m) {
       return ballot(m.ballot()).or(() -> areWellFormed(m.values()) ? changes(m.values())
           : Optional.of("it proposes a malformed batch"));
@@ -172,10 +172,10 @@ final class MessageCheck {
     for (Value value : values) {
       if (value.kind() == Value.Kind.RECONFIGURE) {
         Configuration next = Reconfigure.decode(value).configuration();
-        Optional<String> flaw = next.validationError().isPresent() ? Optional.empty()
+        Optional<String> error = next.validationError().isPresent() ? Optional.empty()
             : quorums(next);
-        if (flaw.isPresent()) {
-          return flaw;
+        if (error.isPresent()) {
+          return error;
         }
       }
     }
@@ -194,9 +194,9 @@ final class MessageCheck {
       return far;
     }
     for (Map.Entry<Era, Configuration> known : promise.configurations().entrySet()) {
-      Optional<String> flaw = configuration(known.getKey(), known.getValue());
-      if (flaw.isPresent()) {
-        return flaw;
+      Optional<String> error = configuration(known.getKey(), known.getValue());
+      if (error.isPresent()) {
+        return error;
       }
     }
     for (Era era : List.of(promise.active(), promise.adopted())) {

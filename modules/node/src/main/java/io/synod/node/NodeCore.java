@@ -103,7 +103,7 @@ public final class NodeCore implements MessageHandler {
     this.notices =
         new Notices(context, this::notice, layers.configurations()::activeConfiguration);
     this.tracker = new ActiveConfiguration(context, layers.configurations(), layers.broadcast(),
-        store.admission()::met, notices::withoutVote);
+        store.admission()::seenStores, notices::withoutVote);
     this.reconfiguration = new ReconfigurationCoordinator(context, layers, tracker);
     this.reconfigurationServer = new ReconfigurationServer(context, layers, reconfiguration);
     this.peers = new ConnectedPeers(context, layers, tracker);

@@ -91,7 +91,7 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
     layers.broadcast().markDecided();
     time.checkpoint();
     return layers.acceptor().checkpoint(new LocalAcceptor.CheckpointContext(
-        epoch, store.admission().isAdmitted(), store.admission().met(),
+        epoch, store.admission().isAdmitted(), store.admission().seenStores(),
         layers.configurations().eras(),
         layers.broadcast().highestDecidedBallot(), replica.applied()));
   }

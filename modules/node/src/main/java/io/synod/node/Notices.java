@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  */
 final class Notices {
   /** Short enough that two notices may be lost. */
-  private static final long PACE_NANOS = Duration.ofMillis(500).toNanos();
+  private static final long INTERVAL_NANOS = Duration.ofMillis(500).toNanos();
   private static final long VALID_NANOS = Duration.ofSeconds(2).toNanos();
 
   private final NodeContext context;
@@ -41,7 +41,7 @@ final class Notices {
   /** Starts to send notices regularly. */
   void start() {
     tell();
-    context.timers().after(PACE_NANOS, this::start);
+    context.timers().after(INTERVAL_NANOS, this::start);
   }
 
   /** Sends a notice at once, because something has changed. */
@@ -64,28 +64,28 @@ final class Notices {
     heard.put(from, new Heard(notice, context.clock().nanos()));
   }
 
-  private boolean isRecent(Heard said) {
-    return context.clock().nanos() - said.atNanos() <= VALID_NANOS;
+  private boolean isRecent(Heard report) {
+    return context.clock().nanos() - report.atNanos() <= VALID_NANOS;
   }
 
   /** Whether that member has reported that its store has no vote. */
   boolean withoutVote(NodeId id) {
-    Heard said = heard.get(id);
-    return said != null && isRecent(said) && said.notice().withoutVote();
+    Heard report = heard.get(id);
+    return report != null && isRecent(report) && report.notice().withoutVote();
   }
 
   /** The state of that member's disk, as far as it has reported it. */
   DiskState disk(NodeId id) {
-    Heard said = heard.get(id);
-    return said != null && isRecent(said) ? said.notice().disk() : DiskState.GOOD;
+    Heard report = heard.get(id);
+    return report != null && isRecent(report) ? report.notice().disk() : DiskState.GOOD;
   }
 
   /** The pending changes that were requested at other nodes. */
   List<Elsewhere> changes() {
     List<Elsewhere> all = new ArrayList<>();
-    heard.forEach((id, said) -> {
-      if (isRecent(said)) {
-        said.notice().changes().forEach(change -> all.add(new Elsewhere(id, change)));
+    heard.forEach((id, report) -> {
+      if (isRecent(report)) {
+        report.notice().changes().forEach(change -> all.add(new Elsewhere(id, change)));
       }
     });
     return all;

@@ -50,7 +50,7 @@ final class StoreAdmission {
   private final boolean remembered;
   private final Consumer<StoreEvent> events;
   private final Retransmission resend;
-  private final Map<NodeId, Incarnation> met = new TreeMap<>();
+  private final Map<NodeId, Incarnation> seenStores = new TreeMap<>();
   private final Set<NodeId> answered = new LinkedHashSet<>();
   private final Set<NodeId> confirmed = new LinkedHashSet<>();
   private boolean asking;
@@ -74,11 +74,11 @@ final class StoreAdmission {
 
   void recover(DurableRecord record) {
     if (record instanceof PeerStoreSeen m) {
-      met.put(m.node(), m.incarnation());
+      seenStores.put(m.node(), m.incarnation());
     } else if (record instanceof DurableRecord.StoreConfirmed) {
       admitted = true;
     } else if (record instanceof DurableRecord.Checkpoint c) {
-      met.putAll(c.met());
+      seenStores.putAll(c.seenStores());
       admitted |= c.admitted();
     }
   }
@@ -106,8 +106,8 @@ final class StoreAdmission {
     return unmet;
   }
 
-  Map<NodeId, Incarnation> met() {
-    return met;
+  Map<NodeId, Incarnation> seenStores() {
+    return seenStores;
   }
 
   /** Starts to ask the peers, unless the store was admitted before a restart. */
@@ -159,7 +159,7 @@ final class StoreAdmission {
   boolean hasForgotten(NodeId peer, Configuration active) {
     boolean initial = admitted || active.member(context.self())
         .filter(self -> self.incarnation().equals(Incarnation.FIRST_STORE)).isPresent();
-    return remembered && !initial && !met.containsKey(peer)
+    return remembered && !initial && !seenStores.containsKey(peer)
         && context.initialConfiguration().member(peer).filter(Member::isProcess).isPresent();
   }
 
@@ -167,7 +167,7 @@ final class StoreAdmission {
     if (!matters(from)) {
       return;
     }
-    Incarnation known = met.putIfAbsent(from, announceStore.incarnation());
+    Incarnation known = seenStores.putIfAbsent(from, announceStore.incarnation());
     if (known == null) {
       known = announceStore.incarnation();
       context.effects().persist(new PeerStoreSeen(from, known));
@@ -220,7 +220,7 @@ final class StoreAdmission {
   /** No store that answers under that id from now on is the first one. */
   private void onStoreLost(NodeId from, StoreLost gone) {
     if (gone.lost().equals(Incarnation.FIRST_STORE)) {
-      met.putIfAbsent(from, Incarnation.FIRST_STORE);
+      seenStores.putIfAbsent(from, Incarnation.FIRST_STORE);
     }
   }
 
@@ -242,11 +242,11 @@ final class StoreAdmission {
    * confirmed ones are a write quorum.
    */
   private boolean isEnough(Set<NodeId> unmet) {
-    Set<NodeId> met = new TreeSet<>(confirmed);
-    met.add(context.self());
+    Set<NodeId> reached = new TreeSet<>(confirmed);
+    reached.add(context.self());
     Set<NodeId> others = new TreeSet<>(unmet);
     others.add(context.self());
-    return initialQuorums.isWriteQuorum(met) && !initialQuorums.isWriteQuorum(others)
+    return initialQuorums.isWriteQuorum(reached) && !initialQuorums.isWriteQuorum(others)
         && unmet.size() <= MAX_UNMET
         && !isQuorumWith(unmet, List.copyOf(confirmed), unmet.size());
   }

@@ -40,7 +40,7 @@ final class StoreChecks {
   private final RestartCheck restart;
   private final LostStoreNotifier losses;
   /** A configuration gives this store a vote, or the right to lead. */
-  private boolean entitled;
+  private boolean mayParticipate;
 
   StoreChecks(
       ProtocolStack layers, Replica replica, LogDigests log, LayerEventQueue events) {
@@ -99,7 +99,7 @@ final class StoreChecks {
       context.effects().sendNow(
           from, new StoreCheckMessage.KnownStore(announced.incarnation(), Incarnation.FIRST_STORE));
     } else if (message instanceof StoreCheckMessage.AnnounceStore announceStore
-        && first.concerns(from) && !admission.met().containsKey(from)) {
+        && first.concerns(from) && !admission.seenStores().containsKey(from)) {
       first.introduced(from, announceStore);
     } else if (message instanceof StoreCheckMessage.CompareSettings theirs) {
       first.compare(from, theirs);
@@ -187,7 +187,7 @@ final class StoreChecks {
     layers.election().members(configuration);
     logs.members(configuration);
     restart.members(configuration);
-    if (isEntitledWithoutPhase1c(configuration)) {
+    if (mayParticipateWithoutPhase1c(configuration)) {
       mayVote();
     }
   }
@@ -196,7 +196,7 @@ final class StoreChecks {
    * Most stores learn from a 1c that a configuration names them. But a member that only proposes
    * receives none, and an auxiliary receives one only when another member fails.
    */
-  private boolean isEntitledWithoutPhase1c(Configuration configuration) {
+  private boolean mayParticipateWithoutPhase1c(Configuration configuration) {
     return configuration.member(context.self())
         .filter(me -> me.role() == Role.PROPOSER || me.role() == Role.AUXILIARY)
         .filter(me -> me.isStore(context.incarnation(), false)).isPresent();
@@ -204,7 +204,7 @@ final class StoreChecks {
 
   /** A configuration names this store, or it is the first one of an initial member. */
   void mayVote() {
-    entitled = true;
+    mayParticipate = true;
     layers.election().eligible(mayLead());
     serve();
   }
@@ -214,13 +214,13 @@ final class StoreChecks {
    * would seem complete, but could not tolerate the failure of another member yet.
    */
   void serve() {
-    boolean waits = !entitled && admission.isWaiting();
+    boolean waits = !mayParticipate && admission.isWaiting();
     replica.leader(waits ? Optional.empty() : layers.election().leader());
   }
 
   /** Whether this node may lead and vote now. */
   boolean mayLead() {
-    return entitled && restart.hasPassed() && !logs.waits();
+    return mayParticipate && restart.hasPassed() && !logs.waits();
   }
 
   /** The address at which the other members reach this node. */
@@ -231,7 +231,7 @@ final class StoreChecks {
 
   private void refused(NodeId peer, Incarnation known) {
     if (layers.acceptor().isVoter()
-        || isEntitledWithoutPhase1c(layers.configurations().activeConfiguration())) {
+        || mayParticipateWithoutPhase1c(layers.configurations().activeConfiguration())) {
       return; // an era names the new store
     }
     boolean deliberate = context.settings().get(ReplicationSettings.NEW_INCARNATION);
@@ -246,8 +246,8 @@ final class StoreChecks {
     serve();
   }
 
-  boolean isEntitled() {
-    return entitled;
+  boolean mayParticipate() {
+    return mayParticipate;
   }
 
   /**

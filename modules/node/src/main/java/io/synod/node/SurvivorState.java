@@ -108,7 +108,7 @@ public final class SurvivorState {
     DurableRecord.Checkpoint old = core.state().checkpoint();
     return new DurableRecord.Checkpoint(
         old.epoch(), true, new TreeMap<>(), old.promised(), Optional.empty(),
-        last.next(), last.next(), era, eras(alone), old.decidedIn(), last, List.of());
+        last.next(), last.next(), era, eras(alone), old.highestDecidedBallot(), last, List.of());
   }
 
   private KnownConfigurations eras(Configuration alone) {

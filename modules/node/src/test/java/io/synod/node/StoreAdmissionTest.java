@@ -256,7 +256,7 @@ class StoreAdmissionTest {
     admission.recover(new DurableRecord.PeerStoreSeen(N2, OTHER));
     admission.recover(new DurableRecord.StoreConfirmed());
     assertThat(admission.isAdmitted()).isTrue();
-    assertThat(admission.met()).containsEntry(N2, OTHER).doesNotContainKey(N1);
+    assertThat(admission.seenStores()).containsEntry(N2, OTHER).doesNotContainKey(N1);
     admission.start();
     assertThat(reported).containsExactly("admitted");
     assertThat(harness.takeSent()).isEmpty();

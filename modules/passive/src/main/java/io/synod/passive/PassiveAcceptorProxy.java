@@ -65,7 +65,7 @@ public final class PassiveAcceptorProxy {
   private NodeContext context;
   private ConfigurationSource configurations;
   private PaxosAcceptor acceptor;
-  private Incarnation met;
+  private Incarnation seenStore;
   private Era othersAdopted = Era.ZERO;
   private Optional<InstanceId> votesFrom = Optional.empty();
   private Ballot ballot = Ballot.BOTTOM;
@@ -110,12 +110,12 @@ public final class PassiveAcceptorProxy {
     configurations = authorities.apply(context);
     acceptor = new PaxosAcceptor(context, configurations, AcceptorKind.STABLE);
     stored = null;
-    met = null;
+    seenStore = null;
     bytes = 0;
     for (DurableRecord record : own) {
       configurations.recover(record);
       acceptor.recover(record);
-      recoverMet(record);
+      recoverSeenStore(record);
       bytes += sizeOf(record);
     }
     acceptor.discardVotesUpTo(durableAtAll);
@@ -128,11 +128,11 @@ public final class PassiveAcceptorProxy {
     looks = true;
   }
 
-  private void recoverMet(DurableRecord record) {
+  private void recoverSeenStore(DurableRecord record) {
     if (record instanceof DurableRecord.PeerStoreSeen m && m.node().equals(node.self())) {
-      met = m.incarnation();
+      seenStore = m.incarnation();
     } else if (record instanceof DurableRecord.Checkpoint checkpoint) {
-      met = checkpoint.met().getOrDefault(node.self(), met);
+      seenStore = checkpoint.seenStores().getOrDefault(node.self(), seenStore);
     }
   }
 
@@ -331,11 +331,11 @@ public final class PassiveAcceptorProxy {
 
   /** The process's store asks whether it is the first one under its id that writes here. */
   private void onIntroduce(AnnounceStore announceStore) {
-    if (met == null) {
-      met = announceStore.incarnation();
-      collected.persist(new DurableRecord.PeerStoreSeen(node.self(), met));
+    if (seenStore == null) {
+      seenStore = announceStore.incarnation();
+      collected.persist(new DurableRecord.PeerStoreSeen(node.self(), seenStore));
     }
-    collected.replies.add(new KnownStore(announceStore.incarnation(), met));
+    collected.replies.add(new KnownStore(announceStore.incarnation(), seenStore));
   }
 
   /** The answer of the process: the first store that it has recorded under this acceptor's id. */
@@ -367,8 +367,8 @@ public final class PassiveAcceptorProxy {
 
   private DurableRecord checkpoint() {
     Map<NodeId, Incarnation> known = new TreeMap<>();
-    if (met != null) {
-      known.put(node.self(), met);
+    if (seenStore != null) {
+      known.put(node.self(), seenStore);
     }
     return acceptor.checkpoint(new LocalAcceptor.CheckpointContext(
         0, false, known, configurations.eras(), Ballot.BOTTOM, durableAtAll));

@@ -38,9 +38,9 @@ public final class CheapPlugin implements Plugins.Quorum {
 
   @Override
   public QuorumSystem create(Configuration configuration, Settings settings) {
-    long mains = configuration.members().stream().filter(CheapPlugin::isMain).count();
-    long auxiliaries = configuration.acceptors().size() - mains;
-    long counting = Math.min(auxiliaries, mains - 1);
+    long mainAcceptors = configuration.members().stream().filter(CheapPlugin::isMain).count();
+    long auxiliaries = configuration.acceptors().size() - mainAcceptors;
+    long counting = Math.min(auxiliaries, mainAcceptors - 1);
     long[] weights = new long[configuration.acceptors().size()];
     long left = counting;
     int i = 0;
@@ -53,12 +53,12 @@ public final class CheapPlugin implements Plugins.Quorum {
       }
       i++;
     }
-    if (mains == 0) {
+    if (mainAcceptors == 0) {
       throw new IllegalArgumentException(slot().key() + " = " + NAME
           + " needs at least one member with the role acceptor");
     }
     return new WeightedQuorums(
-        configuration.acceptors(), weights, (mains + counting) / 2 + 1);
+        configuration.acceptors(), weights, (mainAcceptors + counting) / 2 + 1);
   }
 
   private static boolean isMain(Member member) {

@@ -12,7 +12,7 @@ import java.util.Set;
  * the number of tolerated failures does not say enough. Pure.
  */
 public final class FailureCases {
-  private final String mains;
+  private final String mainAcceptors;
   private final String auxiliaries;
   private final boolean one;
   private final boolean help;
@@ -24,14 +24,15 @@ public final class FailureCases {
   public record FailureCase(String failure, String effect) {}
 
   private FailureCases(
-      List<NodeId> mains, Set<NodeId> auxiliaries, Set<NodeId> silent, boolean processes) {
-    this.mains = text(mains);
+      List<NodeId> mainAcceptors, Set<NodeId> auxiliaries, Set<NodeId> silent, boolean processes) {
+    this.mainAcceptors = text(mainAcceptors);
     this.auxiliaries = text(auxiliaries);
-    this.one = mains.size() == 1;
+    this.one = mainAcceptors.size() == 1;
     this.help = !silent.containsAll(auxiliaries);
     // A store does not know whether the disk of a restarted node is an old copy.
-    this.back = mains.size() == 2 && !processes ? "both are back" : "enough of them are back";
-    this.alone = mains.size() == 2 ? ". New writes are then on one disk only" : "";
+    this.back =
+        mainAcceptors.size() == 2 && !processes ? "both are back" : "enough of them are back";
+    this.alone = mainAcceptors.size() == 2 ? ". New writes are then on one disk only" : "";
   }
 
   /**
@@ -41,37 +42,39 @@ public final class FailureCases {
    * @param silent members that do not answer now
    */
   public static List<FailureCase> of(Configuration configuration, Set<NodeId> silent) {
-    List<NodeId> mains = configuration.members().stream()
+    List<NodeId> mainAcceptors = configuration.members().stream()
         .filter(member -> member.role() == Role.ACCEPTOR).map(member -> member.id()).toList();
-    if (configuration.auxiliaries().isEmpty() || mains.stream().anyMatch(silent::contains)) {
+    if (configuration.auxiliaries().isEmpty()
+        || mainAcceptors.stream().anyMatch(silent::contains)) {
       return List.of();
     }
     boolean processes = configuration.members().stream()
         .anyMatch(member -> member.role() == Role.AUXILIARY && member.isProcess());
-    return new FailureCases(mains, configuration.auxiliaries(), silent, processes).all();
+    return new FailureCases(mainAcceptors, configuration.auxiliaries(), silent, processes).all();
   }
 
   private List<FailureCase> all() {
     List<FailureCase> cases = new ArrayList<>();
     if (one) {
-      cases.add(new FailureCase(mains + " fails", "the service stops until " + mains
+      cases.add(new FailureCase(mainAcceptors + " fails", "the service stops until " + mainAcceptors
           + " is back, because only its disk has the newest writes"));
       cases.add(new FailureCase(auxiliaries + " fails", "the service continues"));
       return cases;
     }
-    cases.add(new FailureCase("one of " + mains + " fails", help
+    cases.add(new FailureCase("one of " + mainAcceptors + " fails", help
         ? "the service continues: " + auxiliaries + " votes until the configuration is without the"
             + " failed one" + alone
         : "the service stops until the failed one or " + auxiliaries + " is back"));
-    cases.add(new FailureCase("the network between " + mains + " fails", help
+    cases.add(new FailureCase("the network between " + mainAcceptors + " fails", help
         ? "the one that gets the vote of " + auxiliaries + " continues; the other one reports that"
             + " it has no quorum" + alone
         : "the service stops until the network works or " + auxiliaries + " is back"));
     if (help) {
-      cases.add(new FailureCase(auxiliaries + " fails", "the service continues; if one of " + mains
+      cases.add(new FailureCase(auxiliaries + " fails",
+          "the service continues; if one of " + mainAcceptors
           + " fails afterwards, it stops until one of the failed ones is back"));
     }
-    cases.add(new FailureCase(mains + " fail together",
+    cases.add(new FailureCase(mainAcceptors + " fail together",
         "the service stops until " + back));
     return cases;
   }

@@ -13,7 +13,7 @@ final class FractionalPacking {
   private static final double TINY = 1e-9;
 
   private final double[][] rows;
-  private final double[] bears;
+  private final double[] capacities;
   private final double[] gain;
   private final int[] basis;
   private final int sets;
@@ -24,7 +24,7 @@ final class FractionalPacking {
     int elements = capacity.length;
     sets = members.size();
     rows = new double[elements][sets + elements];
-    bears = capacity.clone();
+    capacities = capacity.clone();
     gain = new double[sets + elements];
     basis = new int[elements];
     Arrays.fill(gain, 0, sets, 1);
@@ -75,7 +75,7 @@ final class FractionalPacking {
     double least = Double.POSITIVE_INFINITY;
     for (int row = 0; row < rows.length; row++) {
       if (rows[row][column] > TINY) {
-        double ratio = bears[row] / rows[row][column];
+        double ratio = capacities[row] / rows[row][column];
         boolean first = best < 0 || ratio < least - TINY
             || ratio < least + TINY && basis[row] < basis[best];
         best = first ? row : best;
@@ -90,15 +90,15 @@ final class FractionalPacking {
     for (int i = 0; i < gain.length; i++) {
       rows[row][i] /= by;
     }
-    bears[row] /= by;
+    capacities[row] /= by;
     for (int other = 0; other < rows.length; other++) {
       double times = rows[other][column];
       if (other != row && times != 0) {
         subtract(rows[other], rows[row], times);
-        bears[other] = Math.max(0, bears[other] - times * bears[row]);
+        capacities[other] = Math.max(0, capacities[other] - times * capacities[row]);
       }
     }
-    double gained = gain[column] * bears[row];
+    double gained = gain[column] * capacities[row];
     subtract(gain, rows[row], gain[column]);
     value += gained;
     stuck = gained <= TINY;
@@ -115,7 +115,7 @@ final class FractionalPacking {
     double[] weights = new double[sets];
     for (int row = 0; row < rows.length; row++) {
       if (basis[row] < sets) {
-        weights[basis[row]] = bears[row];
+        weights[basis[row]] = capacities[row];
       }
     }
     return new Solution(value, weights);

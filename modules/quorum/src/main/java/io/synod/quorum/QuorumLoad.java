@@ -60,28 +60,28 @@ public record QuorumLoad(
       throw new IllegalArgumentException("the load is computed for at most "
           + IntersectionCheck.LARGEST + " acceptors, not " + acceptors.size());
     }
-    double[] bears = new double[acceptors.size()];
-    for (int i = 0; i < bears.length; i++) {
+    double[] capacities = new double[acceptors.size()];
+    for (int i = 0; i < capacities.length; i++) {
       Double speed = speeds.get(acceptors.get(i));
       if (speed == null || !(speed > 0)) {
         throw new IllegalArgumentException("no speed above 0 for " + acceptors.get(i));
       }
-      bears[i] = speed;
+      capacities[i] = speed;
     }
     List<int[]> minimal = minimal(acceptors, quorum);
-    return of(acceptors, bears, minimal, FractionalPacking.of(minimal, bears));
+    return of(acceptors, capacities, minimal, FractionalPacking.of(minimal, capacities));
   }
 
   private static QuorumLoad of(
-      List<NodeId> acceptors, double[] bears, List<int[]> quorums,
+      List<NodeId> acceptors, double[] capacities, List<int[]> quorums,
       FractionalPacking.Solution solution) {
-    double[] busy = new double[bears.length];
+    double[] busy = new double[capacities.length];
     double sentToAll = 0;
     for (int i = 0; i < quorums.size(); i++) {
       double slowest = Double.POSITIVE_INFINITY;
       for (int member : quorums.get(i)) {
         busy[member] += solution.weights()[i];
-        slowest = Math.min(slowest, bears[member]);
+        slowest = Math.min(slowest, capacities[member]);
       }
       sentToAll = Math.max(sentToAll, slowest);
     }
@@ -89,7 +89,7 @@ public record QuorumLoad(
     Map<NodeId, Double> utilisation = new LinkedHashMap<>();
     for (int i = 0; i < busy.length; i++) {
       shares.put(acceptors.get(i), busy[i] / solution.value());
-      utilisation.put(acceptors.get(i), busy[i] / bears[i]);
+      utilisation.put(acceptors.get(i), busy[i] / capacities[i]);
     }
     return new QuorumLoad(solution.value(), shares, utilisation, sentToAll);
   }

@@ -454,9 +454,9 @@ public final class PaxosAcceptor implements LocalAcceptor {
   @Override
   public DurableRecord.Checkpoint checkpoint(CheckpointContext context) {
     return new DurableRecord.Checkpoint(
-        context.epoch(), context.admitted(), context.met(), promised, last1c,
+        context.epoch(), context.admitted(), context.seenStores(), promised, last1c,
         firstVote, decidedBelow, adopted, context.eras(),
-        context.decidedIn(), context.decided(), votesFrom(context.decided().next()));
+        context.highestDecidedBallot(), context.decided(), votesFrom(context.decided().next()));
   }
 
   private boolean hasPhase1c(Ballot ballot) {

@@ -54,7 +54,7 @@ final class CommandSkipper {
    */
   private static final long FRESH_NANOS = Duration.ofMinutes(10).toNanos();
   /** If a peer says that the log contains the entry, this node should find it within this time. */
-  private static final long HEARSAY_NANOS = Duration.ofMinutes(5).toNanos();
+  private static final long REPORTED_ENTRY_NANOS = Duration.ofMinutes(5).toNanos();
   /**
    * If the log does not contain the command after this time, the operator has named a wrong one.
    * The time counts only while there is a leader and this node has applied all decisions, because
@@ -214,7 +214,7 @@ final class CommandSkipper {
       drop(position, "there is no command at " + position);
     } else if (now - request.absentNanos >= ABSENCE_NANOS) {
       drop(position, "the log ends before " + position);
-    } else if (request.inLog && nanos >= HEARSAY_NANOS) {
+    } else if (request.inLog && nanos >= REPORTED_ENTRY_NANOS) {
       drop(position, "the log does not say to skip " + position);
     } else {
       boolean all = true;

@@ -31,7 +31,7 @@ public final class LimitsUpdate {
   private final long startedNanos;
   private boolean proposed;
   private long comparedAt;
-  private Function<Limits, Optional<String>> obstacle = limits -> Optional.empty();
+  private Function<Limits, Optional<String>> refusalReason = limits -> Optional.empty();
 
   /** A requested change; it takes effect if the limits have been set {@code setBefore} times. */
   private static final class Change {
@@ -72,8 +72,8 @@ public final class LimitsUpdate {
    * Sets the function that says why this node cannot work with certain limits, and what to do.
    * Empty: it can.
    */
-  public void obstacle(Function<Limits, Optional<String>> function) {
-    obstacle = function;
+  public void refusalReason(Function<Limits, Optional<String>> function) {
+    refusalReason = function;
   }
 
   /**
@@ -85,7 +85,7 @@ public final class LimitsUpdate {
     long now = context.clock().nanos();
     Limits wanted = Objects.requireNonNull(
         change.apply(applier.limits()), "the function returned no limits");
-    obstacle.apply(wanted).ifPresent(why -> {
+    refusalReason.apply(wanted).ifPresent(why -> {
       throw new IllegalArgumentException(why);
     });
     Change asked = new Change(applier.limitsSet(), wanted,
@@ -145,7 +145,7 @@ public final class LimitsUpdate {
     comparedAt = applier.limitsSet();
     Settings settings = context.settings();
     Limits valid = applier.limits();
-    obstacle.apply(valid).ifPresent(why -> {
+    refusalReason.apply(valid).ifPresent(why -> {
       context.log().warn(why);
       if (context.clock().nanos() - startedNanos < START_NANOS) {
         throw new IllegalStateException(why);

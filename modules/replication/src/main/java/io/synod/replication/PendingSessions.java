@@ -15,7 +15,7 @@ import java.util.random.RandomGenerator;
  * because other clients must not be able to guess it.
  */
 final class PendingSessions {
-  private static final long NOT_NOW = -1;
+  private static final long NOT_OPENED = -1;
 
   private final RandomGenerator random;
   private final Supplier<InstanceId> applied;
@@ -73,7 +73,7 @@ final class PendingSessions {
       return overdue;
     });
     endIfEmpty();
-    late.forEach(opening -> opening.then().accept(NOT_NOW));
+    late.forEach(opening -> opening.then().accept(NOT_OPENED));
   }
 
   private void endIfEmpty() {

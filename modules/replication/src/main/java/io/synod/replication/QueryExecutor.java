@@ -49,10 +49,10 @@ final class QueryExecutor {
     if (result == null) {
       result = EMPTY;
     }
-    int most = now.limits().resultBytes();
-    return result.length <= most ? new ReadOutcome.Answer(applied.get(), result)
+    int max = now.limits().resultBytes();
+    return result.length <= max ? new ReadOutcome.Answer(applied.get(), result)
         : new ReadOutcome.Failed("the result of query() has " + result.length
-            + " bytes; the limit is " + most + ": ask for less at a time");
+            + " bytes; the limit is " + max + ": ask for less at a time");
   }
 
   /**

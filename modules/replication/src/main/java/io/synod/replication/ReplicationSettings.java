@@ -96,7 +96,7 @@ public final class ReplicationSettings {
   }
 
   /** The error in the positions that {@link #SKIP} names; empty if there is none. */
-  public static Optional<String> flawOfSkip(Settings settings) {
+  public static Optional<String> validateSkip(Settings settings) {
     try {
       skipped(settings);
       return Optional.empty();

@@ -64,10 +64,10 @@ final class ResultCache {
   }
 
   /**
-   * Deletes the oldest results until the others are not larger than {@code most} bytes in total.
+   * Deletes the oldest results until the others are not larger than {@code max} bytes in total.
    */
-  void limit(long most) {
-    while (bytes > most) {
+  void limit(long max) {
+    while (bytes > max) {
       Outcome full = oldestFull.outcome;
       Outcome empty = withoutContent(full);
       bytes -= size(full) - size(empty);

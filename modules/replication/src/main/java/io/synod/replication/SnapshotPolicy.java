@@ -112,9 +112,9 @@ public final class SnapshotPolicy {
       return false;
     }
     InstanceId last = snapshotSource.applied();
-    Optional<String> obstacle = snapshots.obstacle(newestLength());
-    if (obstacle.isPresent()) {
-      failed(last, obstacle.get(), null, then);
+    Optional<String> refusalReason = snapshots.refusalReason(newestLength());
+    if (refusalReason.isPresent()) {
+      failed(last, refusalReason.get(), null, then);
       return true;
     }
     SnapshotContent content;

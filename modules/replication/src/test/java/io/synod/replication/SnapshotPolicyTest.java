@@ -264,13 +264,13 @@ class SnapshotPolicyTest {
   void noSnapshotIsStartedWhileTheDiskIsTooFull() {
     SnapshotPolicy policy = policy(OFTEN);
     policy.applied(2000);
-    snapshots.obstacle("free some space");
+    snapshots.refusalReason("free some space");
     policy.endOfTurn();
     assertThat(snapshots.writing()).isFalse();
     assertThat(harness.takePersisted()).as("a checkpoint takes space in the journal").isEmpty();
     assertThat(policy.problem()).hasValueSatisfying(
         text -> assertThat(text).contains("free some space"));
-    snapshots.obstacle("");
+    snapshots.refusalReason("");
     harness.advance(5000);
     policy.endOfTurn();
     assertThat(snapshots.writing()).isTrue();

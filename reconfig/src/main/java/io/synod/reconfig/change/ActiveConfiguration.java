@@ -46,7 +46,7 @@ public final class ActiveConfiguration {
   private final NodeContext context;
   private final ConfigurationSource configurations;
   private final TotalOrderBroadcast broadcast;
-  private final Supplier<Map<NodeId, Incarnation>> met;
+  private final Supplier<Map<NodeId, Incarnation>> seenStores;
   private final Predicate<NodeId> saysWithoutVote;
   private final Map<NodeId, PeerAddress> addresses = new TreeMap<>();
   private Consumer<Map<NodeId, PeerAddress>> addressBook = book -> {};
@@ -70,16 +70,16 @@ public final class ActiveConfiguration {
   /**
    * The last two parameters only answer questions.
    *
-   * @param met the first store that this node has met under each id
+   * @param seenStores the first store that this node has met under each id
    * @param saysWithoutVote whether a member has reported recently that its store has no vote
    */
   public ActiveConfiguration(
       NodeContext context, ConfigurationSource configurations, TotalOrderBroadcast broadcast,
-      Supplier<Map<NodeId, Incarnation>> met, Predicate<NodeId> saysWithoutVote) {
+      Supplier<Map<NodeId, Incarnation>> seenStores, Predicate<NodeId> saysWithoutVote) {
     this.context = context;
     this.configurations = configurations;
     this.broadcast = broadcast;
-    this.met = met;
+    this.seenStores = seenStores;
     this.saysWithoutVote = saysWithoutVote;
   }
 
@@ -274,7 +274,7 @@ public final class ActiveConfiguration {
   /** The store of a member that votes: the named one, or the first one that was met. */
   Optional<Incarnation> voting(Member member) {
     return member.incarnation().equals(Incarnation.FIRST_STORE)
-        ? Optional.ofNullable(met.get().get(member.id()))
+        ? Optional.ofNullable(seenStores.get().get(member.id()))
         : Optional.of(member.incarnation());
   }
 

@@ -39,9 +39,9 @@ public final class AutomaticReconfigurer {
   private final ProtocolStack layers;
   private final ActiveConfiguration tracker;
   private final ReconfigurationCoordinator reconfiguration;
-  private final long cheapSilence;
-  private final long masterSilence;
-  private final boolean readmits;
+  private final long cheapTimeout;
+  private final long masterTimeout;
+  private final boolean autoRejoin;
   private Timers.Timer timer;
   private long leadingSince;
   /** The last check as the leader. */
@@ -55,10 +55,10 @@ public final class AutomaticReconfigurer {
     this.layers = layers;
     this.tracker = tracker;
     this.reconfiguration = reconfiguration;
-    this.cheapSilence = context.settings().nanos(ChangeSettings.CHEAP_SILENCE);
-    this.masterSilence = context.settings().nanos(ChangeSettings.MASTER_SILENCE);
-    this.readmits = context.settings().get(ChangeSettings.WINTER_READMIT);
-    this.checkedAt = context.clock().nanos() - RECENT_PAUSES * cheapSilence;
+    this.cheapTimeout = context.settings().nanos(ChangeSettings.CHEAP_FAILURE_TIMEOUT);
+    this.masterTimeout = context.settings().nanos(ChangeSettings.MASTER_FAILURE_TIMEOUT);
+    this.autoRejoin = context.settings().get(ChangeSettings.DISKLESS_AUTO_REJOIN);
+    this.checkedAt = context.clock().nanos() - RECENT_PAUSES * cheapTimeout;
   }
 
   /** The leader or the active era may have changed: starts the periodic check if it is needed. */
@@ -66,7 +66,7 @@ public final class AutomaticReconfigurer {
     if (timer == null && wanted()) {
       // Both sides of a partition can have a quorum with the auxiliaries, and depose each other's
       // leaders. If each of those waited again, none would ever end this by a change.
-      boolean ledRecently = context.clock().nanos() - checkedAt < RECENT_PAUSES * cheapSilence;
+      boolean ledRecently = context.clock().nanos() - checkedAt < RECENT_PAUSES * cheapTimeout;
       if (!ledRecently || !active().quorum().equals(CHEAP)) {
         leadingSince = context.clock().nanos();
       }
@@ -75,7 +75,7 @@ public final class AutomaticReconfigurer {
   }
 
   private boolean wanted() {
-    return (silence() > 0 || readmits && isDiskless(active()))
+    return (silence() > 0 || autoRejoin && isDiskless(active()))
         && layers.election().leader().filter(context.self()::equals).isPresent();
   }
 
@@ -83,7 +83,7 @@ public final class AutomaticReconfigurer {
   private long silence() {
     String quorum = active().quorum();
     boolean all = quorum.equals(ALL) && !layers.configurations().decidedByLog();
-    return quorum.equals(CHEAP) ? cheapSilence : all ? masterSilence : 0;
+    return quorum.equals(CHEAP) ? cheapTimeout : all ? masterTimeout : 0;
   }
 
   /** The name may be followed by parameters. */

@@ -13,7 +13,7 @@ public final class ChangeSettings {
       "time for new members to catch up; after it the change is refused");
 
   /** After which time without an answer a main acceptor counts as failed. */
-  public static final Setting<Duration> CHEAP_SILENCE = Setting.duration(
+  public static final Setting<Duration> CHEAP_FAILURE_TIMEOUT = Setting.duration(
       "synod.cheap.failure-timeout", Duration.ofSeconds(1), Duration.ZERO, Duration.ofHours(1),
       "quorums cheap: a main acceptor that does not answer for this time becomes a learner until"
           + " it has caught up; 0s: only by command");
@@ -22,7 +22,7 @@ public final class ChangeSettings {
    * After which time without an answer an acceptor counts as failed, if a master keeps the
    * configurations.
    */
-  public static final Setting<Duration> MASTER_SILENCE = Setting.duration(
+  public static final Setting<Duration> MASTER_FAILURE_TIMEOUT = Setting.duration(
       "synod.master.failure-timeout", Duration.ofSeconds(1), Duration.ZERO, Duration.ofHours(1),
       "synod.reconfig = master with quorums all: an acceptor that does not answer for this time"
           + " becomes a learner until it has caught up; 0s: only by command");
@@ -30,7 +30,7 @@ public final class ChangeSettings {
   /**
    * Whether the leader changes the configuration by itself so that recovered members vote again.
    */
-  public static final Setting<Boolean> WINTER_READMIT = Setting.flag(
+  public static final Setting<Boolean> DISKLESS_AUTO_REJOIN = Setting.flag(
       "synod.winter.auto-rejoin", true,
       "quorums winter: members that have restarted without their data vote again automatically"
           + " when they have caught up; false: only by command");
@@ -39,6 +39,7 @@ public final class ChangeSettings {
 
   /** All these settings. */
   public static List<Setting<?>> all() {
-    return List.of(MEMBERSHIP_TIMEOUT, CHEAP_SILENCE, MASTER_SILENCE, WINTER_READMIT);
+    return List.of(MEMBERSHIP_TIMEOUT, CHEAP_FAILURE_TIMEOUT, MASTER_FAILURE_TIMEOUT,
+        DISKLESS_AUTO_REJOIN);
   }
 }

@@ -137,7 +137,7 @@ final class JoiningMembers {
     List<String> each = new ArrayList<>();
     for (NodeId id : late(least)) {
       boolean heard = wanted.member(id).filter(m -> !takesPresent(m) || heardSince(m)).isPresent();
-      each.add(broadcast.progressOf(id).filter(said -> heard).map(NodeProgress::decided)
+      each.add(broadcast.progressOf(id).filter(report -> heard).map(NodeProgress::decided)
           .map(d -> id + " has learned up to instance " + d + " of " + broadcast.decided())
           .orElse("no message from " + id + " yet"));
     }

@@ -146,9 +146,9 @@ public final class ReconfigurationClient {
     Configuration before = layers.configurations().configuration(layers.configurations().current());
     try {
       Configuration wanted = ask.change.applyTo(before);
-      Optional<String> flaw = tracker.refused(wanted);
-      if (flaw.isPresent()) {
-        throw new IllegalArgumentException(flaw.get());
+      Optional<String> error = tracker.refused(wanted);
+      if (error.isPresent()) {
+        throw new IllegalArgumentException(error.get());
       }
       ask.message = new RequestReconfiguration(context.random().nextLong(), era, wanted);
     } catch (IllegalArgumentException e) {
@@ -226,8 +226,8 @@ public final class ReconfigurationClient {
     }
     if (progress.outcome().isEmpty()) {
       ask.heardAt = context.clock().nanos();
-      if (!progress.doing().equals(ask.doing)) {
-        ask.doing = progress.doing();
+      if (!progress.step().equals(ask.doing)) {
+        ask.doing = progress.step();
         ask.listener.doing(ask.doing);
       }
     } else if (!(progress.outcome().get() instanceof ChangeOutcome.NotLeader)) {

@@ -22,7 +22,7 @@ public final class ReconfigurationServer {
   private final ReconfigurationCoordinator reconfiguration;
   private final Map<Key, RemoteRequest> served = new LinkedHashMap<>();
 
-  private record Key(NodeId asker, long number) {}
+  private record Key(NodeId requester, long number) {}
 
   public ReconfigurationServer(NodeContext context, ProtocolStack layers,
       ReconfigurationCoordinator reconfiguration) {

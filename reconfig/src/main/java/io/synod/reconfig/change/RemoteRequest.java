@@ -24,7 +24,7 @@ final class RemoteRequest implements ReconfigurationCoordinator.Request {
   private final NodeContext context;
   private final ProtocolStack layers;
   private final ReconfigurationCoordinator coordinator;
-  private final NodeId asker;
+  private final NodeId requester;
   private final long number;
   private final long begunAt;
   private Optional<ChangeOutcome> outcome = Optional.empty();
@@ -37,11 +37,11 @@ final class RemoteRequest implements ReconfigurationCoordinator.Request {
 
   RemoteRequest(
       NodeContext context, ProtocolStack layers, ReconfigurationCoordinator coordinator,
-      NodeId asker, long number) {
+      NodeId requester, long number) {
     this.context = context;
     this.layers = layers;
     this.coordinator = coordinator;
-    this.asker = asker;
+    this.requester = requester;
     this.number = number;
     this.begunAt = context.clock().nanos();
     this.askedAt = begunAt;
@@ -60,7 +60,7 @@ final class RemoteRequest implements ReconfigurationCoordinator.Request {
       }
     }
     return now - askedAt <= SILENT_NANOS ? ""
-        : asker + ", which received the request, does not answer the leader " + context.self();
+        : requester + ", which received the request, does not answer the leader " + context.self();
   }
 
   private void confirm(long now) {
@@ -82,7 +82,7 @@ final class RemoteRequest implements ReconfigurationCoordinator.Request {
     long now = context.clock().nanos();
     if (!wanted && now - readyAt >= ASK_NANOS) {
       readyAt = now;
-      context.effects().sendNow(asker, new ChangeSignal(number, Signal.READY));
+      context.effects().sendNow(requester, new ChangeSignal(number, Signal.READY));
     }
     return wanted;
   }
@@ -112,8 +112,8 @@ final class RemoteRequest implements ReconfigurationCoordinator.Request {
     }
   }
 
-  void tellProgress(String doing) {
-    context.effects().sendNow(asker, new ReconfigurationProgress(number, doing, outcome));
+  void tellProgress(String step) {
+    context.effects().sendNow(requester, new ReconfigurationProgress(number, step, outcome));
   }
 
   boolean isDone() {

@@ -34,7 +34,7 @@ final class MasterClient {
   private Complete complete;
   private long attempts;
   private int resends;
-  private String trouble = "";
+  private String problem = "";
 
   private record MasterRequest(MasterCommand command, Consumer<MasterState> then) {}
 
@@ -77,7 +77,7 @@ final class MasterClient {
   private void remind() {
     resends++;
     if (resends == AWAY) {
-      trouble("it does not answer: no change of members and no new leader until it does");
+      problem("it does not answer: no change of members and no new leader until it does");
     }
     step();
   }
@@ -96,13 +96,13 @@ final class MasterClient {
           last.length == 0 ? MasterState.initial(initial) : MasterState.decode(last);
       if (state.eras().latestDecided().compareTo(known.get()) < 0) {
         // An empty value may only mean that the register was not read yet.
-        trouble(last.length == 0 ? "" : "it knows of eras up to " + state.eras().latestDecided()
+        problem(last.length == 0 ? "" : "it knows of eras up to " + state.eras().latestDecided()
             + " only, but era " + known.get() + " is active: check whether it has lost its data");
         return Optional.empty();
       }
       return Optional.of(state);
     } catch (IllegalArgumentException e) {
-      trouble(e.getMessage());
+      problem(e.getMessage());
       return Optional.empty();
     }
   }
@@ -136,7 +136,7 @@ final class MasterClient {
 
   private void heard() {
     if (resends >= AWAY) {
-      trouble = "";
+      problem = "";
       context.log().info("the configuration master answers again");
     }
     resends = 0;
@@ -144,9 +144,9 @@ final class MasterClient {
   }
 
   /** Logs a problem once. */
-  private void trouble(String what) {
-    if (!what.isEmpty() && !what.equals(trouble)) {
-      trouble = what;
+  private void problem(String what) {
+    if (!what.isEmpty() && !what.equals(problem)) {
+      problem = what;
       context.log().info("the configuration master: " + what);
     }
   }

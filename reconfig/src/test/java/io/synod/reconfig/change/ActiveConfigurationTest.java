@@ -50,9 +50,9 @@ class ActiveConfigurationTest {
   private final ConfigurationSource configurations = new LogReconfigPlugin().create(context);
   private final List<Configuration> activated = new ArrayList<>();
   private final List<Map<NodeId, PeerAddress>> books = new ArrayList<>();
-  private final Map<NodeId, Incarnation> met = new TreeMap<>();
+  private final Map<NodeId, Incarnation> seenStores = new TreeMap<>();
   private final ActiveConfiguration tracker =
-      new ActiveConfiguration(context, configurations, broadcast, () -> met, id -> false);
+      new ActiveConfiguration(context, configurations, broadcast, () -> seenStores, id -> false);
 
   @BeforeEach
   void started() {
@@ -117,7 +117,7 @@ class ActiveConfigurationTest {
     ConfigurationSource source = new MasterReconfigPlugin()
         .create(context, (expected, update, then) -> then.accept(state.encode()));
     ActiveConfiguration alone =
-        new ActiveConfiguration(context, source, broadcast, () -> met, id -> false);
+        new ActiveConfiguration(context, source, broadcast, () -> seenStores, id -> false);
     List<ConfigurationActivated> events = new ArrayList<>();
     alone.start();
     alone.askMaster(events::add);
@@ -168,7 +168,7 @@ class ActiveConfigurationTest {
   void theVotingStoreIsTheNamedOrTheFirstOne() {
     Member initialMember = THREE.member(N2).orElseThrow();
     assertThat(tracker.voting(initialMember)).isEmpty();
-    met.put(N2, new Incarnation(5));
+    seenStores.put(N2, new Incarnation(5));
     assertThat(tracker.voting(initialMember)).contains(new Incarnation(5));
     Member named =
         new Member(N2, new Incarnation(6), initialMember.acceptor(), initialMember.role());

@@ -55,7 +55,7 @@ class ReconfigurationCoordinatorTest {
   private final FakeElection election = new FakeElection();
   private final NodeContext context = harness.context(SETTINGS);
   private final ConfigurationSource configurations = new LogReconfigPlugin().create(context);
-  private final Map<NodeId, Incarnation> met = new TreeMap<>(Map.of(N2, FOUND));
+  private final Map<NodeId, Incarnation> seenStores = new TreeMap<>(Map.of(N2, FOUND));
   private final List<ChangeOutcome> outcomes = new ArrayList<>();
   private Ballot ballot = new Ballot(1, N1, 0);
   private ActiveConfiguration tracker;
@@ -64,7 +64,7 @@ class ReconfigurationCoordinatorTest {
   @BeforeEach
   void leading() {
     tracker =
-        new ActiveConfiguration(context, configurations, broadcast, () -> met, id -> false);
+        new ActiveConfiguration(context, configurations, broadcast, () -> seenStores, id -> false);
     tracker.start();
     reconfiguration = reconfiguration(context);
     broadcast.leading(true);
@@ -73,12 +73,12 @@ class ReconfigurationCoordinatorTest {
     broadcast.heard(N3, 9, new Incarnation(3), Era.ZERO);
   }
 
-  private ReconfigurationCoordinator reconfiguration(NodeContext patience) {
+  private ReconfigurationCoordinator reconfiguration(NodeContext withTimeout) {
     FlexiblePlugin flexible = new FlexiblePlugin();
     return new ReconfigurationCoordinator(
-        patience,
+        withTimeout,
         new ProtocolStack(
-            patience, true, true,
+            withTimeout, true, true,
             configuration -> configuration.quorum().equals(flexible.name())
                 ? flexible.create(configuration.acceptors(), SETTINGS)
                 : Majorities.of(context).apply(configuration),
@@ -100,7 +100,7 @@ class ReconfigurationCoordinatorTest {
   private String refusal() {
     assertThat(outcomes).hasSize(1);
     assertThat(broadcast.changes()).as("nothing was proposed").isEmpty();
-    assertThat(broadcast.invited()).as("nobody is told of decisions for it").isEmpty();
+    assertThat(broadcast.joiningNodes()).as("nobody is told of decisions for it").isEmpty();
     assertThat(configurations.latestDecided()).isEqualTo(Era.ZERO);
     return ((ChangeOutcome.Refused) outcomes.get(0)).reason();
   }
@@ -139,7 +139,7 @@ class ReconfigurationCoordinatorTest {
     assertThat(outcomes)
         .containsExactly(new ChangeOutcome.Refused("another change is not finished: waiting for new"
             + " members to catch up: no message from n4 yet; 'members cancel' cancels it"));
-    assertThat(broadcast.invited()).as("the first one goes on").containsExactly(N4);
+    assertThat(broadcast.joiningNodes()).as("the first one goes on").containsExactly(N4);
   }
 
   @Test
@@ -167,7 +167,7 @@ class ReconfigurationCoordinatorTest {
   @Test
   void aNewMemberThatDoesNotReportIsRefused() {
     change(WANTED);
-    assertThat(broadcast.invited()).containsExactly(N4);
+    assertThat(broadcast.joiningNodes()).containsExactly(N4);
     assertThat(outcomes).isEmpty();
     harness.advance(1000);
     assertThat(refusal())
@@ -350,7 +350,7 @@ class ReconfigurationCoordinatorTest {
     harness.advance(20);
     assertThat(outcomes)
         .containsExactly(new ChangeOutcome.Active(ONE, made, List.of(N3)));
-    assertThat(broadcast.invited()).isEmpty();
+    assertThat(broadcast.joiningNodes()).isEmpty();
     assertThat(harness.timers()).isZero();
   }
 
@@ -392,7 +392,7 @@ class ReconfigurationCoordinatorTest {
     harness.advance(20);
     assertThat(outcomes).containsExactly(new ChangeOutcome.NotLeader(Optional.of(N2)));
     assertThat(broadcast.changes()).isEmpty();
-    assertThat(broadcast.invited()).isEmpty();
+    assertThat(broadcast.joiningNodes()).isEmpty();
   }
 
   @Test

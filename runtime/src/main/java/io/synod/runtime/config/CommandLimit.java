@@ -43,7 +43,7 @@ final class CommandLimit {
   }
 
   /** Why a passive acceptor has too little space, with its id; empty if it has enough. */
-  Optional<String> flaw(Member member, Settings settings) {
+  Optional<String> validationError(Member member, Settings settings) {
     String who = member.id() + " at " + member.displayAddress() + " can store only "
         + voteBytes(member) + " bytes of undecided commands: ";
     long command = settings.get(ReplicationSettings.MAX_COMMAND);

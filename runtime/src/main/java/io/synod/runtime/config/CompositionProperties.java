@@ -149,7 +149,7 @@ public record CompositionProperties(
   private static boolean removesFailedAcceptors(NodeConfig config) {
     return config.modules().get(Slot.QUORUM).name().equals("all")
         && config.modules().get(Slot.RECONFIG).name().equals("master")
-        && !config.get(ChangeSettings.MASTER_SILENCE).isZero();
+        && !config.get(ChangeSettings.MASTER_FAILURE_TIMEOUT).isZero();
   }
 
   private static boolean flag(NodeConfig config, String key) {

@@ -29,7 +29,7 @@ import java.util.Set;
 final class ConfigurationChecks {
   private static final String ELECTION_LEADER = "synod.election.leader";
   /** The longest time-out of an election; each election plugin has at most one of these keys. */
-  private static final Set<String> ELECTION_LONGEST =
+  private static final Set<String> ELECTION_MAX_TIMEOUTS =
       Set.of("synod.election.timeout-max", "synod.election.round-trip");
   /** Forwarded commands and several votes are packed into messages of up to this size. */
   private static final long RUN_BYTES = 1L << 20;
@@ -60,7 +60,7 @@ final class ConfigurationChecks {
     checkWinter();
     checkFrame();
     checkLease();
-    ReplicationSettings.flawOfSkip(settings).ifPresent(errors::add);
+    ReplicationSettings.validateSkip(settings).ifPresent(errors::add);
     checkMaster();
     checkLeaseholder();
     initial.ifPresent(this::checkMemory);
@@ -113,7 +113,7 @@ final class ConfigurationChecks {
   private void checkLease() {
     Duration lease = settings.get(LeaseSettings.DURATION);
     for (Setting<?> setting : settings(Slot.ELECTION)) {
-      if (ELECTION_LONGEST.contains(setting.key())
+      if (ELECTION_MAX_TIMEOUTS.contains(setting.key())
           && lease.compareTo((Duration) settings.get(setting)) > 0) {
         errors.add(LeaseSettings.DURATION.key() + " = " + SettingText.show(lease) + " is above "
             + setting.key() + " = " + SettingText.show(settings.get(setting))
@@ -128,7 +128,7 @@ final class ConfigurationChecks {
       return;
     }
     initial.validationError()
-        .ifPresent(flaw -> errors.add(RuntimeSettings.MEMBERS.key() + ": " + flaw));
+        .ifPresent(error -> errors.add(RuntimeSettings.MEMBERS.key() + ": " + error));
     try {
       quorum.create(initial, settings);
     } catch (IllegalArgumentException e) {

@@ -83,14 +83,15 @@ final class ConfigurationResolver {
   }
 
   private void checkKeys(Settings settings, NodeIdentity identity) {
-    identity.node().flatMap(node -> Keys.flaw(settings, node.name())).ifPresent(errors::add);
+    identity.node().flatMap(node -> Keys.validationError(settings, node.name()))
+        .ifPresent(errors::add);
   }
 
   private void checkPassive(Configuration initial, CommandLimit limit, Settings settings) {
     Map<String, Plugin> schemes = catalog.options(Slot.PASSIVE);
-    initial.passive().forEach(member -> PassiveMembers.flaw(member, schemes)
-        .or(() -> limit.flaw(member, settings))
-        .ifPresent(flaw -> wrong(RuntimeSettings.MEMBERS, flaw)));
+    initial.passive().forEach(member -> PassiveMembers.validationError(member, schemes)
+        .or(() -> limit.validationError(member, settings))
+        .ifPresent(error -> wrong(RuntimeSettings.MEMBERS, error)));
   }
 
   /**

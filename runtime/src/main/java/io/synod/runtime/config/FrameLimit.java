@@ -26,7 +26,7 @@ public final class FrameLimit {
   }
 
   /** Why this node cannot send all results that these limits allow; empty if it can. */
-  public static Optional<String> flaw(NodeConfig config, Limits limits) {
+  public static Optional<String> validationError(NodeConfig config, Limits limits) {
     long frame = of(config.modules(), config.settings());
     long needed = limits.resultBytes() + OVERHEAD_BYTES;
     return frame >= needed ? Optional.empty() : Optional.of(KEY + " = " + frame + " at "

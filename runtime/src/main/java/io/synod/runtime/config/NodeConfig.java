@@ -103,7 +103,8 @@ public record NodeConfig(
    */
   public Optional<String> exposure() {
     return module(Slot.TRANSPORT, Plugins.TransportPlugin.class).remote()
-        ? SecuritySettings.flaw(RuntimeSettings.LISTEN, listen, settings) : Optional.empty();
+        ? SecuritySettings.validationError(RuntimeSettings.LISTEN, listen, settings)
+        : Optional.empty();
   }
 
   /** The value of a setting of the runtime, of a plugin or of the program. */

@@ -35,7 +35,8 @@ public final class PassiveMembers {
 
   /** The reason why this node may not open a member, with its id; empty if it may. */
   public Optional<String> refused(Member member) {
-    return flaw(member, schemes).or(() -> limit.flaw(member, settings)).or(() -> {
+    return validationError(member, schemes)
+        .or(() -> limit.validationError(member, settings)).or(() -> {
       String place = place(member);
       return allowed.stream().anyMatch(entry -> covers(entry, place)) ? Optional.empty()
           : Optional.of(member.id() + " at " + member.displayAddress()
@@ -64,7 +65,7 @@ public final class PassiveMembers {
    *
    * @param schemes the plugins by the schemes that they serve
    */
-  static Optional<String> flaw(Member member, Map<String, Plugin> schemes) {
+  static Optional<String> validationError(Member member, Map<String, Plugin> schemes) {
     String scheme = member.acceptor().getScheme();
     if (!(schemes.get(scheme) instanceof Plugins.Passive plugin)) {
       return Optional.of("no plugin for passive acceptors has the scheme '" + scheme + "' of"
@@ -72,7 +73,7 @@ public final class PassiveMembers {
           + " at " + member.displayAddress() + "; known: " + String.join(", ", schemes.keySet())
           + OptionalArtifacts.hint(scheme, schemes.keySet()));
     }
-    return plugin.flaw(member.acceptor())
-        .map(flaw -> member.id() + " at " + member.displayAddress() + ": " + flaw);
+    return plugin.validationError(member.acceptor())
+        .map(error -> member.id() + " at " + member.displayAddress() + ": " + error);
   }
 }

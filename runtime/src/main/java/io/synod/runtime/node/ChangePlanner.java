@@ -43,22 +43,22 @@ final class ChangePlanner {
     Configuration before = status.configuration();
     Configuration after = change.applyTo(before);
     status.pending().ifPresent(p -> refusals.add(
-        "another change is not finished: era " + status.made() + " is not active yet"));
+        "another change is not finished: era " + status.latestDecided() + " is not active yet"));
     status.change().ifPresent(c -> refusals.add("another change is not finished: " + c));
     TreeSet<NodeId> joining = joining(before, after);
     after.passive().stream().filter(member -> joining.contains(member.id()))
         .forEach(member -> places.apply(member).ifPresent(refusals::add));
     refuseIfSame(before, after, joining);
-    FaultTolerance now = strength(before, Set.of());
-    FaultTolerance then = sound(after) ? strength(after, joining)
+    FaultTolerance now = faultTolerance(before, Set.of());
+    FaultTolerance then = isValid(after) ? faultTolerance(after, joining)
         : new FaultTolerance(after, -1, List.of(), List.of());
     FaultTolerance weaker = then.tolerates() < now.tolerates() ? then : now;
     judge(now, then, after);
     return new ChangePlan(
-        status.made(), now, weaker, then, copies(after, joining), refusals, warnings);
+        status.latestDecided(), now, weaker, then, copies(after, joining), refusals, warnings);
   }
 
-  private boolean sound(Configuration after) {
+  private boolean isValid(Configuration after) {
     after.validationError().ifPresent(refusals::add);
     try {
       return quorums.apply(after).acceptors().equals(after.acceptors());
@@ -75,7 +75,7 @@ final class ChangePlanner {
       Optional<Member> known = before.member(member.id());
       boolean learned = known.isPresent() && known.get().acceptor().equals(member.acceptor());
       boolean newStore = member.role().votes() && !facts.status().votes(member.id())
-          && standing(member.id()).filter(MemberStatus::isHeard).isPresent();
+          && memberStatus(member.id()).filter(MemberStatus::isHeard).isPresent();
       if (!learned || newStore) {
         joining.add(member.id());
       }
@@ -90,7 +90,7 @@ final class ChangePlanner {
   }
 
   /** New members count as available, because the change waits for them. */
-  private FaultTolerance strength(Configuration configuration, Set<NodeId> joining) {
+  private FaultTolerance faultTolerance(Configuration configuration, Set<NodeId> joining) {
     TreeSet<NodeId> silent = new TreeSet<>(configuration.acceptors());
     silent.removeIf(id -> joining.contains(id) || isVoting(id));
     List<NodeId> loss = ToleratedFailures.smallestLoss(quorums.apply(configuration), silent);
@@ -98,11 +98,11 @@ final class ChangePlanner {
   }
 
   private boolean isVoting(NodeId id) {
-    return standing(id).filter(MemberStatus::isVoting).isPresent();
+    return memberStatus(id).filter(MemberStatus::isVoting).isPresent();
   }
 
-  private Optional<MemberStatus> standing(NodeId id) {
-    return facts.status().standings().stream().filter(s -> s.id().equals(id)).findFirst();
+  private Optional<MemberStatus> memberStatus(NodeId id) {
+    return facts.status().memberStatuses().stream().filter(s -> s.id().equals(id)).findFirst();
   }
 
   private void judge(FaultTolerance now, FaultTolerance then, Configuration after) {
@@ -138,7 +138,7 @@ final class ChangePlanner {
    * size.
    */
   private ChangePlan.SnapshotTransfer copy(NodeId id) {
-    InstanceId has = standing(id).flatMap(MemberStatus::decided).orElse(InstanceId.NONE);
+    InstanceId has = memberStatus(id).flatMap(MemberStatus::decided).orElse(InstanceId.NONE);
     long missing = Math.max(0, facts.decided().minus(has));
     if (has.next().before(facts.retained())) {
       return new ChangePlan.SnapshotTransfer(id, facts.snapshotBytes() + facts.logBytes(), missing);

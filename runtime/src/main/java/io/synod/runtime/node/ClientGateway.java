@@ -187,8 +187,8 @@ final class ClientGateway implements ClientReceiver {
     }
     List<byte[]> commands = submit.commands();
     int fit = 0;
-    Optional<String> flaw = Optional.empty();
-    while (fit < commands.size() && (flaw = flaw(commands.get(fit))).isEmpty()) {
+    Optional<String> error = Optional.empty();
+    while (fit < commands.size() && (error = validationError(commands.get(fit))).isEmpty()) {
       fit++;
     }
     if (fit > 0 || commands.isEmpty()) {
@@ -200,11 +200,11 @@ final class ClientGateway implements ClientReceiver {
     if (fit < commands.size()) {
       reply(client, new ClientMessage.Refusal(
           Kind.INVALID, submit.session(), submit.sequence() + fit,
-          flaw.orElseThrow()));
+          error.orElseThrow()));
     }
   }
 
-  private Optional<String> flaw(byte[] command) {
+  private Optional<String> validationError(byte[] command) {
     if (command.length > limits.requestBytes) {
       return Optional.of(tooLarge(command.length));
     }

@@ -119,7 +119,7 @@ final class DiskSpace {
    * The reason why a snapshot of this size must not be written, because the journal would have no
    * space.
    */
-  Optional<String> obstacle(long bytes) {
+  Optional<String> refusalReason(long bytes) {
     long now = free.getAsLong();
     return now - bytes >= growth ? Optional.empty() : Optional.of("the disk of " + self + " has "
         + now + " bytes free, which is too little for a snapshot; free some space there");

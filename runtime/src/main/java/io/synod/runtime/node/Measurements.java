@@ -23,7 +23,7 @@ final class Measurements {
 
   private static final Logger LOG = LoggerFactory.getLogger(Measurements.class);
   private static final int INSTANCES = 4096;
-  private static final long LONGEST_TRIP_NANOS = 10_000_000_000L;
+  private static final long MAX_ROUND_TRIP_NANOS = 10_000_000_000L;
 
   private final List<NodeObserver> observers;
   private final AtomicReference<SubmitRequest> followed = new AtomicReference<>();
@@ -156,7 +156,7 @@ final class Measurements {
     return !isOn() ? inbox : (from, message) -> {
       if (message instanceof TimeReply reply && reply.asked() != 0) {
         long nanos = System.nanoTime() - reply.asked();
-        if (nanos >= 0 && nanos < LONGEST_TRIP_NANOS) { // otherwise asked before a restart
+        if (nanos >= 0 && nanos < MAX_ROUND_TRIP_NANOS) { // otherwise asked before a restart
           tell(to -> to.roundTrip(from, nanos));
         }
       }

@@ -64,7 +64,7 @@ final class NodeNotifier {
     }
     Optional<InstanceId> led = broadcast.leadingSince();
     if (led.isEmpty() && broadcast.leading()) {
-      broadcast.tellTime(); // proposes an entry, whose instance is the token
+      broadcast.proposeLogTime(); // proposes an entry, whose instance is the token
     }
     Era era = configurations.active();
     if (!led.equals(state.led()) || !era.equals(state.era()) || caughtUp != state.caughtUp()) {

@@ -114,13 +114,13 @@ public final class NodeStarter {
     PassiveAcceptorThreads passives =
         new PassiveAcceptorThreads(config, assembled.layers().context(), inbox, measurements);
     environment.output().passives(passives);
-    environment.output().speaksTo(core.peers()::speaksTo);
+    environment.output().sendsTo(core.peers()::sendsTo);
     core.passives(passives);
     core.disks().own(() -> space.isFull() ? DiskState.FULL
         : environment.output().isDiskSlow() ? DiskState.SLOW : DiskState.GOOD,
         space::refusedByCluster);
     core.requireEqual(config.equalAtAllNodes());
-    core.limits().obstacle(limits -> FrameLimit.flaw(config, limits));
+    core.limits().refusalReason(limits -> FrameLimit.validationError(config, limits));
     NodeNotifier notifier = new NodeNotifier(assembled.layers().broadcast(),
         assembled.layers().configurations(), core.machine(), callbacks);
     Shutdown shutdown = new Shutdown(self, loop, completions, new Shutdown.Resources(

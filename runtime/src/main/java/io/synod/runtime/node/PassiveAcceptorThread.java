@@ -47,7 +47,7 @@ final class PassiveAcceptorThread implements Runnable {
   private long taken;
   private volatile DurablePrefix prefix = new DurablePrefix(InstanceId.NONE, InstanceId.NONE);
   private PassiveAcceptorStore store;
-  private String trouble = "";
+  private String problem = "";
   private long pause = FIRST_PAUSE;
   /** The time at which the acceptor is read or opened again. */
   private long due = System.nanoTime();
@@ -191,7 +191,7 @@ final class PassiveAcceptorThread implements Runnable {
         update = passiveAcceptorProxy.next();
       }
       room = store.room(now.atAll);
-      well();
+      clearProblem();
     } catch (StorageException | RuntimeException e) {
       failed(e);
     }
@@ -217,11 +217,11 @@ final class PassiveAcceptorThread implements Runnable {
     }
   }
 
-  private void well() {
-    if (!trouble.isEmpty()) {
+  private void clearProblem() {
+    if (!problem.isEmpty()) {
       LOG.info("passive acceptor {} at {} answers again", member.id(), member.displayAddress());
     }
-    trouble = "";
+    problem = "";
     pause = FIRST_PAUSE;
   }
 
@@ -233,8 +233,8 @@ final class PassiveAcceptorThread implements Runnable {
     pause = Math.min(2 * pause, MAX_PAUSE);
     due = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(pause);
     String now = String.valueOf(why.getMessage());
-    if (!now.equals(trouble)) {
-      trouble = now;
+    if (!now.equals(problem)) {
+      problem = now;
       LOG.warn("passive acceptor {} at {} is not available: {}. The node tries again, and the"
           + " service continues while a quorum is left", member.id(), member.displayAddress(), now);
     }

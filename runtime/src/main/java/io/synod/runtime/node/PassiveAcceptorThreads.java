@@ -73,9 +73,9 @@ final class PassiveAcceptorThreads implements PassiveAcceptors, AutoCloseable {
   }
 
   private void begin(Member member) {
-    Optional<String> flaw = refused(member);
-    if (flaw.isPresent()) {
-      LOG.warn("{}; the node does not open it", flaw.get());
+    Optional<String> error = refused(member);
+    if (error.isPresent()) {
+      LOG.warn("{}; the node does not open it", error.get());
       return;
     }
     NodeId id = member.id();

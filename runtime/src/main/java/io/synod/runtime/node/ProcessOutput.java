@@ -31,7 +31,7 @@ final class ProcessOutput implements DurabilityRule.Output {
   private final ForceTimes times = new ForceTimes();
   private Measurements measurements = Measurements.NONE;
   private PassiveAcceptorThreads passives;
-  private Predicate<NodeId> speaksTo = id -> true;
+  private Predicate<NodeId> sendsTo = id -> true;
   private long checkpoint = NONE;
   /** Written by the journal's thread. */
   private volatile long forced;
@@ -61,8 +61,8 @@ final class ProcessOutput implements DurabilityRule.Output {
   }
 
   /** Drops messages to nodes outside this set from now on. */
-  void speaksTo(Predicate<NodeId> those) {
-    speaksTo = those;
+  void sendsTo(Predicate<NodeId> those) {
+    sendsTo = those;
   }
 
   /** What the algorithms of the node use. */
@@ -92,7 +92,7 @@ final class ProcessOutput implements DurabilityRule.Output {
   @Override
   public void send(NodeId to, Message message) {
     boolean taken = passives != null && passives.take(to, message);
-    if (!taken && speaksTo.test(to)) {
+    if (!taken && sendsTo.test(to)) {
       transport.send(to, message);
     }
   }
@@ -105,7 +105,7 @@ final class ProcessOutput implements DurabilityRule.Output {
   /** Empty for passive acceptors, because they would act on the messages at once. */
   @Override
   public Optional<Runnable> prepare(List<NodeId> receivers, List<Message> messages) {
-    return receivers.stream().allMatch(to -> speaksTo.test(to) && !isPassive(to))
+    return receivers.stream().allMatch(to -> sendsTo.test(to) && !isPassive(to))
         ? transport.prepare(receivers, messages) : Optional.empty();
   }
 

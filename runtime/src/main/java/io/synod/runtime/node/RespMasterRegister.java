@@ -54,8 +54,8 @@ final class RespMasterRegister implements CompareAndSetRegister, AutoCloseable {
       if (link == null) {
         link = RespClient.open(servers.get(server));
       }
-      byte[] inForce = link.swap(key, question.expected(), question.update());
-      loop.accept(() -> question.then().accept(inForce));
+      byte[] current = link.swap(key, question.expected(), question.update());
+      loop.accept(() -> question.then().accept(current));
     } catch (IOException e) {
       LOG.debug("the configuration master at {} does not answer: {}", servers.get(server),
           e.getMessage());

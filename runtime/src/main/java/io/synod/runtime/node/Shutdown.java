@@ -54,15 +54,15 @@ final class Shutdown {
 
   /** Keeps the process running until the node has ended, or until {@code close} has given up. */
   void keepProcessAlive() {
-    Thread keeper = new Thread(() -> {
+    Thread keepAlive = new Thread(() -> {
       try {
         released.await();
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
     }, "synod-" + self + "-alive");
-    keeper.setDaemon(false);
-    keeper.start();
+    keepAlive.setDaemon(false);
+    keepAlive.start();
   }
 
   /** The stage that callers get; completed on their executor. */

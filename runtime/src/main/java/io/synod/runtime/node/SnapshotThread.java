@@ -77,8 +77,8 @@ final class SnapshotThread implements Snapshots {
   }
 
   @Override
-  public Optional<String> obstacle(long bytes) {
-    return space.obstacle(bytes);
+  public Optional<String> refusalReason(long bytes) {
+    return space.refusalReason(bytes);
   }
 
   @Override

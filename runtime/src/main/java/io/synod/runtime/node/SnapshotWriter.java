@@ -35,7 +35,7 @@ final class SnapshotWriter extends OutputStream implements Runnable, Watchdog.Wo
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotWriter.class);
   private static final int PIECE = 256 << 10;
   /** The code may compute for a while before it writes. */
-  private static final long PATIENCE_SECONDS = 20;
+  private static final long TIMEOUT_SECONDS = 20;
   private static final long LEAVING_MILLIS = 1_000;
 
   private final NodeAccess node;
@@ -52,7 +52,7 @@ final class SnapshotWriter extends OutputStream implements Runnable, Watchdog.Wo
    */
   private IOException broken;
   private StorageException storeFailure;
-  private Optional<String> obstacle = Optional.empty();
+  private Optional<String> refusalReason = Optional.empty();
   private volatile boolean atStore;
   private volatile boolean abandoned;
   private final AtomicLong pieces = new AtomicLong();
@@ -168,8 +168,8 @@ final class SnapshotWriter extends OutputStream implements Runnable, Watchdog.Wo
         throw ofStore;
       };
     }
-    if (obstacle.isPresent()) {
-      return () -> then.failed(obstacle.get(), null);
+    if (refusalReason.isPresent()) {
+      return () -> then.failed(refusalReason.get(), null);
     }
     return () -> then.failed(UserCode.threw("writeTo()", thrown), thrown);
   }
@@ -197,9 +197,9 @@ final class SnapshotWriter extends OutputStream implements Runnable, Watchdog.Wo
 
   private void handOver() throws IOException {
     int length = filled;
-    obstacle = node.space.obstacle(length);
-    if (obstacle.isPresent()) {
-      broken = new IOException(obstacle.get());
+    refusalReason = node.space.refusalReason(length);
+    if (refusalReason.isPresent()) {
+      broken = new IOException(refusalReason.get());
       throw broken;
     }
     atStore(() -> {
@@ -248,7 +248,7 @@ final class SnapshotWriter extends OutputStream implements Runnable, Watchdog.Wo
 
   @Override
   public void stuck(long seconds, Watchdog.Stack where) {
-    if (seconds >= PATIENCE_SECONDS) {
+    if (seconds >= TIMEOUT_SECONDS) {
       LOG.warn("the snapshot code of the state machine has written nothing for {} s. The node"
           + " continues and keeps its log, which grows until a snapshot succeeds. If writeTo()"
           + " hangs, correct it and restart the node", seconds, where);

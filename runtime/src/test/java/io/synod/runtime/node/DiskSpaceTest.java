@@ -57,7 +57,7 @@ class DiskSpaceTest {
   @Test
   void aSnapshotLeavesRoomForTheJournal() {
     DiskSpace space = new DiskSpace(N1, 1000 * MB, 16 * MB, () -> 50 * MB);
-    assertThat(space.obstacle(34 * MB)).isEmpty();
-    assertThat(space.obstacle(35 * MB)).isPresent();
+    assertThat(space.refusalReason(34 * MB)).isEmpty();
+    assertThat(space.refusalReason(35 * MB)).isPresent();
   }
 }

@@ -137,7 +137,7 @@ final class AdminApi {
   }
 
   private static Set<NodeId> silent(MembershipStatus membership) {
-    return membership.standings().stream().filter(status -> !status.isHeard())
+    return membership.memberStatuses().stream().filter(status -> !status.isHeard())
         .map(MemberStatus::id).collect(Collectors.toSet());
   }
 

@@ -48,7 +48,7 @@ final class Dashboard {
 
     private static Map<String, String> troubles(ClusterView view) {
       Map<String, String> troubles = new TreeMap<>();
-      for (MemberStatus member : view.known().standings()) {
+      for (MemberStatus member : view.known().memberStatuses()) {
         if (view.known().configuration().member(member.id()).isPresent()) {
           if (!member.isHeard() && !member.reserve()) {
             troubles.put(member.id().name(), "silent");
@@ -61,7 +61,7 @@ final class Dashboard {
     }
 
     private static long lag(ClusterView view) {
-      return view.known().standings().stream()
+      return view.known().memberStatuses().stream()
           .filter(MemberStatus::isHeard).flatMap(member -> member.decided().stream())
           .mapToLong(decided -> view.node().decided().minus(decided)).filter(lag -> lag > 0)
           .max().orElse(0);

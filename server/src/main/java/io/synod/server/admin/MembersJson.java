@@ -32,10 +32,10 @@ final class MembersJson {
     fields.put("node", node.node().name());
     fields.put("leader", node.leader().map(NodeId::name).orElse(null));
     fields.put("era", status.active().number());
-    fields.put("made", status.made().number());
+    fields.put("made", status.latestDecided().number());
     fields.put("quorum", status.configuration().quorum());
     fields.put("mode", mode(status.configuration()));
-    fields.put("members", statusOf(status.configuration(), node, status.standings()));
+    fields.put("members", statusOf(status.configuration(), node, status.memberStatuses()));
     fields.put("pending", status.pending().map(MembersJson::configuration).orElse(null));
     fields.put("others", others(node, status));
     fields.put("change", status.change().orElse(null));
@@ -54,9 +54,9 @@ final class MembersJson {
   static Map<String, Object> plan(ChangePlan plan, Optional<String> refusal) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("era", plan.expected().number());
-    fields.put("before", strength(plan.before()));
-    fields.put("during", strength(plan.during()));
-    fields.put("after", strength(plan.after()));
+    fields.put("before", faultTolerance(plan.before()));
+    fields.put("during", faultTolerance(plan.during()));
+    fields.put("after", faultTolerance(plan.after()));
     List<Map<String, Object>> copies = new ArrayList<>();
     plan.copies().forEach(transfer -> copies.add(Map.of("to", transfer.to().name(),
         "bytes", transfer.bytes(), "instances", transfer.instances())));
@@ -68,7 +68,7 @@ final class MembersJson {
     return fields;
   }
 
-  private static Map<String, Object> strength(ChangePlan.FaultTolerance tolerance) {
+  private static Map<String, Object> faultTolerance(ChangePlan.FaultTolerance tolerance) {
     Map<String, Object> fields = configuration(tolerance.configuration());
     fields.put("tolerates", tolerance.tolerates());
     fields.put("silent", names(tolerance.silent()));
@@ -105,12 +105,13 @@ final class MembersJson {
   }
 
   private static List<Map<String, Object>> statusOf(
-      Configuration configuration, NodeStatus node, List<MemberStatus> standings) {
+      Configuration configuration, NodeStatus node, List<MemberStatus> memberStatuses) {
     List<Map<String, Object>> members = new ArrayList<>();
     for (Member member : configuration.members()) {
       Map<String, Object> fields = member(member);
       fields.put("leader", node.leader().filter(member.id()::equals).isPresent());
-      MemberStatus said = standings.stream().filter(s -> s.id().equals(member.id())).findFirst()
+      MemberStatus said = memberStatuses.stream()
+          .filter(s -> s.id().equals(member.id())).findFirst()
           .orElse(new MemberStatus(member.id(), Optional.empty(), Optional.empty(),
               Optional.empty(), Optional.empty(), member.role().votes(), false,
               DiskState.GOOD));
@@ -122,7 +123,7 @@ final class MembersJson {
 
   private static List<Map<String, Object>> others(NodeStatus node, MembershipStatus status) {
     List<Map<String, Object>> others = new ArrayList<>();
-    for (MemberStatus memberStatus : status.standings()) {
+    for (MemberStatus memberStatus : status.memberStatuses()) {
       if (status.configuration().member(memberStatus.id()).isEmpty()) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("id", memberStatus.id().name());

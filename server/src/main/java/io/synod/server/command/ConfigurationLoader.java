@@ -38,7 +38,7 @@ public final class ConfigurationLoader {
     for (Setting<String> port : List.of(ServerSettings.RESP_LISTEN, ServerSettings.ADMIN_LISTEN)) {
       checkPort(port, config.settings(), errors);
     }
-    Accounts.flaw(config.settings()).ifPresent(errors::add);
+    Accounts.validationError(config.settings()).ifPresent(errors::add);
     if (!errors.isEmpty()) {
       throw new InvalidConfigurationException(errors);
     }
@@ -50,7 +50,7 @@ public final class ConfigurationLoader {
       return;
     }
     try {
-      SecuritySettings.flaw(port, PeerAddress.parse(settings.get(port)), settings)
+      SecuritySettings.validationError(port, PeerAddress.parse(settings.get(port)), settings)
           .ifPresent(errors::add);
     } catch (IllegalArgumentException e) {
       errors.add(port.key() + ": " + e.getMessage());

@@ -19,7 +19,8 @@ record QuorumCapacity(Map<NodeId, Double> speeds, QuorumLoad writes, QuorumLoad 
   private static final double PERCENT = 100;
 
   /** The quorums that are used while all main acceptors answer. */
-  private record Mains(QuorumSystem all, Set<NodeId> auxiliaries) implements QuorumSystem {
+  private record MainAcceptorQuorums(QuorumSystem all, Set<NodeId> auxiliaries)
+      implements QuorumSystem {
     @Override
     public List<NodeId> acceptors() {
       return all.acceptors().stream().filter(id -> !auxiliaries.contains(id)).toList();
@@ -45,7 +46,7 @@ record QuorumCapacity(Map<NodeId, Double> speeds, QuorumLoad writes, QuorumLoad 
    */
   static QuorumCapacity of(NodeConfig config, Map<String, String> given) {
     QuorumSystem quorums =
-        new Mains(CompositionProperties.quorums(config),
+        new MainAcceptorQuorums(CompositionProperties.quorums(config),
             config.initialConfiguration().auxiliaries());
     Map<NodeId, Double> speeds = new LinkedHashMap<>();
     for (NodeId id : quorums.acceptors()) {

@@ -77,7 +77,7 @@ public final class Accounts implements AutoCloseable {
    * The reason why a server cannot use the users of its configuration; empty if it can, or if the
    * configuration has none.
    */
-  public static Optional<String> flaw(Settings settings) {
+  public static Optional<String> validationError(Settings settings) {
     try {
       of(settings).ifPresent(Accounts::close);
       return Optional.empty();

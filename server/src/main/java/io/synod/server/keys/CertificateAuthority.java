@@ -40,7 +40,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
  * {@code ca.key} in a directory; the certificate of each node and user gets a subdirectory.
  */
 final class CertificateAuthority {
-  private static final Duration OWN_LIFE = Duration.ofDays(3650);
+  private static final Duration OWN_VALIDITY = Duration.ofDays(3650);
   /** The clocks of the nodes may be behind. */
   private static final Duration CLOCK_DIFFERENCE = Duration.ofHours(1);
   private static final List<String> LOCAL = List.of("localhost", "127.0.0.1", "::1");
@@ -69,7 +69,7 @@ final class CertificateAuthority {
     KeyPair pair = keyPair();
     X500Name name = name("Synod authority " + new BigInteger(Long.SIZE, new SecureRandom())
         .toString(Character.MAX_RADIX));
-    JcaX509v3CertificateBuilder builder = builder(name, name, pair, OWN_LIFE);
+    JcaX509v3CertificateBuilder builder = builder(name, name, pair, OWN_VALIDITY);
     JcaX509ExtensionUtils ids = new JcaX509ExtensionUtils();
     builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
     builder.addExtension(Extension.keyUsage, true,

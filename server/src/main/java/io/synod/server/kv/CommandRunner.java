@@ -103,8 +103,8 @@ final class CommandRunner {
     if (logFormat > 1) {
       store.countChanges();
     }
-    int most = current.resultBytes();
-    store.limitValues(most - Math.min(AROUND_VALUE, most / 2));
+    int max = current.resultBytes();
+    store.limitValues(max - Math.min(AROUND_VALUE, max / 2));
     boolean full = bytes() > current.dataBytes() - current.dataBytes() / EXTRA_PART;
     store.advance(time, full ? REMOVED_FOR_ROOM : REMOVED_AT_ONCE);
     once.forget(store.now(), full ? REMOVED_FOR_ROOM : REMOVED_AT_ONCE);
@@ -148,7 +148,7 @@ final class CommandRunner {
       final int needed = out.addInt();
       int i = 1;
       long work = 0;
-      while (i < outer.count() && work <= mostWork()) {
+      while (i < outer.count() && work <= maxWork()) {
         final int length = out.addInt();
         long start = out.size();
         readers[1].readNested(outer, i);
@@ -176,8 +176,8 @@ final class CommandRunner {
    */
   private long runWhole(int depth, boolean writing, long room, Replies out) {
     long start = out.size();
-    long most = Math.max(AROUND_REPLY, limits.resultBytes() - AROUND_REPLY);
-    out.storeUpTo(start + Math.min(most, Math.max(0, room)));
+    long max = Math.max(AROUND_REPLY, limits.resultBytes() - AROUND_REPLY);
+    out.storeUpTo(start + Math.min(max, Math.max(0, room)));
     final long storeBefore = store.bytes();
     final long allBefore = bytes();
     store.begin();
@@ -189,7 +189,7 @@ final class CommandRunner {
         record = once.record(client);
       }
       run(depth, writing, out);
-      requireSize(out.size() - start, most);
+      requireSize(out.size() - start, max);
       requireRoom(storeBefore, allBefore);
       if (out.size() - start <= room) {
         store.commit();
@@ -210,13 +210,13 @@ final class CommandRunner {
     return size;
   }
 
-  private long mostWork() {
+  private long maxWork() {
     return RESULTS_COPIED * limits.resultBytes();
   }
 
-  private static void requireSize(long size, long most) throws KvError {
-    if (size > most) {
-      throw new KvError("ERR the reply would have " + size + " bytes, the limit is " + most
+  private static void requireSize(long size, long max) throws KvError {
+    if (size > max) {
+      throw new KvError("ERR the reply would have " + size + " bytes, the limit is " + max
           + ": nothing was done; ask for less at a time");
     }
   }
@@ -265,8 +265,8 @@ final class CommandRunner {
     requireParts(depth, 0, false);
     out.array(outer.count());
     for (int i = 0; i < outer.count(); i++) {
-      if (store.work() > mostWork()) {
-        throw KvError.ofAll("ERR the transaction would copy or search more than " + mostWork()
+      if (store.work() > maxWork()) {
+        throw KvError.ofAll("ERR the transaction would copy or search more than " + maxWork()
             + " bytes: nothing was done; use several");
       }
       readers[depth + 1].readNested(outer, i);

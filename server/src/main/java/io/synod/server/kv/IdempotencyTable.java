@@ -114,9 +114,9 @@ final class IdempotencyTable {
     return client == null || client.until <= now ? null : client;
   }
 
-  /** Removes at most {@code most} of the clients that have expired. */
-  void forget(long now, int most) {
-    for (int i = 0; i < most && !deadlines.isEmpty() && deadlines.first().at <= now; i++) {
+  /** Removes at most {@code max} of the clients that have expired. */
+  void forget(long now, int max) {
+    for (int i = 0; i < max && !deadlines.isEmpty() && deadlines.first().at <= now; i++) {
       restore(deadlines.first().client, null);
     }
   }

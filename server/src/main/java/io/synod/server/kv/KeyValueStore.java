@@ -48,7 +48,7 @@ final class KeyValueStore {
   private long now;
   private long estimate;
   private long entryBytes;
-  private long mostValue = Integer.MAX_VALUE;
+  private long maxValue = Integer.MAX_VALUE;
   private long work;
   /** Null until the log format has WATCH. */
   private ChangeCounts changes;
@@ -87,12 +87,12 @@ final class KeyValueStore {
     return next == NEVER ? OptionalLong.empty() : OptionalLong.of(next);
   }
 
-  /** Sets the time and removes at most {@code most} expired keys. Time never goes back. */
-  void advance(long time, int most) {
+  /** Sets the time and removes at most {@code max} expired keys. Time never goes back. */
+  void advance(long time, int max) {
     now = Math.max(now, time);
     estimate = now;
-    leases.forgetEnded(now, most);
-    for (int i = 0; i < most && !deadlines.isEmpty(); i++) {
+    leases.forgetEnded(now, max);
+    for (int i = 0; i < max && !deadlines.isEmpty(); i++) {
       Deadline first = deadlines.first();
       if (first.at > now) {
         return;
@@ -112,15 +112,15 @@ final class KeyValueStore {
   }
 
   /** From now on, longer values are rejected. */
-  void limitValues(long most) {
-    mostValue = most;
+  void limitValues(long max) {
+    maxValue = max;
   }
 
   /** Rejects a value of this length if it is above the limit. */
   void requireLength(long length) throws KvError {
-    if (length > mostValue) {
+    if (length > maxValue) {
       throw new KvError("ERR a value of " + length + " bytes is too large: the limit is "
-          + mostValue + " bytes, so that a reply can hold it; nothing was done");
+          + maxValue + " bytes, so that a reply can hold it; nothing was done");
     }
   }
 

@@ -34,13 +34,13 @@ public enum LockScript {
   private static final long MAX_TOKEN_BYTES = 1 << 20;
 
   private final int code;
-  private final int least;
-  private final int most;
+  private final int min;
+  private final int max;
 
-  LockScript(int code, int least, int most) {
+  LockScript(int code, int min, int max) {
     this.code = code;
-    this.least = least;
-    this.most = most;
+    this.min = min;
+    this.max = max;
   }
 
   /** The command that runs this script, with the number of keys, the keys and the arguments. */
@@ -68,7 +68,7 @@ public enum LockScript {
   private record Call(KeyValueStore store, CommandArguments arguments, int token) {
     void run(LockScript script, Replies out) throws KvError {
       int count = arguments.count() - token;
-      if (token == KEYS_AT || count < script.least || count > script.most) {
+      if (token == KEYS_AT || count < script.min || count > script.max) {
         throw new KvError("ERR wrong number of keys or arguments for this lock script");
       }
       if ((long) (token - KEYS_AT) * arguments.length(token) > MAX_TOKEN_BYTES) {

@@ -88,14 +88,14 @@ public enum Operation {
 
   private final byte code;
   private final Kind kind;
-  private final int least;
-  private final int most;
+  private final int min;
+  private final int max;
 
-  Operation(int code, Kind kind, int least, int most) {
+  Operation(int code, Kind kind, int min, int max) {
     this.code = (byte) code;
     this.kind = kind;
-    this.least = least;
-    this.most = most;
+    this.min = min;
+    this.max = max;
   }
 
   /** The operation with this code, or null. */
@@ -126,7 +126,7 @@ public enum Operation {
 
   /** Whether this number of arguments, without the name, is allowed. */
   public boolean takes(int arguments) {
-    return arguments >= least && arguments <= most
+    return arguments >= min && arguments <= max
         && (this != MSET && this != MSETNX || arguments % 2 == 0)
         && (this != UNCHANGED || arguments % 2 == 1);
   }
@@ -142,7 +142,7 @@ public enum Operation {
 
   /** The arity as Redis counts it: includes the name; negative means "at least". */
   public int arity() {
-    return least == most ? least + 1 : -(least + 1);
+    return min == max ? min + 1 : -(min + 1);
   }
 
   /** The name as Redis prints it in errors. */

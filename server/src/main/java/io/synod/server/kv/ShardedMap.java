@@ -17,7 +17,7 @@ final class ShardedMap<V> {
   private final List<View<V>> live = new ArrayList<>();
   private Map<ByteArrayKey, V>[] shards;
   /** For each shard, the number of views that existed when its current map was created. */
-  private final long[] born;
+  private final long[] viewsAtCreation;
   private long views;
   private long newestLive;
   private int size;
@@ -26,7 +26,7 @@ final class ShardedMap<V> {
   ShardedMap(int bits) {
     shift = Integer.SIZE - bits;
     shards = newShards(1 << bits);
-    born = new long[1 << bits];
+    viewsAtCreation = new long[1 << bits];
   }
 
   @SuppressWarnings("unchecked") // the only way to create an array of a generic type
@@ -65,7 +65,7 @@ final class ShardedMap<V> {
   void reset(View<V> view) {
     shards = view.shards.clone();
     size = view.size;
-    Arrays.fill(born, 0); // older views may use any of them
+    Arrays.fill(viewsAtCreation, 0); // older views may use any of them
   }
 
   int size() {
@@ -107,13 +107,13 @@ final class ShardedMap<V> {
     Map<ByteArrayKey, V> shard = shards[index];
     if (shard == null) {
       shard = new LinkedHashMap<>();
-    } else if (born[index] < newestLive) {
+    } else if (viewsAtCreation[index] < newestLive) {
       shard = new LinkedHashMap<>(shard);
     } else {
       return shard;
     }
     shards[index] = shard;
-    born[index] = views;
+    viewsAtCreation[index] = views;
     return shard;
   }
 

@@ -23,12 +23,12 @@ record Command(String name, Operation operation, Local local) {
     EVALSHA(2, Integer.MAX_VALUE), SCRIPT(1, Integer.MAX_VALUE), ROLE(0, 0),
     ONCE(3, Integer.MAX_VALUE);
 
-    private final int least;
-    private final int most;
+    private final int min;
+    private final int max;
 
-    Local(int least, int most) {
-      this.least = least;
-      this.most = most;
+    Local(int min, int max) {
+      this.min = min;
+      this.max = max;
     }
   }
 
@@ -77,14 +77,14 @@ record Command(String name, Operation operation, Local local) {
   /** Whether this number of arguments, without the name, is allowed. */
   boolean takes(int arguments) {
     return operation != null ? operation.takes(arguments)
-        : arguments >= local.least && arguments <= local.most;
+        : arguments >= local.min && arguments <= local.max;
   }
 
   int arity() {
     if (operation != null) {
       return operation.arity();
     }
-    return local.least == local.most ? local.least + 1 : -(local.least + 1);
+    return local.min == local.max ? local.min + 1 : -(local.min + 1);
   }
 
   boolean writes() {

@@ -166,9 +166,9 @@ final class LocalCommands {
           + " or with the AUTH option");
     }
     if (!version.isEmpty()) {
-      session.speak(version.equals("3"));
+      session.useResp3(version.equals("3"));
     }
-    return greeting(session.speaksThree());
+    return greeting(session.usesResp3());
   }
 
   private byte[] greeting(boolean three) {

@@ -86,10 +86,10 @@ final class PendingReply {
   }
 
   /**
-   * Writes at most {@code most} further bytes of the reply; returns whether the reply is complete.
+   * Writes at most {@code max} further bytes of the reply; returns whether the reply is complete.
    */
-  boolean writeTo(ByteBuf out, int most) {
-    int length = Math.min(most, reply.remaining());
+  boolean writeTo(ByteBuf out, int max) {
+    int length = Math.min(max, reply.remaining());
     out.writeBytes(reply.slice(reply.position(), length));
     reply.position(reply.position() + length);
     return !reply.hasRemaining();

@@ -99,7 +99,7 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
 
   @Override
   public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
-    if (event instanceof SslHandshakeCompletionEvent shaken && shaken.isSuccess()) {
+    if (event instanceof SslHandshakeCompletionEvent completion && completion.isSuccess()) {
       Identity.highestOfPeer(ctx.pipeline().get(SslHandler.class).engine().getSession())
           .ifPresent(user -> session.allow(() -> Optional.of(user.role())));
     }

@@ -37,7 +37,7 @@ final class RespSession {
   private List<byte[]> queued;
   private long queuedBytes;
   private boolean queuedAdds;
-  private boolean spoiled;
+  private boolean transactionFailed;
   private WatchedKeys watched = new WatchedKeys();
   /**
    * The role of the client at each moment; empty if it has not identified itself, or if its account
@@ -67,7 +67,7 @@ final class RespSession {
     Command command = Command.find(in, parser.offset(0), parser.length(0));
     String error = error(command, parser, in);
     if (error != null) {
-      spoiled = queued != null;
+      transactionFailed = queued != null;
       answer(Reply.error(error));
       return true;
     }
@@ -168,13 +168,13 @@ final class RespSession {
 
   /** A request above the port's limit was skipped. */
   void tooLarge() {
-    spoiled = queued != null;
+    transactionFailed = queued != null;
     answer(Reply.error("ERR request too large: the limit is " + config.maxRequest()
         + " bytes (" + ServerSettings.RESP_MAX_REQUEST.key() + "); nothing was done"));
   }
 
   private void tooLarge(long size) {
-    spoiled = queued != null;
+    transactionFailed = queued != null;
     answer(Reply.error("ERR request too large: " + size + " bytes, the limit is "
         + config.maxCommand() + " (" + ReplicationSettings.MAX_COMMAND.key()
         + "); nothing was done"));
@@ -208,7 +208,7 @@ final class RespSession {
     if (service.isNew() && System.nanoTime() - now < config.timeoutNanos()) {
       return false;
     }
-    spoiled = queued != null;
+    transactionFailed = queued != null;
     answer(Reply.error("UNAVAILABLE nothing was done: " + command.name()
         + " can be used when all nodes run this release"));
     return true;
@@ -219,7 +219,7 @@ final class RespSession {
     try {
       call = scripts.encode(command.local() == Command.Local.EVALSHA, parser, in);
     } catch (LockScripts.RefusedException e) {
-      spoiled = queued != null;
+      transactionFailed = queued != null;
       answer(Reply.error(e.getMessage()));
       return true;
     }
@@ -234,7 +234,7 @@ final class RespSession {
 
   private void queue(Command command, RespParser parser, ByteBuf in) {
     if (command.operation() == null) {
-      spoiled = true;
+      transactionFailed = true;
       answer(Reply.error("ERR " + command.name() + " is not allowed in MULTI"));
     } else if (fitsQueue(encodedSize(parser, 0))) {
       queue(encode(command.operation(), parser, in, 0), command.operation().addsData());
@@ -305,7 +305,7 @@ final class RespSession {
   boolean exec() {
     if (queued == null) {
       answer(Reply.error("ERR EXEC without MULTI"));
-    } else if (spoiled) {
+    } else if (transactionFailed) {
       endTransaction();
       answer(Reply.error("EXECABORT Transaction discarded because of previous errors."));
     } else if (!watched.isEmpty() && !sender.isIdle() || !sender.accepts(queuedBytes, true)) {
@@ -339,7 +339,7 @@ final class RespSession {
     queued = null;
     queuedBytes = 0;
     queuedAdds = false;
-    spoiled = false;
+    transactionFailed = false;
   }
 
   /** The client has identified itself as a user with this role, which may change. */
@@ -352,11 +352,11 @@ final class RespSession {
   }
 
   /** Chooses RESP2 or RESP3 for the following replies. */
-  void speak(boolean three) {
+  void useResp3(boolean three) {
     resp3 = three;
   }
 
-  boolean speaksThree() {
+  boolean usesResp3() {
     return resp3;
   }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class AdminServerTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private final FakeNode node = new FakeNode();
   @TempDir
@@ -45,7 +45,7 @@ class AdminServerTest {
   @Test
   void statusHasTheFieldsOfTheContract() throws IOException {
     Files.write(directory.resolve("file"), new byte[1234]);
-    JsonNode status = client.get("/status", PATIENCE);
+    JsonNode status = client.get("/status", TIMEOUT);
     assertThat(status.path("node").asText()).isEqualTo("n1");
     assertThat(status.path("leader").asText()).isEqualTo("n1");
     for (String field : new String[] {"ballot", "era", "decided", "applied", "lag", "waiting"}) {
@@ -58,25 +58,25 @@ class AdminServerTest {
 
   @Test
   void probesReportWhetherTheNodeRunsAndServes() {
-    assertThat(client.get("/live", PATIENCE).path("live").asBoolean()).isTrue();
-    assertThat(client.get("/ready", PATIENCE).path("ready").asBoolean()).isTrue();
+    assertThat(client.get("/live", TIMEOUT).path("live").asBoolean()).isTrue();
+    assertThat(client.get("/ready", TIMEOUT).path("ready").asBoolean()).isTrue();
     node.setLeaderless(true);
-    assertThat(client.get("/live", PATIENCE).path("live").asBoolean()).isTrue();
-    assertThatThrownBy(() -> client.get("/ready", PATIENCE)).hasMessageContaining("no leader");
-    assertThat(client.get("/status", PATIENCE).get("leader").isNull()).isTrue();
+    assertThat(client.get("/live", TIMEOUT).path("live").asBoolean()).isTrue();
+    assertThatThrownBy(() -> client.get("/ready", TIMEOUT)).hasMessageContaining("no leader");
+    assertThat(client.get("/status", TIMEOUT).get("leader").isNull()).isTrue();
     node.close();
-    assertThatThrownBy(() -> client.get("/live", PATIENCE)).hasMessageContaining("has stopped");
+    assertThatThrownBy(() -> client.get("/live", TIMEOUT)).hasMessageContaining("has stopped");
   }
 
   @Test
   void aRequestTakesASnapshotAndDescribesIt() {
-    JsonNode taken = client.post("/snapshot", PATIENCE);
+    JsonNode taken = client.post("/snapshot", TIMEOUT);
     assertThat(taken.path("bytes").asLong()).isEqualTo(123);
     assertThat(taken.hasNonNull("instance")).isTrue();
     assertThat(taken.hasNonNull("millis")).isTrue();
-    assertThatThrownBy(() -> client.get("/snapshot", PATIENCE))
+    assertThatThrownBy(() -> client.get("/snapshot", TIMEOUT))
         .hasMessageContaining("/snapshot takes POST");
-    assertThatThrownBy(() -> client.get("/nothing", PATIENCE))
+    assertThatThrownBy(() -> client.get("/nothing", TIMEOUT))
         .hasMessageContaining("there is no /nothing");
   }
 
@@ -96,7 +96,7 @@ class AdminServerTest {
         assertThat(e).as("closed with bytes unread").hasMessageContaining("reset");
       }
     }
-    assertThat(client.get("/live", PATIENCE).path("live").asBoolean()).isTrue();
+    assertThat(client.get("/live", TIMEOUT).path("live").asBoolean()).isTrue();
   }
 
   @Test
@@ -114,7 +114,7 @@ class AdminServerTest {
   @Test
   void anUnreachableNodeIsReportedWithItsAddress() {
     server.close();
-    assertThatThrownBy(() -> client.get("/status", PATIENCE))
+    assertThatThrownBy(() -> client.get("/status", TIMEOUT))
         .hasMessageContaining("127.0.0.1:" + port).hasMessageContaining("synod.admin.listen");
     assertThatThrownBy(() -> AdminClient.of("nonsense")).hasMessageContaining("--server");
   }

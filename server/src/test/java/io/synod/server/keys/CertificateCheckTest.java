@@ -123,7 +123,7 @@ class CertificateCheckTest {
       link.send(new Submit(1, 7, 0, List.of(new byte[1])));
       link.send(new OpenSession(5));
       assertThat(n1.nextClientEvent().message()).isEqualTo(new OpenSession(5));
-      assertThat(answers.poll(TransportNode.PATIENCE_SECONDS, TimeUnit.SECONDS))
+      assertThat(answers.poll(TransportNode.TIMEOUT_SECONDS, TimeUnit.SECONDS))
           .isInstanceOfSatisfying(Refusal.class,
               refusal -> assertThat(refusal.reason()).contains("read"));
     }
@@ -174,6 +174,6 @@ class CertificateCheckTest {
       public void onClosed() {
         // The tests look at messages only.
       }
-    }).toCompletableFuture().get(TransportNode.PATIENCE_SECONDS, TimeUnit.SECONDS);
+    }).toCompletableFuture().get(TransportNode.TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 }

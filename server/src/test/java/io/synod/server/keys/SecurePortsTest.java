@@ -42,7 +42,7 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /** The Redis port and the admin port of a node that other machines can reach. */
 class SecurePortsTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final PeerAddress EVERYWHERE = new PeerAddress("0.0.0.0", 0);
   private static final String TOKEN = "an-admin-token";
 
@@ -138,16 +138,16 @@ class SecurePortsTest {
     try (RedisClient alice = redis("alice", "alice's password")) {
       assertThat(alice.set("k", "v")).isEqualTo("OK");
       Accounts.put(users, "alice", Account.of(Role.READ, "alice's password"));
-      Awaitility.await().atMost(PATIENCE).untilAsserted(() ->
+      Awaitility.await().atMost(TIMEOUT).untilAsserted(() ->
           assertThatThrownBy(() -> alice.set("k", "w")).hasMessageContaining("NOPERM"));
       Accounts.put(users, "alice", Account.of(Role.READ, "another password"));
-      Awaitility.await().atMost(PATIENCE).untilAsserted(() ->
+      Awaitility.await().atMost(TIMEOUT).untilAsserted(() ->
           assertThatThrownBy(() -> alice.get("k")).hasMessageContaining("NOAUTH"));
     }
     try (RedisClient bob = redis("bob", "bob's password")) {
       assertThat(bob.get("k")).isNotNull();
       Files.writeString(users, "");
-      Awaitility.await().atMost(PATIENCE).untilAsserted(() ->
+      Awaitility.await().atMost(TIMEOUT).untilAsserted(() ->
           assertThatThrownBy(() -> bob.get("k")).hasMessageContaining("NOAUTH"));
     }
   }
@@ -155,10 +155,10 @@ class SecurePortsTest {
   @Test
   void theAdminPortAsksForAnAdministrator() {
     AdminClient reader = AdminClient.of("localhost:" + adminPort, authority.user(Role.READ, "r"));
-    assertThat(reader.get("/status", PATIENCE).path("node").asText()).isEqualTo("n1");
-    assertThatThrownBy(() -> reader.post("/snapshot", PATIENCE)).hasMessageContaining("role admin");
+    assertThat(reader.get("/status", TIMEOUT).path("node").asText()).isEqualTo("n1");
+    assertThatThrownBy(() -> reader.post("/snapshot", TIMEOUT)).hasMessageContaining("role admin");
     AdminClient boss = AdminClient.of("localhost:" + adminPort, authority.user(Role.ADMIN, "a"));
-    assertThat(boss.post("/snapshot", PATIENCE).path("bytes").asLong()).isPositive();
+    assertThat(boss.post("/snapshot", TIMEOUT).path("bytes").asLong()).isPositive();
   }
 
   @Test
@@ -192,12 +192,12 @@ class SecurePortsTest {
   @Test
   void aReplacedAuthorityInvalidatesTlsSessions() throws IOException {
     AdminClient client = AdminClient.of("localhost:" + adminPort, authority.user(Role.ADMIN, "a"));
-    assertThat(client.get("/status", PATIENCE).path("node").asText()).isEqualTo("n1");
+    assertThat(client.get("/status", TIMEOUT).path("node").asText()).isEqualTo("n1");
     Path other = TestAuthority.in(directory.resolve("other")).node("n1");
     for (String file : new String[] {"ca.crt", "tls.key", "tls.crt"}) {
       Files.write(directory.resolve("n1").resolve(file), Files.readAllBytes(other.resolve(file)));
     }
-    assertThatThrownBy(() -> client.get("/status", PATIENCE)).hasMessageContaining("no answer");
+    assertThatThrownBy(() -> client.get("/status", TIMEOUT)).hasMessageContaining("no answer");
   }
 
   private static String basic(String user) {

@@ -33,8 +33,8 @@ record ObservedPassive(Plugins.Passive inner, ObservedNodes nodes) implements Pl
   }
 
   @Override
-  public Optional<String> flaw(URI address) {
-    return inner.flaw(address);
+  public Optional<String> validationError(URI address) {
+    return inner.validationError(address);
   }
 
   @Override

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The comparison of replicas, with two clusters that should have been one. */
 class FinalStateTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir
   private Path directory;
@@ -43,7 +43,7 @@ class FinalStateTest {
   void replicasWithDifferentDataHaveDifferentDigests() throws Exception {
     try (LocalCluster one = single("one"); LocalCluster other = single("other")) {
       try (Session session = new JavaSession(TortureCluster.NAME, one.addresses(),
-          io.synod.api.replication.ReadMode.LINEARIZABLE, PATIENCE)) {
+          io.synod.api.replication.ReadMode.LINEARIZABLE, TIMEOUT)) {
         assertThat(session.call("INCR", "counter-0")).isEqualTo(new Answer.Done(1L));
       }
       FinalState two = new FinalState(
@@ -51,7 +51,7 @@ class FinalStateTest {
 
       assertThat(two.digests(List.of(0, 1)).values()).doesNotHaveDuplicates().hasSize(2);
       assertThat(two.digests(List.of(0, 0)).values()).hasSize(1);
-      assertThat(new FinalState(one.addresses(), PATIENCE)
+      assertThat(new FinalState(one.addresses(), TIMEOUT)
           .read(List.of(Operation.increment(1, "counter-0", 1L, 1, 2))).orElseThrow())
           .singleElement().extracting(Operation::result).isEqualTo(1L);
     }

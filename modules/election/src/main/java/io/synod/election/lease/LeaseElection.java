@@ -122,7 +122,7 @@ final class LeaseElection implements WeakLeaderElection {
    * chance.
    */
   private void ask() {
-    if (lease.inVainFor(2 * leaseNanos)) {
+    if (lease.unsuccessfulFor(2 * leaseNanos)) {
       release();
       candidates.onDeposed();
       return;
@@ -158,9 +158,9 @@ final class LeaseElection implements WeakLeaderElection {
     if (lease.open() && !wanted()) {
       release();
     }
-    boolean believed = claimant != null && context.clock().nanos() - claimedUntil < 0;
+    boolean claimValid = claimant != null && context.clock().nanos() - claimedUntil < 0;
     Optional<NodeId> next = holds ? Optional.of(self)
-        : believed ? Optional.of(claimant) : Optional.empty();
+        : claimValid ? Optional.of(claimant) : Optional.empty();
     if (next.equals(leader)) {
       return;
     }
@@ -182,7 +182,7 @@ final class LeaseElection implements WeakLeaderElection {
       lease.granted(from, granted.number());
     } else if (message instanceof LeaseReleased released) {
       grant.release(from, released);
-      disbelieve(from);
+      dropClaim(from);
     } else {
       candidates.onMessage(from, message);
     }
@@ -197,11 +197,11 @@ final class LeaseElection implements WeakLeaderElection {
       claimant = from;
       claimedUntil = context.clock().nanos() + leaseNanos;
     } else {
-      disbelieve(from);
+      dropClaim(from);
     }
   }
 
-  private void disbelieve(NodeId from) {
+  private void dropClaim(NodeId from) {
     claimant = from.equals(claimant) ? null : claimant;
   }
 

@@ -29,7 +29,7 @@ public final class LeaseElectionPlugin implements Plugins.Election {
       "lease: how long a quorum grants leadership to one node; an acceptor that starts grants"
           + " nothing for the same time. The same on all nodes");
 
-  private static final int BEATS_PER_LEASE = 4;
+  private static final int HEARTBEATS_PER_LEASE = 4;
 
   @Override
   public String name() {
@@ -44,8 +44,8 @@ public final class LeaseElectionPlugin implements Plugins.Election {
   @Override
   public List<Setting<?>> settings() {
     return List.of(
-        LEASE, ClockDrift.BOUND, OmegaPlugin.HEARTBEAT, OmegaPlugin.TIMEOUT, OmegaPlugin.CAP,
-        OmegaPlugin.CALM);
+        LEASE, ClockDrift.BOUND, OmegaPlugin.HEARTBEAT, OmegaPlugin.TIMEOUT,
+        OmegaPlugin.TIMEOUT_MAX, OmegaPlugin.TIMEOUT_DECAY);
   }
 
   /**
@@ -56,14 +56,14 @@ public final class LeaseElectionPlugin implements Plugins.Election {
   public List<String> validate(Settings settings) {
     List<String> found = new ArrayList<>(new OmegaPlugin().validate(settings));
     long usable = ClockDrift.usable(settings.nanos(LEASE), settings);
-    if (usable < BEATS_PER_LEASE * settings.nanos(OmegaPlugin.HEARTBEAT)) {
+    if (usable < HEARTBEATS_PER_LEASE * settings.nanos(OmegaPlugin.HEARTBEAT)) {
       found.add(text(settings, LEASE) + ", reduced by the clock drift, is less than "
-          + BEATS_PER_LEASE + " times " + text(settings, OmegaPlugin.HEARTBEAT)
+          + HEARTBEATS_PER_LEASE + " times " + text(settings, OmegaPlugin.HEARTBEAT)
           + ": one lost message would end the lease of a healthy leader");
     }
-    if (settings.get(LEASE).compareTo(settings.get(OmegaPlugin.CAP)) > 0) {
+    if (settings.get(LEASE).compareTo(settings.get(OmegaPlugin.TIMEOUT_MAX)) > 0) {
       found.add(text(settings, LEASE) + " is longer than the longest election timeout, "
-          + text(settings, OmegaPlugin.CAP)
+          + text(settings, OmegaPlugin.TIMEOUT_MAX)
           + ": the lease of a failed leader would delay its successor");
     }
     return List.copyOf(found);

@@ -76,7 +76,7 @@ final class OwnLease {
   }
 
   /** Whether this node has requested the lease for this time without holding it. */
-  boolean inVainFor(long nanos) {
+  boolean unsuccessfulFor(long nanos) {
     return wantedSince >= 0 && now() - wantedSince >= nanos;
   }
 

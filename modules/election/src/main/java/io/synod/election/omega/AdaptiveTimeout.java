@@ -5,10 +5,10 @@ package io.synod.election.omega;
  * longer after each mistake, and shorter after a long time without one.
  */
 final class AdaptiveTimeout {
-  private final long least;
+  private final long min;
   private final long step;
-  private final long cap;
-  private final long calm;
+  private final long max;
+  private final long decay;
   private long nanos;
   private long healthyFor;
 
@@ -20,11 +20,11 @@ final class AdaptiveTimeout {
    *     not suspected by all others at once.
    */
   AdaptiveTimeout(OmegaTimeouts timeouts, double jitter) {
-    this.cap = timeouts.cap();
-    this.least = Math.min(cap, timeouts.timeout() + (long) (jitter * timeouts.timeout() / 10));
+    this.max = timeouts.max();
+    this.min = Math.min(max, timeouts.timeout() + (long) (jitter * timeouts.timeout() / 10));
     this.step = timeouts.timeout();
-    this.calm = timeouts.calm();
-    this.nanos = least;
+    this.decay = timeouts.decay();
+    this.nanos = min;
   }
 
   long nanos() {
@@ -36,7 +36,7 @@ final class AdaptiveTimeout {
    * others have elected another leader.
    */
   boolean isBeyond(long elapsed) {
-    return elapsed >= cap;
+    return elapsed >= max;
   }
 
   /**
@@ -45,17 +45,17 @@ final class AdaptiveTimeout {
    */
   void wasTooShort(long silence) {
     healthyFor = 0;
-    if (silence < cap) {
-      nanos = Math.min(cap, nanos + step);
+    if (silence < max) {
+      nanos = Math.min(max, nanos + step);
     }
   }
 
   /** The peer was trusted for this time. */
   void healthy(long elapsed) {
     healthyFor += elapsed;
-    if (healthyFor >= calm) {
+    if (healthyFor >= decay) {
       healthyFor = 0;
-      nanos = Math.max(least, nanos - step);
+      nanos = Math.max(min, nanos - step);
     }
   }
 }

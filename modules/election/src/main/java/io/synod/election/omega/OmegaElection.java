@@ -108,19 +108,19 @@ final class OmegaElection implements WeakLeaderElection {
     Peer inPlace = leader.map(peers::find).orElse(null);
     boolean wasMember = peers.has(self);
     answered.clear();
-    List<Peer> newcomers = peers.members(configuration);
+    List<Peer> addedPeers = peers.members(configuration);
     boolean stays = inPlace != null && peers.has(inPlace) && inPlace.mayLead();
-    boolean moved = !(wasMember && peers.has(self)) || peers.leadersAreNew(newcomers);
+    boolean moved = !(wasMember && peers.has(self)) || peers.leadersAreNew(addedPeers);
     if (started && !stays && moved) {
-      assumed = peers.firstToLead(newcomers);
+      assumed = peers.firstToLead(addedPeers);
       peers.promoted().forEach(promoted -> greet(promoted, assumed));
       inPlace = assumed;
     }
-    for (Peer newcomer : newcomers) {
-      greet(newcomer, inPlace);
+    for (Peer addedPeer : addedPeers) {
+      greet(addedPeer, inPlace);
     }
     for (Peer promoted : peers.promoted()) {
-      comeAfter(promoted, inPlace);
+      rankAfter(promoted, inPlace);
     }
     update(true);
   }
@@ -131,16 +131,16 @@ final class OmegaElection implements WeakLeaderElection {
    * the leader, so that they agree without a message. The previous leader continues until it hears
    * of another one.
    */
-  private void greet(Peer newcomer, Peer inPlace) {
-    comeAfter(newcomer, inPlace);
-    if (inPlace != null && inPlace.mayLead() && newcomer != self) {
-      newcomer.assumeFollows(inPlace.id());
-      newcomer.candidate(newcomer == assumed && newcomer == inPlace);
+  private void greet(Peer addedPeer, Peer inPlace) {
+    rankAfter(addedPeer, inPlace);
+    if (inPlace != null && inPlace.mayLead() && addedPeer != self) {
+      addedPeer.assumeFollows(inPlace.id());
+      addedPeer.candidate(addedPeer == assumed && addedPeer == inPlace);
     }
   }
 
   /** A process that may lead from now on must not replace the current leader. */
-  private static void comeAfter(Peer peer, Peer inPlace) {
+  private static void rankAfter(Peer peer, Peer inPlace) {
     if (inPlace != null && inPlace.mayLead() && peer.precedes(inPlace)) {
       peer.rankAfter(inPlace);
     }
@@ -150,7 +150,7 @@ final class OmegaElection implements WeakLeaderElection {
   public void onHeartbeat(NodeId from) {
     Peer peer = peers.find(from);
     if (peer != null) {
-      peer.signOfLife();
+      peer.onHeartbeat();
     }
   }
 
@@ -158,7 +158,7 @@ final class OmegaElection implements WeakLeaderElection {
   public void onMessage(NodeId from, ElectionMessage message) {
     Peer peer = peers.find(from);
     if (peer == null) {
-      answerStranger(from);
+      answerNonMember(from);
       return;
     } else if (peer == self) {
       return;
@@ -173,19 +173,19 @@ final class OmegaElection implements WeakLeaderElection {
   }
 
   /** Tells a node that is not, or no longer, a member who leads; at most once in each tick. */
-  private void answerStranger(NodeId from) {
+  private void answerNonMember(NodeId from) {
     if (started && peers.has(self) && !Long.valueOf(ticks).equals(answered.put(from, ticks))) {
       context.effects().sendNow(from, alive());
     }
   }
 
   private void onAlive(Peer peer, Alive alive) {
-    boolean stood = peer.candidate();
+    boolean wasCandidate = peer.candidate();
     if (peer.mayLead() && alive.trusted().equals(Optional.of(peer.id()))) {
       assumed = null;
     }
     peer.alive(alive.epochs().containsKey(peer.id()), alive.trusted().orElse(null));
-    if (options.keepsLeader() && !stood && peer.candidate()) {
+    if (options.keepsLeader() && !wasCandidate && peer.candidate()) {
       keepLeaderBefore(peer);
     }
   }
@@ -244,25 +244,25 @@ final class OmegaElection implements WeakLeaderElection {
     long now = context.clock().nanos();
     long elapsed = Math.max(0, now - lastTick);
     lastTick = now;
-    long charged = Math.min(elapsed, timeouts.heartbeat());
+    long counted = Math.min(elapsed, timeouts.heartbeat());
     for (Peer peer : peers.members()) {
-      if (peer != self && peer.tick(elapsed, charged)) {
+      if (peer != self && peer.tick(elapsed, counted)) {
         noteSilence(peer);
       }
     }
-    waited += charged;
-    weak = isLeader() && !peers.hearsQuorum() ? weak + charged : 0;
+    waited += counted;
+    weak = isLeader() && !peers.hearsQuorum() ? weak + counted : 0;
     if (options.keepsLeader()) {
-      raiseEpochIfUnconfirmed(charged);
+      raiseEpochIfUnconfirmed(counted);
     }
     ticks++;
     update(now - announcedNanos >= timeouts.heartbeat() - timeouts.tick() / 2);
     scheduleTick();
   }
 
-  private void raiseEpochIfUnconfirmed(long charged) {
+  private void raiseEpochIfUnconfirmed(long counted) {
     boolean unconfirmed = trusted == self && leader.isEmpty() && peers.hearsQuorum();
-    unconfirmedNanos = unconfirmed ? unconfirmedNanos + charged : 0;
+    unconfirmedNanos = unconfirmed ? unconfirmedNanos + counted : 0;
     if (unconfirmedNanos >= timeouts.unconfirmedLimit()) {
       unconfirmedNanos = 0;
       self.atLeastEpoch(self.epoch() + 1);
@@ -279,9 +279,9 @@ final class OmegaElection implements WeakLeaderElection {
     }
     settled = settled || waited >= timeouts.timeout()
         || peers.hearsMost() && peers.hearsQuorum();
-    boolean stands = eligible && self.mayLead() && settled && hearsEnough();
-    boolean standsAsBefore = stands == self.candidate();
-    self.candidate(stands);
+    boolean isCandidate = eligible && self.mayLead() && settled && hearsEnough();
+    boolean sameCandidacy = isCandidate == self.candidate();
+    self.candidate(isCandidate);
     Peer before = trusted;
     trusted = settled ? peers.lowestCandidate() : null;
     if (trusted == null && options.onlyConnected()) {
@@ -289,7 +289,7 @@ final class OmegaElection implements WeakLeaderElection {
     }
     // a node that is not a member hears too few others to report a leader
     self.report(trusted == null || !peers.has(self) ? null : trusted.id());
-    if (announce || trusted != before || !standsAsBefore) {
+    if (announce || trusted != before || !sameCandidacy) {
       toOthers(alive());
     }
     changeLeader(confirmed());
@@ -303,7 +303,7 @@ final class OmegaElection implements WeakLeaderElection {
    */
   private boolean hearsEnough() {
     return !options.onlyConnected() || peers.hearsQuorum()
-        || isLeader() && weak < timeouts.cap() && peers.canStayLeader();
+        || isLeader() && weak < timeouts.max() && peers.canStayLeader();
   }
 
   private boolean isLeader() {
@@ -328,8 +328,8 @@ final class OmegaElection implements WeakLeaderElection {
 
   private void changeLeader(Peer peer) {
     Optional<NodeId> next = Optional.ofNullable(peer).map(Peer::id);
-    boolean goesOn = assumed != null && isLeader();
-    if (next.equals(leader) || goesOn) {
+    boolean staysLeader = assumed != null && isLeader();
+    if (next.equals(leader) || staysLeader) {
       return;
     }
     context.log().info(next.map(id -> "the leader is " + id).orElse("no leader is known"));

@@ -62,12 +62,13 @@ public final class OmegaPlugin implements Plugins.Election {
           + " wrong");
 
   /** The longest timeout. */
-  public static final Setting<Duration> CAP = Setting.duration("synod.election.timeout-max",
+  public static final Setting<Duration> TIMEOUT_MAX = Setting.duration("synod.election.timeout-max",
       Duration.ofSeconds(2), Duration.ofMillis(3), Duration.ofMinutes(10),
       "upper limit for time-outs that grow");
 
   /** The time without a mistake after which a timeout becomes shorter. */
-  public static final Setting<Duration> CALM = Setting.duration("synod.election.timeout-decay",
+  public static final Setting<Duration> TIMEOUT_DECAY = Setting.duration(
+      "synod.election.timeout-decay",
       Duration.ofMinutes(1), Duration.ofMillis(100), Duration.ofDays(1),
       "time without a suspicion after which a time-out that has grown shrinks by one step");
 
@@ -89,7 +90,7 @@ public final class OmegaPlugin implements Plugins.Election {
 
   @Override
   public List<Setting<?>> settings() {
-    return List.of(HEARTBEAT, TIMEOUT, CAP, CALM, CONFIRM);
+    return List.of(HEARTBEAT, TIMEOUT, TIMEOUT_MAX, TIMEOUT_DECAY, CONFIRM);
   }
 
   @Override
@@ -100,8 +101,8 @@ public final class OmegaPlugin implements Plugins.Election {
   /** The errors in these settings for timeouts with a maximum. */
   static List<String> boundedContradictions(Settings settings) {
     List<String> found = new ArrayList<>(OmegaTimeouts.contradictions(settings, TIMEOUT));
-    if (settings.get(CAP).compareTo(settings.get(TIMEOUT)) < 0) {
-      found.add(OmegaTimeouts.text(settings, CAP) + " is less than "
+    if (settings.get(TIMEOUT_MAX).compareTo(settings.get(TIMEOUT)) < 0) {
+      found.add(OmegaTimeouts.text(settings, TIMEOUT_MAX) + " is less than "
           + OmegaTimeouts.text(settings, TIMEOUT));
     }
     return List.copyOf(found);

@@ -8,10 +8,10 @@ import java.util.List;
 /**
  * The times of an election in nanoseconds, and its options.
  *
- * @param cap the longest timeout
- * @param calm time without a mistake after which a timeout becomes one step shorter
+ * @param max the longest timeout
+ * @param decay time without a mistake after which a timeout becomes one step shorter
  */
-record OmegaTimeouts(long heartbeat, long timeout, long cap, long calm, OmegaOptions options) {
+record OmegaTimeouts(long heartbeat, long timeout, long max, long decay, OmegaOptions options) {
   static final String MAJORITY = "majority";
   static final String SELF = "self";
 
@@ -20,13 +20,14 @@ record OmegaTimeouts(long heartbeat, long timeout, long cap, long calm, OmegaOpt
    */
   static final int TICKS_PER_HEARTBEAT = 4;
 
-  private static final int BEATS_PER_TIMEOUT = 3;
+  private static final int HEARTBEATS_PER_TIMEOUT = 3;
 
   /** Timeouts that become longer up to a maximum, and shorter again. */
   static OmegaTimeouts bounded(Settings settings, OmegaOptions options) {
     return new OmegaTimeouts(
         settings.nanos(OmegaPlugin.HEARTBEAT), settings.nanos(OmegaPlugin.TIMEOUT),
-        settings.nanos(OmegaPlugin.CAP), settings.nanos(OmegaPlugin.CALM), options);
+        settings.nanos(OmegaPlugin.TIMEOUT_MAX), settings.nanos(OmegaPlugin.TIMEOUT_DECAY),
+        options);
   }
 
   /**
@@ -49,9 +50,9 @@ record OmegaTimeouts(long heartbeat, long timeout, long cap, long calm, OmegaOpt
   /** Errors in these settings: heartbeats would be too rare for that timeout. */
   static List<String> contradictions(Settings settings, Setting<Duration> timeout) {
     Duration heartbeat = settings.get(OmegaPlugin.HEARTBEAT);
-    Duration least = heartbeat.multipliedBy(BEATS_PER_TIMEOUT);
+    Duration least = heartbeat.multipliedBy(HEARTBEATS_PER_TIMEOUT);
     return settings.get(timeout).compareTo(least) >= 0 ? List.of() : List.of(
-        text(settings, timeout) + " is less than " + BEATS_PER_TIMEOUT + " times "
+        text(settings, timeout) + " is less than " + HEARTBEATS_PER_TIMEOUT + " times "
             + text(settings, OmegaPlugin.HEARTBEAT)
             + ": one lost message would depose a healthy leader");
   }

@@ -68,7 +68,7 @@ final class Peer {
     atLeastEpoch(id.compareTo(other.id) < 0 ? other.epoch + 1 : other.epoch);
   }
 
-  void signOfLife() {
+  void onHeartbeat() {
     heard = true;
   }
 
@@ -138,12 +138,12 @@ final class Peer {
   /**
    * Some time has passed.
    *
-   * @param charged the part of {@code elapsed} that counts as silence of the peer; while this
+   * @param counted the part of {@code elapsed} that counts as silence of the peer; while this
    *     process was suspended, messages of the peer may have arrived that are not handled yet
    * @return whether the peer is suspected from now on
    */
-  boolean tick(long elapsed, long charged) {
-    ageReport(timeout.isBeyond(elapsed) ? elapsed : charged);
+  boolean tick(long elapsed, long counted) {
+    ageReport(timeout.isBeyond(elapsed) ? elapsed : counted);
     if (heard) {
       heard = false;
       trust();
@@ -151,7 +151,7 @@ final class Peer {
       timeout.healthy(elapsed);
       return false;
     }
-    silence = Math.min(Long.MAX_VALUE / 2, silence + charged);
+    silence = Math.min(Long.MAX_VALUE / 2, silence + counted);
     if (!trusted || silence < timeout.nanos()) {
       return false;
     }

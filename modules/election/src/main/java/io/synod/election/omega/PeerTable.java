@@ -44,7 +44,7 @@ final class PeerTable {
    * members.
    */
   List<Peer> members(Configuration configuration) {
-    List<Peer> newcomers = new ArrayList<>();
+    List<Peer> addedPeers = new ArrayList<>();
     List<Peer> couldNotLead = Arrays.stream(members).filter(peer -> !peer.mayLead()).toList();
     Peer[] next = new Peer[configuration.members().size()];
     self.role(Role.LEARNER);
@@ -54,7 +54,7 @@ final class PeerTable {
       next[i] = known == null ? newPeer.apply(member.id()) : known;
       next[i].role(member.role());
       if (find(member.id()) == null) {
-        newcomers.add(next[i]);
+        addedPeers.add(next[i]);
       }
     }
     promoted.clear();
@@ -66,7 +66,7 @@ final class PeerTable {
     members = next;
     support = supports.apply(configuration);
     electing.clear();
-    return newcomers;
+    return addedPeers;
   }
 
   /** Members that may lead now, but could not under the previous configuration. */
@@ -95,19 +95,19 @@ final class PeerTable {
   /**
    * Whether no member that may lead now could lead before, so that no known leader can have stayed.
    */
-  boolean leadersAreNew(List<Peer> newcomers) {
+  boolean leadersAreNew(List<Peer> addedPeers) {
     return Arrays.stream(members).filter(Peer::mayLead)
-        .allMatch(peer -> promoted.contains(peer) || newcomers.contains(peer));
+        .allMatch(peer -> promoted.contains(peer) || addedPeers.contains(peer));
   }
 
   /**
    * The first member that may lead, or null: by (epoch, id), or by id alone if there are new
    * members, because not all processes know their epochs.
    */
-  Peer firstToLead(List<Peer> newcomers) {
+  Peer firstToLead(List<Peer> addedPeers) {
     Peer first = null;
     for (Peer peer : members) {
-      boolean before = first == null || newcomers.isEmpty() && peer.precedes(first);
+      boolean before = first == null || addedPeers.isEmpty() && peer.precedes(first);
       first = peer.mayLead() && before ? peer : first;
     }
     return first;
@@ -168,8 +168,8 @@ final class PeerTable {
   Peer lowestCandidate() {
     Peer lowest = null;
     for (Peer peer : members) {
-      boolean stands = peer.candidate() && peer.mayLead();
-      if (stands && (lowest == null || peer.precedes(lowest))) {
+      boolean isCandidate = peer.candidate() && peer.mayLead();
+      if (isCandidate && (lowest == null || peer.precedes(lowest))) {
         lowest = peer;
       }
     }

@@ -32,7 +32,8 @@ public final class QuorumConnectedPlugin implements Plugins.Election {
 
   @Override
   public List<Setting<?>> settings() {
-    return List.of(OmegaPlugin.HEARTBEAT, OmegaPlugin.TIMEOUT, OmegaPlugin.CAP, OmegaPlugin.CALM);
+    return List.of(OmegaPlugin.HEARTBEAT, OmegaPlugin.TIMEOUT, OmegaPlugin.TIMEOUT_MAX,
+        OmegaPlugin.TIMEOUT_DECAY);
   }
 
   @Override

@@ -31,7 +31,7 @@ class OmegaPluginTest {
 
   @Test
   void refusesAMaximumBelowTheTimeout() {
-    Settings settings = Settings.DEFAULTS.with(OmegaPlugin.CAP, Duration.ofMillis(299));
+    Settings settings = Settings.DEFAULTS.with(OmegaPlugin.TIMEOUT_MAX, Duration.ofMillis(299));
     assertThat(new OmegaPlugin().validate(settings)).singleElement().asString()
         .contains("synod.election.timeout-max = 299ms", "synod.election.timeout = 300ms");
   }

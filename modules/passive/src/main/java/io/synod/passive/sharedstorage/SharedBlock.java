@@ -33,7 +33,7 @@ import java.util.TreeSet;
  */
 public final class SharedBlock {
   private final ProcessBlock block = new ProcessBlock();
-  private final Map<NodeId, Incarnation> met = new TreeMap<>();
+  private final Map<NodeId, Incarnation> seenStores = new TreeMap<>();
   private final Set<Era> configurations = new TreeSet<>();
   private Optional<Phase1c> phase1c = Optional.empty();
 
@@ -51,13 +51,13 @@ public final class SharedBlock {
       phase1c = higher(phase1c, Optional.of(withoutWindow(stored.phase1c())));
       configurations.add(stored.phase1c().era());
     } else if (record instanceof PeerStoreSeen first) {
-      met.putIfAbsent(first.node(), first.incarnation());
+      seenStores.putIfAbsent(first.node(), first.incarnation());
     } else if (record instanceof Activated active) {
       configurations.add(active.era());
     } else if (record instanceof Checkpoint checkpoint) {
       configurations.addAll(checkpoint.eras().configurations().keySet());
       phase1c = higher(phase1c, checkpoint.phase1c());
-      checkpoint.met().forEach(met::putIfAbsent);
+      checkpoint.seenStores().forEach(seenStores::putIfAbsent);
     }
   }
 
@@ -96,7 +96,7 @@ public final class SharedBlock {
       return activated.era().compareTo(now.active()) <= 0
           && configurations.contains(activated.era());
     }
-    return record instanceof PeerStoreSeen first && met.containsKey(first.node());
+    return record instanceof PeerStoreSeen first && seenStores.containsKey(first.node());
   }
 
   /** Because of a higher promise, or because the 1c belongs to an era that was left. */
@@ -118,8 +118,8 @@ public final class SharedBlock {
     List<Vote> others = all.votes().stream()
         .filter(vote -> !vote.ballot().proposer().equals(process)).toList();
     InstanceId firstVote = InstanceId.max(all.firstVote(), own.firstVote());
-    Map<NodeId, Incarnation> first = new TreeMap<>(own.met());
-    first.putAll(all.met());
+    Map<NodeId, Incarnation> first = new TreeMap<>(own.seenStores());
+    first.putAll(all.seenStores());
     Map<Era, Configuration> configurations = new TreeMap<>(all.eras().configurations());
     configurations.putAll(own.eras().configurations());
     Era active = Era.max(all.eras().active(), own.eras().active());
@@ -153,16 +153,16 @@ public final class SharedBlock {
   public Checkpoint checkpoint() {
     MergedBlocks all = block.view(Optional.of(InstanceId.FIRST));
     return new Checkpoint(
-        0, false, met, all.promised(), phase1c, all.firstVote(), all.decidedBelow(), all.adopted(),
-        new KnownConfigurations(all.active(), Era.ZERO, all.configurations()), Ballot.BOTTOM,
-        all.firstVote().plus(-1), all.votes());
+        0, false, seenStores, all.promised(), phase1c, all.firstVote(), all.decidedBelow(),
+        all.adopted(), new KnownConfigurations(all.active(), Era.ZERO, all.configurations()),
+        Ballot.BOTTOM, all.firstVote().plus(-1), all.votes());
   }
 
   /** The whole content, for a process that starts. */
   public List<DurableRecord> own() {
     List<DurableRecord> own = new ArrayList<>();
     own.add(checkpoint());
-    met.forEach((process, store) -> own.add(new PeerStoreSeen(process, store)));
+    seenStores.forEach((process, store) -> own.add(new PeerStoreSeen(process, store)));
     return own;
   }
 }

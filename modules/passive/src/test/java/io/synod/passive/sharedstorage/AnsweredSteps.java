@@ -29,7 +29,7 @@ final class AnsweredSteps {
   }
 
   /** The first promise that knows nothing of a vote in a lower ballot, or is gone at the end. */
-  String flaw(MergedBlocks end) {
+  String validationError(MergedBlocks end) {
     for (int i = 0; i < ballots.size(); i++) {
       if (end.promised().before(ballots.get(i))) {
         return "the promise of " + ballots.get(i) + " is lost";

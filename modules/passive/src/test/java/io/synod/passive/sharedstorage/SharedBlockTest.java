@@ -91,7 +91,7 @@ class SharedBlockTest {
     assertThat(votes()).containsExactly(
         new Vote(InstanceId.of(2), HIGH, value(3)),
         new Vote(InstanceId.of(3), ballot(7, N1), value(4)));
-    assertThat(area.checkpoint().met()).containsEntry(N1, STORE).containsEntry(N2, STORE);
+    assertThat(area.checkpoint().seenStores()).containsEntry(N1, STORE).containsEntry(N2, STORE);
   }
 
   @Test

@@ -32,7 +32,7 @@ class SharedStorageAcceptorTest {
   }
 
   /** The violation after a run; empty if there is none. */
-  private static String flaw(long seed, LockTimings times, boolean progresses) {
+  private static String validationError(long seed, LockTimings times, boolean progresses) {
     Random random = new Random(seed);
     PlainMemory memory = new PlainMemory(random, WRITE);
     AnsweredSteps answered = new AnsweredSteps();
@@ -45,24 +45,25 @@ class SharedStorageAcceptorTest {
     if (progresses) {
       assertThat(answered.size()).as("steps of seed " + seed).isGreaterThan(10);
     }
-    return answered.flaw(SharedBlock.of(memory.area).view(Optional.of(InstanceId.FIRST)));
+    return answered.validationError(
+        SharedBlock.of(memory.area).view(Optional.of(InstanceId.FIRST)));
   }
 
-  private static Optional<String> flaw(UnaryOperator<LockTimings> change) {
+  private static Optional<String> validationError(UnaryOperator<LockTimings> change) {
     LockTimings times = change.apply(TIMES);
-    return LongStream.range(0, SEEDS).mapToObj(seed -> flaw(seed, times, false))
-        .filter(flaw -> !flaw.isEmpty()).findFirst();
+    return LongStream.range(0, SEEDS).mapToObj(seed -> validationError(seed, times, false))
+        .filter(error -> !error.isEmpty()).findFirst();
   }
 
   @Test
   void answersStayValidDespitePausesAndClockDrift() {
     for (long seed = 0; seed < SEEDS; seed++) {
-      assertThat(flaw(seed, TIMES, true)).as("seed " + seed).isEmpty();
+      assertThat(validationError(seed, TIMES, true)).as("seed " + seed).isEmpty();
     }
   }
 
   @Test
   void aClaimMustBeReadAgainAfterADelay() {
-    assertThat(flaw(SharedStorageAcceptorTest::unsettled)).isPresent();
+    assertThat(validationError(SharedStorageAcceptorTest::unsettled)).isPresent();
   }
 }

@@ -136,10 +136,10 @@ final class BlockReader {
     return scanned(area, header, Integer.MAX_VALUE);
   }
 
-  private Optional<Contents> scanned(NodeId area, BlockHeader header, long most)
+  private Optional<Contents> scanned(NodeId area, BlockHeader header, long max)
       throws StorageException {
     Optional<byte[]> log = bytes(area, header.generation())
-        .map(all -> all.length <= most ? all : Arrays.copyOf(all, (int) most));
+        .map(all -> all.length <= max ? all : Arrays.copyOf(all, (int) max));
     try {
       return log.isEmpty() ? Optional.empty()
           : Optional.of(LogFormat.read(log.get(), codec, salt(area, header.generation())));

@@ -16,7 +16,7 @@ record DiskAddress(Optional<PeerAddress> server, String path) {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9._-]{0,63}");
 
   /** An error message if the address is not valid. */
-  static Optional<String> flaw(URI address) {
+  static Optional<String> validationError(URI address) {
     try {
       of(address);
       return Optional.empty();

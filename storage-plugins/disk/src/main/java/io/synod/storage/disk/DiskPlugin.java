@@ -44,8 +44,8 @@ public final class DiskPlugin implements Plugins.Passive {
   }
 
   @Override
-  public Optional<String> flaw(URI address) {
-    return DiskAddress.flaw(address);
+  public Optional<String> validationError(URI address) {
+    return DiskAddress.validationError(address);
   }
 
   @Override

@@ -120,8 +120,8 @@ final class DiskProtocol {
   static List<BlockWrite> blocks(DataInputStream in) throws IOException {
     List<BlockWrite> blocks = new ArrayList<>();
     for (int left = in.readInt(); left > 0; left--) {
-      long generation = natural(in);
-      long at = natural(in);
+      long generation = readNonNegative(in);
+      long at = readNonNegative(in);
       boolean force = in.readBoolean();
       ByteBuffer bytes = bytes(in);
       if (generation == DiskBlocks.HEADER && at > DiskBlocks.HEADER_BYTES - bytes.remaining()) {
@@ -169,7 +169,7 @@ final class DiskProtocol {
     return ByteBuffer.wrap(in.readNBytes(length));
   }
 
-  static long natural(DataInputStream in) throws IOException {
+  static long readNonNegative(DataInputStream in) throws IOException {
     long number = in.readLong();
     if (number < 0) {
       throw new StreamCorruptedException("a negative number, " + number);

@@ -115,7 +115,7 @@ final class RemoteBlocks implements DiskBlocks {
       failed = true;
       throw e;
     } catch (IOException e) {
-      throw nonsense(e);
+      throw malformedReply(e);
     }
   }
 
@@ -147,7 +147,7 @@ final class RemoteBlocks implements DiskBlocks {
     }
   }
 
-  private StorageException nonsense(Exception cause) {
+  private StorageException malformedReply(Exception cause) {
     failed = true;
     return new StorageException(
         "the disk server of " + place + " sent an invalid answer: " + cause.getMessage(), cause);
@@ -174,7 +174,7 @@ final class RemoteBlocks implements DiskBlocks {
     } catch (StorageException e) {
       throw e;
     } catch (IOException e) {
-      throw nonsense(e);
+      throw malformedReply(e);
     }
   }
 
@@ -208,7 +208,7 @@ final class RemoteBlocks implements DiskBlocks {
     } catch (StorageException e) {
       throw e;
     } catch (IOException | IllegalArgumentException e) {
-      throw nonsense(e);
+      throw malformedReply(e);
     }
   }
 
@@ -245,7 +245,7 @@ final class RemoteBlocks implements DiskBlocks {
       ByteBuffer bytes = DiskProtocol.bytes(in);
       return found ? Optional.of(bytes) : Optional.empty();
     } catch (IOException e) {
-      throw nonsense(e);
+      throw malformedReply(e);
     }
   }
 

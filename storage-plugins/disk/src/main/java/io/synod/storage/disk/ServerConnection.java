@@ -144,13 +144,14 @@ final class ServerConnection extends SimpleChannelInboundHandler<ByteBuf> {
       }
       case DiskProtocol.LOG -> {
         Optional<ByteBuffer> log =
-            blocks.log(NodeId.of(in.readUTF()), DiskProtocol.natural(in), DiskProtocol.natural(in));
+            blocks.log(NodeId.of(in.readUTF()), DiskProtocol.readNonNegative(in),
+                DiskProtocol.readNonNegative(in));
         return out -> {
           out.writeBoolean(log.isPresent());
           DiskProtocol.write(out, log.orElse(ByteBuffer.allocate(0)));
         };
       }
-      case DiskProtocol.KEEP_ONLY -> blocks.keepOnly(DiskProtocol.natural(in));
+      case DiskProtocol.KEEP_ONLY -> blocks.keepOnly(DiskProtocol.readNonNegative(in));
       case DiskProtocol.CLOSE -> blocks.close();
       default -> throw new IOException("unknown kind of request: " + asked);
     }

@@ -28,7 +28,7 @@ record SharedStorageAddress(String path, Duration write, Duration lease) {
    * An error message if the address is not valid, given that clocks may drift by {@code drift}
    * percent.
    */
-  static Optional<String> flaw(URI address, int drift) {
+  static Optional<String> validationError(URI address, int drift) {
     try {
       of(address).times(drift);
       return Optional.empty();

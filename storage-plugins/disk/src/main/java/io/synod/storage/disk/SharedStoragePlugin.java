@@ -38,8 +38,8 @@ public final class SharedStoragePlugin implements Plugins.Passive {
   }
 
   @Override
-  public Optional<String> flaw(URI address) {
-    return SharedStorageAddress.flaw(address, Settings.DEFAULTS.get(ClockDrift.BOUND));
+  public Optional<String> validationError(URI address) {
+    return SharedStorageAddress.validationError(address, Settings.DEFAULTS.get(ClockDrift.BOUND));
   }
 
   @Override

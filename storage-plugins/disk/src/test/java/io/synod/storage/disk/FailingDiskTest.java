@@ -49,11 +49,11 @@ class FailingDiskTest extends PassiveFixture {
   }
 
   /** Over the disk that fails. */
-  private PassiveAcceptorStore open(Duration patience) throws StorageException {
+  private PassiveAcceptorStore open(Duration timeout) throws StorageException {
     Plugins.PassiveClient use = new Plugins.PassiveClient(
         "contract", N1, NodeId.of("d1"), LossyFiles.INCARNATION);
     MessageCodec codec = new KryoCodec();
-    DiskBlocks blocks = TimeoutDiskBlocks.open(directory.toString(), patience,
+    DiskBlocks blocks = TimeoutDiskBlocks.open(directory.toString(), timeout,
         () -> DirectoryBlocks.open(disk, directory, use));
     return DiskStore.open(blocks, use, codec);
   }
@@ -177,12 +177,12 @@ class FailingDiskTest extends PassiveFixture {
 
   @Test
   void invalidAddressesAreRefused() {
-    assertThat(plugin().flaw(URI.create("disk:///mnt/a"))).isEmpty();
-    assertThat(plugin().flaw(URI.create("disk://host:7400/d1"))).isEmpty();
+    assertThat(plugin().validationError(URI.create("disk:///mnt/a"))).isEmpty();
+    assertThat(plugin().validationError(URI.create("disk://host:7400/d1"))).isEmpty();
     for (String wrong : new String[] {
         "disk:relative", "disk:///", "disk://host/d1", "disk://host:7400", "disk://host:7400/a/b",
         "disk://host:7400/..", "disk:///mnt/a?x=1", "disk://me@host:7400/d1"}) {
-      assertThat(plugin().flaw(URI.create(wrong))).as(wrong).isPresent();
+      assertThat(plugin().validationError(URI.create(wrong))).as(wrong).isPresent();
     }
   }
 }

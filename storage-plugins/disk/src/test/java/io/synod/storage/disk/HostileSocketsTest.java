@@ -37,7 +37,7 @@ class HostileSocketsTest extends PassiveFixture {
   private static final NodeId N1 = NodeId.of("n1");
   private static final Plugins.PassiveClient USE =
       new Plugins.PassiveClient("contract", N1, NodeId.of("d1"), LossyFiles.INCARNATION);
-  private static final int PATIENCE_MILLIS = (int) TimeUnit.SECONDS.toMillis(60);
+  private static final int TIMEOUT_MILLIS = (int) TimeUnit.SECONDS.toMillis(60);
 
   @TempDir
   Path directory;
@@ -71,7 +71,7 @@ class HostileSocketsTest extends PassiveFixture {
 
   private Socket connect() throws IOException {
     Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port());
-    socket.setSoTimeout(PATIENCE_MILLIS);
+    socket.setSoTimeout(TIMEOUT_MILLIS);
     return socket;
   }
 

@@ -162,15 +162,17 @@ class LeasedFaultsTest extends PassiveFixture {
 
   @Test
   void invalidAddressesAreRefused() {
-    assertThat(plugin().flaw(URI.create("leased:///mnt/a"))).isEmpty();
-    assertThat(plugin().flaw(URI.create("leased:///mnt/a?write=1s&lease=10s"))).isEmpty();
+    assertThat(plugin().validationError(URI.create("leased:///mnt/a"))).isEmpty();
+    assertThat(plugin().validationError(URI.create("leased:///mnt/a?write=1s&lease=10s")))
+        .isEmpty();
     for (String wrong : new String[] {
         "leased:relative", "leased:///", "leased://host/d1", "leased://host:7400/d1",
         "leased:///mnt/a?x=1", "leased:///mnt/a?write=1", "leased:///mnt/a?write=1ms",
         "leased:///mnt/a?lease=700s"}) {
-      assertThat(plugin().flaw(URI.create(wrong))).as(wrong).isPresent();
+      assertThat(plugin().validationError(URI.create(wrong))).as(wrong).isPresent();
     }
-    assertThat(plugin().flaw(URI.create("leased:///mnt/a?write=500ms&lease=2s")).orElseThrow())
+    assertThat(
+        plugin().validationError(URI.create("leased:///mnt/a?write=500ms&lease=2s")).orElseThrow())
         .contains("lease=2000ms").contains("write=500ms").contains("longer than");
   }
 }

@@ -36,7 +36,7 @@ public final class EtcdPlugin extends ConditionalStorePlugin {
   }
 
   @Override
-  public Optional<String> flaw(URI address) {
+  public Optional<String> validationError(URI address) {
     return address.toString().matches("etcd://[A-Za-z0-9_.-]+(/[A-Za-z0-9_.-]+)*")
         ? Optional.empty()
         : Optional.of("expected etcd://name; " + ENDPOINTS.key() + " says where etcd is");

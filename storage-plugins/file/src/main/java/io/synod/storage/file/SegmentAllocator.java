@@ -138,11 +138,11 @@ final class SegmentAllocator implements AutoCloseable {
   }
 
   private void release(Path path) {
-    boolean roomy = files.directory().toFile().getUsableSpace() > ROOM * bytes;
-    if (!roomy) {
+    boolean hasSpace = files.directory().toFile().getUsableSpace() > ROOM * bytes;
+    if (!hasSpace) {
       deleteSpare();
     }
-    if (!roomy || spare.size() == MAX_SPARE) {
+    if (!hasSpace || spare.size() == MAX_SPARE) {
       delete(path);
       return;
     }

@@ -135,14 +135,14 @@ class FileErrorMessagesTest {
           assertThat(found).as("torn at %s", cut).hasSize(2);
         }
         if (cut % 16 == 4) {
-          goesOn(found);
+          shouldWait(found);
         }
         Stores.restore(directory, saved);
       }
     }
   }
 
-  private void goesOn(List<String> found) throws IOException {
+  private void shouldWait(List<String> found) throws IOException {
     try (Storage storage = Stores.open(new UnforcedDisk(), directory)) {
       assertThat(Stores.replay(storage.journal())).isEqualTo(found);
       storage.journal().append(Stores.bytes("after"));

@@ -122,9 +122,9 @@ final class AcceptorRows {
         : acceptorSummary.merged().configurations().entrySet()) {
       configure(known.getKey(), known.getValue());
     }
-    for (Map.Entry<NodeId, Incarnation> met : acceptorSummary.met().entrySet()) {
-      meet(connection, met.getKey().name());
-      update(MET, met.getValue().number(), met.getKey().name());
+    for (Map.Entry<NodeId, Incarnation> seen : acceptorSummary.seenStores().entrySet()) {
+      meet(connection, seen.getKey().name());
+      update(MET, seen.getValue().number(), seen.getKey().name());
     }
     if (InstanceId.FIRST.before(acceptorSummary.merged().firstVote())) {
       update("DELETE FROM synod_vote WHERE instance < ?",
@@ -227,16 +227,16 @@ final class AcceptorRows {
   }
 
   /** The first store that was recorded for each process. */
-  Map<NodeId, Incarnation> met() throws SQLException {
-    Map<NodeId, Incarnation> met = new TreeMap<>();
+  Map<NodeId, Incarnation> seenStores() throws SQLException {
+    Map<NodeId, Incarnation> seenStores = new TreeMap<>();
     try (PreparedStatement select = prepared(connection, "SELECT process, met FROM synod_process"
             + " WHERE met IS NOT NULL ORDER BY process");
         ResultSet found = select.executeQuery()) {
       while (found.next()) {
-        met.put(NodeId.of(found.getString(1)), new Incarnation(found.getLong(2)));
+        seenStores.put(NodeId.of(found.getString(1)), new Incarnation(found.getLong(2)));
       }
     }
-    return met;
+    return seenStores;
   }
 
   private byte[] encode(DurableRecord record) {

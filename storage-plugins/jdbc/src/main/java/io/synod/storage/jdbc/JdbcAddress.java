@@ -40,7 +40,7 @@ record JdbcAddress(String url, Dialect dialect, String server) {
   private static final String H2_PORT = "9092";
 
   /** An error message if the address is not valid. */
-  static Optional<String> flaw(URI address) {
+  static Optional<String> validationError(URI address) {
     try {
       JdbcAddress read = of(address);
       return read.hasDriver() ? Optional.empty()

@@ -46,8 +46,8 @@ public final class JdbcPlugin implements Plugins.Passive {
   }
 
   @Override
-  public Optional<String> flaw(URI address) {
-    return JdbcAddress.flaw(address);
+  public Optional<String> validationError(URI address) {
+    return JdbcAddress.validationError(address);
   }
 
   @Override

@@ -71,7 +71,7 @@ final class JdbcStore implements PassiveAcceptorStore {
       AcceptorRows.lock(connection);
       AcceptorRows rows = rows(connection);
       MergedBlocks all = rows.with(row(rows), InstanceId.FIRST);
-      return new AcceptorSummary(all, rows.phase1c(), rows.met(), false, false).records();
+      return new AcceptorSummary(all, rows.phase1c(), rows.seenStores(), false, false).records();
     });
   }
 

@@ -14,7 +14,7 @@ class JdbcAddressTest {
       "jdbc:h2:/data/d1", "jdbc:h2:./d1;AUTO_SERVER=TRUE", "jdbc:h2:tcp://host/d1",
       "jdbc:postgresql://host/d1", "jdbc:postgresql://host:5432/d1?currentSchema=s&ssl=true"})
   void validAddresses(String url) {
-    assertThat(JdbcAddress.flaw(URI.create(url))).isEmpty();
+    assertThat(JdbcAddress.validationError(URI.create(url))).isEmpty();
   }
 
   @ParameterizedTest
@@ -39,8 +39,8 @@ class JdbcAddressTest {
       "jdbc:postgresql://host/d1?USER=x, USER",
       "jdbc:postgresql://host/d1?%73ocketFactory=x, %73ocketFactory"})
   void invalidAddresses(String url, String why) {
-    assertThat(JdbcAddress.flaw(URI.create(url))).hasValueSatisfying(
-        flaw -> assertThat(flaw).contains(why));
+    assertThat(JdbcAddress.validationError(URI.create(url))).hasValueSatisfying(
+        error -> assertThat(error).contains(why));
   }
 
   @ParameterizedTest

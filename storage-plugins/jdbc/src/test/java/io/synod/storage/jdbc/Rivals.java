@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Proposers that compete with rising ballots at one acceptor. */
 final class Rivals {
   private static final int VOTES_IN_A_BALLOT = 4;
-  private static final long PATIENCE_SECONDS = 120;
+  private static final long TIMEOUT_SECONDS = 120;
 
   private final int rounds;
   private final AtomicLong numbers = new AtomicLong();
@@ -48,7 +48,7 @@ final class Rivals {
       for (Proposer proposer : proposers) {
         all.add(() -> propose(proposer));
       }
-      for (Future<Void> each : threads.invokeAll(all, PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+      for (Future<Void> each : threads.invokeAll(all, TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         each.get();
       }
     } finally {

@@ -40,7 +40,7 @@ public final class KubernetesPlugin extends ConditionalStorePlugin {
   }
 
   @Override
-  public Optional<String> flaw(URI address) {
+  public Optional<String> validationError(URI address) {
     String name = "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?";
     return address.toString().matches("kubernetes://" + name + "/" + name) ? Optional.empty()
         : Optional.of("expected kubernetes://namespace/name, both of up to 63 small letters,"

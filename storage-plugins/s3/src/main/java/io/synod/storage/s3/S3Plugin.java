@@ -50,7 +50,7 @@ public final class S3Plugin extends ConditionalStorePlugin {
   }
 
   @Override
-  public Optional<String> flaw(URI address) {
+  public Optional<String> validationError(URI address) {
     return ADDRESS.matcher(address.toString()).matches() ? Optional.empty()
         : Optional.of("expected s3://bucket/name, without credentials: these come from the"
             + " environment, the AWS profile or the role of the machine");

@@ -71,7 +71,7 @@ class S3AcceptorTest extends PassiveAcceptorStoreContract {
   @ValueSource(strings = {"s3://bucket", "s3://key:secret@bucket/a", "s3://bucket/a?secret=b",
       "s3://Bucket/a", "s3:///a"})
   void anAddressWithoutANameOrWithCredentialsIsRefused(String address) {
-    assertThat(plugin().flaw(URI.create(address)))
-        .hasValueSatisfying(flaw -> assertThat(flaw).contains("expected s3://bucket/name"));
+    assertThat(plugin().validationError(URI.create(address)))
+        .hasValueSatisfying(error -> assertThat(error).contains("expected s3://bucket/name"));
   }
 }

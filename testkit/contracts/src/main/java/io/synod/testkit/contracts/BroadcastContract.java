@@ -163,7 +163,7 @@ public abstract class BroadcastContract {
       three(world).forEach(node -> node.lead(node == leader));
       world.pass(SETTLED_MS);
       assertThat(leader.broadcast().leadingSince()).as("it has proposed nothing").isEmpty();
-      leader.turn(leader.broadcast()::tellTime);
+      leader.turn(leader.broadcast()::proposeLogTime);
       world.pass(1_000);
       InstanceId since = leader.broadcast().leadingSince().orElseThrow();
       assertThat(since).isGreaterThan(last);

@@ -74,7 +74,7 @@ public abstract class ClientTransportContract {
 
     /** Waits for the next message; fails if none comes. */
     public ClientMessage next() throws InterruptedException {
-      ClientMessage next = heard.poll(TransportNode.PATIENCE_SECONDS, TimeUnit.SECONDS);
+      ClientMessage next = heard.poll(TransportNode.TIMEOUT_SECONDS, TimeUnit.SECONDS);
       assertThat(next).as("an answer").isNotNull();
       return next;
     }
@@ -105,7 +105,7 @@ public abstract class ClientTransportContract {
   /** Connects; fails if that takes longer than the time limit of the tests. */
   protected final ClientLink connect(Listener listener) throws Exception {
     return client.connect(node.address(), listener).toCompletableFuture()
-        .get(TransportNode.PATIENCE_SECONDS, TimeUnit.SECONDS);
+        .get(TransportNode.TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   @Test
@@ -188,7 +188,7 @@ public abstract class ClientTransportContract {
   void bothSidesRefuseAnotherCluster() throws Exception {
     try (ClientTransport stranger = plugin().client("other", KryoCodec::new, settings())) {
       assertThatThrownBy(() -> stranger.connect(node.address(), new Listener())
-          .toCompletableFuture().get(TransportNode.PATIENCE_SECONDS, TimeUnit.SECONDS))
+          .toCompletableFuture().get(TransportNode.TIMEOUT_SECONDS, TimeUnit.SECONDS))
           .isInstanceOf(ExecutionException.class).cause()
           .isInstanceOf(TransportException.class).hasMessageContaining(node.address().toString())
           .hasMessageContaining("'c'").hasMessageContaining("'other'");

@@ -50,7 +50,7 @@ public abstract class PassiveAcceptorStoreContract extends PassiveFixture {
     assertThat(plugin().slot()).isEqualTo(Slot.PASSIVE);
     assertThat(plugin().name()).isEqualTo(address().getScheme());
     assertThat(plugin().description()).isNotBlank();
-    assertThat(plugin().flaw(address())).isEmpty();
+    assertThat(plugin().validationError(address())).isEmpty();
     assertThat(ServiceLoader.load(Plugin.class).stream().map(ServiceLoader.Provider::type)
         .anyMatch(type -> type == plugin().getClass())).as("META-INF/services")
         .isEqualTo(isService());

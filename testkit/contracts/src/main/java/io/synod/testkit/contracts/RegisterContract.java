@@ -279,7 +279,7 @@ public abstract class RegisterContract {
     assertThat(world.node(N4).acceptor().promised()).isEqualTo(n1.ballot(1));
   }
 
-  /** Phase 1c in the next ballot in place. */
+  /** Phase 1c in the next ballot of the same leader. */
   @Test
   void votesInTheBallotBeforeAChangeOfEraStillCount() {
     LayerTestCluster<RegisterNode> world = world(quorum());

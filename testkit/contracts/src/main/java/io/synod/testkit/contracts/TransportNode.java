@@ -32,7 +32,7 @@ import java.util.function.Predicate;
  */
 public final class TransportNode implements AutoCloseable {
   /** The time limit for everything that a test waits for. */
-  public static final long PATIENCE_SECONDS = 20;
+  public static final long TIMEOUT_SECONDS = 20;
 
   /** Precedes a line that requires no action. */
   public static final String INFO = "for information: ";
@@ -141,7 +141,7 @@ public final class TransportNode implements AutoCloseable {
 
   /** Sends messages with this mark until one arrives, then removes all messages with this mark. */
   public void reaches(TransportNode other, long mark) throws InterruptedException {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
     Received arrived = null;
     while (arrived == null) {
       assertThat(System.nanoTime()).as("%s reaches %s; it says %s", id, other.id, lines)
@@ -159,7 +159,7 @@ public final class TransportNode implements AutoCloseable {
 
   /** Waits for the next message; fails if none comes. */
   public Received next() throws InterruptedException {
-    Received next = received.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    Received next = received.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     assertThat(next).as("a message for %s; it says %s", id, lines).isNotNull();
     return next;
   }
@@ -180,7 +180,7 @@ public final class TransportNode implements AutoCloseable {
 
   /** Waits for a log line that contains all parts. */
   public String says(String... parts) throws InterruptedException {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
     List<String> others = new ArrayList<>();
     while (true) {
       String line = lines.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
@@ -195,7 +195,7 @@ public final class TransportNode implements AutoCloseable {
 
   /** Sends until both nodes have logged something, which the caller can then read. */
   public void sendsUntilBothSpeak(TransportNode other) throws InterruptedException {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
     boolean both = false;
     while (!both) {
       assertThat(System.nanoTime()).as("%s says %s, %s says %s", id, lines, other.id, other.lines)
@@ -220,7 +220,7 @@ public final class TransportNode implements AutoCloseable {
 
   /** Waits for the next event of any client. */
   public ClientEvent nextClientEvent() throws InterruptedException {
-    ClientEvent next = clients.events.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    ClientEvent next = clients.events.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     assertThat(next).as("a client's event at %s; it says %s", id, lines).isNotNull();
     return next;
   }

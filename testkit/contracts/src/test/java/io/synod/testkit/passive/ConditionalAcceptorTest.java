@@ -55,7 +55,7 @@ class ConditionalAcceptorTest extends PassiveAcceptorStoreContract {
     }
 
     @Override
-    public Optional<String> flaw(URI address) {
+    public Optional<String> validationError(URI address) {
       return Optional.empty();
     }
 

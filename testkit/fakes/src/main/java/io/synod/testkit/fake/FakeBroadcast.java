@@ -29,8 +29,8 @@ public final class FakeBroadcast implements TotalOrderBroadcast {
   private final List<byte[]> taken = new ArrayList<>();
   private final List<LongConsumer> indices = new ArrayList<>();
   private final List<Reconfigure> changes = new ArrayList<>();
-  private final Map<NodeId, NodeProgress> standings = new TreeMap<>();
-  private final Set<NodeId> invited = new TreeSet<>();
+  private final Map<NodeId, NodeProgress> progress = new TreeMap<>();
+  private final Set<NodeId> joiningNodes = new TreeSet<>();
   private final Set<NodeId> silent = new TreeSet<>();
   private SubmitResult changeAdmission = SubmitResult.ACCEPTED;
   private InstanceId decided = InstanceId.NONE;
@@ -179,12 +179,12 @@ public final class FakeBroadcast implements TotalOrderBroadcast {
 
   @Override
   public Optional<NodeProgress> progressOf(NodeId peer) {
-    return Optional.ofNullable(standings.get(peer));
+    return Optional.ofNullable(progress.get(peer));
   }
 
   @Override
   public OptionalLong sinceLastHeard(NodeId peer) {
-    return standings.containsKey(peer) && !silent.contains(peer)
+    return progress.containsKey(peer) && !silent.contains(peer)
         ? OptionalLong.of(0) : OptionalLong.empty();
   }
 
@@ -200,20 +200,20 @@ public final class FakeBroadcast implements TotalOrderBroadcast {
 
   /** A peer has said this of itself. */
   public void heard(NodeId peer, long upTo, Incarnation store, Era active) {
-    standings.put(peer, new NodeProgress(InstanceId.of(upTo), InstanceId.of(1), store, active));
+    progress.put(peer, new NodeProgress(InstanceId.of(upTo), InstanceId.of(1), store, active));
   }
 
   @Override
   public void setJoining(NodeId node, boolean joining) {
     if (joining) {
-      invited.add(node);
+      joiningNodes.add(node);
     } else {
-      invited.remove(node);
+      joiningNodes.remove(node);
     }
   }
 
-  public Set<NodeId> invited() {
-    return invited;
+  public Set<NodeId> joiningNodes() {
+    return joiningNodes;
   }
 
   @Override
@@ -283,7 +283,7 @@ public final class FakeBroadcast implements TotalOrderBroadcast {
   }
 
   @Override
-  public void tellTime() {
+  public void proposeLogTime() {
     throw notHere();
   }
 

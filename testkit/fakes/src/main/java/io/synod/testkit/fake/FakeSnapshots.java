@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 public final class FakeSnapshots implements Snapshots {
   private Optional<SnapshotInfo> newest = Optional.empty();
   private byte[] content = new byte[0];
-  private Optional<String> obstacle = Optional.empty();
+  private Optional<String> refusalReason = Optional.empty();
   private Runnable writing;
   private Writing then;
 
@@ -33,13 +33,13 @@ public final class FakeSnapshots implements Snapshots {
   }
 
   /** The disk is too full, or not any more. */
-  public void obstacle(String why) {
-    obstacle = Optional.of(why).filter(text -> !text.isEmpty());
+  public void refusalReason(String why) {
+    refusalReason = Optional.of(why).filter(text -> !text.isEmpty());
   }
 
   @Override
-  public Optional<String> obstacle(long bytes) {
-    return obstacle;
+  public Optional<String> refusalReason(long bytes) {
+    return refusalReason;
   }
 
   public boolean writing() {

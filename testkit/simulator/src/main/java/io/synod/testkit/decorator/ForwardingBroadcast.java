@@ -125,8 +125,8 @@ public abstract class ForwardingBroadcast implements TotalOrderBroadcast {
   }
 
   @Override
-  public void tellTime() {
-    inner.tellTime();
+  public void proposeLogTime() {
+    inner.proposeLogTime();
   }
 
   @Override
@@ -160,8 +160,8 @@ public abstract class ForwardingBroadcast implements TotalOrderBroadcast {
   }
 
   @Override
-  public void setJoining(NodeId node, boolean invited) {
-    inner.setJoining(node, invited);
+  public void setJoining(NodeId node, boolean joining) {
+    inner.setJoining(node, joining);
   }
 
   @Override

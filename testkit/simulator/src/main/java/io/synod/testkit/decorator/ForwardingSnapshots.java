@@ -22,8 +22,8 @@ public abstract class ForwardingSnapshots implements Snapshots {
   }
 
   @Override
-  public Optional<String> obstacle(long bytes) {
-    return inner.obstacle(bytes);
+  public Optional<String> refusalReason(long bytes) {
+    return inner.refusalReason(bytes);
   }
 
   @Override

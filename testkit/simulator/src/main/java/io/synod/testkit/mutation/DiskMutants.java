@@ -113,8 +113,8 @@ final class DiskMutants {
   /** The checkpoint that the node would have written if its acceptor had never voted. */
   static Checkpoint withoutVotes(Checkpoint c) {
     return new Checkpoint(
-        c.epoch(), c.admitted(), c.met(), c.promised(), c.phase1c(), c.firstVote(),
-        c.decidedBelow(), c.adopted(), c.eras(), c.decidedIn(), c.decided(), List.of());
+        c.epoch(), c.admitted(), c.seenStores(), c.promised(), c.phase1c(), c.firstVote(),
+        c.decidedBelow(), c.adopted(), c.eras(), c.highestDecidedBallot(), c.decided(), List.of());
   }
 
   private static DurableRecord oneTooHigh(DurableRecord record) {

@@ -73,9 +73,9 @@ final class MasterMutants {
     @Override
     public void compareAndSet(byte[] expected, byte[] update, Consumer<byte[]> then) {
       byte[] put = Arrays.equals(expected, update) ? real : update;
-      inner.compareAndSet(real, put, inForce -> {
-        real = inForce;
-        then.accept(Arrays.equals(put, inForce) ? update : withoutBallot(inForce));
+      inner.compareAndSet(real, put, current -> {
+        real = current;
+        then.accept(Arrays.equals(put, current) ? update : withoutBallot(current));
       });
     }
 

@@ -53,8 +53,9 @@ final class MembershipMutants {
   private static DurableRecord admittedOnly(DurableRecord record) {
     if (record instanceof Checkpoint c) {
       return new Checkpoint(
-          c.epoch(), c.admitted(), c.met(), Ballot.BOTTOM, Optional.empty(), InstanceId.FIRST,
-          InstanceId.FIRST, Era.ZERO, c.eras(), c.decidedIn(), InstanceId.NONE, List.of());
+          c.epoch(), c.admitted(), c.seenStores(), Ballot.BOTTOM, Optional.empty(),
+          InstanceId.FIRST, InstanceId.FIRST, Era.ZERO, c.eras(), c.highestDecidedBallot(),
+          InstanceId.NONE, List.of());
     }
     boolean kept = record instanceof EpochStarted || record instanceof PeerStoreSeen
         || record instanceof StoreConfirmed;

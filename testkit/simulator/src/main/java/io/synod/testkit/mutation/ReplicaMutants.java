@@ -28,7 +28,7 @@ final class ReplicaMutants {
   /** On average, one command in this many is treated wrongly. */
   private static final int EVERY = 100;
 
-  private static final long IMPATIENCE = Duration.ofMillis(30).toNanos();
+  private static final long RETRY_NANOS = Duration.ofMillis(30).toNanos();
 
   private ReplicaMutants() {}
 
@@ -191,7 +191,7 @@ final class ReplicaMutants {
         }
       };
       inner.submit(command, once);
-      node.timers().after(IMPATIENCE, () -> inner.submit(command, once));
+      node.timers().after(RETRY_NANOS, () -> inner.submit(command, once));
     }
   }
 

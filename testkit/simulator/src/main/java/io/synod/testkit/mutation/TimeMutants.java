@@ -41,7 +41,7 @@ final class TimeMutants {
     }
 
     @Override
-    public void tellTime() {
+    public void proposeLogTime() {
       // does nothing, as if no deadline had passed
     }
   }

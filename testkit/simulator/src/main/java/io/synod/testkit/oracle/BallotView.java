@@ -106,7 +106,7 @@ final class BallotView {
   }
 
   /**
-   * Notes that the leader has continued with the next ballot in place and proposes nothing more
+   * Notes that the leader has continued with its next ballot and proposes nothing more
    * here.
    */
   void close() {

@@ -10,15 +10,15 @@ import java.util.Arrays;
 final class BoundedHistory<V> {
   private static final int FEWEST = 8;
 
-  private final int most;
+  private final int max;
   private long[] keys = new long[FEWEST];
   private Object[] facts = new Object[FEWEST];
 
   /**
-   * Keeps at least the {@code most} highest of consecutive numbers; {@code most} is a power of two.
+   * Keeps at least the {@code max} highest of consecutive numbers; {@code max} is a power of two.
    */
-  BoundedHistory(int most) {
-    this.most = most;
+  BoundedHistory(int max) {
+    this.max = max;
   }
 
   /** The fact with that number; null if there is none or it is too old. */
@@ -31,7 +31,7 @@ final class BoundedHistory<V> {
   /** Stores a fact, which may overwrite an older one. */
   void put(long key, V fact) {
     int slot = slot(key);
-    while (facts[slot] != null && keys[slot] != key && facts.length < most) {
+    while (facts[slot] != null && keys[slot] != key && facts.length < max) {
       grow();
       slot = slot(key);
     }

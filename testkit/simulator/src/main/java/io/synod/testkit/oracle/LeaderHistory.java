@@ -15,7 +15,7 @@ import java.util.TreeMap;
  */
 final class LeaderHistory implements Observer {
   private final Map<NodeId, Optional<NodeId>> leaders = new TreeMap<>();
-  private Activated inForce;
+  private Activated current;
 
   @Override
   public void started(NodeRun run) {
@@ -43,15 +43,15 @@ final class LeaderHistory implements Observer {
 
   @Override
   public void sentInBallot(NodeRun from, NodeId to, RegisterMessage message) {
-    if (inForce == null && message instanceof StartBallot startBallot
+    if (current == null && message instanceof StartBallot startBallot
         && startBallot.phase1c().era().equals(Era.ZERO)) {
       active(new Activated(Era.ZERO, startBallot.phase1c().configuration()));
     }
   }
 
   private void active(Activated era) {
-    if (inForce == null || inForce.era().compareTo(era.era()) < 0) {
-      inForce = era;
+    if (current == null || current.era().compareTo(era.era()) < 0) {
+      current = era;
     }
   }
 
@@ -60,7 +60,7 @@ final class LeaderHistory implements Observer {
    * learns who leads.
    */
   boolean isMember(NodeId node) {
-    return inForce == null || inForce.configuration().learners().contains(node);
+    return current == null || current.configuration().learners().contains(node);
   }
 
   /** The running member that all running members trust, if there is one. */

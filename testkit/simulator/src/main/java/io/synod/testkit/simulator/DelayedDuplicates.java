@@ -20,21 +20,21 @@ final class DelayedDuplicates {
 
   private final SeededRandom random;
   private final NetworkFaults faults;
-  private final Postman postman;
+  private final Deliverer deliverer;
   private final Deque<Copy> answers = new ArrayDeque<>();
   private final List<Deque<Copy>> byReceiver = new ArrayList<>();
   private Ballot highest = Ballot.BOTTOM;
 
   /** Delivers a copy. */
-  interface Postman {
+  interface Deliverer {
     /** Delivers a message after that delay, unless the link is cut then. */
     void deliver(int from, int to, byte[] bytes, long delay);
   }
 
-  DelayedDuplicates(SeededRandom random, NetworkFaults faults, Postman postman) {
+  DelayedDuplicates(SeededRandom random, NetworkFaults faults, Deliverer deliverer) {
     this.random = random;
     this.faults = faults;
-    this.postman = postman;
+    this.deliverer = deliverer;
     for (int i = 0; i < faults.nodes(); i++) {
       byReceiver.add(new ArrayDeque<>());
     }
@@ -82,7 +82,7 @@ final class DelayedDuplicates {
 
   private void release(Copy copy, FaultKind kind, long mean) {
     faults.counts().add(kind);
-    postman.deliver(copy.from, copy.to, copy.bytes, random.exponential(mean));
+    deliverer.deliver(copy.from, copy.to, copy.bytes, random.exponential(mean));
   }
 
   private record Copy(int from, int to, byte[] bytes, Ballot ballot) {}

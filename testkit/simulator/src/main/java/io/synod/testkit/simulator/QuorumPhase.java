@@ -61,7 +61,7 @@ final class QuorumPhase {
    * no such phase.
    */
   boolean run() {
-    Configuration configuration = reconfigurer.inForce();
+    Configuration configuration = reconfigurer.current();
     if (random.nextBoolean() && mayKeepLeader(configuration)) {
       keptLeader = nodes.stream().filter(SimulatedNode::leading).map(SimulatedNode::id).findFirst();
     }
@@ -98,7 +98,7 @@ final class QuorumPhase {
    * An earlier request for a change may still take effect, even if it came from disconnected nodes.
    */
   private boolean counts(Configuration configuration) {
-    return !reconfigurer.changing() && reconfigurer.inForce().equals(configuration);
+    return !reconfigurer.changing() && reconfigurer.current().equals(configuration);
   }
 
   /**

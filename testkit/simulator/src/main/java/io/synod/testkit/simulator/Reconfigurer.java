@@ -64,13 +64,13 @@ final class Reconfigurer implements ReconfigurationClient.Listener {
 
   /** The members that keep a replica, in the highest era that a running node knows to be active. */
   List<SimulatedNode> members() {
-    List<NodeId> ids = inForce().learners();
+    List<NodeId> ids = current().learners();
     return nodes.stream().filter(node -> ids.contains(node.id())).toList();
   }
 
   /** Whether the current store of that node votes, and all running nodes know that. */
   boolean votes(NodeId id) {
-    Configuration configuration = inForce();
+    Configuration configuration = current();
     boolean known = nodes.stream().filter(SimulatedNode::up).allMatch(node ->
         node.eras().configurations().get(node.eras().active()).equals(configuration));
     return known && nodes.stream().anyMatch(node -> node.id().equals(id) && node.up()
@@ -78,7 +78,7 @@ final class Reconfigurer implements ReconfigurationClient.Listener {
   }
 
   /** The configuration of the highest era that a running node knows to be active. */
-  Configuration inForce() {
+  Configuration current() {
     KnownConfigurations highest = highest();
     return highest.configurations().get(highest.active());
   }
@@ -191,10 +191,10 @@ final class Reconfigurer implements ReconfigurationClient.Listener {
   }
 
   private List<Seat> seats(Set<NodeId> members) {
-    int mains = variant.hasAuxiliaries() ? members.size() / 2 + 1 : members.size();
+    int mainAcceptors = variant.hasAuxiliaries() ? members.size() / 2 + 1 : members.size();
     List<Seat> seats = new ArrayList<>();
     for (NodeId id : members) {
-      Role role = seats.size() < mains ? Role.ACCEPTOR : Role.AUXILIARY;
+      Role role = seats.size() < mainAcceptors ? Role.ACCEPTOR : Role.AUXILIARY;
       seats.add(new Seat(id, URI.create("node://" + id + ":1"), role));
     }
     return seats;

@@ -46,9 +46,9 @@ final class SimulatedMaster {
    */
   CompareAndSetRegister cell(BiConsumer<Long, Runnable> later) {
     return (expected, update, then) ->
-        asked(expected.clone(), update.clone(), inForce -> {
+        asked(expected.clone(), update.clone(), current -> {
           if (!lost()) {
-            later.accept(delay(), () -> then.accept(inForce.clone()));
+            later.accept(delay(), () -> then.accept(current.clone()));
           }
         });
   }

@@ -170,12 +170,12 @@ final class SimulationRun {
     if (variant.hasWitnesses()) {
       return initialConfiguration(ClusterBuilder.withWitnesses(variant, ClusterBuilder.ids(count)));
     }
-    int mains = variant.hasAuxiliaries() ? count / 2 + 1 : count;
+    int mainAcceptors = variant.hasAuxiliaries() ? count / 2 + 1 : count;
     List<Seat> seats = new ArrayList<>();
     for (NodeId id : ClusterBuilder.ids(count)) {
       Seat seat = Seat.of(id, new PeerAddress(id.name(), 1));
       seats.add(variant.hasPassive() ? seat.as(Role.PROPOSER)
-          : seats.size() < mains ? seat : seat.as(Role.AUXILIARY));
+          : seats.size() < mainAcceptors ? seat : seat.as(Role.AUXILIARY));
       if (variant.hasPassive()) {
         seats.add(ClusterBuilder.passive(variant, id.name().substring(1)));
       }

@@ -40,9 +40,9 @@ record SnapshotImage(InstanceId last, byte[] bytes, int hurtAt) {
   }
 
   /** A part to be sent to a peer. */
-  byte[] part(long offset, int most) throws CorruptionFoundException {
+  byte[] part(long offset, int max) throws CorruptionFoundException {
     int from = (int) Math.min(offset, bytes.length);
-    int to = (int) Math.min((long) from + most, bytes.length);
+    int to = (int) Math.min((long) from + max, bytes.length);
     if (hurtAt >= from && hurtAt < to) {
       throw damage();
     }

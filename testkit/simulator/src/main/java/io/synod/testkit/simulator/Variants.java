@@ -83,7 +83,7 @@ public final class Variants {
     return named("diskless");
   }
 
-  /** Auxiliaries do nothing as long as all mains answer. */
+  /** Auxiliaries do nothing as long as all main acceptors answer. */
   public Variant cheapPaxos() {
     return named("cheap-paxos");
   }

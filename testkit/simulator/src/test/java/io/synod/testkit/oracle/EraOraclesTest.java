@@ -76,22 +76,22 @@ class EraOraclesTest {
     send(L1, new Accept(ballot, at(first), List.of(values), InstanceId.NONE));
   }
 
-  private void promise(Ballot ballot, Era active, Era adopted, NodeRun... lives) {
-    for (NodeRun run : lives) {
+  private void promise(Ballot ballot, Era active, Era adopted, NodeRun... runs) {
+    for (NodeRun run : runs) {
       send(run, new Promise(
           ballot, run.incarnation(), false, at(1), at(3), active, adopted, Map.of(),
           List.of()));
     }
   }
 
-  private void stored(Ballot ballot, NodeRun... lives) {
-    for (NodeRun run : lives) {
+  private void stored(Ballot ballot, NodeRun... runs) {
+    for (NodeRun run : runs) {
       send(run, new BallotStarted(ballot, run.incarnation(), at(0)));
     }
   }
 
-  private void voted(Ballot ballot, long upTo, NodeRun... lives) {
-    for (NodeRun run : lives) {
+  private void voted(Ballot ballot, long upTo, NodeRun... runs) {
+    for (NodeRun run : runs) {
       send(run, new Accepted(ballot, run.incarnation(), at(upTo)));
     }
   }

@@ -43,8 +43,8 @@ class PconBallotTest {
     ledger.sent(L1, N2, new Accept(ballot, at(first), List.of(values), InstanceId.NONE));
   }
 
-  private void promise(Ballot ballot, NodeRun... lives) {
-    for (NodeRun run : lives) {
+  private void promise(Ballot ballot, NodeRun... runs) {
+    for (NodeRun run : runs) {
       ledger.sent(run, ballot.proposer(), new Promise(
           ballot, run.incarnation(), true, at(1), at(1), Era.ZERO, Era.ZERO, Map.of(),
           List.of()));

@@ -98,7 +98,8 @@ class CheapPaxosTest {
     run(14, new Observer() {}, (simulator, nodes) -> {
       simulator.after(5 * EventSimulator.SECOND, () -> nodes.subList(0, NODES).forEach(node -> {
         assertThat(node.process().problem()).as("%s", node.id()).isEmpty();
-        assertThat(node.process().membershipStatus().standings()).as("as %s sees it", node.id())
+        assertThat(node.process().membershipStatus().memberStatuses())
+            .as("as %s sees it", node.id())
             .hasSize(NODES).allMatch(MemberStatus::isVoting);
       }));
       SimulatedNode auxiliary = nodes.get(3);
@@ -137,9 +138,9 @@ class CheapPaxosTest {
   }
 
   private static List<Role> roles(SimulatedNode node) {
-    Configuration inForce =
+    Configuration current =
         node.eras().configurations().get(node.eras().active());
-    return inForce.members().stream().map(member -> member.role()).toList();
+    return current.members().stream().map(member -> member.role()).toList();
   }
 
   @Tag("slow")

@@ -22,7 +22,7 @@ class DisklessTest {
   private static Variant diskless(String consensus, boolean readmit) {
     Variants variants = new Variants();
     return variants.diskless().with(variants.named(consensus).consensus())
-        .with(DisklessPlugin.CRASHES, 1).with(ChangeSettings.WINTER_READMIT, readmit);
+        .with(DisklessPlugin.CRASHES, 1).with(ChangeSettings.DISKLESS_AUTO_REJOIN, readmit);
   }
 
   private static void run(Variant variant, int seconds, RunScript script) {
@@ -32,8 +32,8 @@ class DisklessTest {
   }
 
   private static Incarnation named(SimulatedNode asked, SimulatedNode node) {
-    Configuration inForce = asked.eras().configurations().get(asked.eras().active());
-    return inForce.member(node.id()).map(Member::incarnation).orElseThrow();
+    Configuration current = asked.eras().configurations().get(asked.eras().active());
+    return current.member(node.id()).map(Member::incarnation).orElseThrow();
   }
 
   /**

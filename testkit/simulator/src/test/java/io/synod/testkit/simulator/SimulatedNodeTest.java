@@ -21,7 +21,7 @@ class SimulatedNodeTest {
   private final EventSimulator simulator = new EventSimulator(3);
   private final DiskFaults faults = new DiskFaults();
   private final SimulatedDisk disk = new SimulatedDisk(simulator, "n1", true, faults);
-  private final List<ScriptedProcess> lives = new ArrayList<>();
+  private final List<ScriptedProcess> runs = new ArrayList<>();
   private final List<StopReason> stops = new ArrayList<>();
   private final List<FaultKind> planned = new ArrayList<>();
   private final List<String> violations = new ArrayList<>();
@@ -33,7 +33,7 @@ class SimulatedNodeTest {
         List.of(Member.initial("n1", "n1:1"), Member.initial("n2", "n2:1")), "majority");
     Application application = KeyValueHistory.application(40);
     ClusterSpec spec = new ClusterSpec(
-        simulator, two, two.ids(), ScriptedProcess.factory(lives, Optional.empty()),
+        simulator, two, two.ids(), ScriptedProcess.factory(runs, Optional.empty()),
         new KryoCodec(), Settings.DEFAULTS, new Observer() { },
         (property, first, second) -> violations.add(property + first + second),
         run -> new CheckedStateMachine(run, new Observer() { }, application,
@@ -60,7 +60,7 @@ class SimulatedNodeTest {
   }
 
   private ScriptedProcess process() {
-    return lives.get(lives.size() - 1);
+    return runs.get(runs.size() - 1);
   }
 
   private void persist(int records) {

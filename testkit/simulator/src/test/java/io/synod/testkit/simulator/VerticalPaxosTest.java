@@ -29,8 +29,8 @@ class VerticalPaxosTest {
   }
 
   private static List<NodeId> acceptors(SimulatedNode node) {
-    Configuration inForce = node.eras().configurations().get(node.eras().active());
-    return inForce.acceptors();
+    Configuration current = node.eras().configurations().get(node.eras().active());
+    return current.acceptors();
   }
 
   private static long applied(List<SimulatedNode> nodes) {

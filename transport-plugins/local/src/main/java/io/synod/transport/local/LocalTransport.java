@@ -103,7 +103,7 @@ final class LocalTransport implements Transport {
     if (refusal.isEmpty()) {
       target.take(endpoint.self(), queue.queued());
     }
-    if (queue.isNews(refusal)) {
+    if (queue.isNewRefusal(refusal)) {
       log.warn("node " + endpoint.self() + " is refused at " + queue.address() + ": " + refusal);
       target.log.warn("node " + target.endpoint.self() + " refuses "
           + endpoint.self() + ": " + refusal);

@@ -51,9 +51,9 @@ final class PeerQueue {
    * Whether this refusal differs from the last one; an empty refusal means that the peer accepts
    * messages.
    */
-  boolean isNews(String refusal) {
-    boolean news = !refusal.equals(lastRefusal);
+  boolean isNewRefusal(String refusal) {
+    boolean changed = !refusal.equals(lastRefusal);
     lastRefusal = refusal;
-    return news && !refusal.isEmpty();
+    return changed && !refusal.isEmpty();
   }
 }

@@ -7,23 +7,23 @@ import java.util.concurrent.ThreadLocalRandom;
  * peers do not retry at the same moment.
  */
 final class Backoff {
-  private final long least;
-  private final long most;
+  private final long min;
+  private final long max;
   private long next;
 
   Backoff(long leastMillis, long mostMillis) {
-    least = leastMillis;
-    most = Math.max(leastMillis, mostMillis);
-    next = least;
+    min = leastMillis;
+    max = Math.max(leastMillis, mostMillis);
+    next = min;
   }
 
   void reset() {
-    next = least;
+    next = min;
   }
 
   long nextMillis() {
     long pause = next;
-    next = Math.min(most, next * 2);
+    next = Math.min(max, next * 2);
     return pause - ThreadLocalRandom.current().nextLong(pause / 2 + 1);
   }
 }

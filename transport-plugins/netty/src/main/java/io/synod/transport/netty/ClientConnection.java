@@ -50,7 +50,7 @@ final class ClientConnection implements OutboundConnection.Caller {
   }
 
   @Override
-  public String objection(Handshake.Answer answer) {
+  public String rejectionReason(Handshake.Answer answer) {
     return "";
   }
 

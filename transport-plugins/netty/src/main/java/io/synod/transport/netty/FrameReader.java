@@ -28,7 +28,7 @@ abstract class FrameReader extends ChannelInboundHandlerAdapter {
   private final NettyLimits limits;
   /** The beginning of a frame; on the heap, where the codec reads it without another copy. */
   private ByteBuf partial = Unpooled.buffer(0);
-  private boolean shaken;
+  private boolean handshakeDone;
   private boolean done;
   private boolean heard;
   private int silence;
@@ -47,20 +47,20 @@ abstract class FrameReader extends ChannelInboundHandlerAdapter {
   /** Called before the connection is closed because the other side has sent nothing in time. */
   abstract void silence(ChannelHandlerContext ctx, String reason);
 
-  final boolean shaken() {
-    return shaken;
+  final boolean handshakeDone() {
+    return handshakeDone;
   }
 
   /** Accepts large frames from now on, and checks for silence. */
-  final void shaken(ChannelHandlerContext ctx) {
-    shaken = true;
+  final void handshakeDone(ChannelHandlerContext ctx) {
+    handshakeDone = true;
     watchForSilence(ctx);
   }
 
   /** The timer moves with the channel to another event loop. */
   @Override
   public void channelRegistered(ChannelHandlerContext ctx) throws Exception {
-    if (shaken) {
+    if (handshakeDone) {
       watchForSilence(ctx);
     }
     super.channelRegistered(ctx);
@@ -130,7 +130,7 @@ abstract class FrameReader extends ChannelInboundHandlerAdapter {
 
   private boolean isValid(ByteBuf frame) {
     int length = length(frame);
-    return length >= 0 && length <= (shaken ? limits.maxFrame() : Handshake.MAX_FRAME);
+    return length >= 0 && length <= (handshakeDone ? limits.maxFrame() : Handshake.MAX_FRAME);
   }
 
   /** How many bytes a valid frame lacks, as far as they are known. */
@@ -151,13 +151,13 @@ abstract class FrameReader extends ChannelInboundHandlerAdapter {
       int start = in.readerIndex();
       in.skipBytes(length);
       frame(ctx, in.internalNioBuffer(start, length));
-    } else if (!shaken) {
+    } else if (!handshakeDone) {
       end(ctx, "it does not begin with a Synod handshake");
     }
   }
 
   private String tooLong(int length, ByteBuf in) {
-    return shaken
+    return handshakeDone
         ? "a frame of " + Integer.toUnsignedString(length) + " bytes is announced, "
             + NettySettings.MAX_FRAME.key() + " = " + limits.maxFrame()
         : "it does not begin with a Synod handshake but with '" + Handshake.show(in, SHOWN) + "'";

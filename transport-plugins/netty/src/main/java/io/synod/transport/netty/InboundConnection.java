@@ -44,7 +44,7 @@ final class InboundConnection extends FrameReader {
 
   @Override
   public void channelActive(ChannelHandlerContext ctx) throws Exception {
-    counted = inboundConnections.newcomer();
+    counted = inboundConnections.beginHandshake();
     super.channelActive(ctx);
     if (!counted) {
       inboundConnections.log().warn("full", "", "closes new connections: "
@@ -106,8 +106,8 @@ final class InboundConnection extends FrameReader {
       return;
     }
     ctx.writeAndFlush(answer.frame(), ctx.voidPromise());
-    forgetNewcomer();
-    shaken(ctx);
+    leaveHandshake();
+    handshakeDone(ctx);
     if (hello.client()) {
       client = new ClientChannel(
           ctx.channel(), codec, inboundConnections.limits(), hello.maxFrame(),
@@ -132,7 +132,8 @@ final class InboundConnection extends FrameReader {
 
   @Override
   void fault(ChannelHandlerContext ctx, String reason) {
-    inboundConnections.log().warn("fault", who() + host(ctx), closing(ctx, reason) + (shaken() ? ""
+    inboundConnections.log().warn("fault", who() + host(ctx),
+        closing(ctx, reason) + (handshakeDone() ? ""
         : ". If this address should connect, correct its configuration; otherwise let a firewall"
             + " protect the port"));
   }
@@ -157,16 +158,16 @@ final class InboundConnection extends FrameReader {
         ? address.getHostString() : "";
   }
 
-  private void forgetNewcomer() {
+  private void leaveHandshake() {
     if (counted) {
       counted = false;
-      inboundConnections.newcomerGone();
+      inboundConnections.endHandshake();
     }
   }
 
   @Override
   public void channelInactive(ChannelHandlerContext ctx) throws Exception {
-    forgetNewcomer();
+    leaveHandshake();
     if (peer != null) {
       inboundConnections.peerOut(peer, ctx.channel());
     } else if (client != null) {

@@ -25,7 +25,7 @@ final class InboundConnections {
   private final ClientReceiver clients;
   private final RateLimitedLog log;
   private final Map<String, Channel> peerChannels = new ConcurrentHashMap<>();
-  private final AtomicInteger newcomers = new AtomicInteger();
+  private final AtomicInteger handshakes = new AtomicInteger();
   private final AtomicInteger clientCount = new AtomicInteger();
   private final AtomicLong unfinished = new AtomicLong();
   private volatile Set<String> known;
@@ -88,12 +88,12 @@ final class InboundConnections {
   }
 
   /** Counts a connection before its handshake; false if there are too many of them. */
-  boolean newcomer() {
-    return take(newcomers);
+  boolean beginHandshake() {
+    return take(handshakes);
   }
 
-  void newcomerGone() {
-    newcomers.decrementAndGet();
+  void endHandshake() {
+    handshakes.decrementAndGet();
   }
 
   void clientGone() {

@@ -46,7 +46,7 @@ public final class NettySettings {
       Duration.ofMinutes(10), "longest pause before a node connects again to a lost peer");
   static final Setting<Duration> PING_INTERVAL = Setting.duration(
       "synod.transport.ping-interval", Duration.ofMillis(500), Duration.ofMillis(10),
-      Duration.ofMinutes(5), "how often each side of a connection sends a sign that it is alive");
+      Duration.ofMinutes(5), "how often each side of a connection sends a ping");
   static final Setting<Duration> IDLE_TIMEOUT = Setting.duration(
       "synod.transport.idle-timeout", Duration.ofSeconds(5), Duration.ofMillis(20),
       Duration.ofMinutes(30), "time without a message after which either side closes a connection");

@@ -13,7 +13,7 @@ final class OutboundConnection extends FrameReader {
   /** The owner of the connection; called on its event loop. */
   interface Caller {
     /** Says why the connection must not be used, given the answer; empty if it may be used. */
-    String objection(Handshake.Answer answer);
+    String rejectionReason(Handshake.Answer answer);
 
     /** The other side has accepted the connection, which may be used now. */
     void welcomed(ChannelHandlerContext ctx, Handshake.Answer answer);
@@ -48,21 +48,22 @@ final class OutboundConnection extends FrameReader {
 
   @Override
   void frame(ChannelHandlerContext ctx, ByteBuffer bytes) throws Exception {
-    if (shaken()) {
+    if (handshakeDone()) {
       caller.frame(bytes);
       return;
     }
     Handshake.Answer answer = Handshake.Answer.read(bytes);
-    String objection = answer.refusal().isEmpty() ? caller.objection(answer) : answer.refusal();
-    if (objection.isEmpty() && !isCertified(ctx, answer.id())) {
-      objection = "the certificate there is not that of " + answer.id() + ": it has no name "
+    String rejectionReason =
+        answer.refusal().isEmpty() ? caller.rejectionReason(answer) : answer.refusal();
+    if (rejectionReason.isEmpty() && !isCertified(ctx, answer.id())) {
+      rejectionReason = "the certificate there is not that of " + answer.id() + ": it has no name "
           + Identity.node(answer.id()).uri();
     }
-    if (objection.isEmpty()) {
-      shaken(ctx);
+    if (rejectionReason.isEmpty()) {
+      handshakeDone(ctx);
       caller.welcomed(ctx, answer);
     } else {
-      end(ctx, objection);
+      end(ctx, rejectionReason);
     }
   }
 

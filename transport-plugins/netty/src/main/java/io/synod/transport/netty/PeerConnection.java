@@ -194,7 +194,7 @@ final class PeerConnection {
     }
 
     @Override
-    public String objection(Handshake.Answer answer) {
+    public String rejectionReason(Handshake.Answer answer) {
       return answer.id().equals(peer.name()) ? ""
           : "'" + answer.id() + "' answers there, not " + peer;
     }

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 /** An event loop of Netty without a thread: it runs when the thread that created it polls. */
 final class PolledEventLoop extends ManualIoEventLoop implements Poller {
   /** Netty adds the time to its clock, which must not overflow. */
-  private static final long LONGEST_WAIT_NANOS = TimeUnit.HOURS.toNanos(1);
+  private static final long MAX_WAIT_NANOS = TimeUnit.HOURS.toNanos(1);
 
   /** Netty forgets a wake-up that comes before the thread blocks. */
   private volatile boolean woken;
@@ -21,7 +21,7 @@ final class PolledEventLoop extends ManualIoEventLoop implements Poller {
     if (waitNanos == 0) {
       runNow();
     } else {
-      run(Math.min(waitNanos, LONGEST_WAIT_NANOS));
+      run(Math.min(waitNanos, MAX_WAIT_NANOS));
     }
     woken = false;
   }

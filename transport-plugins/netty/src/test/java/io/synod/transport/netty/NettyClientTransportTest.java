@@ -97,7 +97,7 @@ class NettyClientTransportTest extends ClientTransportContract {
         OutputStream out = socket.getOutputStream();
         out.write(RawPeer.bytes(new Handshake.Answer(1, 5, 1 << 20, "slow", "").frame()));
         out.write(ByteBuffer.allocate(Integer.BYTES).putInt(32 << 20).array());
-        await().atMost(TransportNode.PATIENCE_SECONDS, TimeUnit.SECONDS).until(() -> {
+        await().atMost(TransportNode.TIMEOUT_SECONDS, TimeUnit.SECONDS).until(() -> {
           out.write(new byte[10_000]);
           return parts.get() >= 2;
         });
@@ -116,6 +116,6 @@ class NettyClientTransportTest extends ClientTransportContract {
 
   private ClientLink connect(ClientTransport client, Listener listener) throws Exception {
     return client.connect(node().address(), listener).toCompletableFuture()
-        .get(TransportNode.PATIENCE_SECONDS, TimeUnit.SECONDS);
+        .get(TransportNode.TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 }

@@ -13,14 +13,14 @@ import java.util.concurrent.TimeUnit;
 
 /** A plain socket that sends the bytes of a test. */
 final class RawPeer implements AutoCloseable {
-  private static final int PATIENCE_MILLIS = (int) TimeUnit.SECONDS.toMillis(20);
+  private static final int TIMEOUT_MILLIS = (int) TimeUnit.SECONDS.toMillis(20);
 
   private final Socket socket;
   private final DataInputStream in;
 
   RawPeer(PeerAddress address) throws IOException {
     socket = new Socket(address.host(), address.port());
-    socket.setSoTimeout(PATIENCE_MILLIS);
+    socket.setSoTimeout(TIMEOUT_MILLIS);
     socket.setTcpNoDelay(true);
     in = new DataInputStream(socket.getInputStream());
   }

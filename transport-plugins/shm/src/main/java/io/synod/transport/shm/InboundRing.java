@@ -59,7 +59,7 @@ final class InboundRing implements MessageHandler {
   }
 
   /** Checks again whether the writer may still write, and whether its file is intact. */
-  void tend(Predicate<NodeId> known) {
+  void maintain(Predicate<NodeId> known) {
     if (!open) {
       return;
     }

@@ -17,7 +17,7 @@ import org.agrona.concurrent.IdleStrategy;
  * and checks the channels.
  */
 final class PollerThread implements Runnable {
-  private static final long TEND = TimeUnit.MILLISECONDS.toNanos(20);
+  private static final long MAINTENANCE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
   private static final int SPINS = 10;
   private static final int YIELDS = 10;
   private static final long FIRST_SLEEP = TimeUnit.MICROSECONDS.toNanos(20);
@@ -52,13 +52,13 @@ final class PollerThread implements Runnable {
 
   @Override
   public void run() {
-    long tended = System.nanoTime() - TEND;
+    long maintained = System.nanoTime() - MAINTENANCE_NANOS;
     while (!closed) {
       try {
         long now = System.nanoTime();
-        if (now - tended >= TEND) {
-          tended = now;
-          tend(now);
+        if (now - maintained >= MAINTENANCE_NANOS) {
+          maintained = now;
+          maintain(now);
         }
         idle.idle(turn());
       } catch (RuntimeException | InternalError e) {
@@ -80,9 +80,9 @@ final class PollerThread implements Runnable {
     return work;
   }
 
-  private void tend(long now) {
+  private void maintain(long now) {
     Map<NodeId, OutboundRing> current = channels.get();
-    poller.tend(now, current.keySet());
+    poller.maintain(now, current.keySet());
     lines.values().removeIf(connector -> {
       if (connector.out().isClosed()) {
         connector.close();
@@ -90,7 +90,7 @@ final class PollerThread implements Runnable {
       return connector.out().isClosed();
     });
     for (OutboundRing out : current.values()) {
-      lines.computeIfAbsent(out, o -> new RingConnector(context, o, own)).tend(now);
+      lines.computeIfAbsent(out, o -> new RingConnector(context, o, own)).maintain(now);
     }
   }
 

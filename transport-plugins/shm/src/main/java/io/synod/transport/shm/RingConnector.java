@@ -38,7 +38,7 @@ final class RingConnector {
     return out;
   }
 
-  void tend(long now) {
+  void maintain(long now) {
     if (ring != null) {
       watch(now);
     } else if (out.isWanted() && (!paused || now - resumeAt >= 0)) {

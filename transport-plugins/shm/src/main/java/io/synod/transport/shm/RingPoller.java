@@ -47,10 +47,10 @@ final class RingPoller {
   }
 
   /** Called regularly; finds new rings, and closes those that are not used any more. */
-  void tend(long nanos, Set<NodeId> peers) {
+  void maintain(long nanos, Set<NodeId> peers) {
     Predicate<NodeId> known = id -> listensToAll || peers.contains(id);
     directory.alive(nanos);
-    reading.forEach(inboundRing -> inboundRing.tend(known));
+    reading.forEach(inboundRing -> inboundRing.maintain(known));
     reading.removeIf(inboundRing -> !inboundRing.isOpen());
     try {
       List<Path> rings = directory.rings();
