@@ -28,11 +28,11 @@ public final class ClientSettings {
           + " connection");
 
   /** First pause between connection attempts. */
-  public static final Setting<Duration> BACKOFF_MIN = duration("backoff-least", 10,
+  public static final Setting<Duration> BACKOFF_MIN = duration("backoff-min", 10,
       "first pause after a failed attempt; it doubles, with jitter, until an attempt succeeds");
 
   /** Longest pause between connection attempts. */
-  public static final Setting<Duration> BACKOFF_MAX = duration("backoff-most", 500,
+  public static final Setting<Duration> BACKOFF_MAX = duration("backoff-max", 500,
       "longest pause between attempts");
 
   /** Time-out of closing. */

@@ -94,7 +94,7 @@ class MemoryNodeTest {
   /** Also if the callers no longer wait: the writes may still take effect. */
   @Test
   void waitingWritesDoNotFillTheHeap() throws Exception {
-    AbdNode alone = builder("n1").set("synod.runtime.queue-bytes", "4M").startRegisters();
+    AbdNode alone = builder("n1").set("synod.loop.queue-bytes", "4M").startRegisters();
     nodes.put("n1", alone);
     for (int i = 0; i < 2; i++) {
       CompletableFuture<Void> waiting = alone.write("x" + i, new byte[1 << 20])

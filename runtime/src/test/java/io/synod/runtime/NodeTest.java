@@ -141,7 +141,7 @@ class NodeTest {
   @Test
   void tooManyOrTooLargeCommandsAreRefusedAtOnce() throws Exception {
     Node node = start(builder()
-        .set("synod.runtime.queue-bytes", "64K").set("synod.replication.max-command", "16K"));
+        .set("synod.loop.queue-bytes", "64K").set("synod.replication.max-command", "16K"));
     awaitLeader(node);
     assertThat(((Outcome.Rejected) node.submit(new byte[16_385]).toCompletableFuture().get())
         .reason()).isEqualTo(Outcome.Rejected.Reason.TOO_LARGE);

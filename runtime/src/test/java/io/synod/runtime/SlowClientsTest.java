@@ -77,7 +77,7 @@ class SlowClientsTest {
   void start() throws Exception {
     node = Synod.node().set("synod.node", "n1").set("synod.members", "n1@localhost:9913")
         .set("synod.transport", "local").set("synod.storage", "memory")
-        .set("synod.runtime.queue-bytes", "4M")
+        .set("synod.loop.queue-bytes", "4M")
         .stateMachine(new CountingMachine() {
           @Override
           public byte[] query(ByteBuffer query) {

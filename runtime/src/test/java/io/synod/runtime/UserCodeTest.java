@@ -301,7 +301,7 @@ class UserCodeTest {
     Node node = Synod.node()
         .set("synod.node", "n1").set("synod.members", "n1@local:1")
         .set("synod.transport", "local").set("synod.storage", "memory")
-        .set("synod.runtime.queue-bytes", "4M")
+        .set("synod.loop.queue-bytes", "4M")
         .executor(waiting::add).stateMachine(machine).start();
     started.add(node);
     byte[] mega = ByteBuffer.allocate(4).putInt(1 << 20).array();

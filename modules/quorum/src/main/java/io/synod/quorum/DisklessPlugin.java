@@ -20,7 +20,7 @@ public final class DisklessPlugin implements Plugins.Quorum {
 
   /** nf of the paper. */
   public static final Setting<Integer> CRASHES =
-      Setting.integer("synod.winter.max-crashes", 0, 0, 500,
+      Setting.integer("synod.diskless.max-crashes", 0, 0, 500,
           "winter quorums: number of acceptors of one configuration that may ever crash, less"
               + " than half; 0: the largest such number");
   private static final String PARAMETER = "crashes";

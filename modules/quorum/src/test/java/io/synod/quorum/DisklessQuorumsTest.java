@@ -129,7 +129,7 @@ class DisklessQuorumsTest {
   @Test
   void fewerThanHalfMayCrash() {
     assertThatThrownBy(() -> system(4, 2)).hasMessage("synod.quorum = winter needs more acceptors"
-        + " that never crash than acceptors that may crash, but with synod.winter.max-crashes = 2"
+        + " that never crash than acceptors that may crash, but with synod.diskless.max-crashes = 2"
         + " there are 2 of"
         + " 4: lower it, or add to synod.members");
     assertThat(system(4, 1).isWriteQuorum(first(3))).isTrue();

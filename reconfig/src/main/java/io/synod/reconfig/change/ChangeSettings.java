@@ -31,7 +31,7 @@ public final class ChangeSettings {
    * Whether the leader changes the configuration by itself so that recovered members vote again.
    */
   public static final Setting<Boolean> DISKLESS_AUTO_REJOIN = Setting.flag(
-      "synod.winter.auto-rejoin", true,
+      "synod.diskless.auto-rejoin", true,
       "quorums winter: members that have restarted without their data vote again automatically"
           + " when they have caught up; false: only by command");
 

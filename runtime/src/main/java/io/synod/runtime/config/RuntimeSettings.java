@@ -52,13 +52,13 @@ public final class RuntimeSettings {
 
   /** How long the loop spins: costs processor time and lowers latency. */
   public static final Setting<Duration> SPIN = Setting.duration(
-      "synod.runtime.spin", Duration.ZERO, Duration.ZERO, Duration.ofMillis(10),
+      "synod.loop.spin", Duration.ZERO, Duration.ZERO, Duration.ofMillis(10),
       "how long the idle loop looks for work before it sleeps; useful only if processor cores are"
           + " idle");
 
   /** The limit of the loop's queue. */
   public static final Setting<Long> QUEUE_BYTES = Setting.bytes(
-      "synod.runtime.queue-bytes", 64L << 20, 1L << 16, 1L << 33,
+      "synod.loop.queue-bytes", 64L << 20, 1L << 16, 1L << 33,
       "bytes that may wait for the event loop, at most an eighth of the heap; above it messages"
           + " of peers are dropped, above half of it requests are rejected as overload;"
           + " answers that wait for clients may take another half, and those for one client an"

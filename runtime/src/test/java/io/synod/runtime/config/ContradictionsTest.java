@@ -148,11 +148,11 @@ class ContradictionsTest {
   void disklessQuorumsRefuseDurableStorageAndTooManyCrashes() {
     assertThat(errors(GOOD + """
         synod.quorum = winter
-        synod.winter.max-crashes = 2
+        synod.diskless.max-crashes = 2
         """))
         .anyMatch(e -> e.startsWith("synod.quorum = winter contradicts synod.register = stable"))
         .anyMatch(e -> e.startsWith("synod.quorum = winter contradicts synod.storage = file"))
-        .anyMatch(e -> e.contains("with synod.winter.max-crashes = 2 there are 1 of 3"));
+        .anyMatch(e -> e.contains("with synod.diskless.max-crashes = 2 there are 1 of 3"));
   }
 
   private List<String> errors(String content) {

@@ -131,7 +131,7 @@ class NodeConfigTest {
         .isEqualTo("environment SYNOD_REPLICATION_MAX_WAITING");
     assertThat(origin(config, "synod.replication.max-command")).isEqualTo("-D");
     assertThat(origin(config, "synod.storage")).isEqualTo("variant crash-stop");
-    assertThat(origin(config, "synod.runtime.spin")).isEqualTo("default");
+    assertThat(origin(config, "synod.loop.spin")).isEqualTo("default");
   }
 
   @Test
@@ -164,7 +164,7 @@ class NodeConfigTest {
 
   @Test
   void allErrorsAreReportedTogether() {
-    overrides.put("synod.runtime.spn", "1ms");
+    overrides.put("synod.loop.spn", "1ms");
     List<String> errors = errors("c.properties", """
         synod.members = n1@localhost:7371,n2@localhost
         synod.consensu = fast
@@ -182,7 +182,7 @@ class NodeConfigTest {
 
     String file = directory + "/c.properties:";
     assertThat(errors).containsExactlyInAnyOrder(
-        "-D: synod.runtime.spn: unknown key; did you mean synod.runtime.spin?",
+        "-D: synod.loop.spn: unknown key; did you mean synod.loop.spin?",
         file + "1: synod.members: expected host:port but found 'localhost'",
         file + "2: synod.consensu: unknown key; did you mean synod.consensus?",
         file + "3: synod.consensus: no plugin is named 'fsat'; known: classic, fast"
