@@ -26,15 +26,19 @@ public final class VariantNames {
   }
 
   /**
-   * The name of a plugin for {@code slot}. The quorums and the election that the paper names after
-   * seasons also have the name of their variant.
+   * The name of a plugin for {@code slot}. Some quorums and elections have a second name, which
+   * comes from a paper.
    *
    * @param name may be followed by parameters
    */
   public static String plugin(Slot slot, String name) {
     return switch (slot) {
       case QUORUM -> name.replaceFirst("^diskless\\b", "winter");
-      case ELECTION -> name.replaceFirst("^unstable-processes$", "spring");
+      case ELECTION -> switch (name) {
+        case "spring" -> "unstable-processes";
+        case "sloppy" -> "round-trip";
+        default -> name;
+      };
       default -> name;
     };
   }

@@ -42,7 +42,7 @@ public record Variant(
             multiPaxosBut(Map.of(Slot.QUORUM.key(), "cheap"))),
         ofProcesses("unstable-processes",
             "multi-paxos, avoids leaders that crash and restart again and again",
-            multiPaxosBut(Map.of(Slot.ELECTION.key(), "spring"))),
+            multiPaxosBut(Map.of(Slot.ELECTION.key(), "unstable-processes"))),
         new Variant("disk-paxos",
             "multi-paxos, but disks vote: one running process and a majority of the disks suffice",
             multiPaxos(), Optional.of("disk")),

@@ -98,9 +98,9 @@ class ContradictionsTest {
   }
 
   @Test
-  void aLeaseLongerThanASloppyRoundTripIsRefused() {
+  void aLeaseLongerThanTheRoundTripOfTheElectionIsRefused() {
     assertThat(errors(GOOD + """
-        synod.election = sloppy
+        synod.election = round-trip
         synod.election.round-trip = 200ms
         """)).singleElement().asString()
         .startsWith("synod.lease.duration = 500ms is above synod.election.round-trip = 200ms");

@@ -331,15 +331,17 @@ class NodeConfigTest {
   }
 
   @Test
-  void theQuorumsAndElectionOfAVariantAlsoHaveItsName() throws Exception {
+  void quorumsAndElectionsAreAcceptedUnderTheirSecondNames() throws Exception {
     NodeConfig config = resolve("c.properties", GOOD + """
         synod.variant = diskless
         synod.quorum = diskless
-        synod.election = unstable-processes
+        synod.election = spring
         """);
 
     assertThat(config.initialConfiguration().quorum()).isEqualTo("winter");
-    assertThat(config.modules().get(Slot.ELECTION).name()).isEqualTo("spring");
+    assertThat(config.modules().get(Slot.ELECTION).name()).isEqualTo("unstable-processes");
+    assertThat(resolve("d.properties", GOOD + "synod.election = sloppy\n").modules()
+        .get(Slot.ELECTION).name()).isEqualTo("round-trip");
     assertThat(new Change.Quorum("diskless:crashes=1").spec()).isEqualTo("winter:crashes=1");
   }
 

@@ -23,15 +23,16 @@ record OmegaOptions(
   static final OmegaOptions UNCONFIRMED =
       new OmegaOptions(true, true, true, false, Confirmation.SELF);
 
-  /** {@code spring}: exactly figures 17 and 28. */
-  static final OmegaOptions SPRING =
+  /** {@code unstable-processes}: exactly figures 17 and 28. */
+  static final OmegaOptions UNSTABLE_PROCESSES =
       new OmegaOptions(true, false, true, false, Confirmation.QUORUM);
 
   /** {@code plain}: the lowest id that is heard. */
   static final OmegaOptions PLAIN = new OmegaOptions(false, false, false, false, Confirmation.SELF);
 
-  /** {@code sloppy}: the lowest id heard within one round trip, which must pass first. */
-  static final OmegaOptions SLOPPY = new OmegaOptions(false, false, true, false, Confirmation.SELF);
+  /** {@code round-trip}: the lowest id heard within one round trip, which must pass first. */
+  static final OmegaOptions ROUND_TRIP =
+      new OmegaOptions(false, false, true, false, Confirmation.SELF);
 
   /**
    * {@code quorum-connected}: like {@code omega}, but a process follows any leader that it hears.

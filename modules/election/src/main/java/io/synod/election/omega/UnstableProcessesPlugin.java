@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The election {@code spring}: exactly figures 17 and 28 of Deconstructing Paxos, for processes
- * that crash and recover again and again. Each process counts its own starts as its epoch, and all
- * spread the epochs with I-AM-ALIVE. They trust the lowest (epoch, id) among the processes that
- * they hear. A timeout becomes longer each time it proves wrong, without a limit. A process leads
- * once a quorum trusts it.
+ * The election {@code unstable-processes}: exactly figures 17 and 28 of Deconstructing Paxos, for
+ * processes that crash and recover again and again. Each process counts its own starts as its
+ * epoch, and all spread the epochs with I-AM-ALIVE. They trust the lowest (epoch, id) among the
+ * processes that they hear. A timeout becomes longer each time it proves wrong, without a limit. A
+ * process leads once a quorum trusts it.
  *
  * <p>The additions of {@link OmegaPlugin} are missing: a process that comes back with a lower
  * (epoch, id) replaces the current leader; a lost ballot has no influence; timeouts never become
@@ -27,7 +27,7 @@ import java.util.function.Function;
 public final class UnstableProcessesPlugin implements Plugins.Election {
   @Override
   public String name() {
-    return "spring";
+    return "unstable-processes";
   }
 
   @Override
@@ -49,6 +49,7 @@ public final class UnstableProcessesPlugin implements Plugins.Election {
   public WeakLeaderElection create(
       NodeContext context, Function<Configuration, LeaderSupport> support) {
     return new OmegaElection(
-        context, OmegaTimeouts.growing(context.settings(), OmegaOptions.SPRING), support);
+        context, OmegaTimeouts.growing(context.settings(), OmegaOptions.UNSTABLE_PROCESSES),
+        support);
   }
 }

@@ -14,7 +14,7 @@ class OmegaPluginTest {
   void allPluginsAreFoundByTheServiceLoader() {
     assertThat(ServiceLoader.load(Plugin.class)).filteredOn(Plugins.Election.class::isInstance)
         .extracting(Plugin::name).containsExactlyInAnyOrder(
-        "fixed", "lease", "omega", "plain", "quorum-connected", "sloppy", "spring");
+        "fixed", "lease", "omega", "plain", "quorum-connected", "round-trip", "unstable-processes");
   }
 
   @Test

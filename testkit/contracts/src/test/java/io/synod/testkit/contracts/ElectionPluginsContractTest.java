@@ -7,7 +7,7 @@ import io.synod.election.lease.LeaseElectionPlugin;
 import io.synod.election.omega.LowestIdPlugin;
 import io.synod.election.omega.OmegaPlugin;
 import io.synod.election.omega.QuorumConnectedPlugin;
-import io.synod.election.omega.SloppyPlugin;
+import io.synod.election.omega.RoundTripPlugin;
 import io.synod.election.omega.UnstableProcessesPlugin;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -36,7 +36,7 @@ class ElectionPluginsContractTest {
   }
 
   @Nested
-  class Spring extends ElectionContract {
+  class UnstableProcesses extends ElectionContract {
     @Override
     protected Plugins.Election plugin() {
       return new UnstableProcessesPlugin();
@@ -68,10 +68,10 @@ class ElectionPluginsContractTest {
   }
 
   @Nested
-  class Sloppy extends Unconfirmed {
+  class RoundTrip extends Unconfirmed {
     @Override
     protected Plugins.Election plugin() {
-      return new SloppyPlugin();
+      return new RoundTripPlugin();
     }
   }
 

@@ -36,7 +36,7 @@ public final class Variants {
       Map.entry("crash-stop", Map.of(Slot.REGISTER, "volatile")),
       Map.entry("diskless", Map.of(Slot.REGISTER, "volatile", Slot.QUORUM, "winter")),
       Map.entry("cheap-paxos", Map.of(Slot.QUORUM, "cheap", Slot.PASSIVE, NONE)),
-      Map.entry("unstable-processes", Map.of(Slot.ELECTION, "spring")),
+      Map.entry("unstable-processes", Map.of(Slot.ELECTION, "unstable-processes")),
       Map.entry("disk-paxos", Map.of(Slot.REGISTER, "stable", Slot.PASSIVE, "disk")),
       Map.entry("sql", Map.of(Slot.REGISTER, "stable", Slot.PASSIVE, "jdbc")),
       Map.entry("shared-storage", Map.of(Slot.REGISTER, "stable", Slot.PASSIVE, "leased")),
@@ -177,14 +177,15 @@ public final class Variants {
   }
 
   private Map<Slot, String> choices(String part) {
+    String name = VariantNames.plugin(Slot.ELECTION, part);
     boolean election = plugins.stream()
-        .anyMatch(plugin -> plugin.slot() == Slot.ELECTION && plugin.name().equals(part));
+        .anyMatch(plugin -> plugin.slot() == Slot.ELECTION && plugin.name().equals(name));
     Map<Slot, String> known = CHOICES.get(part);
     if (known == null && !election) {
       throw new IllegalArgumentException(
           "no variant is named '" + part + "'; known are " + String.join(", ", NAMES) + ", " + ABD);
     }
-    return known == null ? Map.of(Slot.ELECTION, part) : known;
+    return known == null ? Map.of(Slot.ELECTION, name) : known;
   }
 
   /** The settings that an option needs, unless another part of the variant sets them. */
@@ -219,8 +220,9 @@ public final class Variants {
   }
 
   private <T extends Plugin> T option(Slot slot, String name, Class<T> type) {
+    String wanted = VariantNames.plugin(slot, name);
     return plugins.stream()
-        .filter(plugin -> plugin.slot() == slot && plugin.name().equals(name))
+        .filter(plugin -> plugin.slot() == slot && plugin.name().equals(wanted))
         .map(type::cast)
         .findFirst()
         .orElseThrow(() -> new IllegalArgumentException(

@@ -36,7 +36,7 @@ class PartialConnectivityTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"plain", "sloppy", "spring"})
+  @CsvSource({"plain", "round-trip", "unstable-processes"})
   void anElectionByHeartbeatsMakesNoProgress(String election) {
     assertThat(cut(election, PartitionPattern.QUORUM_LOSS).applied()).isZero();
     assertThat(cut(election, PartitionPattern.CHAINED).applied()).isZero();

@@ -12,21 +12,21 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The election {@code sloppy} (Lampson): every running node broadcasts its name, and a node leads
- * if it has heard no better name for one round trip. The lowest id is the best name. The round trip
- * is configured and never adapted. If the network is slower, there may be several leaders, or the
- * leader keeps changing.
+ * The election {@code round-trip} (Lampson's sloppy choice): every running node broadcasts its
+ * name, and a node leads if it has heard no better name for one round trip. The lowest id is the
+ * best name. The round trip is configured and never adapted. If the network is slower, there may be
+ * several leaders, or the leader keeps changing.
  */
-public final class SloppyPlugin implements Plugins.Election {
+public final class RoundTripPlugin implements Plugins.Election {
   /** The only timeout. */
   public static final Setting<Duration> ROUND_TRIP = Setting.duration(
       "synod.election.round-trip", Duration.ofMillis(500), Duration.ofMillis(3),
-      Duration.ofMinutes(1), "sloppy: a node that sends nothing for this time is ignored; this"
+      Duration.ofMinutes(1), "round-trip: a node that sends nothing for this time is ignored; this"
           + " time never grows");
 
   @Override
   public String name() {
-    return "sloppy";
+    return "round-trip";
   }
 
   @Override
@@ -48,7 +48,7 @@ public final class SloppyPlugin implements Plugins.Election {
   public WeakLeaderElection create(
       NodeContext context, Function<Configuration, LeaderSupport> support) {
     return new OmegaElection(
-        context, OmegaTimeouts.constant(context.settings(), ROUND_TRIP, OmegaOptions.SLOPPY),
+        context, OmegaTimeouts.constant(context.settings(), ROUND_TRIP, OmegaOptions.ROUND_TRIP),
         support);
   }
 }
