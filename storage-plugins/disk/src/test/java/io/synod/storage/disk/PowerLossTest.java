@@ -47,8 +47,8 @@ class PowerLossTest {
       for (int i = 0; i < RUNS; i++) {
         live(files, run, random);
         files.losePower();
-        othersSee(files, run, "seed " + seed + ", life " + i);
-        ownerFinds(files, run, "seed " + seed + ", life " + i);
+        othersSee(files, run, "seed " + seed + ", run " + i);
+        ownerFinds(files, run, "seed " + seed + ", run " + i);
       }
     }
   }

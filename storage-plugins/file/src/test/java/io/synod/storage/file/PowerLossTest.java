@@ -44,7 +44,7 @@ class PowerLossTest {
       try {
         live(disk, store, random);
       } catch (IOException e) {
-        assertThat(e.toString()).as("seed %s life %s", seed, run)
+        assertThat(e.toString()).as("seed %s run %s", seed, run)
             .containsAnyOf("the power is gone", "closed");
       }
       disk.losePower();

@@ -61,7 +61,7 @@ public sealed interface TraceEvent {
   record Run(long at, int format, String variant, long seed, List<String> nodes)
       implements TraceEvent {
     /** The format that this build writes. */
-    public static final int FORMAT = 2;
+    public static final int FORMAT = 3;
 
     /** Copies the list. */
     public Run {
@@ -69,11 +69,11 @@ public sealed interface TraceEvent {
     }
   }
 
-  /** A node starts, for the {@code life}-th time. */
-  record Started(long at, String node, int life) implements OfNode {}
+  /** A node starts; {@code startCount} is 1 the first time. */
+  record Started(long at, String node, int startCount) implements OfNode {}
 
   /** A node has crashed or stopped. */
-  record Stopped(long at, String node, int life) implements OfNode {}
+  record Stopped(long at, String node, int startCount) implements OfNode {}
 
   /** {@code node} has sent a message to {@code peer}, which may be the same node. */
   record Sent(long at, String node, String peer, long id, Content content) implements Carrying {}

@@ -53,9 +53,9 @@ final class TraceLine {
 
   private static String state(TraceEvent.OfNode event) {
     if (event instanceof TraceEvent.Started started) {
-      return "starts (start " + started.life() + ")";
+      return "starts (start " + started.startCount() + ")";
     } else if (event instanceof TraceEvent.Stopped stopped) {
-      return "crashes (start " + stopped.life() + ")";
+      return "crashes (start " + stopped.startCount() + ")";
     } else if (event instanceof TraceEvent.Promised promised) {
       return "has promised " + promised.ballot();
     } else if (event instanceof TraceEvent.Voted voted) {

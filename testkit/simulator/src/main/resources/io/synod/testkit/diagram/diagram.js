@@ -29,7 +29,7 @@ const SpaceTime = (() => {
   const model = data => {
     const messages = new Map();
     const result = {
-      data: data, messages: [], marks: [], rows: [], syncs: [], lives: [], leaders: [],
+      data: data, messages: [], marks: [], rows: [], syncs: [], upDowns: [], leaders: [],
       ballots: [], values: new Map(), passive: new Set(), end: data.to};
     const colour = ballot => {
       if (ballot && result.ballots.indexOf(ballot) < 0) {
@@ -109,14 +109,14 @@ const SpaceTime = (() => {
           break;
         }
         case 'start':
-          if (event.life > 1) {
+          if (event.startCount > 1) {
             mark('start', 'starts');
           }
-          result.lives.push({node: event.node, at: event.at, up: true});
+          result.upDowns.push({node: event.node, at: event.at, up: true});
           break;
         case 'crash':
           mark('crash', 'crashes');
-          result.lives.push({node: event.node, at: event.at, up: false});
+          result.upDowns.push({node: event.node, at: event.at, up: false});
           break;
         case 'leader':
           result.leaders.push(
@@ -387,8 +387,8 @@ const SpaceTime = (() => {
   /** The line of each node, dotted while it is down, and wide while it leads. */
   const drawNodes = (out, of, nodes, x, near, scale) => {
     nodes.forEach(node => {
-      const lives = of.lives.filter(each => each.node === node);
-      let up = lives.length > 0 ? !lives[0].up || lives[0].at <= of.data.from
+      const upDowns = of.upDowns.filter(each => each.node === node);
+      let up = upDowns.length > 0 ? !upDowns[0].up || upDowns[0].at <= of.data.from
         : !of.data.before.some(each => each.kind === 'crash' && each.node === node);
       let from = 0;
       const line = to => {
@@ -398,10 +398,10 @@ const SpaceTime = (() => {
         }
         from = to;
       };
-      lives.forEach(life => {
-        if (life.up !== up) {
-          line(near(life.at));
-          up = life.up;
+      upDowns.forEach(change => {
+        if (change.up !== up) {
+          line(near(change.at));
+          up = change.up;
         }
       });
       line(scale.end);
@@ -411,7 +411,7 @@ const SpaceTime = (() => {
         return;
       }
       const ends = of.leaders.slice(number + 1).map(each => each.at)
-        .concat(of.lives.filter(each => each.node === leader.node && !each.up
+        .concat(of.upDowns.filter(each => each.node === leader.node && !each.up
           && each.at > leader.at).map(each => each.at));
       const top = leader.index < 0 ? 0 : near(leader.at);
       const bottom = ends.length > 0 ? near(Math.min.apply(null, ends)) : scale.end;

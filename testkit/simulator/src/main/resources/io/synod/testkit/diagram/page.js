@@ -66,7 +66,7 @@
         {index: arrival.index, message: message, lost: arrival.lost}));
     });
     data.events.forEach((event, index) => {
-      if (event.kind === 'crash' || event.kind === 'start' && event.life > 1
+      if (event.kind === 'crash' || event.kind === 'start' && event.startCount > 1
           || event.kind === 'violation') {
         found.push({index: index, event: event});
       }

@@ -95,13 +95,13 @@ class TraceTest {
 
   @Test
   void refusesOtherFiles() throws IOException {
-    String run = "{\"kind\":\"run\",\"at\":0,\"format\":2,\"variant\":\"fall\",\"seed\":1,"
+    String run = "{\"kind\":\"run\",\"at\":0,\"format\":3,\"variant\":\"fall\",\"seed\":1,"
         + "\"nodes\":[\"n1\"]}\n";
     refused("", "is empty");
     refused("{\"kind\":\"heal\",\"at\":0,\"all\":true}\n", "line 1", "the run is the first line");
     refused(run + "nonsense\n", "line 2", "is not an event of a trace");
     refused(run + "{\"kind\":\"odd\",\"at\":0}\n", "line 2");
-    refused(run + "{\"kind\":\"crash\",\"at\":0,\"node\":\"n7\",\"life\":1}\n", "node n7");
+    refused(run + "{\"kind\":\"crash\",\"at\":0,\"node\":\"n7\",\"startCount\":1}\n", "node n7");
     refused(run + "{\"kind\":\"fault\",\"at\":5,\"name\":\"crash.1\"}\n"
         + "{\"kind\":\"fault\",\"at\":4,\"name\":\"crash.2\"}\n",
         "line 3", "before that of the previous line");

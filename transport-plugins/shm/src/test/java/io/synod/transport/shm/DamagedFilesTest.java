@@ -174,7 +174,7 @@ class DamagedFilesTest {
         n1.send(n3.id(), new ReadIndex(9));
         return !n3.arrived().isEmpty();
       });
-      assertThat(n3.arrived()).as("of this life only")
+      assertThat(n3.arrived()).as("of this run only")
           .containsOnly(new Received(n1.id(), new ReadIndex(9)));
       n3.reaches(n1, 10);
     } finally {
