@@ -61,8 +61,8 @@ final class SharedStorageFiles implements AutoCloseable {
     int salt = Frames.salt(identity);
     List<RegisterFile> registers = List.of(
         new RegisterFile(guarded, root.resolve("lease"), salt, where),
-        new RegisterFile(disk, root.resolve("wish"), salt, where),
-        new RegisterFile(disk, root.resolve("life-" + use.process()), salt, where));
+        new RegisterFile(disk, root.resolve("lock-request"), salt, where),
+        new RegisterFile(disk, root.resolve("run-" + use.process()), salt, where));
     for (RegisterFile register : registers) {
       register.make();
     }
