@@ -33,7 +33,7 @@ public final class VariantNames {
    */
   public static String plugin(Slot slot, String name) {
     return switch (slot) {
-      case QUORUM -> name.replaceFirst("^diskless\\b", "winter");
+      case QUORUM -> name.replaceFirst("^winter\\b", "diskless");
       case ELECTION -> switch (name) {
         case "spring" -> "unstable-processes";
         case "sloppy" -> "round-trip";

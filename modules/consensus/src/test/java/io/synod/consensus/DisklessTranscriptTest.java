@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** Deconstructing Paxos, figures 15 and 16: no stable storage, n = 4, nf = 1. */
 class DisklessTranscriptTest {
   private static final NodeId N4 = NodeId.of("n4");
-  private static final String QUORUM = "winter:crashes=1";
+  private static final String QUORUM = "diskless:crashes=1";
   private static final Configuration FOUR = four(Incarnation.FIRST_STORE);
 
   private final World world = new World(ConsensusMode.FAST, FOUR, new Layers(
@@ -75,6 +75,6 @@ class DisklessTranscriptTest {
     leader.proposer().propose(value(2));
     run("n4 votes again, R = {}");
     decided(value(1), named, value(2));
-    transcript.isAsIn("winter.txt");
+    transcript.isAsIn("diskless.txt");
   }
 }

@@ -33,7 +33,7 @@ class LostStoreNotifierTest {
   private static Configuration naming(Incarnation store, Role role) {
     return new Configuration(
         List.of(new Member(N1, store, URI.create("node://n1:1"), role),
-            Member.initial("n2", "n2:1")), "winter");
+            Member.initial("n2", "n2:1")), "diskless");
   }
 
   @Test

@@ -10,18 +10,18 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * The quorums {@code winter} (Deconstructing Paxos, §6.1): for acceptors without stable storage, of
- * which at most nf ever crash under one configuration. The more acceptors have recovered, the fewer
- * answers are needed.
+ * The quorums {@code diskless} (Deconstructing Paxos, §6.1): for acceptors without stable storage,
+ * of which at most nf ever crash under one configuration. The more acceptors have recovered, the
+ * fewer answers are needed.
  */
 public final class DisklessPlugin implements Plugins.Quorum {
   /** The name in configurations. */
-  public static final String NAME = "winter";
+  public static final String NAME = "diskless";
 
   /** nf of the paper. */
   public static final Setting<Integer> CRASHES =
       Setting.integer("synod.diskless.max-crashes", 0, 0, 500,
-          "winter quorums: number of acceptors of one configuration that may ever crash, less"
+          "diskless quorums: number of acceptors of one configuration that may ever crash, less"
               + " than half; 0: the largest such number");
   private static final String PARAMETER = "crashes";
 
@@ -55,7 +55,7 @@ public final class DisklessPlugin implements Plugins.Quorum {
     }
     String crashes = parameters.get(PARAMETER);
     if (crashes == null || parameters.size() > 1 || !crashes.matches("[0-9]{1,3}")) {
-      throw new IllegalArgumentException("winter quorums take the parameter '" + PARAMETER
+      throw new IllegalArgumentException("diskless quorums take the parameter '" + PARAMETER
           + "', a number, and no others, but found " + parameters);
     }
     return settings.with(CRASHES, Integer.valueOf(crashes));

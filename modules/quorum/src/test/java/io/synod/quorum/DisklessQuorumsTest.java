@@ -128,7 +128,7 @@ class DisklessQuorumsTest {
 
   @Test
   void fewerThanHalfMayCrash() {
-    assertThatThrownBy(() -> system(4, 2)).hasMessage("synod.quorum = winter needs more acceptors"
+    assertThatThrownBy(() -> system(4, 2)).hasMessage("synod.quorum = diskless needs more acceptors"
         + " that never crash than acceptors that may crash, but with synod.diskless.max-crashes = 2"
         + " there are 2 of"
         + " 4: lower it, or add to synod.members");
@@ -138,9 +138,9 @@ class DisklessQuorumsTest {
   @Test
   void theQuorumNameContainsTheNumberOfCrashes() {
     DisklessPlugin plugin = new DisklessPlugin();
-    assertThat(plugin.spec(Settings.DEFAULTS)).isEqualTo("winter");
+    assertThat(plugin.spec(Settings.DEFAULTS)).isEqualTo("diskless");
     Settings two = plugin.with(Settings.DEFAULTS, Map.of("crashes", "2"));
-    assertThat(plugin.spec(two)).isEqualTo("winter:crashes=2");
+    assertThat(plugin.spec(two)).isEqualTo("diskless:crashes=2");
     assertThatThrownBy(() -> plugin.with(Settings.DEFAULTS, Map.of("crash", "2")))
         .hasMessageContaining("take the parameter 'crashes'");
     assertThatThrownBy(() -> plugin.with(Settings.DEFAULTS, Map.of("crashes", "two")))

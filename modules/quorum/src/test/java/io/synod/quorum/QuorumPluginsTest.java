@@ -24,7 +24,7 @@ class QuorumPluginsTest {
     assertThat(ServiceLoader.load(Plugin.class).stream().map(p -> p.get().name()))
         .containsExactlyInAnyOrder(
             "majority", "weighted", "flexible", "all", "cheap", "grid", "explicit",
-            "winter");
+            "diskless");
   }
 
   @Test

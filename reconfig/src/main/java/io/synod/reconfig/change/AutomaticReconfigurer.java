@@ -19,14 +19,14 @@ import java.util.List;
  * <p>Quorums {@code cheap} (Cheap Paxos): while auxiliaries replace a main acceptor that does not
  * answer, the leader makes that one a learner, so that the auxiliaries are no longer needed. It
  * becomes an acceptor again once it has caught up. Quorums {@code all} with a master (Vertical
- * Paxos): the same, because every acceptor must vote. Quorums {@code winter}: when a member that
+ * Paxos): the same, because every acceptor must vote. Quorums {@code diskless}: when a member that
  * has lost its memory has caught up, the next configuration names its new store, and it counts as
  * one that never crashed.
  */
 public final class AutomaticReconfigurer {
   private static final String CHEAP = "cheap";
   private static final String ALL = "all";
-  private static final String WINTER = "winter";
+  private static final String DISKLESS = "diskless";
   /** The time between two changes if no setting defines how long a member must be silent. */
   private static final long PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
   private static final long CHECK_NANOS = Duration.ofMillis(100).toNanos();
@@ -88,7 +88,7 @@ public final class AutomaticReconfigurer {
 
   /** The name may be followed by parameters. */
   private static boolean isDiskless(Configuration configuration) {
-    return configuration.quorum().startsWith(WINTER);
+    return configuration.quorum().startsWith(DISKLESS);
   }
 
   /** A master may make the next era even if the last one never became active. */

@@ -32,7 +32,7 @@ public final class ChangeSettings {
    */
   public static final Setting<Boolean> DISKLESS_AUTO_REJOIN = Setting.flag(
       "synod.diskless.auto-rejoin", true,
-      "quorums winter: members that have restarted without their data vote again automatically"
+      "quorums diskless: members that have restarted without their data vote again automatically"
           + " when they have caught up; false: only by command");
 
   private ChangeSettings() {}

@@ -57,7 +57,7 @@ final class ConfigurationChecks {
     initial.ifPresent(this::checkElection);
     initial.ifPresent(this::checkPassive);
     checkStorage();
-    checkWinter();
+    checkDiskless();
     checkFrame();
     checkLease();
     ReplicationSettings.validateSkip(settings).ifPresent(errors::add);
@@ -268,10 +268,10 @@ final class ConfigurationChecks {
   }
 
   /**
-   * Winter quorums are for acceptors that forget their votes in a crash. A stable store would have
-   * no use there.
+   * Diskless quorums are for acceptors that forget their votes in a crash. A stable store would
+   * have no use there.
    */
-  private void checkWinter() {
+  private void checkDiskless() {
     if (!chosen(Slot.QUORUM).equals(DisklessPlugin.NAME)) {
       return;
     }

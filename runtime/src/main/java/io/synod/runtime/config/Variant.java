@@ -65,7 +65,7 @@ public record Variant(
             + " and votes again",
             multiPaxosBut(Map.of(
                 Slot.REGISTER.key(), "volatile",
-                Slot.QUORUM.key(), "winter",
+                Slot.QUORUM.key(), "diskless",
                 Slot.STORAGE.key(), "memory"))),
         ofProcesses(ABD, "atomic registers: no log, no leader, no consensus", multiPaxos()));
   }

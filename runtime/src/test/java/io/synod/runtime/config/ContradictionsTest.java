@@ -51,10 +51,10 @@ class ContradictionsTest {
     assertThat(errors(GOOD + """
         synod.variant = abd
         synod.storage = memory
-        synod.quorum = winter
+        synod.quorum = diskless
         synod.abd.writer = n4
         """)).anyMatch(e -> e.startsWith("synod.storage = memory contradicts synod.variant = abd"))
-        .anyMatch(e -> e.startsWith("synod.quorum = winter contradicts synod.variant = abd"))
+        .anyMatch(e -> e.startsWith("synod.quorum = diskless contradicts synod.variant = abd"))
         .anyMatch(e -> e.equals(
             "synod.abd.writer = n4 is not one of the members [n1, n2, n3]"));
   }
@@ -147,11 +147,11 @@ class ContradictionsTest {
   @Test
   void disklessQuorumsRefuseDurableStorageAndTooManyCrashes() {
     assertThat(errors(GOOD + """
-        synod.quorum = winter
+        synod.quorum = diskless
         synod.diskless.max-crashes = 2
         """))
-        .anyMatch(e -> e.startsWith("synod.quorum = winter contradicts synod.register = stable"))
-        .anyMatch(e -> e.startsWith("synod.quorum = winter contradicts synod.storage = file"))
+        .anyMatch(e -> e.startsWith("synod.quorum = diskless contradicts synod.register = stable"))
+        .anyMatch(e -> e.startsWith("synod.quorum = diskless contradicts synod.storage = file"))
         .anyMatch(e -> e.contains("with synod.diskless.max-crashes = 2 there are 1 of 3"));
   }
 

@@ -334,15 +334,15 @@ class NodeConfigTest {
   void quorumsAndElectionsAreAcceptedUnderTheirSecondNames() throws Exception {
     NodeConfig config = resolve("c.properties", GOOD + """
         synod.variant = diskless
-        synod.quorum = diskless
+        synod.quorum = winter
         synod.election = spring
         """);
 
-    assertThat(config.initialConfiguration().quorum()).isEqualTo("winter");
+    assertThat(config.initialConfiguration().quorum()).isEqualTo("diskless");
     assertThat(config.modules().get(Slot.ELECTION).name()).isEqualTo("unstable-processes");
     assertThat(resolve("d.properties", GOOD + "synod.election = sloppy\n").modules()
         .get(Slot.ELECTION).name()).isEqualTo("round-trip");
-    assertThat(new Change.Quorum("diskless:crashes=1").spec()).isEqualTo("winter:crashes=1");
+    assertThat(new Change.Quorum("winter:crashes=1").spec()).isEqualTo("diskless:crashes=1");
   }
 
   private NodeConfig resolve(String name, String content) throws InvalidConfigurationException {

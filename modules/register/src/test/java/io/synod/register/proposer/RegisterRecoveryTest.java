@@ -64,7 +64,7 @@ class RegisterRecoveryTest {
 
   private static Configuration initialConfiguration(String... ids) {
     return new Configuration(
-        Stream.of(ids).map(id -> Member.initial(id, id + ":1")).toList(), "winter");
+        Stream.of(ids).map(id -> Member.initial(id, id + ":1")).toList(), "diskless");
   }
 
   private void read(Ballot ballot, Configuration configuration) {

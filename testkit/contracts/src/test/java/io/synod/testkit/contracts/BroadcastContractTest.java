@@ -17,7 +17,7 @@ class BroadcastContractTest {
   }
 
   @Nested
-  class OverWinterQuorums extends BroadcastContract {
+  class OverDisklessQuorums extends BroadcastContract {
     @Override
     protected Plugins.Broadcast plugin() {
       return new PipelinedBroadcastPlugin();

@@ -16,7 +16,7 @@ class ConsensusContractTest {
   }
 
   @Nested
-  class OverWinterQuorums extends ConsensusContract {
+  class OverDisklessQuorums extends ConsensusContract {
     @Override
     protected Plugins.Consensus plugin() {
       return new MultiPaxosPlugin();

@@ -44,7 +44,7 @@ class QuorumPluginsContractTest {
   }
 
   @Nested
-  class Winter extends QuorumContract {
+  class Diskless extends QuorumContract {
     @Override
     protected Plugins.Quorum plugin() {
       return new DisklessPlugin();

@@ -24,7 +24,7 @@ class RegisterContractTest {
   }
 
   @Nested
-  class Winter extends RegisterContract {
+  class Diskless extends RegisterContract {
     @Override
     protected Plugins.Register plugin() {
       return new VolatileRegisterPlugin();

@@ -16,7 +16,7 @@ import java.util.function.Function;
 
 /**
  * The quorums of each ballot: those of its configuration without the acceptors that its leader knew
- * to have recovered when the ballot began (variant {@code winter}; R of Deconstructing Paxos,
+ * to have recovered when the ballot began (variant {@code diskless}; R of Deconstructing Paxos,
  * figure 15).
  */
 final class LeaderQuorums {

@@ -160,7 +160,7 @@ final class Reconfigurer implements ReconfigurationClient.Listener {
       return initial.quorum();
     }
     if (variant.countsCrashes()) {
-      return "winter:crashes=" + (1 + random.nextInt((members.size() - 1) / 2));
+      return "diskless:crashes=" + (1 + random.nextInt((members.size() - 1) / 2));
     }
     return switch (random.nextInt(6)) {
       case 0 -> "flexible:read=" + (1 + random.nextInt(members.size()));

@@ -130,7 +130,7 @@ public record Variant(
     return hasPassive() || mayHaveOneLeft();
   }
 
-  /** Whether the quorums depend on the number of crashed nodes (variant {@code winter}). */
+  /** Whether the quorums depend on the number of crashed nodes (variant {@code diskless}). */
   boolean countsCrashes() {
     return quorum.name().equals(DisklessPlugin.NAME);
   }

@@ -34,7 +34,7 @@ public final class Variants {
       Map.entry("multi-paxos", Map.of(Slot.CONSENSUS, "fast")),
       Map.entry("paxos", Map.of(Slot.CONSENSUS, "classic")),
       Map.entry("crash-stop", Map.of(Slot.REGISTER, "volatile")),
-      Map.entry("diskless", Map.of(Slot.REGISTER, "volatile", Slot.QUORUM, "winter")),
+      Map.entry("diskless", Map.of(Slot.REGISTER, "volatile", Slot.QUORUM, "diskless")),
       Map.entry("cheap-paxos", Map.of(Slot.QUORUM, "cheap", Slot.PASSIVE, NONE)),
       Map.entry("unstable-processes", Map.of(Slot.ELECTION, "unstable-processes")),
       Map.entry("disk-paxos", Map.of(Slot.REGISTER, "stable", Slot.PASSIVE, "disk")),
