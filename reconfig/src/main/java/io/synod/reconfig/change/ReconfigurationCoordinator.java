@@ -78,8 +78,12 @@ public final class ReconfigurationCoordinator {
   /** New members catch up. The change can still be cancelled. */
   private record Preparing() implements Stage {}
 
-  /** The log or the master decides on this configuration, and then it becomes active. */
-  private record Proposed(Configuration target) implements Stage {}
+  /**
+   * The log or the master decides on this configuration, and then it becomes active.
+   *
+   * @param ballot in which this node proposed it; the lowest ballot if it was already decided
+   */
+  private record Proposed(Configuration target, Ballot ballot) implements Stage {}
 
   private final class Change {
     private final JoiningMembers joiningMembers;
@@ -90,7 +94,6 @@ public final class ReconfigurationCoordinator {
     private final Era makes;
     private final Configuration before;
     private Stage stage = new Preparing();
-    private Ballot proposedIn = Ballot.BOTTOM;
     private String doing = "begins";
     private long answeredAt;
 
@@ -235,7 +238,8 @@ public final class ReconfigurationCoordinator {
     if (change.stage instanceof Preparing
         && isDecided(change.expected, change.joiningMembers.wanted())) {
       // possibly by an earlier leader
-      change.stage = new Proposed(layers.configurations().configuration(change.makes));
+      change.stage =
+          new Proposed(layers.configurations().configuration(change.makes), Ballot.BOTTOM);
     }
     if (!(change.stage instanceof Proposed proposed)) {
       prepare(change);
@@ -368,8 +372,7 @@ public final class ReconfigurationCoordinator {
     tracker.reachable(target);
     SubmitResult result = layers.broadcast().reconfigure(new Reconfigure(expected, target));
     if (result == SubmitResult.ACCEPTED) {
-      change.stage = new Proposed(target);
-      change.proposedIn = layers.consensus().ballot().orElseThrow();
+      change.stage = new Proposed(target, layers.consensus().ballot().orElseThrow());
       change.doing = "era " + change.makes + " is proposed";
     } else if (change.overdue()) {
       end(change, new ChangeOutcome.Refused("another change did not end in time"));
@@ -404,12 +407,12 @@ public final class ReconfigurationCoordinator {
   private Optional<ChangeOutcome> outcomeIfStuck(Change change) {
     boolean decided = layers.configurations().latestDecided().compareTo(change.makes) >= 0;
     boolean byLog = layers.configurations().decidedByLog();
-    if (change.stage instanceof Preparing) {
+    if (!(change.stage instanceof Proposed proposed)) {
       // New members have their own time limit.
       String lacks = whoLacks(change.joiningMembers.wanted(), change.before.ids());
       return lacks.isEmpty() ? Optional.empty()
           : Optional.of(new ChangeOutcome.Refused(lacks + "; a change without the others follows"));
-    } else if (byLog && !decided && !stillLeadsIn(change.proposedIn)) {
+    } else if (byLog && !decided && !stillLeadsIn(proposed.ballot())) {
       return Optional.of(leadershipLost(change));
     } else if (!byLog && decided) {
       return Optional.of(new ChangeOutcome.Indeterminate("era " + change.makes
