@@ -71,18 +71,22 @@ class WitnessFailuresTest {
 
   private void startNodes() throws Exception {
     for (int i = 0; i < ports.size(); i++) {
-      nodes.add(Synod.node().stateMachine(new ReplicaLog(""))
-          .set("synod.node", Cluster.id(i)).set("synod.variant", "cheap-paxos")
-          .set("synod.members", "n1@127.0.0.1:" + toNodes.get(0).port() + ",n2@127.0.0.1:"
-              + toNodes.get(1).port() + ",witness@" + witness + "=auxiliary")
-          .set("synod.listen", "127.0.0.1:" + ports.get(i))
-          .set("synod.data", directory.resolve(Cluster.id(i)).toString())
-          .set("synod.s3.endpoint", "http://127.0.0.1:" + toBucket.port())
-          // Otherwise a busy machine would look like a failure.
-          .set("synod.s3.timeout", "1m").set("synod.cheap.failure-timeout", "3s")
-          .set("synod.replication.request-timeout", "2s").start());
+      nodes.add(startNode(i));
     }
     nodes.forEach(WitnessFailuresTest::awaitService);
+  }
+
+  private Node startNode(int i) throws Exception {
+    return Synod.node().stateMachine(new ReplicaLog(""))
+        .set("synod.node", Cluster.id(i)).set("synod.variant", "cheap-paxos")
+        .set("synod.members", "n1@127.0.0.1:" + toNodes.get(0).port() + ",n2@127.0.0.1:"
+            + toNodes.get(1).port() + ",witness@" + witness + "=auxiliary")
+        .set("synod.listen", "127.0.0.1:" + ports.get(i))
+        .set("synod.data", directory.resolve(Cluster.id(i)).toString())
+        .set("synod.s3.endpoint", "http://127.0.0.1:" + toBucket.port())
+        // Otherwise a busy machine would look like a failure.
+        .set("synod.s3.timeout", "1m").set("synod.cheap.failure-timeout", "3s")
+        .set("synod.replication.request-timeout", "2s").start();
   }
 
   @AfterEach
@@ -182,6 +186,16 @@ class WitnessFailuresTest {
     toBucket.restore();
     awaitService(nodes.get(1));
     awaitText(nodes.get(1), false, "new writes are on one disk only, that of n2");
+  }
+
+  @Test
+  void afterBothNodesFailedTheFirstOneSaysThatItWaitsForTheOther() throws Exception {
+    awaitLearner(nodes.get(0), false);
+    nodes.forEach(Node::kill);
+    nodes.set(0, startNode(0));
+    awaitText(nodes.get(0), true, "not an old copy", "Start n2");
+    nodes.set(1, startNode(1));
+    nodes.forEach(WitnessFailuresTest::awaitService);
   }
 
   @Test

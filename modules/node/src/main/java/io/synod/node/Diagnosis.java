@@ -146,9 +146,9 @@ final class Diagnosis {
    * reject further commands at once: the caller knows that they do not take effect.
    */
   Optional<String> outage() {
-    long time = context.settings().nanos(ReplicationSettings.REQUEST_TIMEOUT);
-    return last.filter(Diagnosis::isOutage).filter(problem ->
-        context.clock().nanos() - workedAt >= Math.max(time, problem.timeout()))
+    return last.filter(Diagnosis::isOutage)
+        .filter(problem -> context.clock().nanos() - workedAt >= Math.max(
+            context.settings().nanos(ReplicationSettings.REQUEST_TIMEOUT), problem.timeout()))
         .map(Problem::text);
   }
 
@@ -192,11 +192,7 @@ final class Diagnosis {
     Optional<NodeId> leader = layers.broadcast().leading()
         ? Optional.of(context.self()) : layers.election().leader();
     if (leader.isEmpty()) {
-      return Optional.of(hasQuorum(active)
-          ? new Problem(Kind.NO_LEADER, "no leader is known, but a quorum answers, so there should"
-              + " be one soon. If not, check the load of the machines and the network between them",
-              ELECTION_NANOS)
-          : new Problem(Kind.NO_LEADER, "no leader is known: " + missing(active)));
+      return Optional.of(noLeader(active));
     } else if (leader.get().equals(context.self())) { // perhaps without promises yet
       return hasQuorum(active) ? risk(active) : Optional.of(new Problem(Kind.NO_QUORUM,
           "the leader is this node, but no quorum answers: " + missing(active)));
@@ -204,6 +200,20 @@ final class Diagnosis {
     return peers.hears(leader.get()) ? risk(active) : Optional.of(new Problem(
         Kind.NO_LEADER, "the leader " + leader.get() + " does not answer. "
             + advice(List.of(leader.get()))));
+  }
+
+  private Problem noLeader(Configuration active) {
+    Set<NodeId> awaited = store.awaitedAfterRestart();
+    if (!hasQuorum(active)) {
+      return new Problem(Kind.NO_LEADER, "no leader is known: " + missing(active));
+    } else if (!awaited.isEmpty()) {
+      return new Problem(Kind.NO_LEADER, "no leader is known: this node has restarted, and votes"
+          + " when other nodes have confirmed that its store is not an old copy. "
+          + advice(awaited));
+    }
+    return new Problem(Kind.NO_LEADER, "no leader is known, but a quorum answers, so there should"
+        + " be one soon. If not, check the load of the machines and the network between them",
+        ELECTION_NANOS);
   }
 
   /** With auxiliaries, the service continues with one main acceptor only. */

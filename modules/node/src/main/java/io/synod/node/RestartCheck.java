@@ -107,6 +107,13 @@ final class RestartCheck {
     return state == State.PASSED || state == State.NOT_NEEDED;
   }
 
+  /** The peers that have not recorded this start; empty if the check no longer waits. */
+  Set<NodeId> awaited() {
+    Set<NodeId> awaited = new TreeSet<>(asked);
+    awaited.removeIf(peer -> state != State.CHECKING || recorded.contains(peer));
+    return awaited;
+  }
+
   /**
    * All records are replayed. A new store has lost nothing, but peers must record its start too.
    */

@@ -258,6 +258,11 @@ final class StoreChecks {
     return logs.waits() ? logs.differing() : Collections.emptySet();
   }
 
+  /** The peers that must still confirm the store after a restart. */
+  Set<NodeId> awaitedAfterRestart() {
+    return restart.awaited();
+  }
+
   StoreAdmission admission() {
     return admission;
   }
