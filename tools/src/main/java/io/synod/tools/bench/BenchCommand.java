@@ -13,6 +13,7 @@ import io.synod.tools.cluster.SynodStarter;
 import io.synod.tools.compare.Comparison;
 import io.synod.tools.compare.ComparisonReport;
 import io.synod.tools.compare.Load;
+import io.synod.tools.load.StolenTime;
 import io.synod.tools.scaling.ScalingCommand;
 import io.synod.tools.witness.WitnessCommand;
 import java.io.IOException;
@@ -159,9 +160,13 @@ public final class BenchCommand implements Tool {
     Path directory = Directories.temporary(parent, "synod-bench-");
     BenchPlan plan = new BenchPlan(
         variant, nodes, outstanding, payload, seconds, rounds, durable, via, reads, directory);
+    StolenTime start = StolenTime.now();
     try (Progress progress = Progress.onTerminal(false)) {
       boolean measured = move ? move(plan, progress)
           : hasPeers() ? compare(loads, directory, progress) : measure(plan, progress);
+      if (!json) {
+        spec.commandLine().getOut().println(StolenTime.now().describeSince(start));
+      }
       return measured ? ExitCodes.DONE : ExitCodes.FAILED;
     } finally {
       Directories.delete(directory);

@@ -3,6 +3,7 @@ package io.synod.tools.compare;
 import io.synod.server.cli.JsonLine;
 import io.synod.tools.cluster.NodeLogs;
 import io.synod.tools.load.ClosedLoop;
+import io.synod.tools.load.StolenTime;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -23,8 +24,6 @@ public final class OneSystem {
   private static final long WARM_UP_MILLIS = 18_000;
   private static final long SETTLE_MILLIS = 1_000;
   private static final int APPLY_SECONDS = 60;
-  /** A measurement is repeated if the host has taken more of the processors' time. */
-  private static final double MAX_STOLEN_PERCENT = 3;
   static final int ATTEMPTS = 3;
 
   private final ComparedSystem system;
@@ -70,7 +69,7 @@ public final class OneSystem {
   /** The least disturbed attempt, whatever its result is. */
   private Attempt measure(Load load, long millis) throws InterruptedException {
     Attempt best = run(load, millis);
-    for (int i = 1; i < ATTEMPTS && best.stolenPercent > MAX_STOLEN_PERCENT; i++) {
+    for (int i = 1; i < ATTEMPTS && best.stolenPercent > StolenTime.MAX_PERCENT; i++) {
       Attempt next = run(load, millis);
       best = next.stolenPercent < best.stolenPercent ? next : best;
     }

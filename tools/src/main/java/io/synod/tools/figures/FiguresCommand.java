@@ -9,6 +9,7 @@ import io.synod.tools.bench.PhysicalLimits;
 import io.synod.tools.cluster.Directories;
 import io.synod.tools.cluster.NodeLogs;
 import io.synod.tools.cluster.SynodStarter;
+import io.synod.tools.load.StolenTime;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -105,6 +106,7 @@ public final class FiguresCommand implements Tool {
 
   private static Report measure(FigurePlan plan, List<Figure> figures, Progress progress)
       throws IOException, InterruptedException {
+    StolenTime start = StolenTime.now();
     PhysicalLimits limits = new PhysicalLimits();
     List<Plot> plots = new ArrayList<>();
     try (ClusterRunner runner = new ClusterRunner(plan, new SynodStarter(), progress)) {
@@ -114,7 +116,7 @@ public final class FiguresCommand implements Tool {
         plots.addAll(figure.measure(runner));
       }
     }
-    return new Report(plan, plots, limits);
+    return new Report(plan, plots, limits, start);
   }
 
   private List<Figure> figures() {

@@ -1,6 +1,8 @@
 package io.synod.tools.figures;
 
 import java.io.IOException;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -75,18 +77,23 @@ final class RegularAgainstFast implements Figure {
 
   /** Compares the cases in their order. */
   private static String shape(List<Curve> curves) {
-    double leader = curves.get(Broadcasters.LEADER.ordinal()).mean();
-    double another = curves.get(Broadcasters.ANOTHER.ordinal()).mean();
-    double others = curves.get(Broadcasters.OTHERS.ordinal()).mean();
-    double all = curves.get(Broadcasters.ALL.ordinal()).mean();
-    return "On average one other process delivers " + CurveShape.times(another / leader)
+    Curve leader = curves.get(Broadcasters.LEADER.ordinal());
+    Curve another = curves.get(Broadcasters.ANOTHER.ordinal());
+    Curve others = curves.get(Broadcasters.OTHERS.ordinal());
+    Curve all = curves.get(Broadcasters.ALL.ordinal());
+    Curve lowest =
+        Collections.min(List.of(another, others, all), Comparator.comparingDouble(Curve::mean));
+    double aboveLeader = lowest.mean() / leader.mean();
+    double aboveOthers = all.mean() / others.mean();
+    return "On average one other process delivers "
+        + CurveShape.times(another.mean() / leader.mean())
         + " times what the leader alone does, all but the leader "
-        + CurveShape.times(others / leader)
-        + " and all " + CurveShape.times(all / leader) + " times"
-        + CurveShape.paper("the leader alone is lowest",
-            leader < another && leader < others && leader < all)
-        + "; all deliver " + CurveShape.times(all / others) + " times what all but the leader do"
-        + CurveShape.paper("all but the leader are better than all only from more than "
-            + PAPER_CROSSING + " processes on", all >= others) + ".";
+        + CurveShape.times(others.mean() / leader.mean())
+        + " and all " + CurveShape.times(all.mean() / leader.mean()) + " times"
+        + CurveShape.paper(
+            "the leader alone is lowest", aboveLeader > 1, aboveLeader, lowest, leader)
+        + "; all deliver " + CurveShape.times(aboveOthers) + " times what all but the leader do"
+        + CurveShape.paper("all deliver more up to " + PAPER_CROSSING + " processes",
+            aboveOthers >= 1, aboveOthers, all, others) + ".";
   }
 }

@@ -1,9 +1,9 @@
 package io.synod.tools.figures;
 
 import io.synod.tools.bench.PhysicalLimits;
+import io.synod.tools.load.StolenTime;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,9 +17,10 @@ final class Report {
   private final FigurePlan plan;
   private final List<Plot> plots;
   private final PhysicalLimits limits;
-  private final double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
+  private final String stolen;
 
-  Report(FigurePlan plan, List<Plot> plots, PhysicalLimits limits) {
+  Report(FigurePlan plan, List<Plot> plots, PhysicalLimits limits, StolenTime start) {
+    this.stolen = StolenTime.now().describeSince(start);
     this.plan = plan;
     this.plots = List.copyOf(plots);
     this.limits = limits;
@@ -81,9 +82,9 @@ final class Report {
   private String conditions() {
     return String.format(Locale.ROOT,
         "All processes, clients, sockets and files in one JVM, messages of %,d bytes, %.1f s for a"
-            + " point; %d processors, load average %.1f at the end, one force %,.1f µs, one"
-            + " loopback round trip %,.1f µs, Java %s.",
-        FigurePlan.PAYLOAD, plan.seconds(), Runtime.getRuntime().availableProcessors(), load,
-        limits.forceMicros(), limits.roundTripMicros(), Runtime.version().feature());
+            + " point; %d processors, one force %,.1f µs, one loopback round trip %,.1f µs,"
+            + " Java %s. %s",
+        FigurePlan.PAYLOAD, plan.seconds(), Runtime.getRuntime().availableProcessors(),
+        limits.forceMicros(), limits.roundTripMicros(), Runtime.version().feature(), stolen);
   }
 }

@@ -6,6 +6,7 @@ import io.synod.server.cli.Progress;
 import io.synod.tools.cluster.Directories;
 import io.synod.tools.cluster.NodeLogs;
 import io.synod.tools.load.ClosedLoop;
+import io.synod.tools.load.StolenTime;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -63,6 +64,7 @@ public final class ScalingCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     NodeLogs.errorsOnly();
     Path directory = Directories.temporary(parent, "synod-scaling-");
+    StolenTime start = StolenTime.now();
     List<Series> measured = new ArrayList<>();
     ScheduledExecutorService later = ClosedLoop.retries();
     try (Progress progress = Progress.onTerminal(false)) {
@@ -87,6 +89,7 @@ public final class ScalingCommand implements Callable<Integer> {
     } else {
       ScalingReport.print(measured, out);
       out.println("charts: " + plot);
+      out.println(StolenTime.now().describeSince(start));
       out.flush();
     }
     return ExitCodes.DONE;

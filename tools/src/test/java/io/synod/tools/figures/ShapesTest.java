@@ -58,11 +58,14 @@ class ShapesTest {
     assertThat(RegularAgainstFast.broadcasters(List.of(
         curve("leader", 10), curve("another", 15), curve("others", 20), curve("all", 30))).shape())
         .contains("2.00 and all 3.00 times", "1.50 times what", "lowest; here: yes",
-            "12 processes on; here: yes")
+            "12 processes; here: yes")
         .doesNotContain("here: no");
     assertThat(RegularAgainstFast.broadcasters(List.of(
         curve("leader", 10), curve("another", 5), curve("others", 20), curve("all", 15))).shape())
-        .contains("lowest; here: no", "12 processes on; here: no");
+        .contains("lowest; here: no", "12 processes; here: no");
+    assertThat(RegularAgainstFast.broadcasters(List.of(noisy(0.2, "leader", 20),
+        curve("another", 21), curve("others", 22), noisy(0.2, "all", 23))).shape())
+        .contains("lowest; here: no significant", "12 processes; here: no significant");
   }
 
   @Test

@@ -1,4 +1,4 @@
-package io.synod.tools.compare;
+package io.synod.tools.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +10,14 @@ class StolenTimeTest {
     StolenTime before = StolenTime.of("cpu  100 0 50 800 10 0 5 35 7 0");
     StolenTime after = StolenTime.of("cpu  200 0 100 820 10 0 5 65 99 0");
     assertThat(after.percentSince(before)).isEqualTo(15);
+  }
+
+  @Test
+  void onlyADisturbedRunShouldBeRepeated() {
+    StolenTime start = new StolenTime(0, 0);
+    assertThat(new StolenTime(3, 100).describeSince(start))
+        .contains("3.0 %").doesNotContain("repeat");
+    assertThat(new StolenTime(4, 100).describeSince(start)).contains("4.0 %", "repeat the run");
   }
 
   @Test
