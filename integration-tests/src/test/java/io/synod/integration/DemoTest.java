@@ -56,6 +56,8 @@ class DemoTest {
     assertThat(json.path("acknowledged").asLong()).isPositive();
     assertThat(json.path("lost").asLong(-1)).isZero();
     assertThat(json.path("phases").get(1).path("requests").asLong()).as("votes").isPositive();
+    assertThat(json.path("reconfigurationMillis").isNull()).isTrue();
+    assertThat(json.path("worstStallMillis").asLong()).as("the failover").isPositive();
   }
 
   /** Registers have no leader to fail over from, and no members to replace. */
@@ -67,5 +69,9 @@ class DemoTest {
     assertThat(json.path("linearizable").asBoolean()).isTrue();
     assertThat(json.path("nodesAgree").asBoolean()).isTrue();
     assertThat(json.path("answered").asBoolean()).isTrue();
+    assertThat(json.path("acknowledged")).isEqualTo(json.path("written"));
+    assertThat(json.path("replicasAgree").asBoolean()).isTrue();
+    assertThat(List.of("lost", "duplicated", "failoverMillis", "reconfigurationMillis"))
+        .allMatch(field -> json.path(field).isNull());
   }
 }

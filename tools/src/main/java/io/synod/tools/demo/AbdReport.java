@@ -70,10 +70,21 @@ record AbdReport(DemoPlan plan, ClientStatistics statistics, AbdStatistics abdSt
     return String.format("%,d", number);
   }
 
+  /**
+   * Has the fields of every demo. Writes replace each other, so lost and duplicated ones cannot be
+   * counted: they show as a history that is not linearizable. There is no leader, and the members
+   * never change.
+   */
   @Override
   public JsonLine json() {
     return new JsonLine()
+        .put("acknowledged", statistics.writes())
+        .put("lost", null)
+        .put("duplicated", null)
         .put("linearizable", verdict.linearizable())
+        .put("replicasAgree", run.agree)
+        .put("failoverMillis", null)
+        .put("reconfigurationMillis", null)
         .put("operationsCheckedForLinearizability", statistics.history().size())
         .put("nodesAgree", run.agree)
         .put("answered", run.drained)

@@ -78,8 +78,10 @@ final class WitnessDemo {
       say.accept(victim + " was restarted from its files, and votes again after "
           + since(restarted) + " ms");
     });
+    long back = System.nanoTime();
     phase("both nodes run again", () -> served.pass("both nodes run", part));
-    return new WitnessReport(served.end(List.of(0, 1)), phases);
+    CheckedRun run = served.end(List.of(0, 1));
+    return new WitnessReport(run, phases, run.statistics().worstStallMillis(asked, back));
   }
 
   private static long since(long nanos) {

@@ -6,8 +6,12 @@ import io.synod.testkit.linearizability.Operation;
 import java.io.PrintWriter;
 import java.util.List;
 
-/** The results of a demo with a witness. */
-record WitnessReport(CheckedRun run, List<Phase> phases) implements DemoOutcome {
+/**
+ * The results of a demo with a witness.
+ *
+ * @param stallMillis the longest time without any answer, from the kill until the node votes again
+ */
+record WitnessReport(CheckedRun run, List<Phase> phases, long stallMillis) implements DemoOutcome {
   /** What happened in a part of the demo. */
   record Phase(String name, long commands, long requests) {}
 
@@ -30,6 +34,8 @@ record WitnessReport(CheckedRun run, List<Phase> phases) implements DemoOutcome 
     out.println();
     Table table = new Table("check", "result", "meaning");
     run.addChecks(table);
+    table.row("worst stall ms", stallMillis,
+        "longest time without any answer, from the kill until that node votes again");
     run.addSpeed(table);
     table.print(out);
     if (!run.verdict().linearizable()) {
@@ -40,6 +46,9 @@ record WitnessReport(CheckedRun run, List<Phase> phases) implements DemoOutcome 
 
   @Override
   public JsonLine json() {
-    return run.json().put("phases", phases);
+    return run.json()
+        .put("reconfigurationMillis", null) // this demo replaces no member
+        .put("worstStallMillis", stallMillis)
+        .put("phases", phases);
   }
 }
