@@ -144,6 +144,22 @@ class CommandLineTest {
   }
 
   @Test
+  void explainDescribesAtomicRegisters() throws IOException {
+    assertThat(run("explain", "--variant", "abd", "--nodes", "5", "--json")).isZero();
+    assertThat(lastLine().path("modules").fieldNames()).toIterable()
+        .containsExactly("synod.quorum", "synod.storage", "synod.transport");
+    assertThat(lastLine().path("tolerates").asInt()).isEqualTo(2);
+    assertThat(lastLine().path("messageDelays").asInt()).isEqualTo(4);
+    assertThat(lastLine().path("forcedLogs").asInt()).isEqualTo(2);
+    assertThat(lastLine().path("assumptions").toString()).doesNotContain("leader");
+    assertThat(run("explain", "--variant", "abd", "-D", "synod.abd.writer=n2", "--json")).isZero();
+    assertThat(lastLine().path("messageDelays").asInt()).isEqualTo(2);
+    assertThat(lastLine().path("smallestLoss").toString()).isEqualTo("[\"n2\"]");
+    assertThat(run("explain", "--variant", "abd")).isZero();
+    assertThat(out.toString()).contains("└─ synod.quorum = majority", "message delays of a write");
+  }
+
+  @Test
   void explainShowsTheLoadOfEachNode() throws IOException {
     assertThat(run("explain", "--variant", "fall", "--json")).isZero();
     assertThat(lastLine().path("load").path("commands").path("load").asDouble())
@@ -187,7 +203,7 @@ class CommandLineTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"config", "variants", "explain --variant multi-paxos",
-      "explain --variant disk-paxos"})
+      "explain --variant disk-paxos", "explain --variant abd"})
   void tablesFitIntoATerminal(String command) {
     assertThat(run(command.split(" "))).isZero();
     assertThat(out.toString().lines().filter(line -> line.matches("-+(  -+)+")))

@@ -17,6 +17,7 @@ import io.synod.server.cli.Table;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -76,15 +77,25 @@ public final class ExplainCommand implements Callable<Integer> {
           ? ConfigurationLoader.ofVariant(variant, nodes, Optional.empty(), overrides)
           : ConfigurationLoader.resolve(file, overrides);
       if (config.variant().name().equals(Variant.ABD)) {
-        throw CommandFailedException.usage(
-            "synod.variant = abd has no layers to explain: a read takes one or two round trips, a"
-                + " write two, and there is no leader; see docs/variants/abd.md");
+        print(new AbdExplanation(config));
+      } else {
+        print(config, CompositionProperties.of(config), QuorumCapacity.of(config, speeds));
       }
-      print(config, CompositionProperties.of(config),
-          QuorumCapacity.of(config, speeds));
       return ExitCodes.DONE;
     } catch (InvalidConfigurationException e) {
       throw CommandFailedException.usage(String.join("\nsynod: ", e.errors()), e);
+    }
+  }
+
+  private void print(AbdExplanation registers) {
+    if (!speeds.isEmpty()) {
+      throw CommandFailedException.usage(
+          "--speeds shows the load of commands, and abd has none: omit this option");
+    }
+    if (json) {
+      registers.json().print(spec.commandLine().getOut());
+    } else {
+      registers.print(spec.commandLine().getOut());
     }
   }
 
@@ -115,8 +126,12 @@ public final class ExplainCommand implements Callable<Integer> {
     FailureTable.print(FailureCases.of(config.initialConfiguration(), Set.of()), "if this happens",
         out);
     out.println();
+    printAssumptions(properties.assumptions(), out);
+  }
+
+  static void printAssumptions(List<String> assumptions, PrintWriter out) {
     out.println("assumptions, each with what depends on it:");
-    properties.assumptions().forEach(assumption -> out.println("  " + assumption));
+    assumptions.forEach(assumption -> out.println("  " + assumption));
     out.flush();
   }
 
@@ -134,7 +149,7 @@ public final class ExplainCommand implements Callable<Integer> {
     }
   }
 
-  private static void line(NodeConfig config, Slot slot, String indent, PrintWriter out) {
+  static void line(NodeConfig config, Slot slot, String indent, PrintWriter out) {
     Plugin plugin = config.modules().get(slot);
     out.println(indent + "└─ " + slot.key() + " = " + plugin.name() + ": " + plugin.description());
   }
