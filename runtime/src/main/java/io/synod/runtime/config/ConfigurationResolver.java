@@ -8,6 +8,7 @@ import io.synod.api.plugin.Settings;
 import io.synod.api.plugin.Slot;
 import io.synod.api.plugin.VariantNames;
 import io.synod.security.Keys;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -102,10 +103,12 @@ final class ConfigurationResolver {
     return quorum.validate(settings).isEmpty() ? quorum.spec(settings) : quorum.name();
   }
 
-  private void takeFile() {
-    inputs.file().ifPresent(file ->
-        FileEntries.read(file, errors).forEach((key, entry) ->
-            take(key, entry.text(), new Origin(Origin.Kind.FILE, entry.where()))));
+  private void takeFile() throws InvalidConfigurationException {
+    Optional<Path> file = inputs.file();
+    if (file.isPresent()) {
+      FileEntries.read(file.get(), errors).forEach((key, entry) ->
+          take(key, entry.text(), new Origin(Origin.Kind.FILE, entry.where())));
+    }
   }
 
   private void takeEnvironment() {

@@ -18,32 +18,38 @@ final class FileEntries {
 
   private final Map<String, Entry> entries = new LinkedHashMap<>();
   private final List<String> errors;
+  private boolean incomplete;
 
   private FileEntries(List<String> errors) {
     this.errors = errors;
   }
 
-  /** Reads a file according to its extension; adds problems to {@code errors}. */
-  static Map<String, Entry> read(Path file, List<String> errors) {
+  /**
+   * Reads a file according to its extension; adds problems to {@code errors}.
+   *
+   * @throws InvalidConfigurationException if the file cannot be read: further checks would only
+   *     report its keys as missing
+   */
+  static Map<String, Entry> read(Path file, List<String> errors)
+      throws InvalidConfigurationException {
     FileEntries read = new FileEntries(errors);
-    if (Files.notExists(file)) {
-      errors.add(file + ": this configuration file does not exist");
-      return read.entries;
-    }
-    if (!Files.isReadable(file)) {
-      errors.add(SecretFiles.refusal(file));
-      return read.entries;
-    }
     String name = String.valueOf(file.getFileName()).toLowerCase(Locale.ROOT);
-    if (name.endsWith(".properties")) {
+    if (Files.notExists(file)) {
+      read.giveUp(file + ": this configuration file does not exist");
+    } else if (!Files.isReadable(file)) {
+      read.giveUp(SecretFiles.refusal(file));
+    } else if (name.endsWith(".properties")) {
       PropertiesFile.read(file, read);
     } else if (name.endsWith(".yaml") || name.endsWith(".yml")) {
       TreeFile.readYaml(file, read);
     } else if (name.endsWith(".json")) {
       TreeFile.readJson(file, read);
     } else {
-      errors.add(file + ": the name of a configuration file must end in .properties, .yaml, .yml or"
-          + " .json");
+      read.giveUp(file + ": the name of a configuration file must end in .properties, .yaml, .yml"
+          + " or .json");
+    }
+    if (read.incomplete) {
+      throw new InvalidConfigurationException(errors);
     }
     return read.entries;
   }
@@ -65,6 +71,11 @@ final class FileEntries {
       root = root.getCause();
     }
     String why = String.valueOf(root.getMessage()).strip().replaceAll("\\s*\\R\\s*", " ");
-    errors.add(file + ": cannot be read: " + why);
+    giveUp(file + ": cannot be read: " + why);
+  }
+
+  private void giveUp(String error) {
+    errors.add(error);
+    incomplete = true;
   }
 }

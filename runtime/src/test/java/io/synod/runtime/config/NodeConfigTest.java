@@ -223,13 +223,19 @@ class NodeConfigTest {
   }
 
   @Test
+  void theKeysOfAnUnreadableFileAreNotReportedAsMissing() {
+    assertThat(errors("c.yaml", "synod: [")).hasSize(1);
+    assertThat(errors("c.toml", GOOD)).hasSize(1);
+  }
+
+  @Test
   void aMissingFileIsNamed() {
     InvalidConfigurationException bad =
         catchThrowableOfType(InvalidConfigurationException.class, () ->
             NodeConfig.resolve(catalog(),
                 ConfigurationInputs.of(directory.resolve("none.yaml"), Map.of())));
 
-    assertThat(bad.errors().get(0)).startsWith(
+    assertThat(bad.errors()).containsExactly(
         directory + "/none.yaml: this configuration file does not exist");
   }
 
