@@ -28,6 +28,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CommandLineTest {
+  private static final String EXAMPLE = "../examples/cluster/n1.properties";
+
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
   @TempDir
@@ -84,6 +86,25 @@ class CommandLineTest {
     assertThat(err.toString()).contains("synod.resp.tiemout").contains("synod.resp.threads");
     assertThat(run("check-config", directory.resolve("none.properties").toString())).isEqualTo(2);
     assertThat(err.toString()).contains("none.properties");
+  }
+
+  @Test
+  void checkConfigReportsTheErrorsOfNodeAndServerTogether() throws IOException {
+    assertThat(run("check-config", EXAMPLE, "--json", "-D", "synod.resp.listen=nope",
+        "-D", "synod.admin.listen=nope", "-D", "synod.storage=foo")).isEqualTo(2);
+    assertThat(lastLine().path("errors")).hasSize(3);
+    assertThat(err.toString()).contains("synod.resp.listen", "synod.admin.listen", "synod.storage");
+  }
+
+  @Test
+  void twoPortsNeedTwoAddresses() {
+    assertThat(run("check-config", EXAMPLE, "-D", "synod.resp.listen=127.0.0.1:8371")).isEqualTo(2);
+    assertThat(err.toString()).contains("synod.resp.listen", "synod.admin.listen", "same port");
+    assertThat(run("check-config", EXAMPLE, "-D", "synod.resp.listen=localhost:7371")).isEqualTo(2);
+    assertThat(err.toString()).contains("synod.listen", "synod.resp.listen", "same port");
+    assertThat(run("check-config", EXAMPLE, "-D", "synod.resp.listen=127.0.0.2:8371")).isZero();
+    assertThat(run("check-config", EXAMPLE, "-D", "synod.resp.listen=127.0.0.1:0",
+        "-D", "synod.admin.listen=127.0.0.1:0")).isZero();
   }
 
   @Test

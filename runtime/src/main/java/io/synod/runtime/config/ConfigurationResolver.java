@@ -46,7 +46,7 @@ final class ConfigurationResolver {
     this.interpolation = new Interpolation(inputs.environment(), this::textOf);
   }
 
-  NodeConfig resolve() throws InvalidConfigurationException {
+  NodeConfig resolve(NodeConfig.ProgramCheck program) throws InvalidConfigurationException {
     takeFile();
     takeEnvironment();
     takeOverrides();
@@ -73,6 +73,9 @@ final class ConfigurationResolver {
     }
     new ConfigurationChecks(settings, modules, errors, warnings).check(initial);
     checkKeys(settings, identity);
+    boolean remote = modules.get(Slot.TRANSPORT) instanceof Plugins.TransportPlugin transport
+        && transport.remote();
+    errors.addAll(program.errors(settings, identity.listen().filter(address -> remote)));
     if (!errors.isEmpty()) {
       throw new InvalidConfigurationException(errors);
     }

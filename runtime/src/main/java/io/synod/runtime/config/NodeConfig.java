@@ -45,6 +45,18 @@ public record NodeConfig(
   /** One key, its value as it could be written in a file, and the source of the value. */
   public record Value(Setting<?> setting, String text, Origin origin) {}
 
+  /** The checks of a program that embeds the node. They run even if there are other errors. */
+  public interface ProgramCheck {
+    /**
+     * The errors, each as one sentence that names the key.
+     *
+     * @param settings a key with a wrong value has its default
+     * @param listen the network address of the node; empty if it is wrong, or if the transport uses
+     *     no network
+     */
+    List<String> errors(Settings settings, Optional<PeerAddress> listen);
+  }
+
   public NodeConfig {
     members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
     modules = Collections.unmodifiableMap(new EnumMap<>(modules));
@@ -60,7 +72,13 @@ public record NodeConfig(
    */
   public static NodeConfig resolve(Catalog catalog, ConfigurationInputs inputs)
       throws InvalidConfigurationException {
-    return new ConfigurationResolver(catalog, inputs).resolve();
+    return resolve(catalog, inputs, (settings, listen) -> List.of());
+  }
+
+  /** Like {@link #resolve(Catalog, ConfigurationInputs)}; also lists the program's errors. */
+  public static NodeConfig resolve(Catalog catalog, ConfigurationInputs inputs, ProgramCheck check)
+      throws InvalidConfigurationException {
+    return new ConfigurationResolver(catalog, inputs).resolve(check);
   }
 
   /**

@@ -1,10 +1,7 @@
 package io.synod.server.command;
 
 import io.synod.api.membership.Seat;
-import io.synod.api.plugin.Setting;
-import io.synod.api.plugin.Settings;
 import io.synod.api.plugin.Slot;
-import io.synod.api.transport.PeerAddress;
 import io.synod.reconfig.master.MasterSettings;
 import io.synod.runtime.Synod;
 import io.synod.runtime.config.Catalog;
@@ -15,11 +12,8 @@ import io.synod.runtime.config.RuntimeSettings;
 import io.synod.security.SecuritySettings;
 import io.synod.server.ServerSettings;
 import io.synod.server.cli.CommandFailedException;
-import io.synod.server.keys.Accounts;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -32,29 +26,8 @@ public final class ConfigurationLoader {
 
   static NodeConfig resolve(Path file, Map<String, String> overrides)
       throws InvalidConfigurationException {
-    NodeConfig config = NodeConfig.resolve(
-        Synod.catalog(ServerSettings.all()), ConfigurationInputs.of(file, overrides));
-    List<String> errors = new ArrayList<>(config.exposure().stream().toList());
-    for (Setting<String> port : List.of(ServerSettings.RESP_LISTEN, ServerSettings.ADMIN_LISTEN)) {
-      checkPort(port, config.settings(), errors);
-    }
-    Accounts.validationError(config.settings()).ifPresent(errors::add);
-    if (!errors.isEmpty()) {
-      throw new InvalidConfigurationException(errors);
-    }
-    return config;
-  }
-
-  private static void checkPort(Setting<String> port, Settings settings, List<String> errors) {
-    if (settings.get(port).isEmpty()) {
-      return;
-    }
-    try {
-      SecuritySettings.validationError(port, PeerAddress.parse(settings.get(port)), settings)
-          .ifPresent(errors::add);
-    } catch (IllegalArgumentException e) {
-      errors.add(port.key() + ": " + e.getMessage());
-    }
+    return NodeConfig.resolve(Synod.catalog(ServerSettings.all()),
+        ConfigurationInputs.of(file, overrides), ServerChecks::errors);
   }
 
   /** Resolves a configuration, or ends the command with all errors, as wrong usage. */

@@ -1,0 +1,69 @@
+package io.synod.server.command;
+
+import io.synod.api.plugin.Setting;
+import io.synod.api.plugin.Settings;
+import io.synod.api.transport.PeerAddress;
+import io.synod.runtime.config.RuntimeSettings;
+import io.synod.security.SecuritySettings;
+import io.synod.server.ServerSettings;
+import io.synod.server.keys.Accounts;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Checks the ports and the users in the configuration of a server. */
+final class ServerChecks {
+  private static final Set<String> ALL_INTERFACES = Set.of("0.0.0.0", "::", "[::]");
+
+  private final Settings settings;
+  private final Map<String, PeerAddress> ports = new LinkedHashMap<>();
+  private final List<String> errors = new ArrayList<>();
+
+  private ServerChecks(Settings settings) {
+    this.settings = settings;
+  }
+
+  static List<String> errors(Settings settings, Optional<PeerAddress> listen) {
+    ServerChecks checks = new ServerChecks(settings);
+    listen.ifPresent(address -> checks.check(RuntimeSettings.LISTEN, address));
+    checks.check(ServerSettings.RESP_LISTEN);
+    checks.check(ServerSettings.ADMIN_LISTEN);
+    Accounts.validationError(settings).ifPresent(checks.errors::add);
+    return checks.errors;
+  }
+
+  private void check(Setting<String> port) {
+    if (settings.get(port).isEmpty()) {
+      return;
+    }
+    try {
+      check(port, PeerAddress.parse(settings.get(port)));
+    } catch (IllegalArgumentException e) {
+      errors.add(port.key() + ": " + e.getMessage());
+    }
+  }
+
+  private void check(Setting<String> port, PeerAddress address) {
+    SecuritySettings.validationError(port, address, settings).ifPresent(errors::add);
+    ports.forEach((key, other) -> {
+      if (collide(address, other)) {
+        errors.add(key + " = " + other + " and " + port.key() + " = " + address
+            + " use the same port: give each its own");
+      }
+    });
+    ports.put(port.key(), address);
+  }
+
+  /** For port 0 the system chooses a free one. Name servers are not asked, as in other checks. */
+  private static boolean collide(PeerAddress a, PeerAddress b) {
+    return a.port() == b.port() && a.port() != 0 && (host(a).equals(host(b))
+        || ALL_INTERFACES.contains(a.host()) || ALL_INTERFACES.contains(b.host()));
+  }
+
+  private static String host(PeerAddress address) {
+    return address.host().equals("localhost") ? "127.0.0.1" : address.host();
+  }
+}
