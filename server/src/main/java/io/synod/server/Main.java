@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.synod.server.backup.BackupCommand;
 import io.synod.server.backup.RestoreCommand;
 import io.synod.server.cli.CommandFailedException;
+import io.synod.server.cli.CommandOutput;
 import io.synod.server.cli.ExitCodes;
+import io.synod.server.cli.JsonLine;
 import io.synod.server.cli.Tool;
 import io.synod.server.command.CheckConfigCommand;
 import io.synod.server.command.ConfigCommand;
@@ -21,6 +23,8 @@ import io.synod.server.members.LeaderCommand;
 import io.synod.server.members.LimitsCommand;
 import io.synod.server.members.MembersCommand;
 import java.io.PrintWriter;
+import java.util.List;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
 import picocli.AutoComplete;
@@ -41,6 +45,8 @@ import picocli.CommandLine.Spec;
     footer = {"", "Add --help to a command for its options and an example.",
       "Exit codes: 0 success, 1 failure or a violation found, 2 wrong usage or configuration."})
 public final class Main implements Callable<Integer> {
+  private static final String UNEXPECTED = " failed unexpectedly";
+
   @Spec
   private CommandSpec spec;
 
@@ -60,13 +66,26 @@ public final class Main implements Callable<Integer> {
   }
 
   private static int failed(String command, Exception e, PrintWriter err) {
-    if (e instanceof CommandFailedException failed) {
-      err.println("synod: " + failed.getMessage());
-      return failed.exitCode();
+    Optional<String> expected = message(e);
+    expected.orElse(command + UNEXPECTED).lines().forEach(line -> err.println("synod: " + line));
+    if (expected.isEmpty()) {
+      e.printStackTrace(err);
     }
-    err.println("synod: " + command + " failed unexpectedly");
-    e.printStackTrace(err);
-    return ExitCodes.FAILED;
+    return e instanceof CommandFailedException failed ? failed.exitCode() : ExitCodes.FAILED;
+  }
+
+  /** Scripts read the last line, so with --json a failed command prints an object, too. */
+  private static int failed(CommandLine at, List<String> arguments, Exception e) {
+    String command = at.getCommandSpec().qualifiedName();
+    if (arguments.contains("--json") && !CommandOutput.hasJson(at.getOut())) {
+      new JsonLine().put("error", message(e).orElse(command + UNEXPECTED)).print(at.getOut());
+    }
+    return failed(command, e, at.getErr());
+  }
+
+  /** One sentence for each error, each on its own line; empty if the exception shows a bug. */
+  private static Optional<String> message(Exception e) {
+    return e instanceof CommandFailedException ? Optional.of(e.getMessage()) : Optional.empty();
   }
 
   /** Gives every command the option --version. */
@@ -90,14 +109,16 @@ public final class Main implements Callable<Integer> {
     HelpText.install(line);
     line.getSubcommands().get("generate-completion").getCommandSpec().usageMessage()
         .footer("", "Example: synod generate-completion > /etc/bash_completion.d/synod");
+    line.setExecutionStrategy(parsed -> {
+      line.setOut(new CommandOutput(line.getOut())); // only now, because callers may replace it
+      return new CommandLine.RunLast().execute(parsed);
+    });
     line.setParameterExceptionHandler((e, args) -> {
       CommandLine at = e.getCommandLine();
-      at.getErr().println("synod: " + e.getMessage() + "; see "
-          + at.getCommandSpec().qualifiedName() + " --help");
-      return ExitCodes.USAGE;
+      return failed(at, List.of(args), CommandFailedException.usage(
+          e.getMessage() + "; see " + at.getCommandSpec().qualifiedName() + " --help", e));
     });
-    line.setExecutionExceptionHandler((e, at, parsed) ->
-        failed(at.getCommandSpec().qualifiedName(), e, at.getErr()));
+    line.setExecutionExceptionHandler((e, at, parsed) -> failed(at, parsed.originalArgs(), e));
     return line;
   }
 

@@ -280,4 +280,15 @@ class CommandLineTest {
     assertThat(run("log", "verify", directory.toString())).isEqualTo(2);
     assertThat(err.toString()).contains(directory.toString());
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"status --server 127.0.0.1:1", "members list", "log verify missing",
+      "status --nosuch", "leader show --server 127.0.0.1:1", "members cancel --server 127.0.0.1:1"})
+  void aFailedCommandPrintsOneJsonObjectWithTheError(String words) throws IOException {
+    assertThat(run(words.split(" "))).isNotZero();
+    assertThat(out.toString()).isEmpty();
+    assertThat(run((words + " --json").split(" "))).isNotZero();
+    assertThat(out.toString()).hasLineCount(1);
+    assertThat("synod: " + lastLine().path("error").asText()).isEqualTo(err.toString().strip());
+  }
 }

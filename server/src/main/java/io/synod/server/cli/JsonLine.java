@@ -35,5 +35,8 @@ public final class JsonLine {
   public void print(PrintWriter out) {
     out.println(this);
     out.flush();
+    if (out instanceof CommandOutput output) {
+      output.jsonPrinted();
+    }
   }
 }

@@ -35,7 +35,7 @@ public final class ConfigurationLoader {
     try {
       return resolve(file, overrides);
     } catch (InvalidConfigurationException e) {
-      throw CommandFailedException.usage(String.join("\nsynod: ", e.errors()), e);
+      throw CommandFailedException.usage(e.getMessage(), e);
     }
   }
 

@@ -83,7 +83,7 @@ public final class ExplainCommand implements Callable<Integer> {
       }
       return ExitCodes.DONE;
     } catch (InvalidConfigurationException e) {
-      throw CommandFailedException.usage(String.join("\nsynod: ", e.errors()), e);
+      throw CommandFailedException.usage(e.getMessage(), e);
     }
   }
 

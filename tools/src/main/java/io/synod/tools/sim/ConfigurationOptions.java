@@ -72,7 +72,7 @@ final class ConfigurationOptions {
       NodeConfig config = load(written.variant().name(), members, witnesses);
       return Simulation.of(variant(config.variant().name(), config, written)).nodes(members);
     } catch (InvalidConfigurationException e) {
-      throw CommandFailedException.usage(String.join("\nsynod: ", e.errors()), e);
+      throw CommandFailedException.usage(e.getMessage(), e);
     }
   }
 

@@ -98,7 +98,7 @@ public final class CompareCommand implements Tool {
       return CompositionProperties.of(
           ConfigurationLoader.ofVariant(variant, nodes, Optional.empty(), Map.of()));
     } catch (InvalidConfigurationException e) {
-      throw CommandFailedException.usage(String.join("\nsynod: ", e.errors()), e);
+      throw CommandFailedException.usage(e.getMessage(), e);
     }
   }
 
