@@ -7,6 +7,7 @@ import io.synod.server.backup.RestoreCommand;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.CommandOutput;
 import io.synod.server.cli.ExitCodes;
+import io.synod.server.cli.IoErrors;
 import io.synod.server.cli.JsonLine;
 import io.synod.server.cli.Tool;
 import io.synod.server.command.CheckConfigCommand;
@@ -23,6 +24,7 @@ import io.synod.server.members.LeaderCommand;
 import io.synod.server.members.LimitsCommand;
 import io.synod.server.members.MembersCommand;
 import java.io.PrintWriter;
+import java.nio.file.FileSystemException;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -85,6 +87,9 @@ public final class Main implements Callable<Integer> {
 
   /** One sentence for each error, each on its own line; empty if the exception shows a bug. */
   private static Optional<String> message(Exception e) {
+    if (e instanceof FileSystemException) {
+      return Optional.of(IoErrors.withFile(e));
+    }
     return e instanceof CommandFailedException ? Optional.of(e.getMessage()) : Optional.empty();
   }
 

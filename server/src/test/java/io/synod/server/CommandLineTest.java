@@ -291,4 +291,20 @@ class CommandLineTest {
     assertThat(out.toString()).hasLineCount(1);
     assertThat("synod: " + lastLine().path("error").asText()).isEqualTo(err.toString().strip());
   }
+
+  @Test
+  void errorsOfFilesAndConnectionsAreDescribedInWords() throws IOException {
+    String file = write("afile", "no backup").toString();
+    String missing = directory.resolve("nope/b.gz").toString();
+    assertThat(run("keys", "init", "--dir", file)).isEqualTo(2);
+    assertThat(err.toString()).contains("--dir " + file + ": this is not a directory");
+    assertThat(run("backup", "--server", "127.0.0.1:1", missing)).isEqualTo(2);
+    assertThat(err.toString()).contains(missing + ": no such file").doesNotContain(".part");
+    assertThat(run("restore", "--config", EXAMPLE, missing)).isEqualTo(2);
+    assertThat(err.toString()).contains(missing + ": no such file");
+    assertThat(run("restore", "--config", EXAMPLE, file)).isEqualTo(2);
+    assertThat(err.toString()).contains(file).doesNotContain("Exception");
+    assertThat(run("status", "--server", "127.0.0.1:1")).isOne();
+    assertThat(err.toString()).contains("127.0.0.1:1").doesNotContain("Exception");
+  }
 }

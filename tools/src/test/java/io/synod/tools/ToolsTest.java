@@ -14,6 +14,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** The commands of the development tools, and the help of all commands. */
@@ -128,5 +130,21 @@ class ToolsTest {
     assertThat(out.toString()).contains("x.read() = null");
     assertThat(run("history", "check", write("odd.jsonl", set + "{}\n").toString())).isEqualTo(2);
     assertThat(err.toString()).contains("odd.jsonl line 2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"demo --keep", "bench --directory", "figures --out"})
+  void aFileInsteadOfADirectoryIsWrongUsage(String words) throws IOException {
+    Path file = write("afile", "");
+    assertThat(run((words + " " + file).split(" "))).isEqualTo(2);
+    assertThat(err.toString()).hasLineCount(1).contains(words.split(" ")[1] + " " + file);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--trace", "--diagram"})
+  void aFileThatCannotBeWrittenIsNamedWithTheReason(String option) {
+    String file = directory.resolve("nope/run.svg").toString();
+    assertThat(run("sim", "--sim-seconds", "0.1", "--faults", "none", option, file)).isOne();
+    assertThat(err.toString()).hasLineCount(1).contains(file + ": no such file or directory");
   }
 }

@@ -6,6 +6,7 @@ import io.synod.api.transport.PeerAddress;
 import io.synod.security.Keys;
 import io.synod.server.ServerSettings;
 import io.synod.server.cli.CommandFailedException;
+import io.synod.server.cli.IoErrors;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -198,8 +199,7 @@ public final class AdminClient {
       return failed;
     }
     return CommandFailedException.failed("no answer from the admin port " + server + ": "
-        + (cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage())
-        + "; is the node running, and is this its synod.admin.listen?"
+        + IoErrors.reason(cause) + "; is the node running, and is this its synod.admin.listen?"
         + (scheme.equals("http://") ? " If it has certificates, add --keys" : ""), cause);
   }
 }

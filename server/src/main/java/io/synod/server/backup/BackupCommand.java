@@ -5,6 +5,7 @@ import io.synod.runtime.node.BackupHeader;
 import io.synod.server.admin.AdminConnection;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
+import io.synod.server.cli.IoErrors;
 import io.synod.server.cli.JsonLine;
 import io.synod.server.cli.Progress;
 import io.synod.server.cli.Sizes;
@@ -65,21 +66,27 @@ public final class BackupCommand implements Callable<Integer> {
       report();
       return ExitCodes.DONE;
     } catch (IOException e) {
-      throw CommandFailedException.failed("the backup is not complete: " + e.getMessage()
+      throw CommandFailedException.failed("the backup is not complete: " + IoErrors.reason(e)
           + "; what has arrived is in " + part, e);
     }
   }
 
   private void copy(Path part) throws IOException {
-    Files.deleteIfExists(part);
-    try (Progress progress = Progress.onTerminal(json);
-        FileChannel channel = FileChannel.open(
-            part, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-            OwnerOnlyFiles.file())) {
+    try (Progress progress = Progress.onTerminal(json); FileChannel channel = create(part)) {
       GZIPOutputStream gzip = new GZIPOutputStream(Channels.newOutputStream(channel), 64 << 10);
       admin.client().download("/backup", new Counted(gzip, progress));
       gzip.finish();
       channel.force(true);
+    }
+  }
+
+  private FileChannel create(Path part) {
+    try {
+      Files.deleteIfExists(part);
+      return FileChannel.open(part, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+          OwnerOnlyFiles.file());
+    } catch (IOException e) {
+      throw CommandFailedException.usage("cannot create " + file + ": " + IoErrors.reason(e), e);
     }
   }
 

@@ -6,6 +6,7 @@ import io.synod.runtime.node.BackupHeader;
 import io.synod.runtime.node.BackupRestorer;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
+import io.synod.server.cli.IoErrors;
 import io.synod.server.cli.JsonLine;
 import io.synod.server.command.ConfigurationLoader;
 import io.synod.server.kv.KeyValueMachine;
@@ -58,7 +59,8 @@ public final class RestoreCommand implements Callable<Integer> {
     } catch (StorageException e) {
       throw CommandFailedException.failed(e.getMessage(), e);
     } catch (IOException e) {
-      throw CommandFailedException.usage("cannot read the backup " + backup + ": " + e, e);
+      throw CommandFailedException.usage(
+          "cannot read the backup " + backup + ": " + IoErrors.reason(e), e);
     }
   }
 

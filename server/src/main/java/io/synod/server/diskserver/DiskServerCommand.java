@@ -5,6 +5,7 @@ import io.synod.security.Keys;
 import io.synod.security.SecuritySettings;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
+import io.synod.server.cli.IoErrors;
 import io.synod.storage.disk.DiskServer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -78,7 +79,7 @@ public final class DiskServerCommand implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw CommandFailedException.usage("--listen: " + e.getMessage(), e);
     } catch (IOException e) {
-      throw CommandFailedException.failed(e.getMessage(), e);
+      throw CommandFailedException.failed(IoErrors.withFile(e), e);
     }
   }
 }

@@ -6,9 +6,11 @@ import io.synod.security.Role;
 import io.synod.security.SecretFiles;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
+import io.synod.server.cli.IoErrors;
 import io.synod.server.cli.JsonLine;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -123,6 +125,9 @@ public final class KeysCommand implements Callable<Integer> {
     if (days < 1) {
       throw CommandFailedException.usage("--days must be at least 1");
     }
+    if (Files.exists(directory) && !Files.isDirectory(directory)) {
+      throw CommandFailedException.usage("--dir " + directory + ": this is not a directory");
+    }
     try {
       List<String> files = creation.run().stream().map(Path::toString).toList();
       if (json) {
@@ -135,7 +140,7 @@ public final class KeysCommand implements Callable<Integer> {
     } catch (AccessDeniedException e) {
       throw CommandFailedException.failed(SecretFiles.refusal(Path.of(e.getFile())), e);
     } catch (IOException | GeneralSecurityException e) {
-      throw CommandFailedException.failed(e.getMessage(), e);
+      throw CommandFailedException.failed(IoErrors.withFile(e), e);
     }
   }
 }

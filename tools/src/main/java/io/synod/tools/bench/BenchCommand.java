@@ -157,7 +157,7 @@ public final class BenchCommand implements Tool {
     List<Load> loads = loads();
     check();
     NodeLogs.errorsOnly();
-    Path directory = Directories.temporary(parent, "synod-bench-");
+    Path directory = Directories.temporary("--directory", parent, "synod-bench-");
     BenchPlan plan = new BenchPlan(
         variant, nodes, outstanding, payload, seconds, rounds, durable, via, reads, directory);
     StolenTime start = StolenTime.now();

@@ -1,5 +1,7 @@
 package io.synod.tools.cluster;
 
+import io.synod.server.cli.CommandFailedException;
+import io.synod.server.cli.IoErrors;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -12,13 +14,28 @@ import java.util.stream.Stream;
 public final class Directories {
   private Directories() {}
 
+  /** Creates a directory in the system's temporary directory. */
+  public static Path temporary(String prefix) throws IOException {
+    return Files.createTempDirectory(prefix);
+  }
+
   /**
-   * Creates a directory below {@code parent}, or in the system's temporary directory if that is
-   * null.
+   * Creates a directory below {@code parent}, the value of an option, or in the system's temporary
+   * directory if that is null.
    */
-  public static Path temporary(Path parent, String prefix) throws IOException {
-    return parent == null ? Files.createTempDirectory(prefix)
-        : Files.createTempDirectory(Files.createDirectories(parent), prefix);
+  public static Path temporary(String option, Path parent, String prefix) throws IOException {
+    return parent == null ? temporary(prefix)
+        : Files.createTempDirectory(create(option, parent), prefix);
+  }
+
+  /** Creates the directory that an option names, unless it exists; a failure is wrong usage. */
+  public static Path create(String option, Path directory) {
+    try {
+      return Files.createDirectories(directory);
+    } catch (IOException e) {
+      throw CommandFailedException.usage(option + " " + directory
+          + ": the directory cannot be created: " + IoErrors.reason(e), e);
+    }
   }
 
   /** Copies a file, or a directory and its contents, to a path that does not exist yet. */

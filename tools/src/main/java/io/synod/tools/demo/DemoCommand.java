@@ -4,6 +4,7 @@ import io.synod.api.plugin.VariantNames;
 import io.synod.runtime.config.Variant;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
+import io.synod.server.cli.IoErrors;
 import io.synod.server.cli.Progress;
 import io.synod.server.cli.Tool;
 import io.synod.testkit.linearizability.HistoryFile;
@@ -188,7 +189,7 @@ public final class DemoCommand implements Tool {
     if (keep == null) {
       return Files.createTempDirectory("synod-demo-");
     }
-    Files.createDirectories(keep);
+    Directories.create("--keep", keep);
     try (Stream<Path> files = Files.list(keep)) {
       if (files.findAny().isPresent()) {
         throw CommandFailedException.usage("--keep " + keep
@@ -208,7 +209,7 @@ public final class DemoCommand implements Tool {
       Directories.delete(directory);
     } catch (IOException e) {
       PrintWriter err = spec.commandLine().getErr();
-      err.println("cannot delete " + directory + ": " + e);
+      err.println("cannot delete " + directory + ": " + IoErrors.reason(e));
       err.flush();
     }
   }

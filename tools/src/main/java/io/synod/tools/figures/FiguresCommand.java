@@ -92,7 +92,7 @@ public final class FiguresCommand implements Tool {
     check();
     NodeLogs.errorsOnly();
     prepare();
-    Path directory = Directories.temporary(parent, "synod-figures-");
+    Path directory = Directories.temporary("--directory", parent, "synod-figures-");
     FigurePlan plan = new FigurePlan(processes, seconds, rates, messages, directory);
     try (Progress progress = Progress.onTerminal(false)) {
       Report report = measure(plan, figures, progress);
@@ -150,11 +150,7 @@ public final class FiguresCommand implements Tool {
 
   /** Checks the output directory before the measurements, so that a mistake does not waste them. */
   private void prepare() {
-    try {
-      Files.createDirectories(out);
-    } catch (IOException e) {
-      throw CommandFailedException.usage("--out " + out + ": the directory cannot be created", e);
-    }
+    Directories.create("--out", out);
     if (!Files.isWritable(out)) {
       throw CommandFailedException.usage("--out " + out + ": the directory is not writable");
     }

@@ -2,6 +2,7 @@ package io.synod.tools.history;
 
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
+import io.synod.server.cli.IoErrors;
 import io.synod.server.cli.JsonLine;
 import io.synod.server.cli.Table;
 import io.synod.server.cli.Tool;
@@ -82,7 +83,7 @@ public final class HistoryCommand implements Tool {
     } catch (MalformedInputException e) {
       throw CommandFailedException.usage(file + " is not text in UTF-8", e);
     } catch (IOException e) {
-      throw CommandFailedException.usage(e.getMessage(), e);
+      throw CommandFailedException.usage(IoErrors.withFile(e), e);
     }
   }
 

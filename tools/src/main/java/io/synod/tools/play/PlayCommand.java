@@ -3,6 +3,7 @@ package io.synod.tools.play;
 import io.synod.api.plugin.VariantNames;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
+import io.synod.server.cli.IoErrors;
 import io.synod.server.cli.Tool;
 import io.synod.tools.cluster.Directories;
 import io.synod.tools.cluster.NodeLogs;
@@ -54,7 +55,7 @@ public final class PlayCommand implements Tool {
       throw CommandFailedException.usage("--nodes " + nodes + ": expected a number from 3 to 5");
     }
     NodeLogs.errorsOnly();
-    Path directory = Directories.temporary(null, "synod-play-");
+    Path directory = Directories.temporary("synod-play-");
     Playground playground = new Playground(nodes, directory);
     CountDownLatch ended = new CountDownLatch(1);
     Runtime.getRuntime().addShutdownHook(new Thread(() -> {
@@ -78,7 +79,7 @@ public final class PlayCommand implements Tool {
     try {
       return playground.start(name, port);
     } catch (IOException | IllegalArgumentException e) {
-      throw CommandFailedException.usage("--port " + port + ": " + e.getMessage(), e);
+      throw CommandFailedException.usage("--port " + port + ": " + IoErrors.reason(e), e);
     }
   }
 

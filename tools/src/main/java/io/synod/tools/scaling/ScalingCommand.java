@@ -63,8 +63,8 @@ public final class ScalingCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     NodeLogs.errorsOnly();
-    Path directory = Directories.temporary(parent, "synod-scaling-");
     StolenTime start = StolenTime.now();
+    Path directory = Directories.temporary("--directory", parent, "synod-scaling-");
     List<Series> measured = new ArrayList<>();
     ScheduledExecutorService later = ClosedLoop.retries();
     try (Progress progress = Progress.onTerminal(false)) {

@@ -1,6 +1,7 @@
 package io.synod.tools.sim;
 
 import io.synod.server.cli.CommandFailedException;
+import io.synod.server.cli.IoErrors;
 import io.synod.testkit.diagram.Diagram;
 import io.synod.testkit.diagram.DiagramRange;
 import io.synod.testkit.simulator.Simulation;
@@ -65,7 +66,7 @@ final class DiagramOptions {
       Diagram.of(simulation, range(report)).write(target);
       return target;
     } catch (IOException e) {
-      throw CommandFailedException.failed("cannot write the diagram: " + e, e);
+      throw CommandFailedException.failed("cannot write the diagram: " + IoErrors.withFile(e), e);
     } catch (IllegalArgumentException e) {
       throw CommandFailedException.usage("cannot draw the diagram: " + e.getMessage(), e);
     }

@@ -2,6 +2,7 @@ package io.synod.tools.sim;
 
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
+import io.synod.server.cli.IoErrors;
 import io.synod.server.cli.JsonLine;
 import io.synod.server.cli.Progress;
 import io.synod.server.cli.Tool;
@@ -225,7 +226,8 @@ public final class SimCommand implements Tool {
       FinishedRun run = FinishedRun.running(simulation.trace(writer));
       return new FinishedRun(simulation, run.report(), run.cpuSeconds());
     } catch (IOException | UncheckedIOException e) {
-      throw CommandFailedException.failed("cannot write the trace to " + trace + ": " + e, e);
+      throw CommandFailedException.failed(
+          "cannot write the trace to " + trace + ": " + IoErrors.reason(e), e);
     }
   }
 

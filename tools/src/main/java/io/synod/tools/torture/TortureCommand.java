@@ -165,7 +165,7 @@ public final class TortureCommand implements Tool {
       throws IOException, InterruptedException {
     out.println("\n" + plan.subject().name() + ", seed " + plan.seed());
     choice.impossible().forEach(reason -> out.println("without " + reason));
-    Path directory = Directories.temporary(keep, "synod-torture-");
+    Path directory = Directories.temporary("--keep", keep, "synod-torture-");
     Timeline timeline = new Timeline(line -> {
       out.println(line);
       out.flush();

@@ -104,7 +104,7 @@ public final class CompareCommand implements Tool {
 
   private List<VariantResult> measure(Map<String, CompositionProperties> costs)
       throws IOException, InterruptedException {
-    Path directory = Directories.temporary(null, "synod-compare-");
+    Path directory = Directories.temporary("synod-compare-");
     try (Progress progress = Progress.onTerminal(json)) {
       progress.show("warming up");
       try (VariantTrial first = trial(costs.keySet().iterator().next(), directory)) {

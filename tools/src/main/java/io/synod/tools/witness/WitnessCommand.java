@@ -50,7 +50,7 @@ public final class WitnessCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     NodeLogs.errorsOnly();
-    Path directory = Directories.temporary(null, "synod-witness-");
+    Path directory = Directories.temporary("synod-witness-");
     Map<String, List<Long>> ordinary = new LinkedHashMap<>();
     Map<String, List<Long>> witness = new LinkedHashMap<>();
     try (Progress progress = Progress.onTerminal(false)) {
