@@ -86,7 +86,8 @@ class RefusedStartTest {
       ChildProcess.Result result = child.result();
       assertThat(result.exit()).as(result.err()).isEqualTo(exit);
       assertThat(result.sentences()).as(result.err()).singleElement().asString()
-          .contains(because);
+          .contains(because).doesNotContain("bind(..)");
+      assertThat(result.err()).doesNotContain("NotListening");
       assertThat(result.out()).isEmpty();
     }
   }
@@ -103,7 +104,7 @@ class RefusedStartTest {
     Map<String, String> different =
         new TreeMap<>(Map.of("synod.data", directory.resolve("with-" + key).toString()));
     different.put(key, taken);
-    isRefused(second(different), exit, taken, "in use");
+    isRefused(second(different), exit, key, taken, "in use");
   }
 
   @Test

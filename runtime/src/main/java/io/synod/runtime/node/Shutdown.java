@@ -154,6 +154,9 @@ final class Shutdown {
 
   /** Without a stack trace if the message already says everything. */
   private void report(Throwable cause) {
+    if (cause instanceof StartupTask.NotListening) {
+      return; // the caller that starts the node gets the exception
+    }
     if (cause instanceof StoreRefusedException
         || cause instanceof StorageException && cause.getCause() == null) {
       LOG.error("[{}] stopped: {}", self, cause.getMessage());

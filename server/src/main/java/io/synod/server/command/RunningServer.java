@@ -18,6 +18,7 @@ import io.synod.server.admin.AdminServer;
 import io.synod.server.admin.DiskUse;
 import io.synod.server.admin.ServerMetrics;
 import io.synod.server.cli.CommandFailedException;
+import io.synod.server.cli.IoErrors;
 import io.synod.server.kv.KeyValueMachine;
 import io.synod.server.resp.RespServer;
 import java.io.IOException;
@@ -105,7 +106,7 @@ final class RunningServer implements AutoCloseable {
       throw CommandFailedException.usage(setting.key() + ": " + e.getMessage(), e);
     } catch (IOException e) {
       throw CommandFailedException.usage("cannot listen on " + setting.key() + " = " + text + ": "
-          + e.getMessage() + "; choose another port, or stop the process that uses it", e);
+          + IoErrors.reason(e) + "; choose another port, or stop the process that uses it", e);
     }
   }
 

@@ -4,8 +4,10 @@ import io.synod.api.storage.StorageException;
 import io.synod.api.transport.TransportException;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.config.RuntimeSettings;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
+import io.synod.server.cli.IoErrors;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,8 +102,11 @@ public final class ServerCommand implements Callable<Integer> {
   private static RunningServer start(NodeConfig config) {
     try {
       return RunningServer.start(config);
-    } catch (InvalidConfigurationException | TransportException e) {
+    } catch (InvalidConfigurationException e) {
       throw CommandFailedException.usage(e.getMessage(), e);
+    } catch (TransportException e) {
+      throw CommandFailedException.usage(
+          RuntimeSettings.LISTEN.key() + ": " + IoErrors.reason(e), e);
     } catch (StorageException e) {
       throw CommandFailedException.failed(e.getMessage(), e);
     }
