@@ -104,16 +104,18 @@ class BackupTest {
         directory, "backup", "--server", cluster.admin(0), backup.toString());
     assertThat(again.sentences()).singleElement().asString().contains("exists");
 
-    refused(Map.of("synod.members", cluster.seat(RESTORED)), backup, "another name");
-    refused(Map.of("synod.cluster", "copy"), backup, "must name only n2");
+    refused(Map.of("synod.members", cluster.seat(RESTORED)), backup, 2, "another name");
+    refused(Map.of("synod.cluster", "copy"), backup, 2, "must name only n2");
     byte[] bytes = Files.readAllBytes(backup);
     Path half = Files.write(directory.resolve("half.gz"), Arrays.copyOf(bytes, bytes.length / 2));
-    refused(copy(), half, "damaged or incomplete");
+    refused(copy(), half, 1, "damaged or incomplete");
     assertThat(cluster.data(RESTORED)).doesNotExist();
     assertThat(cluster.data(RESTORED).resolveSibling("n2.unfinished")).doesNotExist();
   }
 
-  private void refused(Map<String, String> keys, Path from, String why) {
-    assertThat(restore(keys, from).sentences()).singleElement().asString().contains(why);
+  private void refused(Map<String, String> keys, Path from, int exit, String why) {
+    ChildProcess.Result result = restore(keys, from);
+    assertThat(result.sentences()).singleElement().asString().contains(why);
+    assertThat(result.exit()).isEqualTo(exit);
   }
 }

@@ -12,6 +12,7 @@ import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.node.SurvivorState;
+import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.wiring.AssembledNode;
 import io.synod.runtime.wiring.NodeAssembly;
@@ -21,6 +22,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -40,9 +42,10 @@ public final class BackupRestorer {
    * @param config the new node, which must be the only member of a cluster with a new name
    * @param machine a new state machine of the kind that the backup was made of
    * @return what was restored
+   * @throws InvalidConfigurationException if the configuration is not that of such a node
    */
   public static BackupHeader restore(NodeConfig config, StateMachine machine, InputStream backup)
-      throws StorageException {
+      throws InvalidConfigurationException, StorageException {
     BackupHeader header = BackupHeader.read(backup);
     refuse(config, header);
     Path unfinished = NewStore.unfinished(config.data());
@@ -59,21 +62,26 @@ public final class BackupRestorer {
     }
   }
 
-  private static void refuse(NodeConfig config, BackupHeader header) throws StorageException {
+  private static void refuse(NodeConfig config, BackupHeader header)
+      throws InvalidConfigurationException {
+    List<String> errors = new ArrayList<>();
     Plugins.StoragePlugin storage = config.module(Slot.STORAGE, Plugins.StoragePlugin.class);
     if (config.data().toString().isEmpty()) {
-      throw new StorageException("the new node needs a directory: set synod.data, and a "
+      errors.add("the new node needs a directory: set synod.data, and a "
           + Slot.STORAGE.key() + " other than " + storage.name());
     }
     if (config.cluster().equals(header.cluster())) {
-      throw new StorageException("the backup is of cluster '" + header.cluster() + "': give the new"
+      errors.add("the backup is of cluster '" + header.cluster() + "': give the new"
           + " cluster another name (synod.cluster), otherwise old members could join it");
     }
     List<NodeId> members = config.initialConfiguration().ids();
     if (!members.equals(List.of(config.node()))) {
-      throw new StorageException("synod.members names " + members + ", but must name only "
+      errors.add("synod.members names " + members + ", but must name only "
           + config.node() + " at all nodes of the new cluster: the others are added when it runs,"
           + " and copy the data from it");
+    }
+    if (!errors.isEmpty()) {
+      throw new InvalidConfigurationException(errors);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.synod.server.backup;
 
 import io.synod.api.storage.StorageException;
+import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.node.BackupHeader;
 import io.synod.runtime.node.BackupRestorer;
@@ -56,8 +57,10 @@ public final class RestoreCommand implements Callable<Integer> {
     try (InputStream in = new GZIPInputStream(Files.newInputStream(backup), 64 << 10)) {
       report(node, BackupRestorer.restore(node, new KeyValueMachine(), in));
       return ExitCodes.DONE;
+    } catch (InvalidConfigurationException e) {
+      throw CommandFailedException.usage(e.getMessage(), e);
     } catch (StorageException e) {
-      throw CommandFailedException.failed(e.getMessage(), e);
+      throw CommandFailedException.failed("cannot restore " + backup + ": " + e.getMessage(), e);
     } catch (IOException e) {
       throw CommandFailedException.usage(
           "cannot read the backup " + backup + ": " + IoErrors.reason(e), e);
