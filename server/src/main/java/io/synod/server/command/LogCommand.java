@@ -83,7 +83,9 @@ public final class LogCommand implements Callable<Integer> {
         .map(p -> (JournalInspector.OtherJournal) p.get()).toList();
   }
 
+  /** A description that comes from an exception of the storage already begins with the place. */
   static String where(JournalInspector.Damaged place) {
-    return place.file() + " at offset " + place.offset() + ": " + place.what();
+    return place.what().startsWith(place.file().toString()) ? place.what()
+        : place.file() + " at offset " + place.offset() + ": " + place.what();
   }
 }
