@@ -129,7 +129,7 @@ public final class FakeMembership implements Membership {
   @Override
   public CompletionStage<NodeId> transferLeadership(NodeId to) {
     if (BEFORE.member(to).isEmpty()) {
-      throw new IllegalArgumentException(to + " may not lead");
+      throw new IllegalArgumentException(to + " is not a member");
     }
     return to.equals(NodeId.of("n3"))
         ? CompletableFuture.failedFuture(new IllegalStateException("n3 does not lead after 10 s"))

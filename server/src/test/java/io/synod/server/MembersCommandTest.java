@@ -206,7 +206,7 @@ class MembersCommandTest {
     assertThat(run("leader transfer n2 --json")).isZero();
     assertThat(lastLine().path("leader").asText()).isEqualTo("n2");
     assertThat(run("leader transfer n9 --json")).isOne();
-    assertThat(err.toString()).contains("n9 may not lead");
+    assertThat(err.toString()).contains("n9 is not a member");
     assertThat(run("leader transfer n3")).isOne();
     assertThat(err.toString()).contains("does not lead after 10 s");
     node.setLeaderless(true);

@@ -104,7 +104,10 @@ final class NodeMembership implements Membership {
     return caller.ask(query -> {
       NodeStatus status = core.status();
       Configuration members = status.configuration();
-      if (!members.mayLead(to)) {
+      if (members.member(to).isEmpty()) {
+        query.refuse(new IllegalArgumentException(
+            to + " is not a member; the members are " + members.ids()));
+      } else if (!members.mayLead(to)) {
         query.refuse(new IllegalArgumentException(
             to + " may not lead: acceptors of era " + status.era() + " are "
                 + members.acceptors()));
