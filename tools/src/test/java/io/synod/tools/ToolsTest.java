@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
@@ -146,5 +147,20 @@ class ToolsTest {
     String file = directory.resolve("nope/run.svg").toString();
     assertThat(run("sim", "--sim-seconds", "0.1", "--faults", "none", option, file)).isOne();
     assertThat(err.toString()).hasLineCount(1).contains(file + ": no such file or directory");
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', value = {
+      "demo --variant nope | --variant: no variant is named 'nope'; known: multi-paxos",
+      "demo --storage nope | --storage: no plugin is named 'nope'; known: file",
+      "demo --transport nope | --transport: no plugin is named 'nope'",
+      "bench --variant nope | --variant: no variant",
+      "bench --variant abd | --variant abd: it has no commands",
+      "compare --variant paxos,nope | --variant: no variant",
+      "explain --variant nope | --variant: no variant",
+      "server --config ../examples/cluster/n1.properties -D synod.variant=abd | synod.variant"})
+  void aWrongNameIsReportedWithTheOptionThatWasTyped(String words, String start) {
+    assertThat(run(words.split(" "))).isEqualTo(2);
+    assertThat(err.toString()).hasLineCount(1).startsWith("synod: " + start).doesNotContain("()");
   }
 }

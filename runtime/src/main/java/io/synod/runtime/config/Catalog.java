@@ -14,8 +14,10 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -96,6 +98,14 @@ public final class Catalog {
   /** The default of a setting, as it would be written in a file. */
   public static String defaultText(Setting<?> setting) {
     return SettingText.show(setting.defaultValue());
+  }
+
+  /** Says that no plugin of the slot has this name, and lists the known ones; empty if one has. */
+  public Optional<String> validationError(Slot slot, String name) {
+    Set<String> known = options(slot).keySet();
+    return known.contains(name) ? Optional.empty() : Optional.of("no plugin is named '" + name
+        + "'; known: " + (known.isEmpty() ? "none on the class path" : String.join(", ", known))
+        + OptionalArtifacts.hint(name, known));
   }
 
   /** The type of a setting, as documentation and error messages name it. */

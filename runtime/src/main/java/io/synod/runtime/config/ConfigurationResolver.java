@@ -172,9 +172,10 @@ final class ConfigurationResolver {
       if (setting.legal().test(parsed)) {
         return settings.with(setting, parsed);
       }
-      wrong(setting, "'" + value.text() + "' is out of range: expected " + setting.range()
-          + (setting.range().contains(" | ")
-              ? SpellingHints.hint(value.text(), List.of(setting.range().split(" \\| "))) : ""));
+      List<String> names = List.of(setting.range().split(" \\| "));
+      wrong(setting, "'" + value.text() + (names.size() == 1
+          ? "' is out of range: expected " + setting.range()
+          : "' is unknown: expected " + setting.range() + SpellingHints.hint(value.text(), names)));
     } catch (IllegalArgumentException e) {
       wrong(setting, "'" + value.text() + "': " + e.getMessage());
     }
@@ -184,14 +185,10 @@ final class ConfigurationResolver {
   private Optional<Plugin> choose(Slot slot) {
     Setting<?> setting = catalog.keys().get(slot.key());
     Optional<String> name = filled(setting);
-    Map<String, Plugin> options = catalog.options(slot);
-    Plugin plugin = options.get(name.orElse(Catalog.defaultText(setting)));
-    if (plugin == null && name.isPresent()) {
-      wrong(setting, "no plugin is named '" + name.get() + "'; known: "
-          + (options.isEmpty() ? "none on the class path" : String.join(", ", options.keySet()))
-          + OptionalArtifacts.hint(name.get(), options.keySet()));
-    }
-    return Optional.ofNullable(plugin);
+    name.flatMap(chosen -> catalog.validationError(slot, chosen))
+        .ifPresent(error -> wrong(setting, error));
+    return Optional.ofNullable(
+        catalog.options(slot).get(name.orElse(Catalog.defaultText(setting))));
   }
 
   /**

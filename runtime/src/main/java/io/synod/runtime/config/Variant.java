@@ -76,6 +76,13 @@ public record Variant(
     return all().stream().filter(variant -> variant.name.equals(wanted)).findFirst();
   }
 
+  /** Says that no variant has this name, and lists the known ones; empty if one has. */
+  public static Optional<String> validationError(String name) {
+    List<String> known = all().stream().map(Variant::name).toList();
+    return named(name).isPresent() ? Optional.empty() : Optional.of("no variant is named '" + name
+        + "'; known: " + String.join(", ", known) + SpellingHints.hint(name, known));
+  }
+
   /** A variant that needs no passive acceptors. */
   private static Variant ofProcesses(String name, String meaning, Map<String, String> defaults) {
     return new Variant(name, meaning, defaults, Optional.empty());

@@ -195,7 +195,7 @@ class NodeConfigTest {
         file + "7: synod.broadcast.window: '0' is out of range: expected 1 to 4096",
         file + "8: synod.storage.new-incarnation: 'yes': expected true or false",
         file + "10: synod.transport is given twice, first at " + file + "9",
-        file + "11: synod.variant: 'multi-paxo' is out of range: expected multi-paxos | paxos"
+        file + "11: synod.variant: 'multi-paxo' is unknown: expected multi-paxos | paxos"
             + " | cheap-paxos | unstable-processes | disk-paxos | sql | shared-storage"
             + " | vertical-paxos | crash-stop | diskless | abd; did you mean multi-paxos?",
         file + "12: synod.cluster: '${env:NOT_THERE}': refers to ${env:NOT_THERE}, which is not"

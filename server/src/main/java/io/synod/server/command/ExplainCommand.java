@@ -72,6 +72,7 @@ public final class ExplainCommand implements Callable<Integer> {
       throw CommandFailedException.usage("--nodes " + nodes + ": expected a number from 1 to "
           + MAX_NODES);
     }
+    OptionValues.checkVariant(variant);
     try {
       NodeConfig config = file == null
           ? ConfigurationLoader.ofVariant(variant, nodes, Optional.empty(), overrides)

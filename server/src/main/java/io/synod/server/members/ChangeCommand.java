@@ -4,10 +4,9 @@ import io.synod.api.membership.Change;
 import io.synod.api.membership.Seat;
 import io.synod.api.model.ConsensusMode;
 import io.synod.api.model.NodeId;
-import io.synod.server.cli.CommandFailedException;
+import io.synod.server.command.OptionValues;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -37,20 +36,12 @@ abstract class ChangeCommand implements Callable<Integer> {
   /** The change that the arguments describe; wrong usage names the wrong argument. */
   abstract Change change();
 
-  static <T> T parse(String what, String text, Function<String, T> parser) {
-    try {
-      return parser.apply(text);
-    } catch (IllegalArgumentException e) {
-      throw CommandFailedException.usage(what + ": " + e.getMessage(), e);
-    }
-  }
-
   private static Seat seat(String text) {
-    return parse("ID@H:P", text, Seat::parse);
+    return OptionValues.parse("ID@H:P", text, Seat::parse);
   }
 
   private static NodeId id(String text) {
-    return parse("ID", text, NodeId::of);
+    return OptionValues.parse("ID", text, NodeId::of);
   }
 
   /** {@code add ID@H:P}. */
@@ -139,7 +130,7 @@ abstract class ChangeCommand implements Callable<Integer> {
 
     @Override
     Change change() {
-      return new Change.Mode(parse("MODE", mode, ConsensusMode::parse));
+      return new Change.Mode(OptionValues.parse("MODE", mode, ConsensusMode::parse));
     }
   }
 }

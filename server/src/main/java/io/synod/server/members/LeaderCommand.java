@@ -9,6 +9,7 @@ import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.JsonLine;
 import io.synod.server.cli.Progress;
 import io.synod.server.cli.Watch;
+import io.synod.server.command.OptionValues;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -64,7 +65,7 @@ public final class LeaderCommand implements Callable<Integer> {
       description = "Makes a voting member the leader, and waits until it leads.",
       footer = {"", "Example: synod leader transfer --server 127.0.0.1:8371 n2"})
   int transfer(@Parameters(paramLabel = "ID", description = "the new leader") String id) {
-    NodeId to = ChangeCommand.parse("ID", id, NodeId::of);
+    NodeId to = OptionValues.parse("ID", id, NodeId::of);
     AdminClient client = admin.client();
     report(() -> {
       try (Progress progress = Progress.onTerminal(json)) {

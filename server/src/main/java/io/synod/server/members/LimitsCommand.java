@@ -11,6 +11,7 @@ import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.Sizes;
 import io.synod.server.cli.Table;
+import io.synod.server.command.OptionValues;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -66,7 +67,7 @@ public final class LimitsCommand implements Callable<Integer> {
           description = "size of data that the state machine may hold") String maxData) {
     ObjectNode wanted = new ObjectMapper().createObjectNode();
     if (sessionTimeout != null) {
-      wanted.put("sessionTimeoutMillis", ChangeCommand.parse("--session-timeout", sessionTimeout,
+      wanted.put("sessionTimeoutMillis", OptionValues.parse("--session-timeout", sessionTimeout,
           text -> SettingText.parse(ReplicationSettings.SESSION_TIMEOUT, text)).toMillis());
     }
     put(wanted, "maxResult", ReplicationSettings.MAX_RESULT, maxResult);
@@ -82,7 +83,7 @@ public final class LimitsCommand implements Callable<Integer> {
   private static void put(ObjectNode wanted, String field, Setting<Long> setting, String given) {
     if (given != null) {
       long bytes =
-          ChangeCommand.parse(setting.key(), given, text -> SettingText.parse(setting, text));
+          OptionValues.parse(setting.key(), given, text -> SettingText.parse(setting, text));
       wanted.put(field, bytes);
     }
   }

@@ -1,11 +1,13 @@
 package io.synod.tools.bench;
 
+import io.synod.runtime.config.Variant;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.JsonLine;
 import io.synod.server.cli.Progress;
 import io.synod.server.cli.Table;
 import io.synod.server.cli.Tool;
+import io.synod.server.command.OptionValues;
 import io.synod.tools.cluster.Directories;
 import io.synod.tools.cluster.NodeLogs;
 import io.synod.tools.cluster.NodeStarter;
@@ -258,6 +260,11 @@ public final class BenchCommand implements Tool {
   }
 
   private void check() {
+    OptionValues.checkVariant(variant);
+    if (Variant.ABD.equals(variant)) {
+      throw CommandFailedException.usage("--variant abd: it has no commands to measure; 'synod demo"
+          + " --variant abd' measures its reads and writes");
+    }
     range("--nodes", nodes, MAX_NODES);
     outstanding.forEach(n -> range("--outstanding", n, MAX_OUTSTANDING));
     range("--payload", payload, MAX_PAYLOAD);

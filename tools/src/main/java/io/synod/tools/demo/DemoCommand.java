@@ -1,5 +1,6 @@
 package io.synod.tools.demo;
 
+import io.synod.api.plugin.Slot;
 import io.synod.api.plugin.VariantNames;
 import io.synod.runtime.config.Variant;
 import io.synod.server.cli.CommandFailedException;
@@ -7,6 +8,7 @@ import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.IoErrors;
 import io.synod.server.cli.Progress;
 import io.synod.server.cli.Tool;
+import io.synod.server.command.OptionValues;
 import io.synod.testkit.linearizability.HistoryFile;
 import io.synod.tools.cluster.Directories;
 import io.synod.tools.cluster.NodeLogs;
@@ -112,6 +114,9 @@ public final class DemoCommand implements Tool {
     range("--nodes", nodes, 1, MAX_NODES);
     range("--seconds", seconds, LEAST_SECONDS, MAX_SECONDS);
     range("--clients", clients, 1, MAX_CLIENTS);
+    OptionValues.checkVariant(variant);
+    OptionValues.checkPlugin("--storage", Slot.STORAGE, storage);
+    OptionValues.checkPlugin("--transport", Slot.TRANSPORT, transport);
     checkWitness();
     NodeLogs.errorsOnly();
     Path directory = directory();

@@ -10,6 +10,7 @@ import io.synod.server.cli.JsonLine;
 import io.synod.server.cli.Progress;
 import io.synod.server.cli.Tool;
 import io.synod.server.command.ConfigurationLoader;
+import io.synod.server.command.OptionValues;
 import io.synod.tools.cluster.Directories;
 import io.synod.tools.cluster.NodeLogs;
 import io.synod.tools.cluster.SynodStarter;
@@ -90,6 +91,7 @@ public final class CompareCommand implements Tool {
   }
 
   private CompositionProperties costs(String variant) {
+    OptionValues.checkVariant(variant);
     if (variant.equals(Variant.ABD)) {
       throw CommandFailedException.usage("--variant abd: it has registers instead of a log, and"
           + " cannot be compared with the others; see docs/variants/abd.md");
