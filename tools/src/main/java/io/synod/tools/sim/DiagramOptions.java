@@ -30,6 +30,10 @@ final class DiagramOptions {
 
   /** Refuses a range that cannot be drawn, before any run. */
   void check() {
+    if (isPart() && !wanted()) {
+      throw CommandFailedException.usage(
+          "--from and --to choose a part of a diagram: add --diagram FILE");
+    }
     if (isPart()) {
       range(null);
     }
@@ -49,7 +53,8 @@ final class DiagramOptions {
           from == null ? 0 : (long) (from * MILLI),
           to == null ? Long.MAX_VALUE : (long) (to * MILLI));
     } catch (IllegalArgumentException e) {
-      throw CommandFailedException.usage("--from and --to: " + e.getMessage(), e);
+      throw CommandFailedException.usage(
+          "--from must be at least 0, and --to must be greater than --from", e);
     }
   }
 

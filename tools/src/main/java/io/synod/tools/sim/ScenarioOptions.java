@@ -1,6 +1,7 @@
 package io.synod.tools.sim;
 
 import io.synod.server.cli.CommandFailedException;
+import io.synod.server.command.OptionValues;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.Scenario;
 import java.util.Arrays;
@@ -47,17 +48,24 @@ final class ScenarioOptions {
     }
   }
 
-  /** The scenario for these options. Refuses unknown names of faults. */
+  /** The scenario for these options. Refuses wrong numbers and unknown names of faults. */
   Scenario scenario() {
-    try {
-      return new Scenario(
-          nodes, seconds, FaultKind.parse(faults), only(), clients, thinkMillis);
-    } catch (IllegalArgumentException e) {
-      throw CommandFailedException.usage(e.getMessage(), e);
+    require(seconds > 0 && seconds <= 1e6, "--sim-seconds", "more than 0 and at most 1000000");
+    require(nodes >= 0 && nodes <= 9, "--nodes", "1 to 9 nodes");
+    require(clients >= 0 && clients <= 1000, "--clients", "0 to 1000 clients");
+    require(thinkMillis >= 0.001 && thinkMillis <= 1e6, "--think-millis", "0.001 to 1000000");
+    return new Scenario(nodes, seconds, OptionValues.parse("--faults", faults, FaultKind::parse),
+        OptionValues.parse("--only-faults", onlyFaults, ScenarioOptions::only), clients,
+        thinkMillis);
+  }
+
+  private static void require(boolean legal, String option, String expected) {
+    if (!legal) {
+      throw CommandFailedException.usage(option + ": expected " + expected);
     }
   }
 
-  private Optional<Set<String>> only() {
+  private static Optional<Set<String>> only(String onlyFaults) {
     if (onlyFaults == null) {
       return Optional.empty();
     }
@@ -75,8 +83,7 @@ final class ScenarioOptions {
     int dot = name.indexOf('.');
     if (dot < 0 || !name.substring(dot + 1).matches("[1-9]\\d{0,8}")) {
       throw new IllegalArgumentException(
-          "--only-faults: expected a kind of fault and a number, such as crash.3, not"
-              + " '" + name + "'");
+          "expected a kind of fault and a number, such as crash.3, not '" + name + "'");
     }
     FaultKind.parse(name.substring(0, dot));
   }

@@ -6,6 +6,7 @@ import io.synod.server.cli.IoErrors;
 import io.synod.server.cli.JsonLine;
 import io.synod.server.cli.Progress;
 import io.synod.server.cli.Tool;
+import io.synod.server.command.OptionValues;
 import io.synod.testkit.mutation.Mutant;
 import io.synod.testkit.mutation.Mutants;
 import io.synod.testkit.simulator.Scenario;
@@ -144,7 +145,7 @@ public final class SimCommand implements Tool {
   private List<Simulation> simulations() {
     try {
       if (sabotage != null) {
-        return List.of(broken(Mutants.named(sabotage)));
+        return List.of(broken(OptionValues.parse("--sabotage", sabotage, Mutants::named)));
       }
       if (configuration.isFile() && !isVariantGiven()) {
         return List.of(simulation(new Variants(), null));
@@ -185,9 +186,10 @@ public final class SimCommand implements Tool {
       return configured.scenario(size.nodes(configured.scenario().nodes()))
           .reconfigure(reconfigure);
     }
-    Variant named = variants.named(name);
-    return Simulation.of(election == null ? named : variants.electing(named, election))
-        .scenario(size).reconfigure(reconfigure);
+    Variant named = OptionValues.parse("--variant", name, variants::named);
+    Variant chosen = election == null ? named
+        : OptionValues.parse("--election", election, other -> variants.electing(named, other));
+    return Simulation.of(chosen).scenario(size).reconfigure(reconfigure);
   }
 
   /** A run of the given variant or, by default, of the variant in which this sabotage is found. */

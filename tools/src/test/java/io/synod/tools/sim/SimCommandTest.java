@@ -148,12 +148,16 @@ class SimCommandTest {
       "--variant all --trace FILE | --trace writes one run",
       "--only-faults crash | crash.3",
       "--only-faults flood.1 | no fault is named 'flood'",
-      "--variant fall,odd | no variant is named 'odd'",
+      "--variant fall,odd | --variant: no variant is named 'odd'",
       "--clients -1 | 0 to 1000 clients",
       "--nodes 10 | 1 to 9 nodes",
       "--seed 1 --seeds 1-2 | not both",
       "-D synod.quorum=majorty | majority",
       "--config none.properties | does not exist",
+      "--sim-seconds 0 | --sim-seconds: expected more than 0",
+      "--faults flood | --faults: no fault is named 'flood'",
+      "--from 5 | add --diagram",
+      "--diagram run.svg --from 500 --to 100 | --to must be greater than --from",
       "--seeds 2-1 | contains no seed"})
   void wrongUsageReturnsTwoAndOneSentence(String words, String sentence) {
     assertThat(run("sim " + words)).isEqualTo(2);

@@ -65,7 +65,8 @@ public final class Simulation {
   /** How long faults last, in simulated seconds. */
   public Simulation seconds(double seconds) {
     if (!(seconds > 0 && seconds <= 1e6)) {
-      throw new IllegalArgumentException("a simulation lasts 0 to 1000000 s, not " + seconds);
+      throw new IllegalArgumentException(
+          "a simulation lasts more than 0 and at most 1000000 s, not " + seconds);
     }
     return with(o -> o.seconds = seconds);
   }
