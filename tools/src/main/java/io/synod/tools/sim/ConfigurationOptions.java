@@ -10,6 +10,7 @@ import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.command.ConfigurationLoader;
+import io.synod.server.command.OptionValues;
 import io.synod.testkit.simulator.Simulation;
 import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.Variants;
@@ -43,6 +44,11 @@ final class ConfigurationOptions {
     return file != null;
   }
 
+  /** The variant that {@code -D} names. */
+  Optional<String> variantKey() {
+    return Optional.ofNullable(overrides.get("synod.variant"));
+  }
+
   /** Whether the user has given any of these options. */
   boolean given() {
     return file != null || !overrides.isEmpty();
@@ -55,6 +61,9 @@ final class ConfigurationOptions {
    * @param nodes 0 if the user has not chosen their number
    */
   Simulation simulation(Optional<String> variant, int nodes) {
+    if (variantKey().isEmpty()) {
+      variant.filter(name -> !name.equals(Variants.WITNESS)).ifPresent(OptionValues::checkVariant);
+    }
     try {
       if (file == null) {
         int members = nodes == 0 ? NODES : nodes;

@@ -1,5 +1,6 @@
 package io.synod.tools.sim;
 
+import io.synod.api.plugin.VariantNames;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.IoErrors;
@@ -147,14 +148,16 @@ public final class SimCommand implements Tool {
       if (sabotage != null) {
         return List.of(broken(OptionValues.parse("--sabotage", sabotage, Mutants::named)));
       }
-      if (configuration.isFile() && !isVariantGiven()) {
+      Optional<String> given = givenVariant();
+      if (configuration.isFile() && given.isEmpty()) {
         return List.of(simulation(new Variants(), null));
       }
       Variants variants = new Variants();
       List<Simulation> all = new ArrayList<>();
+      String wanted = given.orElse(variant);
       List<String> names = new ArrayList<>(
-          variant.equals("all") ? Variants.names() : Arrays.asList(variant.split(",")));
-      if (variant.equals("all") && election == null && !reconfigure) {
+          wanted.equals("all") ? Variants.names() : Arrays.asList(wanted.split(",")));
+      if (wanted.equals("all") && election == null && !reconfigure) {
         names.add(Variants.ABD);
       }
       for (String name : names) {
@@ -166,8 +169,18 @@ public final class SimCommand implements Tool {
     }
   }
 
-  private boolean isVariantGiven() {
-    return spec.commandLine().getParseResult().hasMatchedOption("--variant");
+  /** The value of --variant or of -D synod.variant. A replay has both, so they may agree. */
+  private Optional<String> givenVariant() {
+    Optional<String> key = configuration.variantKey();
+    if (!spec.commandLine().getParseResult().hasMatchedOption("--variant")) {
+      return key;
+    }
+    if (key.isPresent()
+        && !VariantNames.wellKnown(key.get()).equals(VariantNames.wellKnown(variant))) {
+      throw CommandFailedException.usage("--variant " + variant + " and -D synod.variant="
+          + key.get() + " contradict each other: give only one");
+    }
+    return Optional.of(variant);
   }
 
   /** A run of the variant with that name; null is the variant of the configuration file. */
@@ -194,8 +207,7 @@ public final class SimCommand implements Tool {
 
   /** A run of the given variant or, by default, of the variant in which this sabotage is found. */
   private Simulation broken(Mutant rule) {
-    Simulation honest =
-        simulation(new Variants(), isVariantGiven() ? variant : rule.variant());
+    Simulation honest = simulation(new Variants(), givenVariant().orElse(rule.variant()));
     return honest.reconfigure(reconfigure || rule.reconfigures()).sabotage(rule);
   }
 

@@ -111,6 +111,15 @@ class SimCommandTest {
   }
 
   @Test
+  void theKeyOfTheVariantNamesTheRun() throws IOException {
+    assertThat(run(SMALL + "--json -D synod.variant=classic")).as(err.toString()).isZero();
+    JsonNode first = lastLine();
+    assertThat(first.get("variants").fieldNames()).toIterable().containsExactly("paxos");
+    assertThat(run(SMALL + "--json --variant paxos -D synod.variant=classic")).isZero();
+    assertThat(lastLine().get("traceHash")).isEqualTo(first.get("traceHash"));
+  }
+
+  @Test
   void theOptionsOfAReplayAreAccepted() {
     assertThat(run("sim --variant fall --seed 3 --nodes 3 --sim-seconds 0.125 --faults crash,loss"
         + " --only-faults crash.1,partition.2 --clients 0 --think-millis 40")).isZero();
@@ -158,6 +167,8 @@ class SimCommandTest {
       "--faults flood | --faults: no fault is named 'flood'",
       "--from 5 | add --diagram",
       "--diagram run.svg --from 500 --to 100 | --to must be greater than --from",
+      "--variant paxos -D synod.variant=cheap | contradict each other",
+      "--variant odd -D synod.quorum=all | --variant: no variant",
       "--seeds 2-1 | contains no seed"})
   void wrongUsageReturnsTwoAndOneSentence(String words, String sentence) {
     assertThat(run("sim " + words)).isEqualTo(2);
