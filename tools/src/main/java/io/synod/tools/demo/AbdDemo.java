@@ -41,7 +41,7 @@ final class AbdDemo {
       cluster = opened;
       traffic = clients;
       cluster.startAll();
-      say.accept(plan.nodes() + " nodes keep registers over " + plan.clientTransport()
+      say.accept(plan.nodesThat("keep") + " registers over " + plan.clientTransport()
           + ", files in " + plan.directory() + "; there is no leader");
       return serve();
     }

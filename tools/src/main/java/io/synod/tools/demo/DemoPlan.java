@@ -22,6 +22,11 @@ record DemoPlan(
     return keys;
   }
 
+  /** Such as "3 nodes run" or "1 node runs". */
+  String nodesThat(String verb) {
+    return nodes == 1 ? "1 node " + verb + "s" : nodes + " nodes " + verb;
+  }
+
   String clientTransport() {
     return transport == null ? NETTY : transport;
   }

@@ -55,7 +55,7 @@ final class DemoRun {
       cluster = opened;
       cluster.start();
       int leader = cluster.awaitLeader();
-      say.accept(plan.nodes() + " nodes run over " + plan.clientTransport() + ", "
+      say.accept(plan.nodesThat("run") + " over " + plan.clientTransport() + ", "
           + (plan.durable() ? "files in " + plan.directory() : "nothing on disk") + "; "
           + LocalCluster.id(leader) + " leads");
       try (ServedCluster clients = new ServedCluster(plan, cluster, say, progress)) {

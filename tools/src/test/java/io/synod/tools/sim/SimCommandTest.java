@@ -13,6 +13,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -117,6 +118,19 @@ class SimCommandTest {
     assertThat(first.get("variants").fieldNames()).toIterable().containsExactly("paxos");
     assertThat(run(SMALL + "--json --variant paxos -D synod.variant=classic")).isZero();
     assertThat(lastLine().get("traceHash")).isEqualTo(first.get("traceHash"));
+  }
+
+  @Test
+  void aReplayHasNoNumberOfNodesIfTheSeedChoosesIt() throws IOException {
+    assertThat(run("sim --sabotage deliver-twice --seeds 1-9 --shrink-runs 0 --json --diagram "
+        + directory.resolve("run.svg"))).isOne();
+    assertThat(lastLine().get("replay").asText()).contains("deliver-twice --sim-seconds 10");
+  }
+
+  @Test
+  void oneNodeIsNotCalledNodes() {
+    assertThat(SimCommand.runOf(List.of("--nodes=1", "--sim-seconds=0.1")).run().toString())
+        .contains(", 1 node, ");
   }
 
   @Test

@@ -56,7 +56,8 @@ public record Scenario(
   /** The equivalent options of {@code synod sim}. */
   public String options() {
     String only = onlyFaults.map(names -> " --only-faults " + list(names)).orElse("");
-    return "--nodes " + nodes + " --sim-seconds " + plain(seconds) + " --faults " + kinds()
+    String size = nodes == 0 ? "" : "--nodes " + nodes + " ";
+    return size + "--sim-seconds " + plain(seconds) + " --faults " + kinds()
         + only + " --clients " + clients + " --think-millis " + plain(thinkMillis);
   }
 
