@@ -45,7 +45,9 @@ import picocli.CommandLine.Spec;
       SnapshotCommand.class, BackupCommand.class, RestoreCommand.class, KeysCommand.class,
       LogCommand.class, AutoComplete.GenerateCompletion.class},
     footer = {"", "Add --help to a command for its options and an example.",
-      "Exit codes: 0 success, 1 failure or a violation found, 2 wrong usage or configuration."})
+      "Exit codes: 0 success, 1 failure or a violation found, 2 wrong usage or configuration.",
+      "", "Example: synod server --config examples/cluster/n1.properties",
+      "         synod status --server 127.0.0.1:8371"})
 public final class Main implements Callable<Integer> {
   private static final String UNEXPECTED = " failed unexpectedly";
 

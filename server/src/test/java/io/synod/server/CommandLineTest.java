@@ -307,4 +307,12 @@ class CommandLineTest {
     assertThat(run("status", "--server", "127.0.0.1:1")).isOne();
     assertThat(err.toString()).contains("127.0.0.1:1").doesNotContain("Exception");
   }
+
+  @Test
+  void theHelpOfAPlanDoesNotPromiseAChange() {
+    assertThat(run("members", "plan", "add", "--help")).isZero();
+    assertThat(out.toString()).contains("changes nothing").doesNotContain("Adds a member");
+    assertThat(run("members", "add", "--help")).isZero();
+    assertThat(out.toString()).contains("Adds a member");
+  }
 }

@@ -46,6 +46,7 @@ class ToolsTest {
   void everyCommandHasHelpWithAnExample() {
     helpHasAnExample("", Main.commandLine());
     assertThat(run("--help")).isZero();
+    assertThat(out.toString()).contains("Example: synod ");
   }
 
   @Test

@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
@@ -28,6 +30,7 @@ import picocli.CommandLine.Spec;
     subcommands = {
       ChangeCommand.Add.class, ChangeCommand.Remove.class, ChangeCommand.Replace.class,
       ChangeCommand.Set.class, ChangeCommand.Quorum.class, ChangeCommand.Mode.class},
+    modelTransformer = PlanCommand.Summaries.class,
     footer = {"", "Example: synod members plan --server 127.0.0.1:8371 remove n1"})
 final class PlanCommand implements Callable<Integer>, ChangeCommand.Taker {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -38,6 +41,20 @@ final class PlanCommand implements Callable<Integer>, ChangeCommand.Taker {
 
   @ParentCommand
   private MembersCommand members;
+
+  /** The subcommands are those of {@code members}, whose help says that they make the change. */
+  static final class Summaries implements IModelTransformer {
+    @Override
+    public CommandSpec transform(CommandSpec plan) {
+      plan.subcommands().forEach((name, command) -> {
+        UsageMessageSpec usage = command.getCommandSpec().usageMessage();
+        String[] lines = usage.description().clone();
+        lines[0] = "Shows what 'members " + name + "' would do, and changes nothing.";
+        usage.description(lines);
+      });
+      return plan;
+    }
+  }
 
   @Override
   public Integer call() {
