@@ -71,7 +71,7 @@ public record Seat(NodeId id, URI acceptor, Role role) {
       return Role.valueOf(name.toUpperCase(Locale.ROOT));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          "no role is named '" + name + "'; known are acceptor, learner, auxiliary, proposer", e);
+          "no role is named '" + name + "'; known: acceptor, learner, auxiliary, proposer", e);
     }
   }
 

@@ -23,7 +23,7 @@ public enum ConsensusMode {
         return mode;
       }
     }
-    throw new IllegalArgumentException("no consensus mode is named '" + label + "'; known are "
+    throw new IllegalArgumentException("no consensus mode is named '" + label + "'; known: "
         + Arrays.stream(values()).map(ConsensusMode::label).collect(Collectors.joining(", ")));
   }
 }

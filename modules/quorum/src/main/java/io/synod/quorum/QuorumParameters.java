@@ -52,7 +52,7 @@ final class QuorumParameters {
     for (String name : parameters.keySet()) {
       if (!byName.containsKey(name)) {
         throw new IllegalArgumentException(kind + " quorums have no parameter '" + name
-            + "'; known are " + String.join(", ", byName.keySet()));
+            + "'; known: " + String.join(", ", byName.keySet()));
       }
     }
     Settings all = settings;

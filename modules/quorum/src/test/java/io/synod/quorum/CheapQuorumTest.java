@@ -89,7 +89,7 @@ class CheapQuorumTest {
   @Test
   void badParametersAreNamed() {
     assertThatThrownBy(() -> system(configuration("flexible:reed=2", "n1", "n2")))
-        .hasMessage("flexible quorums have no parameter 'reed'; known are read, write");
+        .hasMessage("flexible quorums have no parameter 'reed'; known: read, write");
     assertThatThrownBy(() -> system(configuration("flexible:read=two", "n1", "n2")))
         .hasMessageContaining("read=two is not a number");
     assertThatThrownBy(() -> system(configuration("majority:read=2", "n1", "n2")))

@@ -49,7 +49,7 @@ public record Variant(
         new Variant("sql", "multi-paxos, but databases vote, by compare-and-swap",
             multiPaxos(), Optional.of("jdbc")),
         new Variant("shared-storage",
-            "multi-paxos, but plain memory votes; processes write to it under a lease",
+            "multi-paxos, but votes are kept in shared storage; a lease protects each write",
             multiPaxos(), Optional.of("leased")),
         ofProcesses("vertical-paxos",
             "crash-recovery; all acceptors vote; a separate group keeps the"

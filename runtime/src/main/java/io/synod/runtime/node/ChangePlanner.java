@@ -119,7 +119,8 @@ final class ChangePlanner {
           + " stops the service");
     }
     if (after.acceptors().size() % 2 == 0 && after.quorum().equals("majority")) {
-      warnings.add("an even number of acceptors tolerates no more failures than one acceptor less");
+      warnings.add("an even number of acceptors does not help: with one fewer, the cluster"
+          + " tolerates as many failures");
     }
   }
 

@@ -24,7 +24,7 @@ import java.security.SecureRandom;
 import java.util.List;
 
 /**
- * Founds a new cluster of one member from the store of a node that survived when the majority of
+ * Makes a new cluster of one member from the store of a node that survived when the majority of
  * its cluster was lost. Also shows what the store holds. The node must not be running. The old
  * store is only read; the new one gets a new directory. All methods block; not for use by several
  * threads at once.

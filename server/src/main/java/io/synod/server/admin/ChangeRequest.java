@@ -57,7 +57,7 @@ public record ChangeRequest(Optional<Era> expected, Change change) {
       case "quorum" -> List.of("spec");
       case "mode" -> List.of("mode");
       default -> throw new IllegalArgumentException("unknown kind of change '" + kind
-          + "'; known are add, remove, replace, set, quorum, mode");
+          + "'; known: add, remove, replace, set, quorum, mode");
     };
   }
 

@@ -48,8 +48,9 @@ public final class ExplainCommand implements Callable<Integer> {
   private String variant;
 
   @Option(names = "--nodes", paramLabel = "N", defaultValue = "3",
-      description = "members of a variant, 1 to 15; half of those of cheap-paxos are auxiliaries;"
-          + " disk-paxos, sql and shared-storage have three passive acceptors besides (default: 3)")
+      description = "number of nodes, 1 to 15 (default: 3). In cheap-paxos, fewer than half of them"
+          + " are auxiliaries. disk-paxos, sql and shared-storage also get three passive"
+          + " acceptors")
   private int nodes;
 
   @Option(names = "-D", paramLabel = "key=value", description = "overrides a key of the"

@@ -80,8 +80,8 @@ record QuorumCapacity(Map<NodeId, Double> speeds, QuorumLoad writes, QuorumLoad 
   }
 
   void print(PrintWriter out, boolean speedsGiven) {
-    out.println("load, if quorums are chosen in the best way; speeds "
-        + (speedsGiven ? "as given:" : "all alike (--speeds):"));
+    out.println("load, if quorums are chosen in the best way, "
+        + (speedsGiven ? "at the given speeds:" : "and all nodes are equally fast (--speeds):"));
     Table table = new Table("acceptor", "speed", "% of commands", "% of reads", "% busy");
     speeds.forEach((id, speed) -> table.row(id, number(speed),
         percent(writes.shares().get(id)), percent(reads.shares().get(id)),

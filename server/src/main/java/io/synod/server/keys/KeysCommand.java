@@ -84,7 +84,7 @@ public final class KeysCommand implements Callable<Integer> {
   }
 
   @Command(name = "user", sortOptions = false, mixinStandardHelpOptions = true,
-      description = "Creates the certificate of a user, or renews it; on request also a password.",
+      description = "Creates or renews the certificate of a user. It can also create a password.",
       footer = {"", "Example: synod keys user --dir keys --role admin --password alice"})
   int user(
       @Option(names = "--role", defaultValue = "write", paramLabel = "read|write|admin",

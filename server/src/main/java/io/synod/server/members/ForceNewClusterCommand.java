@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
 
 /** {@code synod members force}: the last resort when a majority is lost forever. */
 @Command(name = "force", sortOptions = false, mixinStandardHelpOptions = true,
-    description = {"Founds a new cluster from the files of one survivor that is not running.",
+    description = {"Creates a new cluster from the files of one survivor that is not running.",
       "Only for a majority that is lost FOREVER. What the lost members had decided without the",
       "survivor is lost, even if it was acknowledged. What the survivor has only voted for counts",
       "as decided. Choose the survivor with the most data. Its old files are not changed, and the",

@@ -100,9 +100,9 @@ final class PlanCommand implements Callable<Integer>, ChangeCommand.Taker {
     out.println();
     Table stages = new Table(
         "", "members", "quorum", "mode", "failures tolerated", "not answering now",
-        "stops without");
+        "stops if these fail");
     row(stages, "before", plan.path("before"));
-    row(stages, "during, the weaker of both", plan.path("during"));
+    row(stages, "during (worst case)", plan.path("during"));
     row(stages, "after", plan.path("after"));
     stages.print(out);
     FailureTable.print(plan.path("after").path("failures"), "after the change, if", out);

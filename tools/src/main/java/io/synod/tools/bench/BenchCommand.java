@@ -116,8 +116,8 @@ public final class BenchCommand implements Tool {
   private Path parts;
 
   @Option(names = "--move",
-      description = "starts the same number of further nodes and, in each round, moves the votes to"
-          + " them and back, under load at the old leader's node. Measures the longest gap between"
+      description = "starts twice as many nodes. Each round moves the votes to the new nodes and"
+          + " back, under load at the old leader's node. Measures the longest gap between"
           + " two answers and the throughput in --seconds before, during and after the change")
   private boolean move;
 
@@ -133,7 +133,7 @@ public final class BenchCommand implements Tool {
   private Path plot;
 
   @Option(names = "--directory", paramLabel = "DIR",
-      description = "directory for a temporary directory with the nodes' files (default: the"
+      description = "where the nodes keep their files; they are deleted at the end (default: the"
           + " system's temporary directory)")
   private Path parent;
 

@@ -92,7 +92,7 @@ public final class DemoCommand implements Tool {
       description = "directory in which the files and the recorded history are kept")
   private Path keep;
 
-  @Option(names = "--json", description = "print one JSON object as the last line")
+  @Option(names = "--json", description = "prints one JSON object as the last line")
   private boolean json;
 
   @Spec

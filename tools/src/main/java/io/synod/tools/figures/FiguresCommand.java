@@ -76,7 +76,7 @@ public final class FiguresCommand implements Tool {
   private List<Integer> messages;
 
   @Option(names = "--directory", paramLabel = "DIR",
-      description = "directory for a temporary directory with the nodes' files (default: the"
+      description = "where the nodes keep their files; they are deleted at the end (default: the"
           + " system's temporary directory)")
   private Path parent;
 

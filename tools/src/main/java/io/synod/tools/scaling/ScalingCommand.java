@@ -50,7 +50,7 @@ public final class ScalingCommand implements Callable<Integer> {
   private Path plot;
 
   @Option(names = "--directory", paramLabel = "DIR",
-      description = "directory for a temporary directory with the nodes' files (default: the"
+      description = "where the nodes keep their files; they are deleted at the end (default: the"
           + " system's temporary directory)")
   private Path parent;
 

@@ -17,7 +17,7 @@ final class DiagramOptions {
 
   @Option(names = "--diagram", paramLabel = "FILE",
       description = "draws the failing run, or else the first one: a page (.html) or a picture"
-          + " (.svg); a failing run always gets a page")
+          + " (.svg). Without this option, a failing run is drawn into a temporary file")
   private Path file;
 
   @Option(names = "--from", paramLabel = "MILLIS",

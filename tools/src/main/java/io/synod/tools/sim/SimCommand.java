@@ -70,8 +70,8 @@ public final class SimCommand implements Tool {
   private ScenarioOptions scenario;
 
   @Option(names = "--shrink-runs", paramLabel = "N", defaultValue = "300",
-      description = "most runs for the search for a smaller failing run; 0: no search (default:"
-          + " 300)")
+      description = "how many runs may be used to find a smaller failing run; 0: do not search"
+          + " (default: 300)")
   private int shrinkRuns;
 
   @Option(names = "--trace", paramLabel = "FILE",

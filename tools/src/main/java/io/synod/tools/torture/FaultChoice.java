@@ -33,7 +33,7 @@ record FaultChoice(List<Fault> survivable, List<Fault> exceeding, List<String> i
   static FaultChoice of(List<String> names, Subject subject, Optional<String> noDisks) {
     List<String> known = all().stream().map(Fault::name).toList();
     names.stream().filter(Predicate.not(known::contains)).findFirst().ifPresent(name -> {
-      throw CommandFailedException.usage("--faults " + name + ": there is no such fault; known are "
+      throw CommandFailedException.usage("--faults " + name + ": there is no such fault; known: "
           + String.join(", ", known));
     });
     FaultChoice choice =

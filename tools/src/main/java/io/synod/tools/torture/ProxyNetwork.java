@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * All nodes at the loopback interface, with a proxy before each of them. The proxies hold back the
+ * All nodes at the loopback interface, each of them behind a proxy. The proxies hold back the
  * bytes of interrupted connections.
  */
 final class ProxyNetwork implements Network {

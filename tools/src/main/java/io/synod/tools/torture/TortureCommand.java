@@ -35,8 +35,9 @@ import picocli.CommandLine.Spec;
       "must be equal. docs/fault-tests.md lists the faults.",
       ""},
     footer = {"",
-      "Root gets all faults: each node then has a network and a disk of its own. They",
-      "disappear at the end. Other users get a proxy before each node.",
+      "Run it as root to use all faults. Each node then gets its own network and disk, which",
+      "are removed at the end. For other users, a proxy in front of each node causes the network",
+      "faults.",
       "Exit code 0: no finding; 1: findings; 2: wrong usage.",
       "",
       "Example: synod torture --minutes 5 --faults kill,partition,power-failure"})
@@ -61,7 +62,7 @@ public final class TortureCommand implements Tool {
   private int nodes;
 
   @Option(names = "--minutes", paramLabel = "M", defaultValue = "0",
-      description = "how long new faults begin, for all variants together"
+      description = "how long faults are injected, in total for all variants"
           + " (default: until each fault was injected once)")
   private double minutes;
 
@@ -107,7 +108,7 @@ public final class TortureCommand implements Tool {
       description = "directory in which the nodes' files, their logs and the history are kept")
   private Path keep;
 
-  @Option(names = "--json", description = "print one JSON object as the last line")
+  @Option(names = "--json", description = "prints one JSON object as the last line")
   private boolean json;
 
   @Spec

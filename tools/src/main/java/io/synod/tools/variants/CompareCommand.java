@@ -36,13 +36,13 @@ import picocli.CommandLine.Spec;
       "clients, the median latency of one client, and the longest time without an answer after a",
       "member or the leader has failed.",
       ""},
-    footer = {"", "Example: synod compare --variant multi-paxos,classic,cheap,disk-paxos"})
+    footer = {"", "Example: synod compare --variant multi-paxos,paxos,cheap-paxos,disk-paxos"})
 public final class CompareCommand implements Tool {
   private static final int MAX_NODES = 9;
   private static final int MAX_SECONDS = 600;
 
-  @Option(names = "--variant", paramLabel = "V,W,…", split = ",", required = true,
-      description = "the variants, see 'synod variants'")
+  @Option(names = "--variant", paramLabel = "NAME", split = ",", required = true,
+      description = "the variants, separated by commas; see 'synod variants'")
   private List<String> variants;
 
   @Option(names = "--nodes", paramLabel = "N", defaultValue = "3",

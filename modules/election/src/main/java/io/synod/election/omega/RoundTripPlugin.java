@@ -31,7 +31,7 @@ public final class RoundTripPlugin implements Plugins.Election {
 
   @Override
   public String description() {
-    return "best name heard within a round trip (Lampson)";
+    return "the node with the lowest id that was heard within a round trip leads (Lampson)";
   }
 
   @Override

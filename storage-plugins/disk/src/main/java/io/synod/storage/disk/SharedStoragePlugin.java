@@ -28,7 +28,7 @@ public final class SharedStoragePlugin implements Plugins.Passive {
 
   @Override
   public String description() {
-    return "one area for all in a directory whose writes take no longer than is said:"
+    return "one area for all processes, in a directory where each write ends within the given time:"
         + " leased:///path?write=500ms&lease=5s";
   }
 

@@ -118,7 +118,7 @@ public final class HistoryFile {
       case "append" -> Operation.Kind.APPEND;
       case "delete", "del" -> Operation.Kind.DELETE;
       default -> throw new IllegalArgumentException("unknown operation '" + op
-          + "'; known are read or get, write or set, cas, add or incr, append, delete or del");
+          + "'; known: read or get, write or set, cas, add or incr, append, delete or del");
     };
   }
 

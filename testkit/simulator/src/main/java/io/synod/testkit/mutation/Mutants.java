@@ -27,7 +27,7 @@ public final class Mutants {
         .filter(mutant -> mutant.name().equals(name))
         .findFirst()
         .orElseThrow(() -> new IllegalArgumentException(
-            "no sabotage is named '" + name + "'; known are " + all().stream()
+            "no sabotage is named '" + name + "'; known: " + all().stream()
                 .map(Mutant::name).collect(Collectors.joining(", "))));
   }
 }

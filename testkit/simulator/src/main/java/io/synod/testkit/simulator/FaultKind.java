@@ -157,6 +157,6 @@ public enum FaultKind {
     }
     String known = Arrays.stream(values()).map(FaultKind::label).collect(Collectors.joining(", "));
     throw new IllegalArgumentException(
-        "no fault is named '" + label + "'; known are all, none, " + known);
+        "no fault is named '" + label + "'; known: all, none, " + known);
   }
 }

@@ -183,7 +183,7 @@ public final class Variants {
     Map<Slot, String> known = CHOICES.get(part);
     if (known == null && !election) {
       throw new IllegalArgumentException(
-          "no variant is named '" + part + "'; known are " + String.join(", ", NAMES) + ", " + ABD);
+          "no variant is named '" + part + "'; known: " + String.join(", ", NAMES) + ", " + ABD);
     }
     return known == null ? Map.of(Slot.ELECTION, name) : known;
   }
