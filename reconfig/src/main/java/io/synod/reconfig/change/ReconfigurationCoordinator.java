@@ -179,7 +179,7 @@ public final class ReconfigurationCoordinator {
         && !latest.equals(layers.configurations().active())) {
       reason = ANOTHER + "era " + latest + " is not active yet";
     } else {
-      reason = unsound(wanted).orElse(null);
+      reason = validationError(wanted).orElse(null);
     }
     return Optional.ofNullable(reason).map(ChangeOutcome.Refused::new);
   }
@@ -203,10 +203,10 @@ public final class ReconfigurationCoordinator {
         .noneMatch(m -> decided.member(m.id()).equals(before.get().member(m.id())));
   }
 
-  private Optional<String> unsound(Configuration wanted) {
-    Optional<String> flaw = wanted.validationError().or(() -> tracker.refused(wanted));
-    if (flaw.isPresent()) {
-      return flaw;
+  private Optional<String> validationError(Configuration wanted) {
+    Optional<String> error = wanted.validationError().or(() -> tracker.refused(wanted));
+    if (error.isPresent()) {
+      return error;
     }
     try {
       Invariant.check(
