@@ -109,6 +109,7 @@ class CostOfACommandTest {
     assertThat(bytes).as("bytes a command, of %s", PAYLOAD).isLessThan(3 * PAYLOAD + 3 * 700);
   }
 
+  /** A force writes its first and last block as a whole. */
   @Test
   void aCommandIsWrittenOnceToEachJournal() {
     assumeTrue(Files.exists(Path.of("/proc/self/io")), "only Linux counts what is written");

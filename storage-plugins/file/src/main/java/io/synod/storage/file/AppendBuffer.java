@@ -19,7 +19,7 @@ final class AppendBuffer {
   /** Used only once for each chunk. */
   private final ArrayBlockingQueue<Chunk> free = new ArrayBlockingQueue<>(KEPT);
   private final ArrayBlockingQueue<Chunk> freeLarge = new ArrayBlockingQueue<>(KEPT);
-  private Chunk tail = new Chunk(Frames.END);
+  private Chunk tail = new Chunk(0);
   private Chunk head = tail;
   private long appendedBytes;
   private long drainedBytes;
@@ -46,7 +46,7 @@ final class AppendBuffer {
 
   // The loop's side.
 
-  /** The buffer to write the next frames into, if they fit, with {@link Frames#END} behind them. */
+  /** The buffer to write the next frames into, if they fit. */
   ByteBuffer current() {
     return tail.buffer;
   }
@@ -92,9 +92,7 @@ final class AppendBuffer {
    * thread.
    */
   void publish(long lastPosition) {
-    int end = tail.buffer.position();
-    tail.buffer.putLong(end, 0).putLong(end + Long.BYTES, 0);
-    tail.published = end;
+    tail.published = tail.buffer.position();
     publishedPosition = lastPosition;
   }
 
@@ -113,6 +111,7 @@ final class AppendBuffer {
       Chunk next = head.next;
       write(head, head.published, writer);
       if (next == null) {
+        writer.flush();
         return upTo;
       }
       recycle(head);
@@ -128,9 +127,7 @@ final class AppendBuffer {
       writer.roll(chunk.firstPosition, chunk.checkpoint, chunk.segmentBytes);
       chunk.startsSegment = false;
     }
-    // Meanwhile the loop may write the next frame over the zeros behind the end. That does no harm:
-    // the frame is not published yet, and is written again.
-    writer.write(chunk.view.limit(end + Frames.END).position(chunk.written));
+    writer.append(chunk.view.limit(end).position(chunk.written));
     chunk.written = end;
   }
 

@@ -1,6 +1,7 @@
 package io.synod.storage.file;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
 /**
@@ -8,6 +9,14 @@ import java.nio.file.Path;
  * method may block as long as the operating system does.
  */
 public interface Disk {
+  /** The unit of {@link #direct} files, in bytes. */
+  int BLOCK = 4096;
+
+  /** A buffer for {@link #direct} files; {@code bytes} is a multiple of {@link #BLOCK}. */
+  static ByteBuffer alignedBuffer(int bytes) {
+    return ByteBuffer.allocateDirect(bytes + BLOCK - 1).alignedSlice(BLOCK);
+  }
+
   /** Opens for reading only. */
   DiskFile read(Path path) throws IOException;
 
@@ -16,6 +25,16 @@ public interface Disk {
 
   /** As {@link #update}, for a small file that is overwritten very often and never shortened. */
   default DiskFile map(Path path) throws IOException {
+    return update(path);
+  }
+
+  /**
+   * As {@link #update}, but without the cache of the operating system where that is possible. This
+   * saves processor time and memory for data that is written once and rarely read. Offsets and
+   * lengths must be multiples of {@link #BLOCK}, and buffers must come from {@link #alignedBuffer}.
+   * Writes still need a force.
+   */
+  default DiskFile direct(Path path) throws IOException {
     return update(path);
   }
 

@@ -36,7 +36,8 @@ final class FileJournal extends ThreadedJournal {
     this.segmentBytes = segmentBytes;
     this.frames = new Frames(identity);
     this.end = end;
-    this.allocator = new SegmentAllocator(disk, files, segmentBytes, identity.node().name());
+    this.allocator = new SegmentAllocator(
+        disk, files, BlockWriter.roundUp(segmentBytes), identity.node().name());
     this.segments = new Segments(
         buffer, new SegmentWriter(disk, files, identity, end, allocator));
   }

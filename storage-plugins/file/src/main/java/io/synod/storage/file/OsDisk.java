@@ -6,14 +6,18 @@ import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
+import java.util.Optional;
 import java.util.Set;
 
 /** The files of the operating system. */
 public final class OsDisk implements Disk {
+  private static final Optional<OpenOption> DIRECT = directOption();
+
   private final FileAttribute<?>[] ofNewFiles;
 
   /** New files get the usual permissions, so that processes of several users can share them. */
@@ -48,6 +52,37 @@ public final class OsDisk implements Disk {
       return new MappedFile(channel);
     } catch (IOException | UnsupportedOperationException e) {
       return new ChannelFile(channel); // not every file system can map files
+    }
+  }
+
+  @Override
+  public DiskFile direct(Path path) throws IOException {
+    if (DIRECT.isEmpty()) {
+      return update(path);
+    }
+    DiskFile file;
+    try {
+      file = new ChannelFile(FileChannel.open(
+          path, StandardOpenOption.READ, StandardOpenOption.WRITE, DIRECT.get()));
+    } catch (IOException | UnsupportedOperationException e) {
+      return update(path); // not every file system allows direct access
+    }
+    try {
+      file.read(Disk.alignedBuffer(BLOCK), 0);
+      return file;
+    } catch (IOException e) {
+      file.close();
+      return update(path); // the file system has larger blocks
+    }
+  }
+
+  /** The option belongs to the module {@code jdk.unsupported}, which a runtime need not have. */
+  private static Optional<OpenOption> directOption() {
+    try {
+      return Optional.of((OpenOption)
+          Class.forName("com.sun.nio.file.ExtendedOpenOption").getField("DIRECT").get(null));
+    } catch (ReflectiveOperationException e) {
+      return Optional.empty();
     }
   }
 

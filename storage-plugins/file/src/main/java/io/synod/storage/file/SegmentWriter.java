@@ -18,8 +18,8 @@ final class SegmentWriter {
   private final StoreIdentity identity;
   private final DurableEndFile end;
   private final SegmentAllocator allocator;
+  private final BlockWriter blocks = new BlockWriter();
   private DiskFile file;
-  private long used;
   /** The file that was used last, to be named in errors. */
   private Path touched;
 
@@ -41,34 +41,39 @@ final class SegmentWriter {
   void roll(long first, boolean checkpoint, long bytes) throws IOException {
     finish(first - 1);
     touched = files.prepared();
-    DiskFile fresh = allocator.take(bytes);
     FileHeader header = new FileHeader(FileHeader.SEGMENT, first, checkpoint, identity);
-    fresh.write(ByteBuffer.allocate(Frames.END), FileHeader.SIZE);
-    fresh.write(header.encode(), 0);
-    fresh.force(false);
+    try (DiskFile fresh = allocator.take(BlockWriter.roundUp(bytes))) {
+      fresh.write(ByteBuffer.allocate(Frames.END), FileHeader.SIZE);
+      fresh.write(header.encode(), 0);
+      fresh.force(false);
+    }
     disk.move(files.prepared(), files.segment(first));
     touched = files.segment(first);
     disk.forceDirectory(files.directory());
     end.write(end.current().newest(first));
     end.force();
-    file = fresh;
-    used = FileHeader.SIZE;
+    file = disk.direct(files.segment(first));
+    blocks.open(file, header.encode());
     allocator.prepare();
   }
 
   private void finish(long last) throws IOException {
     if (file != null) {
+      flush();
       force(last);
       file.close();
       file = null;
     }
   }
 
-  /** Writes frames and, behind them, {@link Frames#END} zeros, which the next frames overwrite. */
-  void write(ByteBuffer frames) throws IOException {
-    int count = frames.remaining() - Frames.END;
-    file.write(frames, used);
-    used += count;
+  /** Adds frames to the segment. They may stay in memory until {@link #flush}. */
+  void append(ByteBuffer frames) throws IOException {
+    blocks.append(frames);
+  }
+
+  /** Writes all frames and, behind them, zeros, which the next frames overwrite. */
+  void flush() throws IOException {
+    blocks.flush();
   }
 
   /** Forces all written frames, up to position {@code last}. */

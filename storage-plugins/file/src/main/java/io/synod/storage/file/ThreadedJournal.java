@@ -15,6 +15,9 @@ import java.util.TreeSet;
  * written, an append blocks until the disk has caught up. A record of more than 256 MB is refused.
  */
 public abstract class ThreadedJournal implements Journal {
+  /** Fewer bytes wait for the next sync, because one large write is faster than several small. */
+  private static final long EARLY_WRITE = 2 << 20;
+
   private final Path directory;
   private final String node;
   private final long buffered;
@@ -109,11 +112,15 @@ public abstract class ThreadedJournal implements Journal {
   }
 
   /**
-   * Requests that all published records are written out, and waits if too many bytes are waiting.
+   * Requests that the published records are written out if they are many, and waits if too many
+   * bytes are waiting.
    */
   protected final void awaitDisk() throws StorageException {
-    thread.flush();
-    if (medium().backlog() > buffered) {
+    long backlog = medium().backlog();
+    if (backlog > EARLY_WRITE) {
+      thread.flush();
+    }
+    if (backlog > buffered) {
       thread.awaitBacklog(buffered);
       refuseIfUnwritable();
     }
