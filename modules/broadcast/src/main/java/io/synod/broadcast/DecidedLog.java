@@ -5,56 +5,28 @@ import io.synod.api.model.Invariant;
 import io.synod.api.model.Value;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
 
 /**
  * The decided values in memory, without gaps. Values that a snapshot contains are removed when the
  * total size exceeds {@code retainBytes}.
  *
- * <p>The values are stored as bytes in large arrays that are reused. As separate objects, values
+ * <p>The values are stored as bytes in arrays that are reused. As separate objects, values
  * that stay until the next snapshot would cost the garbage collector more than everything else: it
  * would copy each of them several times, and the heap would grow until it finds the removed ones.
  */
 final class DecidedLog {
-  private static final int SMALLEST = 4 << 10;
-  private static final int LARGEST = 1 << 20;
-  /** The largest number of free arrays: this many for each array in use, plus {@link #FREE}. */
-  private static final int FREE_PER_USED = 2;
-  private static final int FREE = 16;
-
   private final long retainBytes;
-  private final ArrayDeque<Chunk> chunks = new ArrayDeque<>();
-  private final ArrayDeque<Chunk> free = new ArrayDeque<>();
+  private final ByteQueue bytes = new ByteQueue();
+
+  /** Where the value of instance i ends is at index i modulo the length, a power of two. */
+  private long[] ends = new long[64];
+
   /** The newest values, as they arrived, until they are taken for delivery. */
   private final ArrayDeque<Value> undelivered = new ArrayDeque<>();
-  /** The number of removed values at the start of the first chunk. */
-  private int removed;
   private long first = 1;
   private long last;
   private long snapshot;
-  private long bytes;
-
-  /** Consecutive values. */
-  private static final class Chunk {
-    private final byte[] bytes;
-    /** The end of each value. */
-    private int[] ends = new int[8];
-    private int count;
-
-    Chunk(byte[] bytes) {
-      this.bytes = bytes;
-    }
-
-    int start(int index) {
-      return index == 0 ? 0 : ends[index - 1];
-    }
-
-    boolean fits(int length) {
-      return start(count) + length <= bytes.length;
-    }
-  }
 
   DecidedLog(long retainBytes) {
     this.retainBytes = retainBytes;
@@ -71,35 +43,22 @@ final class DecidedLog {
   void append(InstanceId instance, Value value) {
     Invariant.check(
         instance.minus(decided()) == 1, "decision of %s after %s", instance, decided());
-    Chunk chunk;
-    if (value.size() > LARGEST) {
-      chunk = new Chunk(value.bytes()); // a copy could not be reused either
-      chunks.add(chunk);
-    } else {
-      chunk = chunkFor(value.size());
-      System.arraycopy(value.bytes(), 0, chunk.bytes, chunk.start(chunk.count), value.size());
+    if (last - first + 1 == ends.length) {
+      long[] more = new long[2 * ends.length];
+      for (long i = first; i <= last; i++) {
+        more[(int) i & more.length - 1] = end(i);
+      }
+      ends = more;
     }
-    int at = chunk.start(chunk.count);
-    if (chunk.count == chunk.ends.length) {
-      chunk.ends = Arrays.copyOf(chunk.ends, 2 * chunk.count);
-    }
-    chunk.ends[chunk.count++] = at + value.size();
-    undelivered.add(value);
+    bytes.append(value.bytes());
     last++;
-    bytes += value.size();
+    ends[(int) last & ends.length - 1] = bytes.end();
+    undelivered.add(value);
     trim();
   }
 
-  /** Each chunk is larger than the one before, so that a short log takes little memory. */
-  private Chunk chunkFor(int length) {
-    Chunk newest = chunks.peekLast();
-    if (newest != null && newest.fits(length)) {
-      return newest;
-    }
-    int usual = newest == null ? SMALLEST : Math.min(LARGEST, 2 * newest.bytes.length);
-    Chunk next = free.isEmpty() ? new Chunk(new byte[Math.max(length, usual)]) : free.pop();
-    chunks.add(next);
-    return next;
+  private long end(long instance) {
+    return ends[(int) instance & ends.length - 1];
   }
 
   /** Takes a decided value for delivery. Earlier values can no longer be taken. */
@@ -113,19 +72,13 @@ final class DecidedLog {
   /** Copies of the decisions from {@code from} on: at least one, then as many as fit. */
   List<Value> from(InstanceId from, int maxBytes) {
     List<Value> found = new ArrayList<>();
-    long size = 0;
-    int at = removed + (int) (from.number() - first);
-    Iterator<Chunk> rest = chunks.iterator();
-    while (rest.hasNext()) {
-      Chunk chunk = rest.next();
-      for (; at < chunk.count; at++) {
-        size += chunk.ends[at] - chunk.start(at);
-        if (size > maxBytes && !found.isEmpty()) {
-          return found;
-        }
-        found.add(Value.of(Arrays.copyOfRange(chunk.bytes, chunk.start(at), chunk.ends[at])));
+    long start = from.number() == first ? bytes.start() : end(from.number() - 1);
+    ByteQueue.Reader reader = bytes.read(start);
+    for (long i = from.number(); i <= last; i++) {
+      if (end(i) - start > maxBytes && !found.isEmpty()) {
+        break;
       }
-      at -= chunk.count;
+      found.add(Value.of(reader.upTo(end(i))));
     }
     return found;
   }
@@ -144,39 +97,21 @@ final class DecidedLog {
         removeFirst();
       }
     } else {
-      chunks.clear();
+      bytes.removeBefore(bytes.end());
       undelivered.clear();
-      removed = 0;
-      bytes = 0;
       first = upTo.number() + 1;
       last = upTo.number();
     }
   }
 
   private void trim() {
-    while (first <= snapshot && bytes > retainBytes && first <= last) {
+    while (first <= snapshot && bytes.end() - bytes.start() > retainBytes && first <= last) {
       removeFirst();
     }
   }
 
   private void removeFirst() {
-    Chunk chunk = chunks.element();
-    bytes -= chunk.ends[removed] - chunk.start(removed);
-    removed++;
+    bytes.removeBefore(end(first));
     first++;
-    if (removed == chunk.count) {
-      removed = 0;
-      release(chunks.remove());
-    }
-  }
-
-  private void release(Chunk chunk) {
-    if (chunk.bytes.length == LARGEST) {
-      chunk.count = 0;
-      free.push(chunk);
-    }
-    while (free.size() > FREE + FREE_PER_USED * chunks.size()) {
-      free.pop();
-    }
   }
 }
