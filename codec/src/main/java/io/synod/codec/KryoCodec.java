@@ -42,6 +42,11 @@ public final class KryoCodec implements MessageCodec {
   }
 
   @Override
+  public List<ByteBuffer> encodeInParts(Message message) {
+    return writeParts(message);
+  }
+
+  @Override
   public Message decode(ByteBuffer bytes) throws MalformedException {
     return read(Message.class, bytes);
   }
@@ -66,9 +71,7 @@ public final class KryoCodec implements MessageCodec {
    * them. The parts are valid until the next call on this codec, and must not be changed.
    */
   public List<ByteBuffer> encodeRecordInParts(DurableRecord record) {
-    out.beginParts();
-    kryo.writeClassAndObject(out, record);
-    return out.writtenParts();
+    return writeParts(record);
   }
 
   @Override
@@ -80,6 +83,12 @@ public final class KryoCodec implements MessageCodec {
     out.begin();
     kryo.writeClassAndObject(out, object);
     return out.written();
+  }
+
+  private List<ByteBuffer> writeParts(Object object) {
+    out.beginParts();
+    kryo.writeClassAndObject(out, object);
+    return out.writtenParts();
   }
 
   private <T> T read(Class<T> family, ByteBuffer bytes) throws MalformedException {

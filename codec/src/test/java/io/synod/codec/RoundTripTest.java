@@ -72,6 +72,16 @@ class RoundTripTest {
   }
 
   @Test
+  void everyMessageInPartsHasTheSameBytes() {
+    for (Message message : Samples.messages()) {
+      ByteBuffer whole = new KryoCodec().encode(message);
+      ByteBuffer joined = ByteBuffer.allocate(whole.remaining());
+      codec.encodeInParts(message).forEach(joined::put);
+      assertThat(joined.flip()).isEqualTo(whole);
+    }
+  }
+
+  @Test
   void directBuffersAndSlicesAreRead() throws Exception {
     for (Message message : Samples.messages()) {
       ByteBuffer encoded = codec.encode(message);

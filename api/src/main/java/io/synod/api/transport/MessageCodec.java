@@ -4,6 +4,7 @@ import io.synod.api.message.ClientMessage;
 import io.synod.api.message.Message;
 import io.synod.api.storage.DurableRecord;
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /**
  * Encodes and decodes messages and records. One thread at a time uses an instance. Decoding checks
@@ -14,6 +15,14 @@ public interface MessageCodec {
    * Encodes a message; the buffer is valid until the next call on this codec.
    */
   ByteBuffer encode(Message message);
+
+  /**
+   * The bytes of {@link #encode} in parts, which may refer to large values instead of copying them.
+   * The parts are valid until the next call on this codec, and their bytes must not be changed.
+   */
+  default List<ByteBuffer> encodeInParts(Message message) {
+    return List.of(encode(message));
+  }
 
   /** Decodes a message; the values in it are copied from the buffer. */
   Message decode(ByteBuffer bytes) throws MalformedException;

@@ -21,7 +21,8 @@ final class BatchEncoder {
   /** The frame of a large message, in pieces. */
   private final List<ByteBuf> shared = new ArrayList<>();
   private Message last;
-  private ByteBuffer encoded;
+  private List<ByteBuffer> parts = List.of();
+  private int length;
 
   BatchEncoder(MessageCodec codec, ByteBufAllocator allocator) {
     this.codec = codec;
@@ -32,40 +33,54 @@ final class BatchEncoder {
   int encode(Message message) {
     if (message != last) {
       forget();
-      encoded = codec.encode(message);
+      parts = codec.encodeInParts(message);
+      length = 0;
+      for (ByteBuffer part : parts) {
+        length += part.remaining();
+      }
       last = message;
     }
-    return encoded.remaining();
+    return length;
   }
 
   /** Adds the current message to a batch. */
   void addTo(FrameBatch batch) {
-    if (encoded.remaining() <= FrameBatch.SMALL) {
-      batch.add(allocator, encoded.duplicate());
+    if (parts.size() == 1 && length <= FrameBatch.SMALL) {
+      batch.add(allocator, parts.get(0).duplicate());
     } else {
       if (shared.isEmpty()) {
-        share(encoded.duplicate());
+        share();
       }
       shared.forEach(piece -> batch.addShared(piece.retainedDuplicate()));
     }
   }
 
-  private void share(ByteBuffer content) {
-    int end = content.limit();
-    while (content.position() < end) {
-      int header = shared.isEmpty() ? Integer.BYTES : 0;
-      int size = Math.min(PIECE - header, end - content.position());
-      ByteBuf piece = allocator.directBuffer(header + size);
-      if (header > 0) {
-        piece.writeInt(content.remaining());
+  private void share() {
+    int missing = length;
+    ByteBuf piece = newPiece(Integer.BYTES + missing).writeInt(length);
+    for (ByteBuffer part : parts) {
+      while (part.hasRemaining()) {
+        if (!piece.isWritable()) {
+          piece = newPiece(missing);
+        }
+        int count = Math.min(piece.writableBytes(), part.remaining());
+        piece.writeBytes(part.slice(part.position(), count));
+        part.position(part.position() + count);
+        missing -= count;
       }
-      shared.add(piece.writeBytes(content.limit(content.position() + size)));
     }
+  }
+
+  private ByteBuf newPiece(int missing) {
+    ByteBuf piece = allocator.directBuffer(Math.min(PIECE, missing));
+    shared.add(piece);
+    return piece;
   }
 
   /** Must be called at the end of a turn; releases the current message. */
   void forget() {
     last = null;
+    parts = List.of();
     shared.forEach(ByteBuf::release);
     shared.clear();
   }

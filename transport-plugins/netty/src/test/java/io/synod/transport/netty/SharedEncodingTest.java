@@ -7,13 +7,17 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.synod.api.message.BroadcastMessage.SnapshotChunk;
 import io.synod.api.message.Message;
+import io.synod.api.message.RegisterMessage.Accept;
+import io.synod.api.model.Ballot;
 import io.synod.api.model.InstanceId;
+import io.synod.api.model.Value;
 import io.synod.api.transport.MessageCodec;
 import io.synod.codec.KryoCodec;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -68,6 +72,28 @@ class SharedEncodingTest {
     encoder.forget();
     assertThat(decoded(batch)).usingRecursiveComparison().isEqualTo(messages);
     assertThat(allocator.metric().usedDirectMemory()).isZero();
+  }
+
+  @Test
+  void valuesArriveUnchangedWhereverThePiecesOfTheFrameEnd() throws Exception {
+    Random random = new Random(1);
+    List<Value> values = new ArrayList<>();
+    for (int size : new int[] {5_000, 10, 126_000, 300_000, 20, 4_096}) {
+      byte[] bytes = new byte[size];
+      random.nextBytes(bytes);
+      bytes[0] = (byte) Value.Kind.BATCH.ordinal();
+      values.add(Value.of(bytes));
+    }
+    Message message = new Accept(Ballot.BOTTOM, InstanceId.FIRST, values, InstanceId.NONE);
+    BatchEncoder encoder = new BatchEncoder(codec, allocator);
+    FrameBatch batch = new FrameBatch();
+
+    int length = encoder.encode(message);
+    encoder.addTo(batch);
+    encoder.forget();
+
+    assertThat(batch.size()).isEqualTo(Integer.BYTES + length);
+    assertThat(decoded(batch)).containsExactly(message);
   }
 
   @Test
