@@ -11,7 +11,10 @@ import java.util.TreeMap;
  * acceptors. It reports no violations.
  */
 final class AcceptorHistory implements Observer {
+  private static final int RECENT = 64;
+
   private final Map<NodeId, CastVotes> votes = new TreeMap<>();
+  private final BoundedHistory<DurableRecord.Voted> recent = new BoundedHistory<>(RECENT);
   private NodeId lastNode;
   private CastVotes last;
 
@@ -28,7 +31,17 @@ final class AcceptorHistory implements Observer {
 
   @Override
   public void persisted(NodeRun run, DurableRecord record) {
-    of(run).add(record);
+    of(run).add(record instanceof DurableRecord.Voted voted ? shared(voted) : record);
+  }
+
+  /** Each acceptor has decoded its own copy of the values; keeping one saves most of the memory. */
+  private DurableRecord.Voted shared(DurableRecord.Voted voted) {
+    DurableRecord.Voted known = recent.get(voted.first().number());
+    if (voted.equals(known)) {
+      return known;
+    }
+    recent.put(voted.first().number(), voted);
+    return voted;
   }
 
   /** The votes of the current store of a node. */

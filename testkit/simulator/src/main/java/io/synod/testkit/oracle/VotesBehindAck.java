@@ -6,9 +6,9 @@ import io.synod.api.model.NodeId;
 import io.synod.api.model.Phase1c;
 import io.synod.api.model.Vote;
 import io.synod.api.storage.DurableRecord;
+import java.util.BitSet;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * A 2b is cumulative: at every instance up to the one it names, the acceptor has recorded a vote in
@@ -53,21 +53,18 @@ public final class VotesBehindAck extends Oracle {
       // checked it.
       return;
     }
-    voted.instances.headSet(ledger.chosenUpTo() + 1).clear();
-    for (long i = ledger.chosenUpTo() + 1; i <= accepted.upTo().number(); i++) {
-      if (!voted.instances.contains(i)) {
-        violated(
-            from + " sent a 2b of ballot " + accepted.ballot() + " up to " + accepted.upTo(),
-            "it has not voted at instance " + i + " in it; chosen is everything up to "
-                + ledger.chosenUpTo());
-        return;
-      }
+    int missing = voted.instances.nextClearBit(Math.toIntExact(ledger.chosenUpTo() + 1));
+    if (missing <= accepted.upTo().number()) {
+      violated(
+          from + " sent a 2b of ballot " + accepted.ballot() + " up to " + accepted.upTo(),
+          "it has not voted at instance " + missing + " in it; chosen is everything up to "
+              + ledger.chosenUpTo());
     }
   }
 
   /** The instances at which a store has recorded votes in its highest ballot. */
   private static final class Voted {
-    private final TreeSet<Long> instances = new TreeSet<>();
+    private final BitSet instances = new BitSet();
     private Ballot ballot = Ballot.BOTTOM;
 
     void add(DurableRecord record) {
@@ -88,8 +85,8 @@ public final class VotesBehindAck extends Oracle {
         ballot = in;
         instances.clear();
       }
-      for (long i = first; in.equals(ballot) && i < first + count; i++) {
-        instances.add(i);
+      if (in.equals(ballot)) {
+        instances.set(Math.toIntExact(first), Math.toIntExact(first + count));
       }
     }
   }

@@ -1,7 +1,10 @@
 package io.synod.testkit.simulator;
 
 import io.synod.testkit.linearizability.Operation.Kind;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.random.RandomGenerator;
 
@@ -11,6 +14,8 @@ record KeyValueRequest(Kind kind, int key, Object argument, Object expected) {
   private static final int TEXTS = 8;
   static final int KEYS = NUMBERS + TEXTS;
   private static final int VALUES = 20;
+  private static final VarHandle LONGS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
   private static final Kind[] KINDS = Kind.values();
   private static final Kind[] OF_NUMBERS =
       {Kind.ADD, Kind.ADD, Kind.ADD, Kind.WRITE, Kind.WRITE, Kind.CAS, Kind.DELETE};
@@ -61,7 +66,10 @@ record KeyValueRequest(Kind kind, int key, Object argument, Object expected) {
     if (value == null) {
       return new byte[0];
     } else if (value instanceof Long number) {
-      return ByteBuffer.allocate(1 + Long.BYTES).put((byte) 'n').putLong(number).array();
+      byte[] bytes = new byte[1 + Long.BYTES];
+      bytes[0] = 'n';
+      LONGS.set(bytes, 1, (long) number);
+      return bytes;
     } else if (value instanceof Boolean truth) {
       return new byte[] {(byte) (truth ? 't' : 'f')};
     }
@@ -73,7 +81,7 @@ record KeyValueRequest(Kind kind, int key, Object argument, Object expected) {
       return null;
     }
     return switch (bytes[0]) {
-      case 'n' -> ByteBuffer.wrap(bytes).getLong(1);
+      case 'n' -> (long) LONGS.get(bytes, 1);
       case 't' -> true;
       case 'f' -> false;
       default -> new String(bytes, 1, bytes.length - 1, StandardCharsets.UTF_8);
