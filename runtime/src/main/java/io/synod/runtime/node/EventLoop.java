@@ -51,6 +51,13 @@ final class EventLoop implements Watchdog.Work {
   private static final Logger LOG = LoggerFactory.getLogger(EventLoop.class);
   private static final int CHUNK = 1024;
   private static final int TASKS_A_TURN = 1024;
+
+  /**
+   * Disk and network start on the first large commands while the loop copies the next ones. Without
+   * this limit they would all pass each step together, and only one step would run at a time.
+   */
+  private static final long BYTES_A_TURN = 512 << 10;
+
   private static final long LONG_START_SECONDS = 40;
   private static final long COLLECT_NANOS = 1_000_000;
 
@@ -255,7 +262,7 @@ final class EventLoop implements Watchdog.Work {
   private int runTasks() throws StorageException {
     int done = 0;
     long bytes = 0;
-    for (; done < TASKS_A_TURN; done++) {
+    for (; done < TASKS_A_TURN && bytes < BYTES_A_TURN; done++) {
       LoopTask task = queue.relaxedPoll();
       if (task == null) {
         break;

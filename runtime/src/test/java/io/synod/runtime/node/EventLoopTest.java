@@ -55,6 +55,31 @@ class EventLoopTest {
   }
 
   @Test
+  void largeTasksAreSpreadOverSeveralTurns() throws Exception {
+    start(() -> trace.add("end"));
+    LoopTask large = new LoopTask() {
+      @Override
+      public void run() {
+        trace.add("task");
+      }
+
+      @Override
+      public int weight() {
+        return 256 << 10;
+      }
+    };
+    loop.post(() -> {
+      trace.clear();
+      for (int i = 0; i < 5; i++) {
+        loop.offer(large, Long.MAX_VALUE);
+      }
+    });
+
+    await().untilAsserted(() -> assertThat(List.copyOf(trace))
+        .containsExactly("task", "task", "end", "task", "task", "end", "task", "end"));
+  }
+
+  @Test
   void aCallbackThatBlocksDoesNotHoldBackItsTasks() throws Exception {
     start(() -> {});
     try (CallbackExecutor callbacks = new CallbackExecutor("test", "test", Optional.empty())) {
