@@ -35,8 +35,6 @@ final class SessionTable {
 
   /** Its order differs after a restore, so nothing in the replicated state may depend on it. */
   private final Map<Long, Session> byNumber = new LinkedHashMap<>();
-  /** The last result of {@link #get}: the commands of a batch mostly belong to few sessions. */
-  private Session recent;
   private ResultCache answers = new ResultCache();
   /** The last instance in which a session was closed. */
   private InstanceId closed = InstanceId.NONE;
@@ -56,10 +54,7 @@ final class SessionTable {
   }
 
   Session get(long number) {
-    if (recent == null || recent.number() != number) {
-      recent = byNumber.get(number);
-    }
-    return recent;
+    return byNumber.get(number);
   }
 
   int size() {
@@ -82,7 +77,6 @@ final class SessionTable {
 
   private void close(InstanceId instance, Session session) {
     session.close();
-    recent = null;
     closed = instance;
   }
 
@@ -144,7 +138,6 @@ final class SessionTable {
   /** Replaces the table by the content of a snapshot. */
   void readFrom(DataInputStream in) throws IOException {
     byNumber.clear();
-    recent = null;
     answers = new ResultCache();
     closed = InstanceId.of(in.readLong());
     sweptAt = in.readLong();
