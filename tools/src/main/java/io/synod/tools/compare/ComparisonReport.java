@@ -2,6 +2,7 @@ package io.synod.tools.compare;
 
 import io.synod.server.cli.Table;
 import io.synod.tools.chart.PngFile;
+import io.synod.tools.load.StolenTime;
 import java.awt.Color;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -40,8 +41,8 @@ public record ComparisonReport(Map<Load, Map<String, Sample>> medians) {
       }
     });
     table.print(out);
-    out.println("stolen: time that the host gave to other virtual machines; above 3 %, repeat the"
-        + " run later");
+    out.println("stolen: time that the host gave to other virtual machines; above "
+        + StolenTime.MAX_PERCENT + " %, repeat the run later");
     out.println();
     best.print(out);
   }
