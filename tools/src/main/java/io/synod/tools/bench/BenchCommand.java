@@ -15,6 +15,7 @@ import io.synod.tools.cluster.SynodStarter;
 import io.synod.tools.compare.Comparison;
 import io.synod.tools.compare.ComparisonReport;
 import io.synod.tools.compare.Load;
+import io.synod.tools.compare.Setup;
 import io.synod.tools.load.StolenTime;
 import io.synod.tools.scaling.ScalingCommand;
 import io.synod.tools.witness.WitnessCommand;
@@ -88,8 +89,8 @@ public final class BenchCommand implements Tool {
   private int seconds;
 
   @Option(names = "--durable", arity = "1", paramLabel = "true|false", defaultValue = "true",
-      description = "true: force to disk before acknowledging; false: keep in memory (default:"
-          + " ${DEFAULT-VALUE})")
+      description = "true: force to disk before acknowledging; false: keep in memory; other"
+          + " systems write their files without a force (default: ${DEFAULT-VALUE})")
   private boolean durable;
 
   @Option(names = "--rounds", paramLabel = "R", defaultValue = "1",
@@ -165,7 +166,7 @@ public final class BenchCommand implements Tool {
     StolenTime start = StolenTime.now();
     try (Progress progress = Progress.onTerminal(false)) {
       boolean measured = move ? move(plan, progress)
-          : hasPeers() ? compare(loads, directory, progress) : measure(plan, progress);
+          : hasPeers() ? compare(loads, plan, progress) : measure(plan, progress);
       if (!json) {
         spec.commandLine().getOut().println(StolenTime.now().describeSince(start));
       }
@@ -189,13 +190,13 @@ public final class BenchCommand implements Tool {
     return !peers.equals(List.of(NO_PEERS));
   }
 
-  private boolean compare(List<Load> loads, Path directory, Progress progress)
+  private boolean compare(List<Load> loads, BenchPlan plan, Progress progress)
       throws IOException, InterruptedException {
-    Comparison comparison = new Comparison(
-        peers.equals(List.of(ALL_PEERS)) ? List.of() : peers, directory, nodes, seconds);
+    Comparison comparison = new Comparison(peers.equals(List.of(ALL_PEERS)) ? List.of() : peers,
+        new Setup(nodes, plan.directory(), durable), plan.keys(), seconds);
     comparison.run(loads, rounds, progress);
     progress.close();
-    ComparisonReport report = new ComparisonReport(comparison.medians());
+    ComparisonReport report = new ComparisonReport(comparison.medians(), durable);
     report.draw(plot);
     PrintWriter out = spec.commandLine().getOut();
     if (json) {
@@ -287,11 +288,9 @@ public final class BenchCommand implements Tool {
       throw CommandFailedException.usage("--parts cannot be combined with --move, --peers or"
           + " --reads");
     }
-    if (!move && hasPeers()
-        && (recovery || via == BenchPlan.Via.client || !durable || variant != null)) {
+    if (!move && hasPeers() && (recovery || via == BenchPlan.Via.client)) {
       throw CommandFailedException.usage(
-          "--peers measures default settings: it cannot be combined with --recovery, --via client,"
-              + " --durable false or --variant");
+          "--peers cannot be combined with --recovery or --via client");
     }
   }
 

@@ -2,12 +2,11 @@ package io.synod.tools.compare;
 
 import io.synod.api.replication.Outcome;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.concurrent.CompletionStage;
 
 /**
  * A replicated system whose nodes all run in this process, over loopback, each with its own files.
- * It answers a command when the command is applied and a majority has it on disk.
+ * It answers a command when the command is applied and a majority has it; see {@link Setup}.
  */
 public interface ComparedSystem extends AutoCloseable {
   /** Provides a system by name; found by ServiceLoader. */
@@ -15,8 +14,8 @@ public interface ComparedSystem extends AutoCloseable {
     /** The name for {@code --peers}. */
     String name();
 
-    /** Starts this number of nodes; blocks until they accept commands. */
-    ComparedSystem start(int nodes, Path directory) throws Exception;
+    /** Starts the nodes; blocks until they accept commands. */
+    ComparedSystem start(Setup setup) throws Exception;
   }
 
   /** Submits a command to the leader. May be called on any thread; does not block for long. */

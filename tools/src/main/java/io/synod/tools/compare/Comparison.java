@@ -30,19 +30,19 @@ public final class Comparison {
 
   private final Map<String, String> classPaths = new LinkedHashMap<>();
   private final Map<Load, Map<String, List<Sample>>> samples = new LinkedHashMap<>();
-  private final Path directory;
-  private final int nodes;
+  private final Setup setup;
+  private final Map<String, String> keys;
   private final int seconds;
 
   /**
    * Compares this build with the systems of these names, or with all that are built.
    *
-   * @param directory for the files of the nodes
+   * @param keys the settings of this build that differ from the defaults
    */
-  public Comparison(List<String> names, Path directory, int nodes, int seconds)
+  public Comparison(List<String> names, Setup setup, Map<String, String> keys, int seconds)
       throws IOException {
-    this.directory = directory;
-    this.nodes = nodes;
+    this.setup = setup;
+    this.keys = Map.copyOf(keys);
     this.seconds = seconds;
     classPaths.put(SynodSystem.NAME, System.getProperty("java.class.path"));
     Map<String, String> built = built();
@@ -92,8 +92,8 @@ public final class Comparison {
   /** The results, one line for each load, in the same order. */
   private List<JsonNode> measure(String system, List<Load> loads)
       throws IOException, InterruptedException {
-    Path files = Files.createTempDirectory(directory, system);
-    Path output = Files.createTempFile(directory, system, ".log");
+    Path files = Files.createTempDirectory(setup.directory(), system);
+    Path output = Files.createTempFile(setup.directory(), system, ".log");
     Process process = new ProcessBuilder(command(system, loads, files))
         .redirectErrorStream(true).redirectOutput(output.toFile()).start();
     try {
@@ -126,9 +126,10 @@ public final class Comparison {
         "-Dorg.slf4j.simpleLogger.defaultLogLevel=error",
         "-XX:+IgnoreUnrecognizedVMOptions", "--sun-misc-unsafe-memory-access=allow",
         "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
-        "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
-        "-cp", classPaths.get(system), OneSystem.class.getName(), system, "" + nodes,
-        "" + seconds, files.toString()));
+        "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED"));
+    keys.forEach((key, value) -> command.add("-D" + key + "=" + value));
+    command.addAll(List.of("-cp", classPaths.get(system), OneSystem.class.getName(), system,
+        "" + setup.nodes(), "" + seconds, files.toString(), "" + setup.durable()));
     loads.forEach(load -> command.add(load.text()));
     return command;
   }

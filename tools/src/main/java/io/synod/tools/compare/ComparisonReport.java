@@ -18,7 +18,7 @@ import org.knowm.xchart.CategoryChartBuilder;
 import org.knowm.xchart.style.Styler;
 
 /** The medians of a comparison as a table, as JSON and as a chart. */
-public record ComparisonReport(Map<Load, Map<String, Sample>> medians) {
+public record ComparisonReport(Map<Load, Map<String, Sample>> medians, boolean durable) {
   private static final int WIDTH = 1_000;
   private static final int HEIGHT = 560;
 
@@ -70,7 +70,7 @@ public record ComparisonReport(Map<Load, Map<String, Sample>> medians) {
     medians.forEach((load, systems) -> systems.forEach((system, sample) -> {
       Map<String, Object> fields = new LinkedHashMap<>();
       fields.put("system", system);
-      fields.put("durable", true);
+      fields.put("durable", durable);
       fields.put("outstanding", load.outstanding());
       fields.put("payload", load.payload());
       fields.put("throughput", Math.round(sample.throughput()));

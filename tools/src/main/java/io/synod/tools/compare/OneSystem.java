@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * The process that measures one system under several loads and prints one line for each: {@code
- * OneSystem NAME NODES SECONDS DIRECTORY OUTSTANDINGxPAYLOAD...}.
+ * OneSystem NAME NODES SECONDS DIRECTORY DURABLE OUTSTANDINGxPAYLOAD...}.
  */
 public final class OneSystem {
   /** The JVM needs some 15 seconds to compile the code of a system completely. */
@@ -41,9 +41,10 @@ public final class OneSystem {
     NodeLogs.errorsOnly();
     int nodes = Integer.parseInt(args[1]);
     long millis = TimeUnit.SECONDS.toMillis(Integer.parseInt(args[2]));
-    List<Load> loads = Stream.of(args).skip(4).map(Load::of).toList();
+    List<Load> loads = Stream.of(args).skip(5).map(Load::of).toList();
     PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
-    try (ComparedSystem system = provider(args[0]).start(nodes, Path.of(args[3]))) {
+    Setup setup = new Setup(nodes, Path.of(args[3]), Boolean.parseBoolean(args[4]));
+    try (ComparedSystem system = provider(args[0]).start(setup)) {
       OneSystem one = new OneSystem(system, nodes);
       for (Load load : loads) {
         one.run(load, WARM_UP_MILLIS / loads.size());

@@ -5,11 +5,11 @@ import io.synod.api.replication.Outcome;
 import io.synod.tools.cluster.LocalCluster;
 import io.synod.tools.cluster.SynodStarter;
 import io.synod.tools.load.ClusterStateMachines;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 
-/** This build with default settings. */
+/** This build. Its settings are the defaults, except for the system properties {@code synod.*}. */
 final class SynodSystem implements ComparedSystem {
   static final String NAME = "synod";
 
@@ -24,6 +24,12 @@ final class SynodSystem implements ComparedSystem {
     this.leader = leader;
   }
 
+  private static Map<String, String> keys() {
+    return System.getProperties().stringPropertyNames().stream()
+        .filter(key -> key.startsWith("synod."))
+        .collect(Collectors.toMap(key -> key, System::getProperty));
+  }
+
   /** Provides this build like the other systems. */
   static final class Offer implements Provider {
     @Override
@@ -32,10 +38,11 @@ final class SynodSystem implements ComparedSystem {
     }
 
     @Override
-    public ComparedSystem start(int nodes, Path directory) throws InterruptedException {
+    public ComparedSystem start(Setup setup) throws InterruptedException {
       ClusterStateMachines clusterStateMachines = new ClusterStateMachines();
       LocalCluster cluster = new LocalCluster(
-          "bench", nodes, 0, directory, Map.of(), clusterStateMachines, new SynodStarter());
+          "bench", setup.nodes(), 0, setup.directory(), keys(), clusterStateMachines,
+          new SynodStarter());
       cluster.start();
       return new SynodSystem(cluster, clusterStateMachines, cluster.node(cluster.awaitLeader()));
     }

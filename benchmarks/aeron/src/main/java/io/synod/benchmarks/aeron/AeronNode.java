@@ -8,6 +8,7 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.synod.tools.compare.Setup;
 import java.nio.file.Path;
 import java.util.List;
 import org.agrona.concurrent.NoOpLock;
@@ -25,7 +26,9 @@ final class AeronNode implements AutoCloseable {
   private final ClusteredMediaDriver driver;
   private final ClusteredServiceContainer container;
 
-  AeronNode(int id, List<Integer> ports, Path directory, Path shared) {
+  AeronNode(int id, List<Integer> ports, Setup setup, Path shared) {
+    Path directory = setup.directory();
+    int sync = setup.durable() ? SYNC : 0;
     String aeronDirectory = shared.resolve("driver" + id).toString();
     MediaDriver.Context media = new MediaDriver.Context()
         .aeronDirectoryName(aeronDirectory).threadingMode(ThreadingMode.SHARED)
@@ -36,14 +39,14 @@ final class AeronNode implements AutoCloseable {
         .localControlChannel("aeron:ipc?term-length=64k")
         .replicationChannel(udp(0)).recordingEventsEnabled(false)
         .threadingMode(ArchiveThreadingMode.SHARED)
-        .fileSyncLevel(SYNC).catalogFileSyncLevel(SYNC);
+        .fileSyncLevel(sync).catalogFileSyncLevel(sync);
     AeronArchive.Context client = new AeronArchive.Context()
         .lock(NoOpLock.INSTANCE).aeronDirectoryName(aeronDirectory)
         .controlRequestChannel(archive.localControlChannel())
         .controlRequestStreamId(archive.localControlStreamId())
         .controlResponseChannel(archive.localControlChannel());
     ConsensusModule.Context consensus = new ConsensusModule.Context()
-        .clusterMemberId(id).clusterMembers(members(ports)).fileSyncLevel(SYNC)
+        .clusterMemberId(id).clusterMembers(members(ports)).fileSyncLevel(sync)
         .aeronDirectoryName(aeronDirectory).clusterDir(directory.resolve("cluster" + id).toFile())
         .ingressChannel("aeron:udp?term-length=16m").replicationChannel(udp(0))
         .archiveContext(client.clone());

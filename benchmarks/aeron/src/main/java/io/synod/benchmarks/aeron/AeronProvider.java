@@ -1,9 +1,9 @@
 package io.synod.benchmarks.aeron;
 
 import io.synod.tools.compare.ComparedSystem;
-import java.nio.file.Path;
+import io.synod.tools.compare.Setup;
 
-/** Provides Aeron Cluster, with archives that sync what they record. */
+/** Provides Aeron Cluster. */
 public final class AeronProvider implements ComparedSystem.Provider {
   @Override
   public String name() {
@@ -11,7 +11,7 @@ public final class AeronProvider implements ComparedSystem.Provider {
   }
 
   @Override
-  public ComparedSystem start(int nodes, Path directory) {
-    return AeronSystem.start(nodes, directory);
+  public ComparedSystem start(Setup setup) {
+    return AeronSystem.start(setup);
   }
 }

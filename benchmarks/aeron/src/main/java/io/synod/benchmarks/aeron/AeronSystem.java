@@ -7,6 +7,7 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.replication.Outcome;
 import io.synod.tools.cluster.FreePorts;
 import io.synod.tools.compare.ComparedSystem;
+import io.synod.tools.compare.Setup;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,14 +35,14 @@ final class AeronSystem implements ComparedSystem {
 
   private record Command(byte[] bytes, CompletableFuture<Outcome> answer) {}
 
-  static AeronSystem start(int nodes, Path directory) {
-    List<Integer> ports = FreePorts.find(AeronNode.ports(nodes));
+  static AeronSystem start(Setup setup) {
+    List<Integer> ports = FreePorts.find(AeronNode.ports(setup.nodes()));
     AeronSystem system = new AeronSystem();
     // Aeron's documentation recommends shared memory for buffers, because files on a disk are
     // written back.
-    Path shared = Path.of("/dev/shm", directory.getFileName().toString());
-    for (int i = 0; i < nodes; i++) {
-      system.nodes.add(new AeronNode(i, ports, directory, shared));
+    Path shared = Path.of("/dev/shm", setup.directory().getFileName().toString());
+    for (int i = 0; i < setup.nodes(); i++) {
+      system.nodes.add(new AeronNode(i, ports, setup, shared));
     }
     system.driver = MediaDriver.launch(new MediaDriver.Context()
         .aeronDirectoryName(shared.resolve("client").toString())

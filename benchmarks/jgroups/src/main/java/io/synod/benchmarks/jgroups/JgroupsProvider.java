@@ -1,9 +1,9 @@
 package io.synod.benchmarks.jgroups;
 
 import io.synod.tools.compare.ComparedSystem;
-import java.nio.file.Path;
+import io.synod.tools.compare.Setup;
 
-/** Provides jgroups-raft over TCP, with its log in files that are synced. */
+/** Provides jgroups-raft over TCP, with its log in files. */
 public final class JgroupsProvider implements ComparedSystem.Provider {
   @Override
   public String name() {
@@ -11,7 +11,7 @@ public final class JgroupsProvider implements ComparedSystem.Provider {
   }
 
   @Override
-  public ComparedSystem start(int nodes, Path directory) throws Exception {
-    return JgroupsSystem.start(nodes, directory);
+  public ComparedSystem start(Setup setup) throws Exception {
+    return JgroupsSystem.start(setup);
   }
 }

@@ -4,9 +4,9 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.replication.Outcome;
 import io.synod.tools.cluster.FreePorts;
 import io.synod.tools.compare.ComparedSystem;
+import io.synod.tools.compare.Setup;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -27,11 +27,11 @@ final class JgroupsSystem implements ComparedSystem {
   private final List<CountingStateMachine> machines = new ArrayList<>();
   private RaftHandle leader;
 
-  static JgroupsSystem start(int nodes, Path directory) throws Exception {
-    List<Integer> ports = FreePorts.find(nodes);
+  static JgroupsSystem start(Setup setup) throws Exception {
+    List<Integer> ports = FreePorts.find(setup.nodes());
     JgroupsSystem system = new JgroupsSystem();
-    for (int i = 0; i < nodes; i++) {
-      system.add("n" + (i + 1), stack(i, ports, directory));
+    for (int i = 0; i < setup.nodes(); i++) {
+      system.add("n" + (i + 1), stack(i, ports, setup));
     }
     system.awaitLeader();
     return system;
@@ -58,8 +58,8 @@ final class JgroupsSystem implements ComparedSystem {
     }
   }
 
-  /** The project's raft.xml with TCP as in its tcp.xml, without delays, and with a synced log. */
-  private static String stack(int node, List<Integer> ports, Path directory) {
+  /** The project's raft.xml with TCP as in its tcp.xml, and without delays. */
+  private static String stack(int node, List<Integer> ports, Setup setup) {
     String hosts =
         ports.stream().map(port -> "127.0.0.1[" + port + "]").collect(Collectors.joining(","));
     String members = IntStream.rangeClosed(1, ports.size()).mapToObj(i -> "n" + i)
@@ -83,11 +83,12 @@ final class JgroupsSystem implements ComparedSystem {
           <MFC max_credits="4M" min_threshold="0.4"/>
           <FRAG4 frag_size="60K"/>
           <raft.ELECTION/>
-          <raft.RAFT members="%s" raft_id="n%d" log_dir="%s" log_use_fsync="true"
+          <raft.RAFT members="%s" raft_id="n%d" log_dir="%s" log_use_fsync="%b"
                      log_class="org.jgroups.protocols.raft.FileBasedLog" max_log_size="64M"/>
           <raft.REDIRECT/>
         </config>
-        """.formatted(ports.get(node), hosts, members, node + 1, directory);
+        """.formatted(ports.get(node), hosts, members, node + 1, setup.directory(),
+        setup.durable());
   }
 
   @Override

@@ -1,9 +1,9 @@
 package io.synod.benchmarks.jraft;
 
 import io.synod.tools.compare.ComparedSystem;
-import java.nio.file.Path;
+import io.synod.tools.compare.Setup;
 
-/** Provides SOFAJRaft with its default settings, which sync the log. */
+/** Provides SOFAJRaft with its default settings. */
 public final class JraftProvider implements ComparedSystem.Provider {
   @Override
   public String name() {
@@ -11,7 +11,7 @@ public final class JraftProvider implements ComparedSystem.Provider {
   }
 
   @Override
-  public ComparedSystem start(int nodes, Path directory) throws Exception {
-    return JraftSystem.start(nodes, directory);
+  public ComparedSystem start(Setup setup) throws Exception {
+    return JraftSystem.start(setup);
   }
 }

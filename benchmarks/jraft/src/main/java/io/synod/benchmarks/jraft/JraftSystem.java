@@ -10,6 +10,7 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.replication.Outcome;
 import io.synod.tools.cluster.FreePorts;
 import io.synod.tools.compare.ComparedSystem;
+import io.synod.tools.compare.Setup;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -31,23 +32,25 @@ final class JraftSystem implements ComparedSystem {
   private final List<Node> members = new ArrayList<>();
   private Node leader;
 
-  static JraftSystem start(int nodes, Path directory) throws IOException, InterruptedException {
+  static JraftSystem start(Setup setup) throws IOException, InterruptedException {
     List<PeerId> peers = new ArrayList<>();
-    FreePorts.find(nodes).forEach(port -> peers.add(new PeerId("127.0.0.1", port)));
+    FreePorts.find(setup.nodes()).forEach(port -> peers.add(new PeerId("127.0.0.1", port)));
     JraftSystem system = new JraftSystem();
     for (PeerId peer : peers) {
       system.start(peer, new Configuration(peers),
-          Files.createDirectories(directory.resolve("" + peer.getPort())));
+          Files.createDirectories(setup.directory().resolve("" + peer.getPort())),
+          setup.durable());
     }
     system.awaitLeader();
     return system;
   }
 
-  private void start(PeerId self, Configuration founders, Path directory) {
+  private void start(PeerId self, Configuration founders, Path directory, boolean durable) {
     CountingStateMachine machine = new CountingStateMachine();
     NodeOptions options = new NodeOptions();
     options.setElectionTimeoutMs(ELECTION_MILLIS);
     options.setInitialConf(founders);
+    options.getRaftOptions().setSync(durable);
     options.setFsm(machine);
     options.setLogUri(directory.resolve("log").toString());
     options.setRaftMetaUri(directory.resolve("meta").toString());

@@ -3,8 +3,8 @@ package io.synod.benchmarks.ratis;
 import io.synod.api.replication.Outcome;
 import io.synod.tools.cluster.FreePorts;
 import io.synod.tools.compare.ComparedSystem;
+import io.synod.tools.compare.Setup;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -35,16 +35,16 @@ final class ComparedRatis implements ComparedSystem {
   private final AtomicLong calls = new AtomicLong();
   private RaftServer leader;
 
-  static ComparedRatis start(int nodes, Path directory) throws IOException {
-    List<Integer> ports = FreePorts.find(nodes);
+  static ComparedRatis start(Setup setup) throws IOException {
+    List<Integer> ports = FreePorts.find(setup.nodes());
     List<RaftPeer> peers = RatisServer.peers(ports);
     ComparedRatis system = new ComparedRatis();
     RaftGroup group = RaftGroup.valueOf(system.groupId, peers);
-    for (int i = 0; i < nodes; i++) {
+    for (int i = 0; i < setup.nodes(); i++) {
       CountingStateMachine machine = new CountingStateMachine();
       system.machines.add(machine);
-      system.servers.add(
-          RatisServer.start(peers.get(i), ports.get(i), group, directory, machine, settings()));
+      system.servers.add(RatisServer.start(
+          peers.get(i), ports.get(i), group, setup.directory(), machine, settings(setup)));
     }
     try (RaftClient client =
         RaftClient.newBuilder().setProperties(new RaftProperties()).setRaftGroup(group).build()) {
@@ -54,8 +54,9 @@ final class ComparedRatis implements ComparedSystem {
     return system;
   }
 
-  private static RaftProperties settings() {
+  private static RaftProperties settings(Setup setup) {
     RaftProperties properties = new RaftProperties();
+    RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, !setup.durable());
     // By default a follower forces each message of the leader before it writes the next one.
     RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
     // By default each new commit index is another log entry.

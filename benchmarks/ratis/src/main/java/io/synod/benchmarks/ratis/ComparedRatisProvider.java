@@ -1,8 +1,8 @@
 package io.synod.benchmarks.ratis;
 
 import io.synod.tools.compare.ComparedSystem;
+import io.synod.tools.compare.Setup;
 import java.io.IOException;
-import java.nio.file.Path;
 
 /** Provides Apache Ratis over gRPC for {@code synod bench --peers}. */
 public final class ComparedRatisProvider implements ComparedSystem.Provider {
@@ -12,7 +12,7 @@ public final class ComparedRatisProvider implements ComparedSystem.Provider {
   }
 
   @Override
-  public ComparedSystem start(int nodes, Path directory) throws IOException {
-    return ComparedRatis.start(nodes, directory);
+  public ComparedSystem start(Setup setup) throws IOException {
+    return ComparedRatis.start(setup);
   }
 }
