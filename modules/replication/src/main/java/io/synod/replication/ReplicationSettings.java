@@ -54,7 +54,8 @@ public final class ReplicationSettings {
   public static final Setting<Long> MAX_RESULT = Setting.bytes(
       "synod.replication.max-result", Limits.DEFAULT.resultBytes(), Limits.LEAST_BYTES,
       Limits.MAX_RESULT_BYTES,
-      "largest result of a command; a larger one is dropped" + OF_A_NEW_CLUSTER);
+      "largest result of a command; a larger one is dropped; lower by default if"
+          + " synod.transport.max-frame is small" + OF_A_NEW_CLUSTER);
 
   /** The largest total size of the results that are kept for retries. */
   public static final Setting<Long> MAX_KEPT_RESULTS = Setting.bytes(

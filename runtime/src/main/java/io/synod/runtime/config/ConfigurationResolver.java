@@ -3,6 +3,7 @@ package io.synod.runtime.config;
 import io.synod.api.model.Configuration;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Plugins;
+import io.synod.api.plugin.RenamedKeys;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import io.synod.api.plugin.Slot;
@@ -31,13 +32,15 @@ final class ConfigurationResolver {
   private static final Pattern OF_KUBERNETES = Pattern.compile("SYNOD_(\\w+_)?(SERVICE_HOST=.*"
       + "|SERVICE_PORT(_\\w+)?=.*|PORT=\\w+://.*|PORT_[0-9]+_(TCP|UDP|SCTP)(_[A-Z]+)?=.*)");
 
-  private record Given(String text, Origin origin) {}
+  /** {@code key} is the name as it was written, which may be an old one. */
+  private record Given(String key, String text, Origin origin) {}
 
   private final Catalog catalog;
   private final ConfigurationInputs inputs;
   private final List<String> errors = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
   private final Map<String, Given> given = new LinkedHashMap<>();
+  private final Map<String, Given> underOldKeys = new TreeMap<>();
   private final Interpolation interpolation;
 
   ConfigurationResolver(Catalog catalog, ConfigurationInputs inputs) {
@@ -50,6 +53,7 @@ final class ConfigurationResolver {
     takeFile();
     takeEnvironment();
     takeOverrides();
+    underOldKeys.values().forEach(this::takeOldKey);
     Variant variant = takeVariant();
     Settings settings = Settings.DEFAULTS;
     for (Setting<?> setting : catalog.keys().values()) {
@@ -61,6 +65,7 @@ final class ConfigurationResolver {
         choose(slot).ifPresent(plugin -> modules.put(slot, plugin));
       }
     }
+    settings = FrameLimit.fitting(modules, settings);
     NodeIdentity identity = new NodeIdentity(settings, this::where, errors);
     Optional<Configuration> initial = identity.initialConfiguration(
         modules.get(Slot.QUORUM) instanceof Plugins.Quorum quorum ? spec(quorum, settings) : "",
@@ -117,13 +122,15 @@ final class ConfigurationResolver {
   private void takeEnvironment() {
     Map<String, String> keyOf = new LinkedHashMap<>();
     catalog.keys().keySet().forEach(key -> keyOf.put(variable(key), key));
+    List<String> current = List.copyOf(keyOf.keySet());
+    RenamedKeys.all().keySet().forEach(key -> keyOf.putIfAbsent(variable(key), key));
     new TreeMap<>(inputs.environment()).forEach((name, text) -> {
       if (keyOf.containsKey(name)) {
         take(keyOf.get(name), text, new Origin(Origin.Kind.ENVIRONMENT, name));
       } else if (name.startsWith(ENVIRONMENT_PREFIX) && !OF_THE_LAUNCHER.contains(name)
           && !OF_KUBERNETES.matcher(name + "=" + text).matches()) {
         warnings.add("the environment variable " + name + " belongs to no known key and is ignored"
-            + SpellingHints.hint(name, keyOf.keySet()));
+            + SpellingHints.hint(name, current));
       }
     });
   }
@@ -139,13 +146,33 @@ final class ConfigurationResolver {
 
   private void take(String key, String text, Origin origin) {
     if (catalog.keys().containsKey(key)) {
-      String value = Arrays.stream(Slot.values()).filter(slot -> slot.key().equals(key)).findFirst()
-          .map(slot -> VariantNames.plugin(slot, text.strip())).orElse(text.strip());
-      given.put(key, new Given(value, origin));
+      given.put(key, new Given(key, currentValue(key, text.strip()), origin));
+    } else if (catalog.keys().containsKey(RenamedKeys.current(key))) {
+      underOldKeys.put(key, new Given(key, text.strip(), origin));
     } else {
       errors.add(origin + ": " + key + ": unknown key"
           + SpellingHints.hint(key, catalog.keys().keySet()));
     }
+  }
+
+  /** An old key has the precedence of its source; within one source the new key wins. */
+  private void takeOldKey(Given old) {
+    String key = RenamedKeys.current(old.key());
+    Given other = given.get(key);
+    boolean counts = other == null || other.origin().kind().compareTo(old.origin().kind()) < 0;
+    if (counts) {
+      given.put(key, old);
+    }
+    String name = old.origin().kind() == Origin.Kind.ENVIRONMENT ? variable(key) : "the new key";
+    warnings.add(old.origin() + ": " + old.key() + " is deprecated: it is now called " + key
+        + (counts ? "; use " + name
+            : ", whose value from " + other.origin() + " counts; remove the old key"));
+  }
+
+  /** Some plugins have a second name. */
+  private static String currentValue(String key, String text) {
+    return Arrays.stream(Slot.values()).filter(slot -> slot.key().equals(key)).findFirst()
+        .map(slot -> VariantNames.plugin(slot, text)).orElse(text);
   }
 
   private Variant takeVariant() {
@@ -156,7 +183,8 @@ final class ConfigurationResolver {
         .findFirst().orElse(catalog.variants().get(0));
     variant.defaults().forEach((key, text) -> {
       if (catalog.keys().containsKey(key)) {
-        given.putIfAbsent(key, new Given(text, new Origin(Origin.Kind.VARIANT, variant.name())));
+        given.putIfAbsent(
+            key, new Given(key, text, new Origin(Origin.Kind.VARIANT, variant.name())));
       }
     });
     return variant;
@@ -168,7 +196,7 @@ final class ConfigurationResolver {
       return settings;
     }
     try {
-      T parsed = SettingText.parse(setting, interpolation.fill(value.text()));
+      T parsed = SettingText.parse(setting, fill(value));
       if (setting.legal().test(parsed)) {
         return settings.with(setting, parsed);
       }
@@ -198,13 +226,18 @@ final class ConfigurationResolver {
   private Optional<String> filled(Setting<?> setting) {
     Given value = given.get(setting.key());
     try {
-      return value == null ? Optional.empty() : Optional.of(interpolation.fill(value.text()));
+      return value == null ? Optional.empty() : Optional.of(fill(value));
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }
   }
 
-  private String textOf(String key) {
+  private String fill(Given value) {
+    return currentValue(value.key(), interpolation.fill(value.text()));
+  }
+
+  private String textOf(String written) {
+    String key = catalog.keys().containsKey(written) ? written : RenamedKeys.current(written);
     Given value = given.get(key);
     Setting<?> setting = catalog.keys().get(key);
     return value != null ? value.text() : setting == null ? null : Catalog.defaultText(setting);
@@ -216,7 +249,8 @@ final class ConfigurationResolver {
 
   private String where(Setting<?> setting) {
     Given value = given.get(setting.key());
-    return value == null ? "" : value.origin() + ": ";
+    return value == null ? ""
+        : value.origin() + ": " + (value.key().equals(setting.key()) ? "" : value.key() + ", now ");
   }
 
   private List<NodeConfig.Value> values(Settings settings) {

@@ -5,6 +5,7 @@ import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import io.synod.api.plugin.Slot;
 import io.synod.api.replication.Limits;
+import io.synod.replication.ReplicationSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,14 @@ public final class FrameLimit {
     List<Setting<?>> known = transport == null ? List.of() : transport.settings();
     return known.stream().filter(setting -> setting.key().equals(KEY))
         .mapToLong(setting -> (Long) settings.get(setting)).findFirst().orElse(Long.MAX_VALUE);
+  }
+
+  /** These settings, with a lower limit for results if none is given and frames are too small. */
+  static Settings fitting(Map<Slot, Plugin> modules, Settings settings) {
+    Setting<Long> limit = ReplicationSettings.MAX_RESULT;
+    long fits = of(modules, settings) - OVERHEAD_BYTES;
+    boolean lowers = !settings.has(limit) && fits < settings.get(limit) && limit.legal().test(fits);
+    return lowers ? settings.with(limit, fits) : settings;
   }
 
   /** Why this node cannot send all results that these limits allow; empty if it can. */

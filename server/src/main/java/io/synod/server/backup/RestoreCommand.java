@@ -54,6 +54,7 @@ public final class RestoreCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     NodeConfig node = ConfigurationLoader.required(config, overrides);
+    ConfigurationLoader.warn(node.warnings(), spec.commandLine().getErr());
     try (InputStream in = new GZIPInputStream(Files.newInputStream(backup), 64 << 10)) {
       report(node, BackupRestorer.restore(node, new KeyValueMachine(), in));
       return ExitCodes.DONE;

@@ -42,7 +42,7 @@ public final class CheckConfigCommand implements Callable<Integer> {
     try {
       NodeConfig config = ConfigurationLoader.resolve(file, overrides);
       config.modules().forEach((slot, plugin) -> modules.put(slot.key(), plugin.name()));
-      config.warnings().forEach(w -> spec.commandLine().getErr().println("synod: warning: " + w));
+      ConfigurationLoader.warn(config.warnings(), spec.commandLine().getErr());
       if (!json) {
         print(config);
       }

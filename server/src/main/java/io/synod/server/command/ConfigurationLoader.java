@@ -12,7 +12,9 @@ import io.synod.runtime.config.RuntimeSettings;
 import io.synod.security.SecuritySettings;
 import io.synod.server.ServerSettings;
 import io.synod.server.cli.CommandFailedException;
+import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -74,6 +76,12 @@ public final class ConfigurationLoader {
     }
     keys.putAll(overrides);
     return NodeConfig.resolve(catalog(), new ConfigurationInputs(file, keys, System.getenv()));
+  }
+
+  /** Prints the warnings of a configuration, for a command that starts no node. */
+  public static void warn(Collection<String> warnings, PrintWriter err) {
+    warnings.forEach(warning -> err.println("synod: warning: " + warning));
+    err.flush();
   }
 
   static Catalog catalog() {

@@ -78,6 +78,7 @@ public final class ExplainCommand implements Callable<Integer> {
       NodeConfig config = file == null
           ? ConfigurationLoader.ofVariant(variant, nodes, Optional.empty(), overrides)
           : ConfigurationLoader.resolve(file, overrides);
+      ConfigurationLoader.warn(config.warnings(), spec.commandLine().getErr());
       if (config.variant().name().equals(Variant.ABD)) {
         print(new AbdExplanation(config));
       } else {

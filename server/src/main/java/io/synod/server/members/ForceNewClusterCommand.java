@@ -62,6 +62,7 @@ final class ForceNewClusterCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     NodeConfig lost = ConfigurationLoader.required(config, overrides);
+    ConfigurationLoader.warn(lost.warnings(), spec.commandLine().getErr());
     try (NewClusterFounder newClusterFounder =
         NewClusterFounder.open(lost, new KeyValueMachine())) {
       if (!members.json()) {

@@ -16,9 +16,11 @@ import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.Variants;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -38,6 +40,13 @@ final class ConfigurationOptions {
       description = "changes a configuration key, such as synod.quorum=grid; may be repeated;"
           + " plugins in jars can be chosen, too")
   private Map<String, String> overrides = new LinkedHashMap<>();
+
+  private final Set<String> warnings = new LinkedHashSet<>();
+
+  /** The warnings about the configurations of all simulations so far, each once. */
+  Set<String> warnings() {
+    return warnings;
+  }
 
   /** Whether there is a file, which may name the variant. */
   boolean isFile() {
@@ -94,7 +103,10 @@ final class ConfigurationOptions {
           IntStream.rangeClosed(1, nodes).mapToObj(i -> "n" + i + "@n" + i + ":7371"),
           witnesses.stream().map(Seat::toString)).collect(Collectors.joining(",")));
     }
-    return ConfigurationLoader.ofVariant(variant, nodes, Optional.ofNullable(file), keys);
+    NodeConfig config =
+        ConfigurationLoader.ofVariant(variant, nodes, Optional.ofNullable(file), keys);
+    warnings.addAll(config.warnings());
+    return config;
   }
 
   private static Variant variant(String name, NodeConfig config, NodeConfig written) {

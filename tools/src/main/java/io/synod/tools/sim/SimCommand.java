@@ -7,6 +7,7 @@ import io.synod.server.cli.IoErrors;
 import io.synod.server.cli.JsonLine;
 import io.synod.server.cli.Progress;
 import io.synod.server.cli.Tool;
+import io.synod.server.command.ConfigurationLoader;
 import io.synod.server.command.OptionValues;
 import io.synod.testkit.mutation.Mutant;
 import io.synod.testkit.mutation.Mutants;
@@ -104,6 +105,7 @@ public final class SimCommand implements Tool {
       return new MutantTable(this::broken, range, json).hunt(spec.commandLine().getOut());
     }
     List<Simulation> simulations = simulations();
+    ConfigurationLoader.warn(configuration.warnings(), spec.commandLine().getErr());
     if (trace != null) {
       return traced(simulations, range);
     }

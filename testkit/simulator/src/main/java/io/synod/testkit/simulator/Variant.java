@@ -5,6 +5,7 @@ import io.synod.api.model.QuorumSystem;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Quorums;
+import io.synod.api.plugin.RenamedKeys;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import io.synod.node.LayerPlugins;
@@ -31,6 +32,8 @@ public record Variant(
     Setting<?> setting = settingsOfPlugins()
         .filter(each -> each.key().equals(key))
         .findFirst()
+        .or(() -> settingsOfPlugins()
+            .filter(each -> each.key().equals(RenamedKeys.current(key))).findFirst())
         .orElseThrow(() -> new IllegalArgumentException(
             "no plugin of variant " + name + " has a setting " + key));
     return with(setting, value);
