@@ -172,6 +172,8 @@
     <maven.install.skip>false</maven.install.skip>
     <maven.deploy.skip>${maven.install.skip}</maven.deploy.skip>
     <maven.javadoc.skip>${maven.install.skip}</maven.javadoc.skip>
+    <!-- What a Javadoc shows of synod-api: at least the two marks, because there is no Javadoc without any type. -->
+    <javadoc.api>io/synod/api/*.java</javadoc.api>
 
     <!-- Known to some JVMs only, so unknown ones are ignored: agrona, Netty, Kryo and Guice reach below the JDK. -->
     <jvm.access>-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED --add-opens java.base/jdk.internal.misc=ALL-UNNAMED</jvm.access>
@@ -334,6 +336,7 @@
         <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.6.1</version></plugin>
         <plugin><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version></plugin>
         <plugin><artifactId>maven-source-plugin</artifactId><version>3.4.0</version></plugin>
+        <plugin><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version></plugin>
         <plugin><artifactId>maven-gpg-plugin</artifactId><version>3.2.8</version></plugin>
         <plugin>
           <groupId>org.sonatype.central</groupId>
@@ -365,9 +368,14 @@
             <quiet>true</quiet>
             <!-- On the class path: as modules, merged jars and what they were merged from would contradict each other. -->
             <legacyMode>true</legacyMode>
-            <!-- The modules that are merged into the jar. -->
+            <!-- The modules that are merged into the jar, and the API for javadoc.api. -->
             <includeDependencySources>true</includeDependencySources>
-            <dependencySourceIncludes><include>io.synod.modules:*</include></dependencySourceIncludes>
+            <dependencySourceIncludes>
+              <include>io.synod.modules:*</include>
+              <include>io.synod:synod-api</include>
+            </dependencySourceIncludes>
+            <!-- No internal types. The execution "stable-types" finds the others. -->
+            <sourceFileIncludes>${javadoc.api},${stable.sources}</sourceFileIncludes>
           </configuration>
         </plugin>
         <plugin>
@@ -448,6 +456,38 @@
               <execution>
                 <id>sources</id>
                 <goals><goal>jar-no-fork</goal></goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <!-- Turns "@Internal(except = A.class) package p;" into "p/A.java,p/package-info.java," for the Javadoc. -->
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>stable-types</id>
+                <phase>install</phase>
+                <goals><goal>run</goal></goals>
+                <configuration>
+                  <skip>${maven.javadoc.skip}</skip>
+                  <exportAntProperties>true</exportAntProperties>
+                  <target>
+                    <loadresource property="stable.sources">
+                      <concat>
+                        <fileset dir="${maven.multiModuleProjectDirectory}" includes="**/src/main/java/**/package-info.java"/>
+                      </concat>
+                      <filterchain>
+                        <stripjavacomments/>
+                        <tokenfilter>
+                          <filetokenizer/>
+                          <replaceregex flags="gs" pattern="(\w+)\.class\b(?=.*?\bpackage\s+([\w.]+);)" replace="[\2.\1][\2.package-info]"/>
+                          <replaceregex flags="g" pattern="(^|\])[^\[]*" replace="\1"/>
+                          <replacestring from="." to="/"/>
+                          <replaceregex flags="g" pattern="\[(.*?)\]" replace="\1.java,"/>
+                        </tokenfilter>
+                      </filterchain>
+                    </loadresource>
+                  </target>
+                </configuration>
               </execution>
             </executions>
           </plugin>

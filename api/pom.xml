@@ -14,5 +14,6 @@
   <properties>
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <module.name>io.synod.api</module.name>
+    <javadoc.api>io/synod/api/**/*.java</javadoc.api>
   </properties>
 </project>

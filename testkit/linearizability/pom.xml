@@ -15,6 +15,8 @@
     <module.name>io.synod.linearizability</module.name>
   </properties>
   <dependencies>
+    <!-- For the mark of internal types only, so users of the checker do not receive it. -->
+    <dependency><groupId>io.synod</groupId><artifactId>synod-api</artifactId><optional>true</optional></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
   </dependencies>
 </project>

@@ -3,4 +3,7 @@
  * exception ends one callback only, and a callback that does not return is logged, while another
  * thread runs the others.
  */
+@Internal
 package io.synod.callbacks;
+
+import io.synod.api.Internal;

@@ -5,4 +5,7 @@
  * thread; callers and the transport only add events to its queue. The logic of that thread is in
  * {@code ClientCore}, without threads or time, so that tests control both.
  */
+@Internal(except = {ClientSettings.class, SynodClient.class, SynodClientBuilder.class})
 package io.synod.client;
+
+import io.synod.api.Internal;

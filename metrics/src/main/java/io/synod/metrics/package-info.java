@@ -1,2 +1,5 @@
 /** Measurements of a node for Micrometer. */
+@Internal(except = {CommandTraces.class, NodeMetrics.class})
 package io.synod.metrics;
+
+import io.synod.api.Internal;

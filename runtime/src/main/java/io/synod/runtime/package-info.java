@@ -3,4 +3,7 @@
  * plugins, configuration, threads, disk and network together. The algorithms use none of them
  * directly.
  */
+@Internal(except = {NodeBuilder.class, Synod.class})
 package io.synod.runtime;
+
+import io.synod.api.Internal;

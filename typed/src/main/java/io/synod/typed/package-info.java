@@ -3,4 +3,11 @@
  * gives each record its number, {@link io.synod.typed.TypedStateMachine} replicates the state, and
  * {@link io.synod.typed.TypedClient} submits commands.
  */
+@Internal(except = {
+    Command.class, CommandFailedException.class, Context.class, Deadlines.class, Query.class,
+    QueryFailedException.class, Since.class, TypedClient.class, TypedStateMachine.class,
+    Types.class, Watch.class
+})
 package io.synod.typed;
+
+import io.synod.api.Internal;

@@ -1,10 +1,15 @@
 package io.synod.api.event;
 
+import io.synod.api.MayGrow;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Value;
 import java.util.function.LongConsumer;
 
-/** What total order broadcast reports; the core of the node handles it. */
+/**
+ * What total order broadcast reports; the core of the node handles it. Later releases may add
+ * kinds.
+ */
+@MayGrow
 public sealed interface BroadcastEvent permits
     BroadcastEvent.Delivered, BroadcastEvent.SnapshotInstalled, BroadcastEvent.LeadershipLost,
     BroadcastEvent.ReadIndexAnswered, ConfigurationActivated, AcceptorsNeeded {

@@ -1,5 +1,6 @@
 package io.synod.api.event;
 
+import io.synod.api.MayGrow;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Era;
 import io.synod.api.model.InstanceId;
@@ -8,7 +9,8 @@ import io.synod.api.model.Value;
 import java.util.List;
 import java.util.Optional;
 
-/** What the proposer reports; total order broadcast handles it. */
+/** What the proposer reports; total order broadcast handles it. Later releases may add kinds. */
+@MayGrow
 public sealed interface ConsensusEvent permits
     ConsensusEvent.Decided, ConsensusEvent.Ready, ConsensusEvent.EarlierBallotsSettled,
     ConsensusEvent.ConfigurationSwitched, ConsensusEvent.LeadershipConfirmed,

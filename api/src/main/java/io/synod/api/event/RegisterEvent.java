@@ -1,10 +1,12 @@
 package io.synod.api.event;
 
+import io.synod.api.MayGrow;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.InstanceId;
 import io.synod.api.register.Phase1Outcome;
 
-/** What the register reports; the proposer handles it. */
+/** What the register reports; the proposer handles it. Later releases may add kinds. */
+@MayGrow
 public sealed interface RegisterEvent {
   /** Phase 1 has ended. */
   record ReadEnded(Phase1Outcome outcome) implements RegisterEvent {}

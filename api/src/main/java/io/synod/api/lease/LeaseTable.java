@@ -1,5 +1,6 @@
 package io.synod.api.lease;
 
+import io.synod.api.MayGrow;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -49,10 +50,13 @@ public final class LeaseTable {
   /**
    * A lease of one resource.
    *
+   * <p>Later releases may add components.
+   *
    * @param token higher than that of every earlier grant
    * @param untilMillis log time at which the lease ends
    * @param revoked whether the lease cannot be renewed any more
    */
+  @MayGrow
   public record Grant(String holder, long token, long untilMillis, boolean revoked) {}
 
   /** Creates an empty table. */

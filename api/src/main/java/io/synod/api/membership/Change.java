@@ -1,5 +1,6 @@
 package io.synod.api.membership;
 
+import io.synod.api.MayGrow;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.ConsensusMode;
 import io.synod.api.model.Member;
@@ -11,7 +12,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** A change of the active configuration that an operator or a program requests. */
+/**
+ * A change of the active configuration that an operator or a program requests. Later releases may
+ * add kinds.
+ */
+@MayGrow
 public sealed interface Change {
   /**
    * The configuration that results from this change of {@code before}. An impossible change is

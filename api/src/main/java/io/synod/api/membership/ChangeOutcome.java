@@ -1,5 +1,6 @@
 package io.synod.api.membership;
 
+import io.synod.api.MayGrow;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.NodeId;
@@ -11,7 +12,10 @@ public sealed interface ChangeOutcome {
   /**
    * The era is active, and a write quorum of it has recorded that. The listed nodes are no longer
    * members and may be shut down.
+   *
+   * <p>Later releases may add components.
    */
+  @MayGrow
   record Active(Era era, Configuration configuration, List<NodeId> safeToStop)
       implements ChangeOutcome {
     /** Copies the list. */
@@ -20,15 +24,26 @@ public sealed interface ChangeOutcome {
     }
   }
 
-  /** The configuration did not change, and this request will not change it later. */
+  /**
+   * The configuration did not change, and this request will not change it later. Later releases may
+   * add components.
+   */
+  @MayGrow
   record Refused(String reason) implements ChangeOutcome {}
 
   /**
    * The configuration did not change, because the node that was asked does not lead. Ask the
    * leader, if it is known.
+   *
+   * <p>Later releases may add components.
    */
+  @MayGrow
   record NotLeader(Optional<NodeId> leader) implements ChangeOutcome {}
 
-  /** The change was proposed, but it is not known whether it was chosen: look at the active era. */
+  /**
+   * The change was proposed, but it is not known whether it was chosen: look at the active era.
+   * Later releases may add components.
+   */
+  @MayGrow
   record Indeterminate(String reason) implements ChangeOutcome {}
 }

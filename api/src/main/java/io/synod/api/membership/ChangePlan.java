@@ -1,5 +1,6 @@
 package io.synod.api.membership;
 
+import io.synod.api.MayGrow;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.NodeId;
@@ -8,6 +9,8 @@ import java.util.List;
 /**
  * Shows what a change would do, without doing it.
  *
+ * <p>Later releases may add components.
+ *
  * @param expected the era that the change would follow
  * @param during what both configurations tolerate together: until the new one is active, a new
  *     leader needs both
@@ -15,6 +18,7 @@ import java.util.List;
  * @param refusals why the change would be refused; empty if it would not
  * @param warnings effects that are allowed, but perhaps not wanted
  */
+@MayGrow
 public record ChangePlan(
     Era expected, FaultTolerance before, FaultTolerance during, FaultTolerance after,
     List<SnapshotTransfer> copies, List<String> refusals, List<String> warnings) {
@@ -28,10 +32,13 @@ public record ChangePlan(
   /**
    * The failures that a configuration tolerates.
    *
+   * <p>Later releases may add components.
+   *
    * @param tolerates the service continues after the failure of any acceptors up to this number
    * @param silent acceptors that do not answer or whose store has no vote; they count as failed
    * @param smallestLoss a smallest set of acceptors whose failure stops progress
    */
+  @MayGrow
   public record FaultTolerance(
       Configuration configuration, int tolerates, List<NodeId> silent, List<NodeId> smallestLoss) {
     /** Copies the lists. */
@@ -41,6 +48,10 @@ public record ChangePlan(
     }
   }
 
-  /** A new member and the approximate amount of data that it must fetch. */
+  /**
+   * A new member and the approximate amount of data that it must fetch. Later releases may add
+   * components.
+   */
+  @MayGrow
   public record SnapshotTransfer(NodeId to, long bytes, long instances) {}
 }

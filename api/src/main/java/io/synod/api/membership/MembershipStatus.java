@@ -1,5 +1,6 @@
 package io.synod.api.membership;
 
+import io.synod.api.MayGrow;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.Incarnation;
@@ -12,6 +13,8 @@ import java.util.Optional;
 /**
  * What one node knows about the members. Only the leader receives reports of all members.
  *
+ * <p>Later releases may add components.
+ *
  * @param active the highest era known to be active
  * @param configuration the configuration of the active era
  * @param latestDecided the last decided era, as far as this node knows
@@ -19,6 +22,7 @@ import java.util.Optional;
  * @param change a pending change, no matter which node received the request, and what it waits
  *     for
  */
+@MayGrow
 public record MembershipStatus(
     Era active, Configuration configuration, Era latestDecided, Optional<Configuration> pending,
     Optional<String> change, List<MemberStatus> memberStatuses) {
@@ -38,6 +42,8 @@ public record MembershipStatus(
   /**
    * The last report of a node.
    *
+   * <p>Later releases may add components.
+   *
    * @param store the store that answers under the id now
    * @param decided the last instance of its decided prefix
    * @param recorded the highest era that it has recorded on disk as active
@@ -48,6 +54,7 @@ public record MembershipStatus(
    *     no messages while all main acceptors answer
    * @param disk the state of its disk
    */
+  @MayGrow
   public record MemberStatus(
       NodeId id, Optional<Incarnation> store, Optional<InstanceId> decided,
       Optional<Era> recorded, Optional<Duration> silence, boolean votes, boolean reserve,

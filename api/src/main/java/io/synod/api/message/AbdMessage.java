@@ -1,5 +1,6 @@
 package io.synod.api.message;
 
+import io.synod.api.MayGrow;
 import io.synod.api.abd.Tag;
 import java.util.Collections;
 import java.util.Map;
@@ -17,9 +18,13 @@ import java.util.TreeMap;
  * a known tag; replicas treat it like any other Write. A node never uses the number of a request
  * again, not even after a restart, so that it can ignore late answers to requests from before the
  * restart.
+ *
+ * <p>Later releases may add kinds.
  */
+@MayGrow
 public sealed interface AbdMessage extends Message {
-  /** A request to a replica. */
+  /** A request to a replica. Later releases may add kinds. */
+  @MayGrow
   sealed interface Request extends AbdMessage {
     /**
      * Identifies the request among all requests of one sender, including those before a restart.
@@ -27,7 +32,8 @@ public sealed interface AbdMessage extends Message {
     long request();
   }
 
-  /** The answer of a replica. */
+  /** The answer of a replica. Later releases may add kinds. */
+  @MayGrow
   sealed interface Answer extends AbdMessage {
     /** The request that this message answers. */
     long request();

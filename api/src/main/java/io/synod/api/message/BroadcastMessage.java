@@ -1,5 +1,6 @@
 package io.synod.api.message;
 
+import io.synod.api.MayGrow;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Era;
 import io.synod.api.model.Incarnation;
@@ -15,7 +16,10 @@ import java.util.List;
  * behind --- FetchDecisions -----&gt; peer --- Decisions | SnapshotOffer ---&gt;
  * behind --- FetchSnapshotChunk -&gt; peer --- SnapshotChunk ---&gt;
  * </pre>
+ *
+ * <p>Later releases may add kinds.
  */
+@MayGrow
 public sealed interface BroadcastMessage extends Message {
   /**
    * Everything ≤ {@code upTo} is chosen. An acceptor that voted in {@code ballot} has the chosen

@@ -1,5 +1,6 @@
 package io.synod.api.message;
 
+import io.synod.api.MayGrow;
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
@@ -13,7 +14,10 @@ import java.util.Optional;
  * client --- Submit --------&gt; node --- Result | Refusal --&gt;
  * client --- Query ---------&gt; node --- QueryResult | Refusal --&gt;
  * </pre>
+ *
+ * <p>Later releases may add kinds.
  */
+@MayGrow
 public sealed interface ClientMessage {
   /** The size that limits count for a message without content. */
   long BASE_SIZE = 64;
@@ -126,7 +130,8 @@ public sealed interface ClientMessage {
       return BASE_SIZE + reason.length();
     }
 
-    /** What the client may conclude. */
+    /** What the client may conclude. Later releases may add kinds. */
+    @MayGrow
     public enum Kind {
       /** Not accepted and not executed: try again later or at another node. */
       UNAVAILABLE,

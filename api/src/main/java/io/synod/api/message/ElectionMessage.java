@@ -1,5 +1,6 @@
 package io.synod.api.message;
 
+import io.synod.api.MayGrow;
 import io.synod.api.model.NodeId;
 import java.util.Collections;
 import java.util.Map;
@@ -9,7 +10,10 @@ import java.util.TreeMap;
 /**
  * Messages of the weak leader election (Deconstructing Paxos, figures 17 and 28), and of leases on
  * leadership (Lampson).
+ *
+ * <p>Later releases may add kinds.
  */
+@MayGrow
 public sealed interface ElectionMessage extends Message {
   /** The epochs of all processes, as far as the sender knows them. */
   default Map<NodeId, Long> epochs() {

@@ -1,5 +1,6 @@
 package io.synod.api.message;
 
+import io.synod.api.MayGrow;
 import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.membership.DiskState;
 import io.synod.api.model.Configuration;
@@ -19,7 +20,10 @@ import java.util.Optional;
  * </pre>
  *
  * <p>The asked node is the one that received the request of an operator or a program.
+ *
+ * <p>Later releases may add kinds.
  */
+@MayGrow
 public sealed interface ReconfigMessage extends Message {
   /**
    * Era {@code era} is active: a write quorum of it has stored a 1c and holds everything below it.
@@ -37,7 +41,8 @@ public sealed interface ReconfigMessage extends Message {
   /** A signal about the change that a node requested under that number. */
   record ChangeSignal(long number, Signal signal) implements ReconfigMessage {}
 
-  /** The meaning of a {@link ChangeSignal}. */
+  /** The meaning of a {@link ChangeSignal}. Later releases may add kinds. */
+  @MayGrow
   enum Signal {
     /** From the leader: all is prepared; is the change still wanted? */
     READY,

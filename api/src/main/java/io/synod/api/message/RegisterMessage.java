@@ -1,5 +1,6 @@
 package io.synod.api.message;
 
+import io.synod.api.MayGrow;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
@@ -23,15 +24,20 @@ import java.util.TreeMap;
  * proposer --- ConfirmLeadership --&gt; acceptor --- LeadershipConfirmed | Nack -&gt;
  * proposer --- RequestReadLease ---&gt; acceptor --- ReadLeaseGranted | Nack ----&gt;
  * </pre>
+ *
+ * <p>Later releases may add kinds.
  */
+@MayGrow
 public sealed interface RegisterMessage extends Message {
   /** The ballot that the message belongs to. */
   Ballot ballot();
 
-  /** A request of a proposer to an acceptor. */
+  /** A request of a proposer to an acceptor. Later releases may add kinds. */
+  @MayGrow
   sealed interface Request extends RegisterMessage {}
 
-  /** The answer of an acceptor. */
+  /** The answer of an acceptor. Later releases may add kinds. */
+  @MayGrow
   sealed interface Reply extends RegisterMessage {
     /** The store that answers; quorums count pairs (id, incarnation). */
     Incarnation incarnation();

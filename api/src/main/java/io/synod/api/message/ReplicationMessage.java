@@ -1,11 +1,16 @@
 package io.synod.api.message;
 
+import io.synod.api.MayGrow;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import java.util.List;
 import java.util.Optional;
 
-/** Messages of the replicated state machine: forwarded commands, read indices, clocks. */
+/**
+ * Messages of the replicated state machine: forwarded commands, read indices, clocks. Later
+ * releases may add kinds.
+ */
+@MayGrow
 public sealed interface ReplicationMessage extends Message {
   /** Encoded log entries for the leader to broadcast, in order. */
   record Forward(List<byte[]> entries) implements ReplicationMessage {
@@ -29,7 +34,8 @@ public sealed interface ReplicationMessage extends Message {
    * @param index position of the command in the instance
    */
   record Skip(InstanceId instance, int index, SkipStatus status) implements ReplicationMessage {
-    /** The state of the command at the sender. */
+    /** The state of the command at the sender. Later releases may add kinds. */
+    @MayGrow
     public enum SkipStatus {
       /** The sender wants to skip the command, and asks for the state at the receiver. */
       WANTED,

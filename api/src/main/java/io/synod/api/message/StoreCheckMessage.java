@@ -1,5 +1,6 @@
 package io.synod.api.message;
 
+import io.synod.api.MayGrow;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.LogPoint;
 import io.synod.api.model.NodeId;
@@ -20,7 +21,10 @@ import java.util.TreeMap;
  * restarted --- RequestMark ----&gt; peer --- Mark ---&gt;
  * restarted --- RecordStart ----&gt; peer --- StartRecorded | Mark ---&gt;
  * </pre>
+ *
+ * <p>Later releases may add kinds.
  */
+@MayGrow
 public sealed interface StoreCheckMessage extends Message {
   /**
    * Announces the sender's store, and asks whether the receiver knows another one under the same
@@ -54,10 +58,12 @@ public sealed interface StoreCheckMessage extends Message {
    */
   record KnownStore(Incarnation asked, Incarnation known) implements StoreCheckMessage {}
 
-  /** Messages about a store that was started before. */
+  /** Messages about a store that was started before. Later releases may add kinds. */
+  @MayGrow
   sealed interface RestartMessage extends StoreCheckMessage {}
 
-  /** Messages that compare the decided logs of two replicas. */
+  /** Messages that compare the decided logs of two replicas. Later releases may add kinds. */
+  @MayGrow
   sealed interface LogComparisonMessage extends StoreCheckMessage {}
 
   /**

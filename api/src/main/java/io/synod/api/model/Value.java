@@ -1,5 +1,6 @@
 package io.synod.api.model;
 
+import io.synod.api.MayGrow;
 import java.util.Arrays;
 
 /**
@@ -11,7 +12,8 @@ public final class Value {
   /** Fills a gap in the log; delivers nothing. */
   public static final Value SKIP = new Value(new byte[] {0});
 
-  /** The content of a value. */
+  /** The content of a value. Later releases may add kinds. */
+  @MayGrow
   public enum Kind {
     /** Nothing: the no-op that fills a gap. */
     SKIP,

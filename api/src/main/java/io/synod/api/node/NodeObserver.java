@@ -1,5 +1,6 @@
 package io.synod.api.node;
 
+import io.synod.api.MayGrow;
 import io.synod.api.model.NodeId;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -13,6 +14,8 @@ public interface NodeObserver {
    * How long a command waited for each part of its way. The sum is the time from {@code submit} to
    * the outcome.
    *
+   * <p>Later releases may add components.
+   *
    * @param queueNanos until the node's loop took it
    * @param batchNanos until this node voted for the batch with the command; at other nodes than the
    *     leader this includes the way to the leader
@@ -20,6 +23,7 @@ public interface NodeObserver {
    * @param networkNanos until this node knew that a quorum had voted
    * @param applyNanos until the state machine had applied the batch up to this command
    */
+  @MayGrow
   record CommandTimes(
       long queueNanos, long batchNanos, long diskNanos, long networkNanos, long applyNanos) {
     /** No time at all: the sum of no commands. */

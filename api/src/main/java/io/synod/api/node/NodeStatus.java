@@ -1,5 +1,6 @@
 package io.synod.api.node;
 
+import io.synod.api.MayGrow;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
@@ -10,6 +11,8 @@ import java.util.Optional;
 
 /**
  * The state of a node at one moment.
+ *
+ * <p>Later releases may add components.
  *
  * @param leading whether it leads and may propose
  * @param voting whether its acceptor answers (false while its store is not admitted)
@@ -30,6 +33,7 @@ import java.util.Optional;
  * @param logFormat the version of the log format; it rises when all replicas run a release that
  *     supports the next version
  */
+@MayGrow
 public record NodeStatus(
     NodeId node, Incarnation incarnation, long epoch, Optional<NodeId> leader, boolean leading,
     boolean voting, Ballot promised, Era era, Configuration configuration, InstanceId decided,

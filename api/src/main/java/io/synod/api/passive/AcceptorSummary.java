@@ -1,5 +1,6 @@
 package io.synod.api.passive;
 
+import io.synod.api.MayGrow;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
@@ -20,12 +21,15 @@ import java.util.TreeMap;
 /**
  * The merged content of records, for stores in which all processes write to the same place.
  *
+ * <p>Later releases may add components.
+ *
  * @param merged everything that has an order, including votes and configurations
  * @param phase1c the last 1c stored, without its window
  * @param seenStores the first store that was recorded for each process
  * @param replaces whether the records replace what their process has written before
  * @param nothing whether there were no records
  */
+@MayGrow
 public record AcceptorSummary(
     MergedBlocks merged, Optional<Phase1c> phase1c, Map<NodeId, Incarnation> seenStores,
     boolean replaces, boolean nothing) {

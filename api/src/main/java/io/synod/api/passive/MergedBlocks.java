@@ -1,5 +1,6 @@
 package io.synod.api.passive;
 
+import io.synod.api.MayGrow;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
@@ -15,6 +16,8 @@ import java.util.TreeMap;
  * that all other processes wrote there. The result may also include the process's own data; that
  * makes no difference.
  *
+ * <p>Later releases may add components.
+ *
  * @param promised the highest promise; if it is above the ballot of the step, the step is
  *     refused
  * @param adopted the highest era of a stored 1c
@@ -26,6 +29,7 @@ import java.util.TreeMap;
  * @param votes for each requested instance the vote in the highest ballot, in order of
  *     instances
  */
+@MayGrow
 public record MergedBlocks(
     Ballot promised, Era adopted, Era active, InstanceId firstVote, InstanceId decidedBelow,
     Map<Era, Configuration> configurations, List<Vote> votes) {

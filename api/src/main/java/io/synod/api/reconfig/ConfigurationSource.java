@@ -1,5 +1,6 @@
 package io.synod.api.reconfig;
 
+import io.synod.api.MayGrow;
 import io.synod.api.event.ConfigurationActivated;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
@@ -111,8 +112,11 @@ public interface ConfigurationSource {
   /**
    * The answer of the master.
    *
+   * <p>Later releases may add components.
+   *
    * @param highest the highest registered ballot; {@link Ballot#BOTTOM} if there is no master
    * @param active the highest era that is complete
    */
+  @MayGrow
   record MasterReply(Ballot highest, Era active) {}
 }

@@ -1,5 +1,6 @@
 package io.synod.api.register;
 
+import io.synod.api.MayGrow;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
@@ -23,7 +24,10 @@ public sealed interface Phase1Outcome {
    * {@code decidedBelow} is decided too. For instances ≥ firstVote, {@code votes} contains the vote
    * in the highest ballot if there is any, in order of instances. The eras are the highest of all
    * answers.
+   *
+   * <p>Later releases may add components.
    */
+  @MayGrow
   record Committed(
       Ballot ballot, InstanceId firstVote, Optional<NodeId> holder, InstanceId decidedBelow,
       Era active, Era adopted, Map<Era, Configuration> configurations, List<Vote> votes)
@@ -39,9 +43,13 @@ public sealed interface Phase1Outcome {
    * An acceptor has lost its memory, and a read that begins now needs fewer answers (variant
    * {@code diskless}). The proposer must repeat the read in its next ballot, so that answers to the
    * earlier read do not count.
+   *
+   * <p>Later releases may add components.
    */
+  @MayGrow
   record Retry(Ballot ballot) implements Phase1Outcome {}
 
-  /** An acceptor had promised the ballot {@code higher}. */
+  /** An acceptor had promised the ballot {@code higher}. Later releases may add components. */
+  @MayGrow
   record Aborted(Ballot ballot, Ballot higher) implements Phase1Outcome {}
 }

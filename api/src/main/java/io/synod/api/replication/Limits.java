@@ -1,9 +1,13 @@
 package io.synod.api.replication;
 
+import io.synod.api.MayGrow;
+
 /**
  * Limits that every replica applies to every command in the same way. They are part of the
  * replicated state: the log sets and changes them. Neither the settings nor the free memory of a
  * single node have any effect on them.
+ *
+ * <p>Later releases may add components.
  *
  * @param sessionTimeoutMillis a session that is unused for this time, measured in log time, is
  *     closed
@@ -13,6 +17,7 @@ package io.synod.api.replication;
  * @param dataBytes the size of the state machine's data; the state machine itself rejects
  *     commands that would exceed it, and still accepts those that delete data
  */
+@MayGrow
 public record Limits(
     long sessionTimeoutMillis, int resultBytes, long keptResultBytes, long dataBytes) {
   /** The smallest value of {@link #sessionTimeoutMillis}. */

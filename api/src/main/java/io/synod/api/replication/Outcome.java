@@ -1,19 +1,30 @@
 package io.synod.api.replication;
 
+import io.synod.api.MayGrow;
 import io.synod.api.model.InstanceId;
 
 /** The result of a command, as far as the client can know it. */
 public sealed interface Outcome {
-  /** The command took effect exactly once, at {@code instance}. */
+  /**
+   * The command took effect exactly once, at {@code instance}. Later releases may add components.
+   */
+  @MayGrow
   record Applied(InstanceId instance, byte[] result) implements Outcome {}
 
   /**
    * The command took effect exactly once, at {@code instance}, but its result is not available: it
    * was larger than a limit, or it was deleted because too many results were kept.
+   *
+   * <p>Later releases may add components.
    */
+  @MayGrow
   record ResultDropped(InstanceId instance, String detail) implements Outcome {}
 
-  /** The command did not take effect and will not; the client may try again. */
+  /**
+   * The command did not take effect and will not; the client may try again. Later releases may add
+   * components.
+   */
+  @MayGrow
   record Rejected(Reason reason, String detail) implements Outcome {
     /** The reason for the rejection. */
     public enum Reason {
@@ -38,6 +49,7 @@ public sealed interface Outcome {
     }
   }
 
-  /** The command may or may not take effect, now or later. */
+  /** The command may or may not take effect, now or later. Later releases may add components. */
+  @MayGrow
   record Indeterminate(String detail) implements Outcome {}
 }

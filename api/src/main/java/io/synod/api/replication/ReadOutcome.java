@@ -1,18 +1,30 @@
 package io.synod.api.replication;
 
+import io.synod.api.MayGrow;
 import io.synod.api.model.InstanceId;
 
 /** The result of a read. */
 public sealed interface ReadOutcome {
-  /** The state machine's answer; it shows the state at {@code index}. */
+  /**
+   * The state machine's answer; it shows the state at {@code index}. Later releases may add
+   * components.
+   */
+  @MayGrow
   record Answer(InstanceId index, byte[] result) implements ReadOutcome {}
 
-  /** There is no answer now. The read had no effect; it may succeed later or at another node. */
+  /**
+   * There is no answer now. The read had no effect; it may succeed later or at another node. Later
+   * releases may add components.
+   */
+  @MayGrow
   record Unavailable(String detail) implements ReadOutcome {}
 
   /**
    * This query has no answer: {@code query()} threw, or the query or its result is larger than the
    * limit. The read had no effect. Other nodes would probably give the same answer.
+   *
+   * <p>Later releases may add components.
    */
+  @MayGrow
   record Failed(String detail) implements ReadOutcome {}
 }

@@ -1,5 +1,6 @@
 package io.synod.api.storage;
 
+import io.synod.api.MayGrow;
 import io.synod.api.abd.Tag;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
@@ -22,7 +23,10 @@ import java.util.TreeMap;
 /**
  * A record that a node writes to its journal. Replaying the records in the order in which they were
  * appended restores the state; each record is atomic.
+ *
+ * <p>Later releases may add kinds.
  */
+@MayGrow
 public sealed interface DurableRecord {
   /**
    * Whether the record begins a segment. Older segments may be deleted once the records after it

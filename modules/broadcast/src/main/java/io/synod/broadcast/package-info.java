@@ -8,4 +8,7 @@
  *                          behind --- CatchUpClient --&gt; any peer
  * </pre>
  */
+@Internal
 package io.synod.broadcast;
+
+import io.synod.api.Internal;

@@ -8,4 +8,7 @@
  *           classic  k := next ballot; read(k) -- 1c(k) together with write(k, v)
  * </pre>
  */
+@Internal
 package io.synod.consensus;
+
+import io.synod.api.Internal;

@@ -52,4 +52,7 @@
  * <p>"PCon" (Lamport): {@link io.synod.figures.PCon}, its invariants {@link
  * io.synod.figures.PConInvariants} and its constants {@link io.synod.figures.PConModel}.
  */
+@Internal
 package io.synod.figures;
+
+import io.synod.api.Internal;

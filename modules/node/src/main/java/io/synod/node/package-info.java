@@ -4,4 +4,7 @@
  * io.synod.node.DurabilityRule} decides which messages wait for the disk. The other classes check
  * stores, logs and clocks of the members.
  */
+@Internal
 package io.synod.node;
+
+import io.synod.api.Internal;

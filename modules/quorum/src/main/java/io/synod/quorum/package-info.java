@@ -3,4 +3,7 @@
  * that creates it. {@link io.synod.quorum.IntersectionCheck} refuses systems whose quorums do not
  * intersect.
  */
+@Internal
 package io.synod.quorum;
+
+import io.synod.api.Internal;

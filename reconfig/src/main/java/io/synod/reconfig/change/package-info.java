@@ -5,4 +5,7 @@
  * io.synod.reconfig.change.ReconfigurationCoordinator} carries the change out, and {@link
  * io.synod.reconfig.change.ActiveConfiguration} keeps each node informed.
  */
+@Internal(except = {ActiveConfiguration.class, ReconfigurationClient.class})
 package io.synod.reconfig.change;
+
+import io.synod.api.Internal;

@@ -1,10 +1,15 @@
 package io.synod.reconfig.master;
 
+import io.synod.api.MayGrow;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 
-/** The commands of a leader to the master. Each may be repeated without harm. */
+/**
+ * The commands of a leader to the master. Each may be repeated without harm. Later releases may add
+ * kinds.
+ */
+@MayGrow
 public sealed interface MasterCommand {
   /** A new leader is about to begin phase 1 in this ballot (newBallot of the paper). */
   record Register(Ballot ballot) implements MasterCommand {}

@@ -9,4 +9,7 @@
  * leader reads the votes of b. If the answer to a registration shows a higher ballot, the leader
  * does not use its own.
  */
+@Internal(except = {MasterCommand.class, MasterState.class})
 package io.synod.reconfig.master;
+
+import io.synod.api.Internal;

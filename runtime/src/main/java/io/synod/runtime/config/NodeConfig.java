@@ -1,5 +1,6 @@
 package io.synod.runtime.config;
 
+import io.synod.api.MayGrow;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Plugin;
@@ -22,6 +23,8 @@ import java.util.TreeMap;
 /**
  * A complete, checked configuration of one node. Nothing in it needs to be checked again.
  *
+ * <p>Later releases may add components.
+ *
  * @param members the first configuration, sorted by id; this node need not be one of its members
  * @param initialConfiguration the same members as era 0, with roles and quorums
  * @param data the directory of the store; the empty path if storage is not durable and none is
@@ -32,6 +35,7 @@ import java.util.TreeMap;
  * @param values every known key with its value and its source
  * @param warnings legal settings that are probably mistakes
  */
+@MayGrow
 public record NodeConfig(
     NodeId node, String cluster, SortedMap<NodeId, PeerAddress> members,
     Configuration initialConfiguration, PeerAddress listen, Path data, Variant variant,

@@ -9,4 +9,10 @@
  * properties file and in a file that it includes, the later one counts. The same key twice in one
  * file is an error.
  */
+@Internal(except = {
+    Catalog.class, ConfigurationInputs.class, InvalidConfigurationException.class, NodeConfig.class,
+    Origin.class, Variant.class
+})
 package io.synod.runtime.config;
+
+import io.synod.api.Internal;

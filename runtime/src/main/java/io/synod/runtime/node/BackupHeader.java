@@ -1,5 +1,6 @@
 package io.synod.runtime.node;
 
+import io.synod.api.MayGrow;
 import io.synod.api.model.InstanceId;
 import io.synod.api.storage.StorageException;
 import java.io.ByteArrayInputStream;
@@ -14,9 +15,12 @@ import java.io.UncheckedIOException;
 /**
  * The first bytes of a backup. The content of a snapshot follows them.
  *
+ * <p>Later releases may add components.
+ *
  * @param cluster the name of the cluster that the data comes from
  * @param last the last log entry that the snapshot contains
  */
+@MayGrow
 public record BackupHeader(String cluster, InstanceId last) {
   private static final long MAGIC = 0x53594e4f_44424b50L;
   private static final int VERSION = 1;

@@ -9,4 +9,7 @@
  * journal --- onDisk ---&gt; queue ---&gt; loop --- what waited ---&gt; transport
  * </pre>
  */
+@Internal(except = {BackupHeader.class, BackupRestorer.class})
 package io.synod.runtime.node;
+
+import io.synod.api.Internal;

@@ -9,4 +9,9 @@
  *     .addAll(100, Counters.TYPES).addAll(200, Locks.TYPES);
  * }</pre>
  */
+@Internal(except = {
+    Counters.class, LeaderTask.class, Locks.class, ReplicatedMap.class, WorkQueue.class
+})
 package io.synod.typed.blocks;
+
+import io.synod.api.Internal;

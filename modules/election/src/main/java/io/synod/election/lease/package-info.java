@@ -25,4 +25,7 @@
  * <p>Ω, confirmed by a quorum, selects the candidate that requests the lease. So a node that comes
  * back does not become a candidate while another one holds the lease.
  */
+@Internal
 package io.synod.election.lease;
+
+import io.synod.api.Internal;

@@ -3,4 +3,7 @@
  * Paxos, figures 17 and 28), with additions for systems that run for a long time.
  * {@link io.synod.election.omega.OmegaPlugin} explains each difference from the figures.
  */
+@Internal
 package io.synod.election.omega;
+
+import io.synod.api.Internal;

@@ -37,4 +37,7 @@
  * <p>The request record is only a hint: a waiting process writes it, and the holder releases the
  * lease when it changes.
  */
+@Internal(except = LockTimings.class)
 package io.synod.passive.sharedstorage;
+
+import io.synod.api.Internal;

@@ -3,4 +3,7 @@
  * figures 5 and 12): phase 1 for all instances at once, phase 2 with cumulative acknowledgements.
  * Requests are repeated until they are answered.
  */
+@Internal
 package io.synod.register.proposer;
+
+import io.synod.api.Internal;

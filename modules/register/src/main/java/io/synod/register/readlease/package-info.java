@@ -27,4 +27,7 @@
  * this leader continue, and after a restart the leader need not wait for its own lease. It ended
  * its use of the lease before it began another ballot.
  */
+@Internal
 package io.synod.register.readlease;
+
+import io.synod.api.Internal;

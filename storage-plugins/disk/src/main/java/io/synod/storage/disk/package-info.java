@@ -4,4 +4,7 @@
  * {@code header} (two slots and a mark) and {@code log-<generation>} (records). The layout is in
  * docs/passive.md; the order of writes, and why it is safe, in {@code DiskStore}.
  */
+@Internal
 package io.synod.storage.disk;
+
+import io.synod.api.Internal;

@@ -17,4 +17,10 @@
  * Otherwise the journal is cut there. Damage stays undetected only if two faults coincide: a loss
  * of power before {@code durable-end} is written back, and damage in the last forced groups.
  */
+@Internal(except = {
+    DirectoryStorage.class, DurableEndFile.class, FileStoragePlugin.class, JournalBackend.class,
+    ThreadedJournal.class
+})
 package io.synod.storage.file;
+
+import io.synod.api.Internal;

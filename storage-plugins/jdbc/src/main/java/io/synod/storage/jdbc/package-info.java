@@ -3,4 +3,7 @@
  * step is one transaction of conditional updates. The tables are in docs/passive.md; why they are
  * safe with any number of proposers, in {@code JdbcStore}.
  */
+@Internal
 package io.synod.storage.jdbc;
+
+import io.synod.api.Internal;

@@ -9,4 +9,7 @@
  * as for the storage {@code file}. This is checked before the database is opened for writing, so
  * that a damaged database is not changed.
  */
+@Internal
 package io.synod.storage.rocksdb;
+
+import io.synod.api.Internal;

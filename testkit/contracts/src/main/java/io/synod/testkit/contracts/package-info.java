@@ -2,4 +2,14 @@
  * Test suites that every plugin of a slot must pass, as abstract JUnit 5 classes. The tests of a
  * plugin extend them and provide the plugin.
  */
+@Internal(except = {
+    AcceptorContract.class, BroadcastContract.class, ClientTransportContract.class,
+    ConditionalStoreContract.class, ConfigurationSourceContract.class, ConsensusContract.class,
+    ElectionContract.class, FramedTransportContract.class, JournalContract.class,
+    PassiveAcceptorStoreContract.class, PassiveFixture.class, QuorumContract.class,
+    RegisterContract.class, SnapshotStoreContract.class, StorageContract.class,
+    StorageFixture.class, TransportContract.class, TransportNode.class
+})
 package io.synod.testkit.contracts;
+
+import io.synod.api.Internal;

@@ -3,4 +3,7 @@
  * shows that the oracles can fail. Production code has no switch for this. A mutant is a decorator
  * around an interface from which the simulator composes nodes.
  */
+@Internal(except = Mutant.class)
 package io.synod.testkit.mutation;
+
+import io.synod.api.Internal;

@@ -1,5 +1,6 @@
 package io.synod.testkit.oracle;
 
+import io.synod.api.MayGrow;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Era;
 import io.synod.api.model.Incarnation;
@@ -10,7 +11,8 @@ import io.synod.api.register.Phase1Outcome;
 import java.util.List;
 import java.util.Optional;
 
-/** An event at the interface between two layers of a node. */
+/** An event at the interface between two layers of a node. Later releases may add kinds. */
+@MayGrow
 public sealed interface LayerEvent {
   /**
    * Register: read(k) was called for all instances from {@code first} on, for the first time in

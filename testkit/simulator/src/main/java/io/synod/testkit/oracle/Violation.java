@@ -1,10 +1,15 @@
 package io.synod.testkit.oracle;
 
+import io.synod.api.MayGrow;
+
 /**
  * A violated property, with the two facts that contradict each other.
  *
+ * <p>Later releases may add components.
+ *
  * @param atNanos virtual time of the second fact
  */
+@MayGrow
 public record Violation(String property, String first, String second, long atNanos) {
   @Override
   public String toString() {

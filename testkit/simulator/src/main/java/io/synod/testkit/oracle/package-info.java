@@ -5,4 +5,10 @@
  * that several oracles share is in the {@code …History} classes;
  * {@link io.synod.testkit.oracle.Oracles} lists all oracles.
  */
+@Internal(except = {
+    Command.class, LayerEvent.class, NodeRun.class, Observer.class, ReplicaState.class,
+    Violation.class
+})
 package io.synod.testkit.oracle;
+
+import io.synod.api.Internal;

@@ -1,12 +1,17 @@
 package io.synod.testkit.simulator;
 
+import io.synod.api.MayGrow;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The kinds of faults in a run; each seed enables or disables each allowed kind. */
+/**
+ * The kinds of faults in a run; each seed enables or disables each allowed kind. Later releases may
+ * add kinds.
+ */
+@MayGrow
 public enum FaultKind {
   /** Messages are lost, up to 30 %. */
   LOSS,

@@ -1,6 +1,12 @@
 package io.synod.testkit.simulator;
 
-/** What a user does to a single message of a run; see {@link Simulation#changeMessages}. */
+import io.synod.api.MayGrow;
+
+/**
+ * What a user does to a single message of a run; see {@link Simulation#changeMessages}. Later
+ * releases may add kinds.
+ */
+@MayGrow
 public enum MessageChange {
   /** The message is lost. */
   LOSE,

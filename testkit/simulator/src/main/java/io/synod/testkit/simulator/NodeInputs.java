@@ -8,6 +8,6 @@ import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.oracle.Observer;
 
 /** What one run of a node is created from. */
-record NodeInputs(
+public record NodeInputs(
     NodeRun run, NodeContext context, Snapshots snapshots, StateMachine machine,
     Observer observer, CompareAndSetRegister master, PassiveAcceptorDriver passives) {}

@@ -25,7 +25,7 @@ import java.util.function.UnaryOperator;
  * The proxies of passive acceptors in one run of a node. In production each proxy has its own
  * thread.
  */
-final class PassiveAcceptorDriver implements PassiveAcceptors {
+public final class PassiveAcceptorDriver implements PassiveAcceptors {
   private static final long LOOK = 100 * EventSimulator.MILLI;
   private static final long IDLE_LOOK = 60 * EventSimulator.SECOND;
 

@@ -1,5 +1,6 @@
 package io.synod.testkit.simulator;
 
+import io.synod.api.MayGrow;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Collections;
@@ -13,10 +14,13 @@ import java.util.stream.Collectors;
  * The size of a run and its possible faults: everything that can be reduced while the seed and the
  * variant stay the same. Immutable.
  *
+ * <p>Later releases may add components.
+ *
  * @param nodes 0 draws their number from the seed
  * @param onlyFaults if present, only these single faults are injected (see
  *     {@link Simulation#onlyFaults})
  */
+@MayGrow
 public record Scenario(
     int nodes, double seconds, Set<FaultKind> faults, Optional<Set<String>> onlyFaults,
     int clients, double thinkMillis) {

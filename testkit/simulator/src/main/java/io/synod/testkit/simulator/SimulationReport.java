@@ -1,5 +1,6 @@
 package io.synod.testkit.simulator;
 
+import io.synod.api.MayGrow;
 import io.synod.testkit.oracle.Violation;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +9,8 @@ import java.util.Set;
 
 /**
  * The result of a run.
+ *
+ * <p>Later releases may add components.
  *
  * @param faults the kinds that this seed had enabled
  * @param counts how often each kind of fault has happened, in the order of the kinds
@@ -18,6 +21,7 @@ import java.util.Set;
  * @param traceHash over all events; equal for the same build, seed and options on every JVM
  * @param injected the single faults, in order: kind, dot, number within the kind
  */
+@MayGrow
 public record SimulationReport(
     String variant, long seed, int nodes, Set<FaultKind> faults,
     Map<FaultKind, Long> counts, List<Violation> violations,

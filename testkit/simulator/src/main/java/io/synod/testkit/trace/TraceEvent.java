@@ -5,12 +5,16 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonSubTypes.Type;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.synod.api.MayGrow;
 import java.util.List;
 
 /**
  * One line of a trace, as defined in docs/trace-format.md: {@code at} is the virtual time in
  * nanoseconds since the start of the run, {@code kind} names the type of the record. Immutable.
+ *
+ * <p>Later releases may add kinds.
  */
+@MayGrow
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
 @JsonSubTypes({
     @Type(value = TraceEvent.Run.class, name = "run"),
@@ -45,13 +49,15 @@ public sealed interface TraceEvent {
   /** Virtual nanoseconds since the start of the run. */
   long at();
 
-  /** An event of a node. */
+  /** An event of a node. Later releases may add kinds. */
+  @MayGrow
   sealed interface OfNode extends TraceEvent {
     /** The node's id. */
     String node();
   }
 
-  /** An event with a message or a record. */
+  /** An event with a message or a record. Later releases may add kinds. */
+  @MayGrow
   sealed interface Carrying extends OfNode {
     /** The message or record. */
     Content content();

@@ -2,4 +2,7 @@
  * Records the events of a run with virtual time, for tools, and writes and reads them as
  * JSON lines.
  */
+@Internal(except = {TraceEvent.class, TraceReader.class})
 package io.synod.testkit.trace;
+
+import io.synod.api.Internal;

@@ -12,4 +12,7 @@
  * <p>A frame is a length of four bytes, followed by that many bytes. A frame of length 0 is a ping.
  * Each side sends one regularly, so that the other side notices when it is gone.
  */
+@Internal
 package io.synod.transport.netty;
+
+import io.synod.api.Internal;

@@ -13,4 +13,7 @@
  *
  * <p>Clients use the transport {@code netty}, whose port also identifies the node.
  */
+@Internal
 package io.synod.transport.shm;
+
+import io.synod.api.Internal;
