@@ -115,6 +115,8 @@
     <spring-boot.version>4.2.0</spring-boot.version>
     <!-- The journal of the storage rocksdb. -->
     <rocksdb.version>11.8.1</rocksdb.version>
+    <!-- Archives with the data of releases, in tests. -->
+    <commons-compress.version>1.28.0</commons-compress.version>
     <!-- Databases as acceptors: embedded, and the driver of PostgreSQL. -->
     <h2.version>2.6.260</h2.version>
     <postgresql.version>42.7.15</postgresql.version>
