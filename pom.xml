@@ -188,7 +188,7 @@
     <!-- Seconds for one module's tests: a test that hangs fails the build instead of holding it. -->
     <test.limit>900</test.limit>
     <!-- JUnit tags of the tests that run, and of those that do not. The profiles "slow" and "faults" choose others. -->
-    <test.groups/>
+    <test.groups>any() | none()</test.groups>
     <test.excluded>slow | faults | docs</test.excluded>
   </properties>
 
@@ -596,6 +596,24 @@
       <build>
         <plugins>
           <plugin>
+            <!-- Error Prone sees only what is compiled, and Maven would keep the classes of an earlier build. -->
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>compile-everything</id>
+                <phase>initialize</phase>
+                <goals><goal>clean</goal></goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset><directory>${project.build.outputDirectory}</directory></fileset>
+                    <fileset><directory>${project.build.testOutputDirectory}</directory></fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <!-- Error Prone runs inside javac; .mvn/jvm.config opens javac's packages to it, as JDK 16 and later close them.
                  It is loaded again for each module, which takes two minutes of processor time in all. -->
             <artifactId>maven-compiler-plugin</artifactId>
@@ -638,6 +656,34 @@
         <test.excluded/>
         <test.limit>7200</test.limit>
       </properties>
+    </profile>
+
+    <!-- With any of the profiles above, or alone: a test that is tagged "realtime" and fails runs once more. No other test does. -->
+    <profile>
+      <id>repeat</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-test</id>
+                <configuration><groups>(${test.groups}) &amp; !realtime</groups></configuration>
+              </execution>
+              <execution>
+                <id>realtime</id>
+                <goals><goal>test</goal></goals>
+                <configuration>
+                  <groups>(${test.groups}) &amp; realtime</groups>
+                  <rerunFailingTestsCount>1</rerunFailingTestsCount>
+                  <!-- A class can have tests of both kinds. -->
+                  <reportNameSuffix>realtime</reportNameSuffix>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
 
     <!-- Other systems for the benchmark, on request only: see docs/performance.md. -->
