@@ -9,10 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The errors of the command line for an invalid configuration. */
+@Tag("realtime")
 class BadConfigurationTest {
   private static final List<String> GOOD = List.of(
       "synod.node = n1", "synod.cluster = example", "synod.members = n1@127.0.0.1:7371",

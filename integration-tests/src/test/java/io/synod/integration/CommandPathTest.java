@@ -19,6 +19,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The methods that a command and a change of members pass are those that docs/architecture.md
  * lists.
  */
+@Tag("realtime")
 class CommandPathTest {
   private static final Path DOCUMENT = Path.of("../docs/architecture.md");
   private static final Pattern METHOD = Pattern.compile("([A-Z]\\w*\\.)+[a-z]\\w*");

@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What a command costs three real nodes in this process, as counts: they do not depend on how fast
  * or busy the machine is. The bounds leave room for other releases of the JVM and the kernel.
  */
+@Tag("realtime")
 class CostOfACommandTest {
   private static final int PAYLOAD = 1024;
   private static final int TOGETHER = 512;

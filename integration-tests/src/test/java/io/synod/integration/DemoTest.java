@@ -18,6 +18,7 @@ import picocli.CommandLine;
 
 /** The demo, only shorter, in each variant. */
 @Tag("slow")
+@Tag("realtime")
 class DemoTest {
   /** In this JVM, as starting one takes as long as the demo. */
   private static JsonNode demo(String variant, int seconds, String... more) throws IOException {

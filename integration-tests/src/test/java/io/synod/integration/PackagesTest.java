@@ -18,6 +18,7 @@ import redis.clients.jedis.Jedis;
 
 /** What {@code operations/build-packages} creates. */
 @Tag("slow")
+@Tag("realtime")
 class PackagesTest {
   private static final long BUILD_MILLIS = 600_000;
 

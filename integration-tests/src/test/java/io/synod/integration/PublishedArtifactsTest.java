@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a project gets that depends on the published artifacts. Needs the jars of this build. */
+@Tag("realtime")
 class PublishedArtifactsTest {
   private static final int MAX_JARS = 30;
   private static final long MAX_BYTES = 12_000_000;

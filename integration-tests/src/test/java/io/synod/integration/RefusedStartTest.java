@@ -26,6 +26,7 @@ import redis.clients.jedis.Jedis;
  * report the reason, and no file is changed.
  */
 @Tag("slow")
+@Tag("realtime")
 class RefusedStartTest {
   private static final String HOST = "127.0.0.1:";
 

@@ -22,6 +22,7 @@ import redis.clients.jedis.Transaction;
 import redis.clients.jedis.params.SetParams;
 
 /** Three processes as in {@code examples/cluster}, a real Redis client, and {@code kill -9}. */
+@Tag("realtime")
 class ServerClusterTest {
   private static final int CLIENTS = 4;
   private static final int SOME = 100;

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code synod torture}: Synod has no finding, and a cluster that is broken on purpose has. */
 @Tag("faults")
+@Tag("realtime")
 class TortureTest {
   private static final String CLASS_PATH = System.getProperty("java.class.path");
   private static final String APPLY = "result = machine.apply(this, command);";

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Every kind of passive acceptor can be the witness of two nodes. */
 @Tag("slow")
+@Tag("realtime")
 class WitnessKindsTest {
   private static final int COMMANDS = 20;
 

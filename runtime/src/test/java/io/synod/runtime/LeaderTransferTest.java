@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("realtime")
 class LeaderTransferTest {
   @Test
   void aNodeThatIsNoMemberIsRefusedAsSuch() throws Exception {

@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code members} and {@code leader} against a node over HTTP. */
+@Tag("realtime")
 class MembersCommandTest {
   private static final Change REMOVE = new Change.Remove(NodeId.of("n1"));
 

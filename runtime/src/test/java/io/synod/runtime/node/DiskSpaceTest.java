@@ -6,9 +6,11 @@ import static org.awaitility.Awaitility.await;
 import io.synod.api.model.NodeId;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Commands are refused before the disk is full, and accepted again when it has space. */
+@Tag("realtime")
 class DiskSpaceTest {
   private static final long MB = 1 << 20;
   private static final NodeId N1 = NodeId.of("n1");

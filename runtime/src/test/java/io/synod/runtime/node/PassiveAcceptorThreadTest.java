@@ -34,9 +34,11 @@ import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One thread for each passive acceptor, which is closed with the node. */
+@Tag("realtime")
 class PassiveAcceptorThreadTest {
   private static final Incarnation STORE = new Incarnation(7);
   private static final Member D1 = Member.initial("d1", "h:1");

@@ -22,12 +22,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code /metrics}, and the files in {@code operations/} and the page that use it. */
+@Tag("realtime")
 class MonitoringTest {
   private static final Pattern METRIC = Pattern.compile("\\b(?:synod|jvm)_[a-z_]+\\b");
   private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)");

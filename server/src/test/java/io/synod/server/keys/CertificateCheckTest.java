@@ -26,10 +26,12 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who can connect to a node that has a certificate. */
+@Tag("realtime")
 class CertificateCheckTest {
   private static final PeerAddress ANYWHERE = new PeerAddress("127.0.0.1", 0);
 

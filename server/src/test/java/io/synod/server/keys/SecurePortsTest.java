@@ -31,6 +31,7 @@ import javax.net.ssl.SSLContext;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.CommandArguments;
@@ -41,6 +42,7 @@ import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** The Redis port and the admin port of a node that other machines can reach. */
+@Tag("realtime")
 class SecurePortsTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final PeerAddress EVERYWHERE = new PeerAddress("0.0.0.0", 0);

@@ -4,9 +4,11 @@ import io.synod.api.plugin.Plugins;
 import io.synod.testkit.contracts.ClientTransportContract;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Over TLS, clients and nodes communicate as without it. */
+@Tag("realtime")
 class TlsClientTransportTest extends ClientTransportContract {
   @TempDir
   private static Path keys;

@@ -8,9 +8,11 @@ import io.synod.transport.netty.NettySettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Over TLS, the transport has the same properties as without it. */
+@Tag("realtime")
 class TlsTransportTest extends FramedTransportContract {
   @TempDir
   private static Path keys;

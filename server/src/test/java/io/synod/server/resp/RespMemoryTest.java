@@ -13,11 +13,13 @@ import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The memory that clients can occupy. */
+@Tag("realtime")
 class RespMemoryTest {
   private static final int LIMIT = 4 << 20;
   private static final int VALUE = 1_000_000;

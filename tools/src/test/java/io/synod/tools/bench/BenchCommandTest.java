@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 @Tag("slow")
+@Tag("realtime")
 class BenchCommandTest {
   @TempDir
   private Path directory;

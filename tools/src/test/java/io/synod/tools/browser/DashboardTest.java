@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The dashboard at the admin port, in a real browser, for real nodes. */
 @EnabledIf("browserIsThere")
+@Tag("realtime")
 class DashboardTest {
   @TempDir static Path directory;
   private static LocalCluster cluster;

@@ -14,12 +14,14 @@ import java.util.EnumSet;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The page works in a real browser. */
 @EnabledIf("browserIsThere")
+@Tag("realtime")
 class DiagramPageTest {
   @TempDir static Path directory;
   private static Path page;

@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The comparison of replicas, with two clusters that should have been one. */
+@Tag("realtime")
 class FinalStateTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 

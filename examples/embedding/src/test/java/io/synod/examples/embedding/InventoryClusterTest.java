@@ -9,9 +9,11 @@ import io.synod.junit.SynodCluster;
 import io.synod.typed.TypedClient;
 import io.synod.typed.TypedStateMachine;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Tag("realtime")
 class InventoryClusterTest {
   @RegisterExtension
   static final SynodCluster CLUSTER = SynodCluster.of(() ->

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What docs/typed.md shows works. */
+@Tag("realtime")
 class TypedDocumentTest {
   private static final Path DOCUMENT = Path.of("../../docs/typed.md");
   private static final List<Path> SOURCES = List.of(

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
+@Tag("realtime")
 class CounterApplicationTest {
   private final HttpClient http = HttpClient.newHttpClient();
   @TempDir

@@ -26,10 +26,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A disk server killed without warning while it is written to. */
+@Tag("realtime")
 class KilledServerTest extends PassiveFixture {
   private static final NodeId N1 = NodeId.of("n1");
   private static final int STEPS_BEFORE = 25;

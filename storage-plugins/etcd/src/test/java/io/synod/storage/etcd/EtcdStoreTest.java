@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Keys in a real etcd. */
 @Tag("slow")
+@Tag("realtime")
 class EtcdStoreTest extends ConditionalStoreContract {
   private static final AtomicInteger TESTS = new AtomicInteger();
   private static EtcdServer server;

@@ -15,10 +15,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A process that is killed, or runs out of space, while it appends. */
+@Tag("realtime")
 class CrashTest {
   private static final Path PRLIMIT = Path.of("/usr/bin/prlimit");
   private static final long LIMIT = 500_000;

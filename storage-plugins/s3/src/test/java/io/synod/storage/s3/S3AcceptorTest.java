@@ -15,11 +15,13 @@ import java.net.URI;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An acceptor in a bucket of a real server. */
+@Tag("realtime")
 class S3AcceptorTest extends PassiveAcceptorStoreContract {
   private static final AtomicInteger TESTS = new AtomicInteger();
   private static S3Server server;

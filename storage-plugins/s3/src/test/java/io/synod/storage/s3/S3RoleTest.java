@@ -8,11 +8,13 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.WebIdentityTokenFileCredentialsProvider;
 
 /** Some standard places of credentials need a further module of the client at run time. */
+@Tag("realtime")
 class S3RoleTest {
   private static final String ENDPOINT = "aws.endpointUrlSts";
   private static final String REGION = "aws.region";

@@ -13,9 +13,11 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Objects at a real server. */
+@Tag("realtime")
 class S3StoreTest extends ConditionalStoreContract {
   private static final AtomicInteger TESTS = new AtomicInteger();
   private static S3Server server;

@@ -61,7 +61,7 @@ public abstract class ElectionContract {
 
   @Test
   void aCrashedLeaderIsReplaced() {
-    assumeTrue(replacesLeaders());
+    assumeTrue(replacesLeaders(), "does not apply: the leader is fixed");
     for (int seed = 0; seed < SEEDS; seed++) {
       SimulatedElections world = stable(3 + seed % 3, seed);
       String crashed = world.leaderAt("n1");
@@ -85,7 +85,7 @@ public abstract class ElectionContract {
 
   @Test
   void aProcessThatMayNotLeadNeverDoes() {
-    assumeTrue(replacesLeaders());
+    assumeTrue(replacesLeaders(), "does not apply: the leader is fixed");
     for (int seed = 0; seed < SEEDS; seed++) {
       SimulatedElections world = started(3, seed);
       world.election("n1").eligible(false);
@@ -98,7 +98,7 @@ public abstract class ElectionContract {
 
   @Test
   void aLeaderThatMayNoLongerLeadIsReplaced() {
-    assumeTrue(replacesLeaders());
+    assumeTrue(replacesLeaders(), "does not apply: the leader is fixed");
     SimulatedElections world = stable(3, 1);
     String leader = world.leaderAt("n1");
     world.election(leader).eligible(false);
@@ -119,7 +119,7 @@ public abstract class ElectionContract {
 
   @Test
   void onlyTheMajorityHasALeader() {
-    assumeTrue(confirmedByMajority());
+    assumeTrue(confirmedByMajority(), "does not apply: no majority confirms the leader");
     SimulatedElections world = stable(5, 3);
     for (String one : List.of("n1", "n2")) {
       for (String other : List.of("n3", "n4", "n5")) {
@@ -137,7 +137,7 @@ public abstract class ElectionContract {
   /** An election that counts members instead of asking the quorum system fails here. */
   @Test
   void aQuorumBelowAMajorityHasALeader() {
-    assumeTrue(replacesLeaders());
+    assumeTrue(replacesLeaders(), "does not apply: the leader is fixed");
     Configuration two =
         SimulatedElections.initialConfiguration(5).quorum("explicit:read=n2+n4/n1+n2+n3");
     for (int seed = 0; seed < SEEDS / 10; seed++) {

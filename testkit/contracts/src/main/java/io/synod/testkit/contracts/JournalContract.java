@@ -71,7 +71,7 @@ public abstract class JournalContract extends StorageFixture {
 
   @Test
   void appendCopiesTheBufferOfItsCaller() throws Exception {
-    assumeTrue(plugin().durable());
+    assumeTrue(plugin().durable(), "does not apply: the storage is not durable");
     try (Storage storage = open()) {
       replayed(storage.journal());
       ByteBuffer record = ByteBuffer.allocateDirect(8).put("..copy..".getBytes("US-ASCII"));
@@ -86,7 +86,7 @@ public abstract class JournalContract extends StorageFixture {
 
   @Test
   void thePartsOfARecordAreReadBackAsOne() throws Exception {
-    assumeTrue(plugin().durable());
+    assumeTrue(plugin().durable(), "does not apply: the storage is not durable");
     String large = "x".repeat(300_000);
     List<ByteBuffer> parts = List.of(bytes("..a").position(2), bytes(""), bytes(large), bytes("b"));
     try (Storage storage = open()) {
@@ -101,7 +101,7 @@ public abstract class JournalContract extends StorageFixture {
 
   @Test
   void syncedRecordsAreReplayedInOrder() throws Exception {
-    assumeTrue(plugin().durable());
+    assumeTrue(plugin().durable(), "does not apply: the storage is not durable");
     List<String> written = new ArrayList<>();
     for (int run = 0; run < 4; run++) {
       try (Storage storage = open()) {
@@ -118,7 +118,7 @@ public abstract class JournalContract extends StorageFixture {
 
   @Test
   void emptyAndLargeRecordsAreReadBack() throws Exception {
-    assumeTrue(plugin().durable());
+    assumeTrue(plugin().durable(), "does not apply: the storage is not durable");
     String large = "0123456789abcdef".repeat(1 << 17);
     try (Storage storage = open()) {
       replayed(storage.journal());
@@ -134,7 +134,7 @@ public abstract class JournalContract extends StorageFixture {
 
   @Test
   void recordsBeforeADroppedPositionAreDeleted() throws Exception {
-    assumeTrue(plugin().durable());
+    assumeTrue(plugin().durable(), "does not apply: the storage is not durable");
     try (Storage storage = open()) {
       Journal journal = storage.journal();
       replayed(journal);
@@ -151,7 +151,7 @@ public abstract class JournalContract extends StorageFixture {
 
   @Test
   void recordsBeforeACheckpointOfAnEarlierRunCanBeDropped() throws Exception {
-    assumeTrue(plugin().durable());
+    assumeTrue(plugin().durable(), "does not apply: the storage is not durable");
     try (Storage storage = open()) {
       replayed(storage.journal());
       storage.journal().append(bytes("old"));
@@ -181,7 +181,7 @@ public abstract class JournalContract extends StorageFixture {
 
   @Test
   void anExceptionOfTheVisitorEndsTheReplay() throws Exception {
-    assumeTrue(plugin().durable());
+    assumeTrue(plugin().durable(), "does not apply: the storage is not durable");
     try (Storage storage = open()) {
       replayed(storage.journal());
       storage.journal().append(bytes("a"));

@@ -247,7 +247,7 @@ public abstract class RegisterContract {
   /** After a restart, a proposer that has forgotten its ballots must not use one of them again. */
   @Test
   void theLocalPromiseIsDurableBeforeOthersSeeTheBallot() {
-    assumeTrue(plugin().stable(), "without stable storage no acceptor is restored after a crash");
+    assumeTrue(plugin().stable(), "does not apply: no acceptor is restored after a crash");
     LayerTestCluster<RegisterNode> world = world(quorum());
     RegisterNode n1 = world.node(N1);
     world.hold(sent -> true);

@@ -47,7 +47,7 @@ public abstract class StorageContract extends StorageFixture {
 
   @Test
   void reopeningKeepsTheFirstIncarnation() throws Exception {
-    assumeTrue(plugin().durable());
+    assumeTrue(plugin().durable(), "does not apply: the storage is not durable");
     open().close();
     Storage again = open(directory.resolve("a/store"), CLUSTER, NODE, new Incarnation(99));
     assertThat(again.identity().incarnation()).isEqualTo(FIRST);
@@ -56,7 +56,7 @@ public abstract class StorageContract extends StorageFixture {
 
   @Test
   void aStoreOfAnotherNodeOrClusterIsRefused() throws Exception {
-    assumeTrue(plugin().durable());
+    assumeTrue(plugin().durable(), "does not apply: the storage is not durable");
     open().close();
     Path where = directory.resolve("a/store");
     assertThatThrownBy(() -> open(where, CLUSTER, NodeId.of("n2"), FIRST))
@@ -71,7 +71,7 @@ public abstract class StorageContract extends StorageFixture {
 
   @Test
   void aStoreInUseIsRefusedUntilItIsClosed() throws Exception {
-    assumeTrue(plugin().durable());
+    assumeTrue(plugin().durable(), "does not apply: the storage is not durable");
     Storage first = open();
     for (int i = 0; i < 2; i++) {
       assertThatThrownBy(this::open).isInstanceOf(StorageException.class)
@@ -83,7 +83,7 @@ public abstract class StorageContract extends StorageFixture {
 
   @Test
   void aDirectoryWithOtherFilesIsRefused() throws Exception {
-    assumeTrue(plugin().durable());
+    assumeTrue(plugin().durable(), "does not apply: the storage is not durable");
     Path letters = Files.createDirectory(directory.resolve("letters"));
     Files.writeString(letters.resolve("letter.txt"), "Dear");
     assertThatThrownBy(() -> open(letters, CLUSTER, NODE, FIRST))
@@ -97,7 +97,7 @@ public abstract class StorageContract extends StorageFixture {
 
   @Test
   void aPathThatCannotBeADirectoryIsRefused() throws Exception {
-    assumeTrue(plugin().durable());
+    assumeTrue(plugin().durable(), "does not apply: the storage is not durable");
     Path file = Files.writeString(directory.resolve("file"), "");
     assertThatThrownBy(() -> open(file.resolve("below"), CLUSTER, NODE, FIRST))
         .isInstanceOf(StorageException.class).hasMessageContaining("below");

@@ -22,10 +22,12 @@ import java.util.Random;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Files that are unknown, incomplete, or left by a killed process. */
+@Tag("realtime")
 class DamagedFilesTest {
   private static final PeerAddress ANYWHERE = new PeerAddress("127.0.0.1", 0);
 
