@@ -107,6 +107,16 @@ class TortureTest {
   }
 
   @Test
+  void aLongInterruptionCanBeAllowed() throws Exception {
+    Result result = torture(CLASS_PATH, "--allow-slow", "--faults", "kill-all",
+        "-D", "synod.election=lease", "-D", "synod.election.lease=45s",
+        "-D", "synod.election.timeout-max=60s");
+
+    assertThat(result.exit()).as(result.err()).isZero();
+    assertThat(result.line().path("findings").toString()).contains("could change nothing for");
+  }
+
+  @Test
   void anOverloadedServiceThatRejectsNothingIsFound() throws Exception {
     Result result = torture(CLASS_PATH, "--faults", "overload",
         "-D", "synod.replication.max-waiting=10000");
@@ -145,7 +155,7 @@ class TortureTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("brokenBuilds")
   void aBrokenBuildIsFound(String what, String finding, BrokenBuild build) throws Exception {
-    Result result = torture(build.classPath(directory),
+    Result result = torture(build.classPath(directory), "--allow-slow",
         "--minutes", "0.5", "--clients", "16", "--faults", "partition");
 
     assertThat(result.exit()).as(result.err()).isEqualTo(1);

@@ -23,6 +23,7 @@ final class FaultRunner {
   private static final int INTERRUPTION_SECONDS = 20;
   /** Some variants let a node without disk vote again by themselves. */
   private static final Duration REJOIN = Duration.ofSeconds(15);
+  private static final String STOPS_AGAIN = "nodes stop again and again";
 
   private final TorturePlan plan;
   private final Scene scene;
@@ -53,8 +54,14 @@ final class FaultRunner {
     return problem.isEmpty();
   }
 
+  /** A service that runs may be only slow. If it never recovers, the final reads show that. */
   private void unhealthy(String cause, String problem) {
-    timeline.finding("the service was not healthy in time after " + cause + ": " + problem);
+    String text = "the service was not healthy in time after " + cause + ": " + problem;
+    if (allRun() && !problem.equals(STOPS_AGAIN)) {
+      timeline.slow(text);
+    } else {
+      timeline.finding(text);
+    }
   }
 
   /** Injects one of these faults. The service need not recover. */
@@ -129,7 +136,7 @@ final class FaultRunner {
   private void compareInterruption(String fault) {
     Duration interruption = meter.interruption();
     if (interruption.compareTo(plan.timeLimit().scaled(INTERRUPTION_SECONDS)) > 0) {
-      timeline.finding("after " + fault + ", clients could change nothing for "
+      timeline.slow("after " + fault + ", clients could change nothing for "
           + interruption.toSeconds() + " s");
     }
   }
@@ -173,7 +180,7 @@ final class FaultRunner {
         }
       }
     }
-    return Optional.of("nodes stop again and again");
+    return Optional.of(STOPS_AGAIN);
   }
 
   private boolean allRun() {

@@ -32,10 +32,10 @@ final class LoadFaults {
         + " %,d, 99 %% within %,d ms, and %,d were rejected",
         usual.done(), overload.done(), overload.p99Millis(), overload.rejected()));
     if (overload.rejected() == 0) {
-      scene.finding("overloaded nodes rejected nothing");
+      scene.slow("overloaded nodes rejected nothing");
     }
     if (overload.p99Millis() > scene.timeLimit(ANSWER_SECONDS).toMillis()) {
-      scene.finding("overloaded nodes needed " + overload.p99Millis() + " ms for an answer");
+      scene.slow("overloaded nodes needed " + overload.p99Millis() + " ms for an answer");
     }
     awaitRecovery(scene);
   }
@@ -57,7 +57,7 @@ final class LoadFaults {
       time = Duration.ofNanos(System.nanoTime() - begin);
     }
     if (time.compareTo(scene.timeLimit(RECOVERY_SECONDS)) > 0) {
-      scene.finding("after an overload the service needed " + time.toSeconds()
+      scene.slow("after an overload the service needed " + time.toSeconds()
           + " s until all nodes accepted commands");
     }
   }

@@ -50,6 +50,11 @@ final class Scene {
     timeline.finding(text);
   }
 
+  /** Reports something that a slow or busy machine can cause, too. */
+  void slow(String text) {
+    timeline.slow(text);
+  }
+
   /** How long a healthy service may need for anything. */
   Duration timeLimit() {
     return timeLimit.time();
@@ -80,7 +85,7 @@ final class Scene {
     while (refusal.isPresent() && until - System.nanoTime() > 0) {
       refusal = refusalWithout(victim);
     }
-    refusal.ifPresent(reason -> finding("while " + TortureCluster.id(victim)
+    refusal.ifPresent(reason -> slow("while " + TortureCluster.id(victim)
         + " does not work, no other member accepts commands: " + reason));
   }
 

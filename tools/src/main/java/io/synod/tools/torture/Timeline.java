@@ -17,6 +17,7 @@ final class Timeline {
   private final List<FaultPeriod> faults = new ArrayList<>();
   private final List<Event> events = new ArrayList<>();
   private final List<String> findings = new ArrayList<>();
+  private int slowFindings;
 
   /**
    * One second of the run.
@@ -70,6 +71,17 @@ final class Timeline {
   synchronized void finding(String text) {
     findings.add(text);
     lines.accept(String.format(Locale.ROOT, "%7.1f  FINDING: %s", now(), text));
+  }
+
+  /** A finding that a slow or busy machine can cause, too. */
+  synchronized void slow(String text) {
+    slowFindings++;
+    finding(text);
+  }
+
+  /** Whether there is a finding that the speed of the machine cannot explain. */
+  synchronized boolean hasSeriousFinding() {
+    return findings.size() > slowFindings;
   }
 
   synchronized List<Second> seconds() {

@@ -80,6 +80,11 @@ public final class TortureCommand implements Tool {
           + " more on a machine on which servers start slowly (default: ${DEFAULT-VALUE})")
   private int timeLimit;
 
+  @Option(names = "--allow-slow",
+      description = "findings about speed, such as a slow recovery, do not change the exit code;"
+          + " a test that could check no change fails")
+  private boolean allowSlow;
+
   @Option(names = "--seed", paramLabel = "N",
       description = "determines the order and the victims of faults, but not their timing; each"
           + " further variant has the next seed (default: a random one)")
@@ -143,7 +148,11 @@ public final class TortureCommand implements Tool {
       HtmlReport.write(report, results);
     }
     print(out, results);
-    return results.stream().allMatch(TortureResult::good) ? ExitCodes.DONE : ExitCodes.FAILED;
+    return results.stream().allMatch(this::passes) ? ExitCodes.DONE : ExitCodes.FAILED;
+  }
+
+  private boolean passes(TortureResult result) {
+    return allowSlow ? result.goodButForSpeed() : result.good();
   }
 
   private static void range(String option, double value, int least, int most) {
@@ -203,6 +212,8 @@ public final class TortureCommand implements Tool {
     table.print(out);
     results.forEach(result -> result.timeline().findings().forEach(
         finding -> out.println("\nFINDING: " + result.name() + ": " + finding)));
+    results.stream().filter(result -> result.acknowledged() == 0).forEach(
+        result -> out.println("\nNOT CHECKED: " + result.name() + ": no acknowledged change"));
     out.println("\nreport: " + report.toAbsolutePath());
     out.flush();
     if (json) {

@@ -15,6 +15,11 @@ record TortureResult(
     return timeline.findings().isEmpty();
   }
 
+  /** Whether changes were checked, and nothing but slowness was found. */
+  boolean goodButForSpeed() {
+    return acknowledged() > 0 && !timeline.hasSeriousFinding();
+  }
+
   /** The longest time between two answers, in milliseconds. */
   long longestGapMillis() {
     return Math.round(timeline.seconds().stream().mapToDouble(second -> second.load().longestGap())
