@@ -13,7 +13,7 @@
   <name>Synod runtime</name>
   <properties>
     <module.name>io.synod.runtime</module.name>
-    <test.agent>-javaagent:${org.mockito:mockito-core:jar}</test.agent>
+    <test.agent>"-javaagent:${org.mockito:mockito-core:jar}"</test.agent>
     <!-- Each build merges into a new jar, because classes of an older one would stay. -->
     <maven.jar.forceCreation>true</maven.jar.forceCreation>
   </properties>

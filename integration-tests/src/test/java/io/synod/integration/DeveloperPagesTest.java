@@ -1,5 +1,6 @@
 package io.synod.integration;
 
+import static io.synod.integration.ShellWords.quoted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -23,11 +24,11 @@ class DeveloperPagesTest extends PageTest {
   @BeforeAll
   static void install() throws IOException {
     Path repository = new PublishedArtifacts(home).repository();
-    ownRepository = "mvn() { command mvn '-Dmaven.repo.local=" + repository + "' \"$@\"; }";
+    ownRepository = "mvn() { command mvn -Dmaven.repo.local=" + quoted(repository) + " \"$@\"; }";
     try (ReaderShell builder = new ReaderShell(home)) {
-      builder.run(List.of(ownRepository, "rm -r '" + repository + "/io/synod'",
+      builder.run(List.of(ownRepository, "rm -r " + quoted(repository) + "/io/synod",
           "mkdir sources && cd sources",
-          "tar -C " + Examples.root() + " --exclude target --exclude .git -c . | tar -x",
+          "tar -C " + ShellWords.root() + " --exclude target --exclude .git -c . | tar -x",
           "mvn install -DskipTests"));
     }
   }
@@ -42,7 +43,7 @@ class DeveloperPagesTest extends PageTest {
     shell.write(
         "pom.xml", DocumentedCommands.below("docs/artifacts.md", "## A new project", "xml"));
     shell.write("shop.properties", Section.TYPED.code("properties"));
-    shell.run("mkdir -p src/main/java && cp " + Examples.root() + "/examples/embedding/src/main"
+    shell.run("mkdir -p src/main/java && cp " + ShellWords.root() + "/examples/embedding/src/main"
         + "/java/io/synod/examples/embedding/{Shop,Inventory}.java src/main/java");
     shell.run(Section.TYPED.commands());
     shell.awaitOutput(Pattern.compile("8 reserved, 2 free"), 1);
@@ -50,14 +51,14 @@ class DeveloperPagesTest extends PageTest {
 
   @Test
   void aServerUsesThePluginsOfAnotherProject() {
-    shell.run("mkdir examples/third-party && cp -r " + Examples.root()
+    shell.run("mkdir examples/third-party && cp -r " + ShellWords.root()
         + "/examples/third-party/{pom.xml,src} examples/third-party/");
     assertThat(shell.run(Section.PLUGINS.commands())).contains("plain-files", "highest");
   }
 
   @Test
   void threeSpringApplicationsCount() {
-    shell.run("cd " + home + "/sources && export SYNOD_MEMBERS=" + MEMBERS);
+    shell.run("cd " + quoted(home) + "/sources && export SYNOD_MEMBERS=" + MEMBERS);
     List<String> commands = Section.SPRING.commands("curl", "curl --silent");
     int last = commands.size() - 1;
     shell.run(commands.subList(0, last));

@@ -1,5 +1,6 @@
 package io.synod.integration;
 
+import static io.synod.integration.ShellWords.quoted;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -28,7 +29,7 @@ class InstallationPageTest extends PageTest {
     RedisBenchmark.assumeInstalled("podman");
     RedisBenchmark.assumeInstalled("runc");
     try (ReaderShell builder = new ReaderShell(home)) {
-      builder.run(Examples.root() + "/operations/build-packages");
+      builder.run(ShellWords.root() + "/operations/build-packages");
     }
   }
 
@@ -40,23 +41,24 @@ class InstallationPageTest extends PageTest {
     shell.write("containers.conf", List.of("[engine]", "runtime = 'runc'", "[containers]",
         "netns = 'none'", "default_ulimits = ['nofile=4096:4096', 'nproc=4096:4096']"));
     shell.run(List.of(
-        "export CONTAINERS_STORAGE_CONF=$PWD/storage.conf CONTAINERS_CONF=$PWD/containers.conf",
-        "mkdir target && cp -r " + Examples.root() + "/target/packages target",
-        "cp -r " + Examples.root() + "/operations .",
-        "podman import --quiet " + DEBIAN + " localhost/debian"));
+        "export CONTAINERS_STORAGE_CONF=\"$PWD/storage.conf\"",
+        "export CONTAINERS_CONF=\"$PWD/containers.conf\"",
+        "mkdir target && cp -r " + ShellWords.root() + "/target/packages target",
+        "cp -r " + ShellWords.root() + "/operations .",
+        "podman import --quiet " + quoted(DEBIAN) + " localhost/debian"));
   }
 
   @AfterEach
   void removeContainers() {
-    shell.run("podman --root $PWD/images --runroot $PWD/run rm --all --force --time 0;"
+    shell.run("podman --root \"$PWD/images\" --runroot \"$PWD/run\" rm --all --force --time 0;"
         + " umount images/overlay || true");
   }
 
   @Test
   void systemdRunsThePackageAlsoWithCertificates() {
     // Without this capability systemd would ignore the restrictions of the unit.
-    shell.run("podman run --detach --name machine --cap-add SYS_ADMIN --volume $PWD/target/packages"
-        + ":/packages --workdir /packages --timeout 600 localhost/debian /sbin/init");
+    shell.run("podman run --detach --name machine --cap-add SYS_ADMIN --workdir /packages"
+        + " --volume \"$PWD/target/packages:/packages\" --timeout 600 localhost/debian /sbin/init");
     shell.runUntil(MACHINE + "systemctl is-system-running --wait", "running");
     shell.run(List.of("./synod keys init", "./synod keys node n1",
         "./synod keys user --role write --password bob", "cp -r keys target/packages"));

@@ -1,5 +1,6 @@
 package io.synod.integration;
 
+import static io.synod.integration.ShellWords.quoted;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -104,9 +105,10 @@ class OperatorPagesTest extends PageTest {
       String address = postgres.url().split("/")[2];
       shell.run("for name in a b c; do mkdir $name && psql postgresql://synod@" + address
           + "/postgres -c \"create database $name\"; done");
-      startClusterWithData("-D synod.jdbc.user=synod -D synod.passive.allowed=$PWD," + address);
+      startClusterWithData(
+          "-D synod.jdbc.user=synod -D synod.passive.allowed=\"$PWD\"," + address);
       shell.run(Section.PASSIVE_ACCEPTORS.commands(
-          "/mnt", directory.toString(), "//([abc])/s", "//" + address + "/$1"));
+          "/mnt", quoted(directory), "//([abc])/s", "//" + address + "/$1"));
       assertDataAt(3);
     }
   }
@@ -119,8 +121,8 @@ class OperatorPagesTest extends PageTest {
 
   @Test
   void theAgentOfOpenTelemetryExportsTheSpansOfCommands() {
-    shell.run("mvn -q -N -f " + Examples.root() + " dependency:copy -Dartifact=" + AGENT
-        + " -Dmdep.stripVersion -DoutputDirectory=$PWD && cp examples/cluster/* .");
+    shell.run("mvn -q -N -f " + ShellWords.root() + " dependency:copy -Dartifact=" + AGENT
+        + " -Dmdep.stripVersion -DoutputDirectory=\"$PWD\" && cp examples/cluster/* .");
     shell.run("export SYNOD_MEMBERS=n1@127.0.0.1:7371 OTEL_TRACES_EXPORTER=console"
         + " OTEL_METRICS_EXPORTER=none OTEL_LOGS_EXPORTER=none");
     shell.run(Section.OPEN_TELEMETRY.commands("$", " &"));
@@ -148,7 +150,7 @@ class OperatorPagesTest extends PageTest {
     try (KubernetesServer server = KubernetesServer.start(directory, access ->
         shell.run(kubectl(access) + " get namespace default || true").contains("Active"))) {
       shell.run("kubectl() { " + kubectl(server.access()) + " \"$@\"; }");
-      shell.run("cp -r " + Examples.root() + "/operations .");
+      shell.run("cp -r " + ShellWords.root() + "/operations .");
       assertThat(shell.run(Section.KUBERNETES.commands()))
           .contains("secret/synod-users created", "statefulset.apps/synod created");
     }
@@ -156,8 +158,8 @@ class OperatorPagesTest extends PageTest {
 
   private static String kubectl(KubernetesServer.Access access) {
     return "command kubectl --kubeconfig /dev/null --cache-dir cache --server " + access.url()
-        + " --certificate-authority " + access.certificate()
-        + " --token $(cat " + access.token() + ")";
+        + " --certificate-authority " + quoted(access.certificate())
+        + " --token $(cat " + quoted(access.token()) + ")";
   }
 
   @Test

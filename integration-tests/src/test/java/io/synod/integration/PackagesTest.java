@@ -28,9 +28,8 @@ class PackagesTest {
 
   @BeforeAll
   static void build() throws Exception {
-    Path root = Examples.root();
-    run(root + "/operations/build-packages");
-    packages = root + "/target/packages";
+    run(ShellWords.root() + "/operations/build-packages");
+    packages = ShellWords.root() + "/target/packages";
   }
 
   private static String run(String command) throws InterruptedException {
@@ -79,11 +78,11 @@ class PackagesTest {
   void theDebianPackageHasTheProgramItsServiceAndItsConfiguration() throws Exception {
     RedisBenchmark.assumeInstalled("dpkg-deb");
     Path root = Files.createDirectory(directory.resolve("debian"));
-    run("dpkg-deb -R " + packages + "/synod_*.deb " + root);
-    assertThat(run(root + "/usr/bin/synod --version")).contains("0.");
+    run("dpkg-deb -R " + packages + "/synod_*.deb debian");
+    assertThat(run("debian/usr/bin/synod --version")).contains("0.");
     assertThat(Files.readString(root.resolve("etc/synod/synod.properties")))
         .contains("synod.data = /var/lib/synod/data");
-    assertThat(run(root + "/usr/bin/synod check-config " + root + "/etc/synod/synod.properties"))
+    assertThat(run("debian/usr/bin/synod check-config debian/etc/synod/synod.properties"))
         .isNotEmpty();
     String service = Files.readString(root.resolve("lib/systemd/system/synod.service"));
     assertThat(program(service)).isExecutable();

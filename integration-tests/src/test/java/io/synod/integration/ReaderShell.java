@@ -65,9 +65,10 @@ final class ReaderShell implements AutoCloseable {
             examples.resolve(file.getFileName()), withFreePorts(Files.readString(file)));
       }
     }
-    String java = String.join("' '", ServerProcess.command(List.of(Path.of("plugins/*"))));
-    Path synod = Files.writeString(directory.resolve("synod"), "#!/bin/sh\nexec '"
-        + java.replace("'-cp'", "$SYNOD_JAVA_OPTS -cp") + "' \"$@\"\n");
+    String java = ServerProcess.command(List.of(Path.of("plugins/*"))).stream()
+        .map(ShellWords::quoted).collect(Collectors.joining(" "));
+    Path synod = Files.writeString(directory.resolve("synod"), "#!/bin/sh\nexec "
+        + java.replace("'-cp'", "$SYNOD_JAVA_OPTS -cp") + " \"$@\"\n");
     assertThat(synod.toFile().setExecutable(true)).isTrue();
   }
 

@@ -1,5 +1,6 @@
 package io.synod.integration;
 
+import static io.synod.integration.ShellWords.quoted;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -34,7 +35,7 @@ class RedisLibrariesTest {
         new Cluster(directory, Map.of("synod.keys", "keys/n1", "synod.users", "keys/users"))) {
       cluster.launch(0, Map.of("synod.members", cluster.seat(0))).awaitReady();
       Path file = Examples.root().resolve("integration-tests/src/test/resources/" + script);
-      assertThat(run(program.split(" ")[0] + " '" + file + "' rediss://bob:" + password
+      assertThat(run(program.split(" ")[0] + " " + quoted(file) + " rediss://bob:" + password
           + "@localhost:" + cluster.respPort(0) + " keys/ca.crt")).isEmpty();
     }
   }

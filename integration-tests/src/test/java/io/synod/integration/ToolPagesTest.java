@@ -1,5 +1,7 @@
 package io.synod.integration;
 
+import static io.synod.integration.ShellWords.quoted;
+import static java.util.regex.Matcher.quoteReplacement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -42,7 +44,7 @@ class ToolPagesTest extends PageTest {
   @Test
   void aQuorumSystemInAJarIsSimulated() {
     shell.write("Half.java", Section.SIMULATE_OWN.code("java"));
-    shell.run("mkdir -p tools/target/quick/lib && cp " + Examples.root()
+    shell.run("mkdir -p tools/target/quick/lib && cp " + ShellWords.root()
         + "/api/target/synod-api-*.jar tools/target/quick/lib");
     shell.run(Section.SIMULATE_OWN.commands(FEW_SEEDS));
   }
@@ -54,7 +56,7 @@ class ToolPagesTest extends PageTest {
     shell.run(Section.FAULTS_IN_OWN_MACHINE.commands(
         "com.example.TestedRaffle", TestedTickets.class.getName() + ONE_FAULT));
     shell.run(Section.FAULTS_IN_UPGRADE.commands(
-        "'.*'", "'" + PreviousRelease.classPath() + "'" + ONE_FAULT));
+        "'.*'", quoteReplacement(quoted(PreviousRelease.classPath())) + ONE_FAULT));
   }
 
   @Test
@@ -75,7 +77,8 @@ class ToolPagesTest extends PageTest {
   /** Only the real launcher builds the other systems. */
   @Test
   void aComparisonMeasuresAnotherSystem() {
-    assertThat(shell.run(Section.BENCH_PEERS.commands("^\\.", Examples.root().toString(),
+    assertThat(shell.run(Section.BENCH_PEERS.commands(
+        "^\\.", quoteReplacement(ShellWords.root()),
         "--peers .*", "--peers=jgroups --outstanding 64 --seconds 1"))).contains("jgroups");
     assertThat(directory.resolve("bench-peers.png")).isNotEmptyFile();
   }

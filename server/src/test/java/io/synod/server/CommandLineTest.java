@@ -270,10 +270,10 @@ class CommandLineTest {
   }
 
   private static String completed(Path script, String... words) throws Exception {
-    Process bash = new ProcessBuilder("bash", "-c", "source " + script + "; COMP_WORDS=(synod "
+    Process bash = new ProcessBuilder("bash", "-c", "source \"$0\"; COMP_WORDS=(synod "
         + String.join(" ", words) + "); COMP_CWORD=" + words.length
-        + "; _complete_synod; echo ${COMPREPLY[*]}").redirectError(ProcessBuilder.Redirect.DISCARD)
-        .start();
+        + "; _complete_synod; echo ${COMPREPLY[*]}", script.toString())
+        .redirectError(ProcessBuilder.Redirect.DISCARD).start();
     return new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
   }
 
