@@ -462,7 +462,7 @@
             </executions>
           </plugin>
           <plugin>
-            <!-- Turns "@Internal(except = A.class) package p;" into "p/A.java,p/package-info.java," for the Javadoc. -->
+            <!-- Turns "@Internal(except = A.class) package p;" into "p/A.java,p/package-info.java" for the Javadoc. -->
             <artifactId>maven-antrun-plugin</artifactId>
             <executions>
               <execution>
@@ -485,6 +485,7 @@
                           <replaceregex flags="g" pattern="(^|\])[^\[]*" replace="\1"/>
                           <replacestring from="." to="/"/>
                           <replaceregex flags="g" pattern="\[(.*?)\]" replace="\1.java,"/>
+                          <replaceregex pattern=",$" replace=""/>
                         </tokenfilter>
                       </filterchain>
                     </loadresource>

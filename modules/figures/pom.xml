@@ -15,8 +15,9 @@
     <module.name>io.synod.figures</module.name>
   </properties>
   <dependencies>
+    <!-- The main code needs only the mark of internal types. -->
+    <dependency><groupId>io.synod</groupId><artifactId>synod-api</artifactId><optional>true</optional></dependency>
     <!-- The production acceptor and proposer are explored by the same tests. -->
-    <dependency><groupId>io.synod</groupId><artifactId>synod-api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-quorum</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-register</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-consensus</artifactId><scope>test</scope></dependency>
