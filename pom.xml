@@ -481,7 +481,7 @@
                         <stripjavacomments/>
                         <tokenfilter>
                           <filetokenizer/>
-                          <replaceregex flags="gs" pattern="(\w+)\.class\b(?=.*?\bpackage\s+([\w.]+);)" replace="[\2.\1][\2.package-info]"/>
+                          <replaceregex flags="gs" pattern="(\w+)(?:\.class\b|&quot;)(?=.*?\bpackage\s+([\w.]+);)" replace="[\2.\1][\2.package-info]"/>
                           <replaceregex flags="g" pattern="(^|\])[^\[]*" replace="\1"/>
                           <replacestring from="." to="/"/>
                           <replaceregex flags="g" pattern="\[(.*?)\]" replace="\1.java,"/>

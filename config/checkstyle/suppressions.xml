@@ -11,4 +11,7 @@
 
   <!-- An example shows its result to the person who runs it. -->
   <suppress id="SystemOut" files="[/\\]examples[/\\]"/>
+
+  <!-- The deprecated constructor must keep the parameters that it was released with. -->
+  <suppress id="ConstructorParameterNumber" files="[/\\]NodeStatus\.java"/>
 </suppressions>

@@ -14,4 +14,7 @@ import java.lang.annotation.Target;
 public @interface Internal {
   /** The types of the package that are stable, each with its nested types. */
   Class<?>[] except() default {};
+
+  /** More stable types, by simple name: a package cannot suppress the warning for their classes. */
+  String[] exceptDeprecated() default {};
 }

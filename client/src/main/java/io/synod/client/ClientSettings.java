@@ -35,6 +35,14 @@ public final class ClientSettings {
   public static final Setting<Duration> BACKOFF_MAX = duration("backoff-max", 500,
       "longest pause between attempts");
 
+  /** @deprecated Use {@link #BACKOFF_MIN}. */
+  @Deprecated
+  public static final Setting<Duration> BACKOFF_LEAST = BACKOFF_MIN;
+
+  /** @deprecated Use {@link #BACKOFF_MAX}. */
+  @Deprecated
+  public static final Setting<Duration> BACKOFF_MOST = BACKOFF_MAX;
+
   /** Time-out of closing. */
   public static final Setting<Duration> CLOSE_TIMEOUT = duration("close-timeout", 5_000,
       "longest time that close() waits for outstanding commands and reads");

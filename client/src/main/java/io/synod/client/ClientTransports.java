@@ -1,5 +1,6 @@
 package io.synod.client;
 
+import io.synod.api.plugin.InstalledPlugins;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
@@ -7,7 +8,7 @@ import io.synod.api.transport.ClientTransport;
 import io.synod.codec.KryoCodec;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.ServiceLoader;
+import java.util.stream.Collectors;
 
 /** Opens transports by name, for programs whose clients share a transport and its threads. */
 public final class ClientTransports {
@@ -19,7 +20,9 @@ public final class ClientTransports {
    */
   public static ClientTransport open(String name, String cluster, Settings settings) {
     List<String> known = new ArrayList<>();
-    for (Plugin plugin : ServiceLoader.load(Plugin.class)) {
+    InstalledPlugins installed =
+        InstalledPlugins.find(Thread.currentThread().getContextClassLoader());
+    for (Plugin plugin : installed.usable()) {
       if (plugin instanceof Plugins.TransportPlugin transport) {
         if (transport.name().equals(name)) {
           return transport.client(cluster, KryoCodec::new, settings);
@@ -28,6 +31,7 @@ public final class ClientTransports {
       }
     }
     throw new IllegalArgumentException(
-        "no transport '" + name + "' on the class path; known: " + known);
+        "no transport '" + name + "' on the class path; known: " + known
+            + installed.problems().stream().map("; "::concat).collect(Collectors.joining()));
   }
 }

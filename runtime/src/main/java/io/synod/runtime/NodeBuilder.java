@@ -2,6 +2,7 @@ package io.synod.runtime;
 
 import com.google.inject.Module;
 import io.synod.api.abd.AbdNode;
+import io.synod.api.memory.MemoryNode;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeObserver;
 import io.synod.api.plugin.Setting;
@@ -144,6 +145,13 @@ public final class NodeBuilder {
           + " replicates a state machine and keeps no atomic registers: choose abd"));
     }
     return AbdNodeStarter.start(config, executor, bindings);
+  }
+
+  /** @deprecated Use {@link #startRegisters}. */
+  @Deprecated
+  public MemoryNode startMemory()
+      throws InvalidConfigurationException, StorageException, TransportException {
+    return new MemoryNodeAdapter(startRegisters());
   }
 
   private NodeConfig config() throws InvalidConfigurationException {

@@ -3,12 +3,12 @@ package io.synod.api.abd;
 import io.synod.api.model.NodeId;
 
 /** A node was asked to write, but another node is the only writer; nothing was written. */
-public final class NotTheWriterException extends RuntimeException {
+@SuppressWarnings("deprecation") // Programs of a82f4a2 use the old type.
+public final class NotTheWriterException extends io.synod.api.memory.NotTheWriterException {
   private static final long serialVersionUID = 1L;
 
   /** Names the register, the writer and the node that was asked. */
   public NotTheWriterException(String register, NodeId writer, NodeId asked) {
-    super("register '" + register + "' is written at " + writer + " only (synod.abd.writer), but"
-        + " the write was sent to " + asked + "; send it to " + writer);
+    super(register, writer, asked);
   }
 }

@@ -38,4 +38,16 @@ public interface Effects {
    * The checkpoint is already forced when this is called.
    */
   void dropBeforeCheckpoint();
+
+  /** @deprecated Use {@link #sendAfterSync}. */
+  @Deprecated
+  default void send(NodeId to, Message message) {
+    sendAfterSync(to, message);
+  }
+
+  /** @deprecated Use {@link #afterSync}. */
+  @Deprecated
+  default void whenDurable(Runnable then) {
+    afterSync(then);
+  }
 }

@@ -35,14 +35,22 @@ public interface WeakLeaderElection {
   /** Receives an election message of a peer. */
   void onMessage(NodeId from, ElectionMessage message);
 
-  /** Any message of a peer counts as a heartbeat. */
-  void onHeartbeat(NodeId from);
+  /**
+   * Any message of a peer counts as a heartbeat. Implement it: the default serves plugins of
+   * earlier releases.
+   */
+  default void onHeartbeat(NodeId from) {
+    onSignOfLife(from);
+  }
 
   /**
    * Asks for {@code successor} as the next leader. It leads once a majority knows of the request,
    * unless it fails. Nothing happens if it may not lead, or if this process is not a member.
+   * Implement it: the default serves plugins of earlier releases.
    */
-  void transferTo(NodeId successor);
+  default void transferTo(NodeId successor) {
+    prefer(successor);
+  }
 
   /**
    * The other processes that can be elected now, as far as this one knows. A leader that is closed
@@ -54,4 +62,18 @@ public interface WeakLeaderElection {
 
   /** This process led, and a higher ballot of another leader ended that. */
   void onDeposed();
+
+  /** @deprecated Implement {@link #onHeartbeat}. */
+  @Deprecated
+  default void onSignOfLife(NodeId from) {
+    throw new UnsupportedOperationException(
+        getClass().getName() + " must implement onHeartbeat");
+  }
+
+  /** @deprecated Implement {@link #transferTo}. */
+  @Deprecated
+  default void prefer(NodeId successor) {
+    throw new UnsupportedOperationException(
+        getClass().getName() + " must implement transferTo");
+  }
 }

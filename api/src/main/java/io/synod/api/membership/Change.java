@@ -183,6 +183,53 @@ public sealed interface Change {
     }
   }
 
+  /**
+   * Exactly these nodes become the members.
+   *
+   * @deprecated Use {@link SetMembers}.
+   */
+  @Deprecated
+  record Set(List<Seat> seats) implements Change {
+    /** Copies the list. */
+    public Set {
+      seats = List.copyOf(seats);
+    }
+
+    @Override
+    public String text() {
+      return new SetMembers(seats).text();
+    }
+
+    @Override
+    public Configuration applyTo(Configuration before) {
+      return new SetMembers(seats).applyTo(before);
+    }
+  }
+
+  /**
+   * Sets the members and the quorums in one step.
+   *
+   * @deprecated Use {@link SetWithQuorum}.
+   */
+  @Deprecated
+  record Whole(List<Seat> seats, String spec) implements Change {
+    /** Copies the list. */
+    public Whole {
+      seats = List.copyOf(seats);
+      Objects.requireNonNull(spec, "spec");
+    }
+
+    @Override
+    public String text() {
+      return new SetWithQuorum(seats, spec).text();
+    }
+
+    @Override
+    public Configuration applyTo(Configuration before) {
+      return new SetWithQuorum(seats, spec).applyTo(before);
+    }
+  }
+
   private static String joined(List<Seat> seats) {
     return seats.stream().map(Seat::toString).collect(Collectors.joining(","));
   }

@@ -19,9 +19,10 @@ import java.util.List;
  * @param warnings effects that are allowed, but perhaps not wanted
  */
 @MayGrow
+@SuppressWarnings("deprecation") // Programs of a82f4a2 use the old type.
 public record ChangePlan(
     Era expected, FaultTolerance before, FaultTolerance during, FaultTolerance after,
-    List<SnapshotTransfer> copies, List<String> refusals, List<String> warnings) {
+    List<SnapshotTransfer> copies, List<String> refusals, List<String> warnings) implements Plan {
   /** Copies the lists. */
   public ChangePlan {
     copies = List.copyOf(copies);
@@ -40,7 +41,8 @@ public record ChangePlan(
    */
   @MayGrow
   public record FaultTolerance(
-      Configuration configuration, int tolerates, List<NodeId> silent, List<NodeId> smallestLoss) {
+      Configuration configuration, int tolerates, List<NodeId> silent, List<NodeId> smallestLoss)
+      implements Plan.Strength {
     /** Copies the lists. */
     public FaultTolerance {
       silent = List.copyOf(silent);
@@ -53,5 +55,5 @@ public record ChangePlan(
    * components.
    */
   @MayGrow
-  public record SnapshotTransfer(NodeId to, long bytes, long instances) {}
+  public record SnapshotTransfer(NodeId to, long bytes, long instances) implements Plan.Copy {}
 }

@@ -69,7 +69,43 @@ public record MembershipStatus(
 
     /** Whether there was a recent report. */
     public boolean isHeard() {
-      return silence.filter(s -> s.compareTo(SILENT) <= 0).isPresent();
+      return isRecent(silence);
     }
+  }
+
+  /** @deprecated Use {@link #latestDecided}. */
+  @Deprecated
+  public Era made() {
+    return latestDecided;
+  }
+
+  /** @deprecated Use {@link #memberStatuses}. */
+  @Deprecated
+  public List<Standing> standings() {
+    return memberStatuses.stream().map(status -> new Standing(
+        status.id(), status.store(), status.decided(), status.recorded(), status.silence()))
+        .toList();
+  }
+
+  /**
+   * The last report of a node.
+   *
+   * @deprecated Use {@link MemberStatus}.
+   */
+  @Deprecated
+  public record Standing(
+      NodeId id, Optional<Incarnation> store, Optional<InstanceId> decided,
+      Optional<Era> recorded, Optional<Duration> silence) {
+    /** See {@link MemberStatus#SILENT}. */
+    public static final Duration SILENT = MemberStatus.SILENT;
+
+    /** Whether there was a recent report. */
+    public boolean isHeard() {
+      return isRecent(silence);
+    }
+  }
+
+  private static boolean isRecent(Optional<Duration> silence) {
+    return silence.filter(s -> s.compareTo(MemberStatus.SILENT) <= 0).isPresent();
   }
 }

@@ -63,4 +63,16 @@ public record Ballot(long n, NodeId proposer, int k) implements Comparable<Ballo
   public String toString() {
     return "(" + n + "," + proposer + "," + k + ")";
   }
+
+  /** @deprecated Use {@link #nextForLeader}. */
+  @Deprecated
+  public Ballot nextFor(NodeId leader) {
+    return nextForLeader(leader);
+  }
+
+  /** @deprecated Use {@link #nextForSameLeader}. */
+  @Deprecated
+  public Ballot nextInPlace() {
+    return nextForSameLeader();
+  }
 }

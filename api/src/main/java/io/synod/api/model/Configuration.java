@@ -230,4 +230,16 @@ public record Configuration(List<Member> members, String quorum, Optional<Consen
   public List<NodeId> ids() {
     return members.stream().map(Member::id).toList();
   }
+
+  /** @deprecated Use {@link #validationError}. */
+  @Deprecated
+  public Optional<String> flaw() {
+    return validationError();
+  }
+
+  /** @deprecated Use {@link #sameMembers}. */
+  @Deprecated
+  public boolean sameSeats(Configuration other) {
+    return sameMembers(other);
+  }
 }

@@ -11,6 +11,10 @@ public record Incarnation(long number) {
   /** For a member of era 0: the first store under that id. */
   public static final Incarnation FIRST_STORE = new Incarnation(0);
 
+  /** @deprecated Use {@link #FIRST_STORE}. */
+  @Deprecated
+  public static final Incarnation FOUNDING = FIRST_STORE;
+
   /**
    * Only in a requested configuration: the store that answers under that id when the change is
    * made. Never in a decided configuration.

@@ -64,4 +64,16 @@ public record Member(NodeId id, Incarnation incarnation, URI acceptor, Role role
     URI address = URI.create("node://" + hostPort);
     return new Member(NodeId.of(id), Incarnation.FIRST_STORE, address, Role.ACCEPTOR);
   }
+
+  /** @deprecated Use {@link #displayAddress}. */
+  @Deprecated
+  public String place() {
+    return displayAddress();
+  }
+
+  /** @deprecated Use {@link #initial}. */
+  @Deprecated
+  public static Member founding(String id, String address) {
+    return initial(id, address);
+  }
 }

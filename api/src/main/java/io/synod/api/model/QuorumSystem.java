@@ -26,7 +26,7 @@ public interface QuorumSystem {
    * return themselves; callers compare by identity.
    */
   default QuorumSystem excluding(Set<NodeId> recovered) {
-    return this;
+    return without(recovered);
   }
 
   /**
@@ -48,5 +48,17 @@ public interface QuorumSystem {
       }
     }
     return best;
+  }
+
+  /** @deprecated Implement {@link #excluding}. */
+  @Deprecated
+  default QuorumSystem without(Set<NodeId> recovered) {
+    return this;
+  }
+
+  /** @deprecated Use {@link #quorumWatermark}. */
+  @Deprecated
+  default long reachedByWriteQuorum(long[] reached) {
+    return quorumWatermark(reached);
   }
 }

@@ -64,4 +64,10 @@ public record Reconfigure(Era expected, Configuration configuration) {
       throw new IllegalArgumentException("not a Reconfigure: " + e.getMessage(), e);
     }
   }
+
+  /** @deprecated Use {@link #nextEra}. */
+  @Deprecated
+  public Era makes() {
+    return nextEra();
+  }
 }

@@ -35,7 +35,9 @@ public interface Node extends AutoCloseable {
   CompletionStage<NodeStatus> status();
 
   /** The limits that all replicas apply, as far as this node knows them. */
-  CompletionStage<Limits> limits();
+  default CompletionStage<Limits> limits() {
+    throw missing("limits");
+  }
 
   /**
    * Changes the limits of all replicas, through the log. Completes with the limits that are valid
@@ -44,7 +46,9 @@ public interface Node extends AutoCloseable {
    *
    * @param change computes the new limits from the current ones; called on the node's loop
    */
-  CompletionStage<Limits> changeLimits(UnaryOperator<Limits> change);
+  default CompletionStage<Limits> changeLimits(UnaryOperator<Limits> change) {
+    throw missing("changeLimits");
+  }
 
   /** The members of the cluster, and operations to change them. */
   Membership membership();
@@ -61,16 +65,22 @@ public interface Node extends AutoCloseable {
    * the stream. The caller reads the stream in any thread, and closes it. The stage fails if no
    * quorum answers.
    */
-  CompletionStage<InputStream> backup();
+  default CompletionStage<InputStream> backup() {
+    throw missing("backup");
+  }
 
   /**
    * Calls {@code listener} with the current state, and then after each change: when this node gains
    * or loses leadership, when another configuration is active, and when it has caught up.
    */
-  void addListener(NodeListener listener);
+  default void addListener(NodeListener listener) {
+    throw missing("addListener");
+  }
 
   /** Stops calling {@code listener}. Calls that have begun or are waiting may still follow. */
-  void removeListener(NodeListener listener);
+  default void removeListener(NodeListener listener) {
+    throw missing("removeListener");
+  }
 
   /** Completes when the node has stopped; exceptionally if the node failed. */
   CompletionStage<Void> stopped();
@@ -91,4 +101,9 @@ public interface Node extends AutoCloseable {
    * demonstrations. Blocks like {@link #close}.
    */
   void kill();
+
+  /** Every node of Synod has all methods; an application's wrapper may be older than some. */
+  private UnsupportedOperationException missing(String method) {
+    return new UnsupportedOperationException(getClass().getName() + " must implement " + method);
+  }
 }

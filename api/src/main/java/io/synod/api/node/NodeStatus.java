@@ -39,4 +39,33 @@ public record NodeStatus(
     boolean voting, Ballot promised, Era era, Configuration configuration, InstanceId decided,
     InstanceId applied, long commands, InstanceId firstIndex, InstanceId snapshot,
     Optional<String> snapshotProblem, long pendingCommands, Optional<String> problem,
-    boolean localProblem, Optional<String> warning, int logFormat) {}
+    boolean localProblem, Optional<String> warning, int logFormat) {
+  /** @deprecated Use the constructor with all components. This one reports no problem. */
+  @Deprecated
+  public NodeStatus(
+      NodeId node, Incarnation incarnation, long epoch, Optional<NodeId> leader, boolean leading,
+      boolean speaking, Ballot promised, Era era, Configuration configuration, InstanceId decided,
+      InstanceId applied, InstanceId retained, InstanceId snapshot, long waiting) {
+    this(node, incarnation, epoch, leader, leading, speaking, promised, era, configuration, decided,
+        applied, 0, retained, snapshot, Optional.empty(), waiting, Optional.empty(), false,
+        Optional.empty(), 1);
+  }
+
+  /** @deprecated Use {@link #voting}. */
+  @Deprecated
+  public boolean speaking() {
+    return voting;
+  }
+
+  /** @deprecated Use {@link #firstIndex}. */
+  @Deprecated
+  public InstanceId retained() {
+    return firstIndex;
+  }
+
+  /** @deprecated Use {@link #pendingCommands}. */
+  @Deprecated
+  public long waiting() {
+    return pendingCommands;
+  }
+}

@@ -1,5 +1,6 @@
 package io.synod.api.plugin;
 
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -14,8 +15,10 @@ public interface Plugin {
   /** The name that selects it in a configuration; unique within the slot. */
   String name();
 
-  /** A description in one line. */
-  String description();
+  /** A description in one line. Implement it: the default serves plugins of earlier releases. */
+  default String description() {
+    return meaning();
+  }
 
   /** The configuration keys that it reads. */
   default List<Setting<?>> settings() {
@@ -27,6 +30,21 @@ public interface Plugin {
    * if it can. Called before anything is created.
    */
   default List<String> validate(Settings settings) {
+    return contradictions(settings);
+  }
+
+  /** @deprecated Use {@link #description}. */
+  @Deprecated
+  default String meaning() {
+    boolean described = Arrays.stream(getClass().getMethods()).anyMatch(method ->
+        method.getName().equals("description") && method.getParameterCount() == 0
+            && method.getDeclaringClass() != Plugin.class);
+    return described ? description() : name(); // else the two defaults would call each other
+  }
+
+  /** @deprecated Implement {@link #validate}. */
+  @Deprecated
+  default List<String> contradictions(Settings settings) {
     return List.of();
   }
 }

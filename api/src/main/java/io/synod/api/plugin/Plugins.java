@@ -128,18 +128,34 @@ public final class Plugins {
 
     /** The member that must be the leader, if there is one; the settings are valid. */
     default Optional<NodeId> fixedLeader(Settings settings) {
-      return Optional.empty();
+      return indispensable(settings);
     }
 
     /**
      * Creates the election; its members are those of era 0 until {@link WeakLeaderElection#members}
-     * is called.
+     * is called. Implement it: the default serves plugins of earlier releases.
      *
      * @param support returns what a leader needs under a configuration; refuses an invalid
      *     configuration
      */
-    WeakLeaderElection create(
-        NodeContext context, Function<Configuration, LeaderSupport> support);
+    @SuppressWarnings("deprecation") // Only the default uses the old context.
+    default WeakLeaderElection create(
+        NodeContext context, Function<Configuration, LeaderSupport> support) {
+      return create(LayerContext.of(context));
+    }
+
+    /** @deprecated Implement {@link #create(NodeContext, Function)}. */
+    @Deprecated
+    default WeakLeaderElection create(LayerContext context) {
+      throw new UnsupportedOperationException(
+          getClass().getName() + " must implement create(NodeContext, Function)");
+    }
+
+    /** @deprecated Implement {@link #fixedLeader}. */
+    @Deprecated
+    default Optional<NodeId> indispensable(Settings settings) {
+      return Optional.empty();
+    }
   }
 
   /** Makes total order broadcast. */

@@ -22,5 +22,9 @@ public enum ReadMode {
    * Answers from the local state, which is at least as new as a given index. The answer says which
    * index it shows.
    */
-  STALE
+  STALE;
+
+  /** @deprecated Use {@link #LINEARIZABLE}, which every node answers from its own state. */
+  @Deprecated
+  public static final ReadMode FOLLOWER = LINEARIZABLE;
 }

@@ -32,8 +32,14 @@ public interface SnapshotStore extends AutoCloseable {
   /** Deletes all snapshots older than {@code last}; never the newest one. */
   void deleteOlderThan(InstanceId last) throws StorageException;
 
-  /** Deletes the snapshot up to {@code last}, if it exists, because it cannot be restored. */
-  void delete(InstanceId last) throws StorageException;
+  /**
+   * Deletes the snapshot up to {@code last}, if it exists, because it cannot be restored. Implement
+   * it: the default serves plugins of earlier releases, and leaves the work to the operator.
+   */
+  default void delete(InstanceId last) throws StorageException {
+    throw new StorageException(getClass().getName() + " does not implement delete: remove the"
+        + " snapshot as of instance " + last + " by hand");
+  }
 
   @Override
   void close();

@@ -1,6 +1,7 @@
 package io.synod.runtime.config;
 
 import io.synod.abd.AbdSettings;
+import io.synod.api.plugin.InstalledPlugins;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Slot;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceConfigurationError;
-import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -28,6 +28,7 @@ public final class Catalog {
   private final Map<Slot, Map<String, Plugin>> options = new EnumMap<>(Slot.class);
   private final Map<String, Setting<?>> keys = new LinkedHashMap<>();
   private final List<String> errors = new ArrayList<>();
+  private final List<String> leftOut = new ArrayList<>();
 
   private Catalog() {
     for (Slot slot : Slot.values()) {
@@ -42,14 +43,17 @@ public final class Catalog {
    */
   public static Catalog discover(ClassLoader loader, List<Setting<?>> more)
       throws InvalidConfigurationException {
-    List<Plugin> found = new ArrayList<>();
+    InstalledPlugins found;
     try {
-      ServiceLoader.load(Plugin.class, loader).forEach(found::add);
+      found = InstalledPlugins.find(loader);
     } catch (ServiceConfigurationError e) {
       throw new InvalidConfigurationException(
           List.of("a plugin cannot be loaded: " + e.getMessage()));
     }
-    return of(found, more);
+    Catalog catalog = of(found.usable(), more);
+    catalog.leftOut.addAll(found.problems());
+    found.unusedSettings().forEach(setting -> catalog.keys.putIfAbsent(setting.key(), setting));
+    return catalog;
   }
 
   /**
@@ -84,6 +88,11 @@ public final class Catalog {
   /** The plugins of a slot by name, sorted by name. */
   public Map<String, Plugin> options(Slot slot) {
     return Collections.unmodifiableMap(options.get(slot));
+  }
+
+  /** One sentence for each plugin that is not offered, because it was built for another release. */
+  public List<String> leftOut() {
+    return List.copyOf(leftOut);
   }
 
   public List<Variant> variants() {

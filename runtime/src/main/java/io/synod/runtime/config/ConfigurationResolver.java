@@ -81,6 +81,8 @@ final class ConfigurationResolver {
     boolean remote = modules.get(Slot.TRANSPORT) instanceof Plugins.TransportPlugin transport
         && transport.remote();
     errors.addAll(program.errors(settings, identity.listen().filter(address -> remote)));
+    // A plugin that was left out may explain an unknown name, key or scheme.
+    (errors.isEmpty() ? warnings : errors).addAll(catalog.leftOut());
     if (!errors.isEmpty()) {
       throw new InvalidConfigurationException(errors);
     }

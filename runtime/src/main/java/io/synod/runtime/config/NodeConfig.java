@@ -133,4 +133,18 @@ public record NodeConfig(
   public <T> T get(Setting<T> setting) {
     return settings.get(setting);
   }
+
+  /** @deprecated Use {@link #resolve(Catalog, ConfigurationInputs)}. */
+  @Deprecated
+  public static NodeConfig resolve(Catalog catalog, Inputs inputs)
+      throws InvalidConfigurationException {
+    return resolve(
+        catalog, new ConfigurationInputs(inputs.file(), inputs.overrides(), inputs.environment()));
+  }
+
+  /** @deprecated Use {@link #initialConfiguration}. */
+  @Deprecated
+  public Configuration founders() {
+    return initialConfiguration;
+  }
 }

@@ -12,7 +12,7 @@
 @Internal(except = {
     Catalog.class, ConfigurationInputs.class, InvalidConfigurationException.class, NodeConfig.class,
     Origin.class, Variant.class
-})
+}, exceptDeprecated = {"BadConfiguration", "Inputs"})
 package io.synod.runtime.config;
 
 import io.synod.api.Internal;

@@ -1,6 +1,6 @@
 package io.synod.server.command;
 
-import io.synod.api.plugin.Plugin;
+import io.synod.api.plugin.InstalledPlugins;
 import io.synod.api.storage.StorageException;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
@@ -10,7 +10,6 @@ import io.synod.storage.file.JournalInspector;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -78,9 +77,9 @@ public final class LogCommand implements Callable<Integer> {
 
   /** The inspectors of storage plugins whose journals are not segment files. */
   private static List<JournalInspector.OtherJournal> others() {
-    return ServiceLoader.load(Plugin.class).stream()
-        .filter(p -> JournalInspector.OtherJournal.class.isAssignableFrom(p.type()))
-        .map(p -> (JournalInspector.OtherJournal) p.get()).toList();
+    return InstalledPlugins.find(LogCommand.class.getClassLoader()).usable().stream()
+        .filter(JournalInspector.OtherJournal.class::isInstance)
+        .map(JournalInspector.OtherJournal.class::cast).toList();
   }
 
   /** A description that comes from an exception of the storage already begins with the place. */

@@ -32,6 +32,7 @@ public final class VariantsCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Catalog catalog = ConfigurationLoader.catalog();
+    ConfigurationLoader.warn(catalog.leftOut(), spec.commandLine().getErr());
     if (json) {
       new JsonLine().put("variants", variants(catalog)).put("slots", slots(catalog))
           .print(spec.commandLine().getOut());

@@ -138,8 +138,14 @@ public abstract class SnapshotStoreContract extends StorageFixture {
     assertThat(newest(store)).isEqualTo(content(20, 2));
   }
 
+  /** False only for a plugin that is older than {@link SnapshotStore#delete}. */
+  protected boolean deletesSnapshots() {
+    return true;
+  }
+
   @Test
   void afterADeletionThePreviousSnapshotIsTheNewest() throws Exception {
+    assumeTrue(deletesSnapshots());
     SnapshotStore store = open().snapshots();
     store(store, ONE, content(10, 1));
     store(store, TEN, content(20, 2));

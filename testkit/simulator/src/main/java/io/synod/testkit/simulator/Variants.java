@@ -1,16 +1,15 @@
 package io.synod.testkit.simulator;
 
+import io.synod.api.plugin.InstalledPlugins;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
 import io.synod.api.plugin.Slot;
 import io.synod.api.plugin.VariantNames;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.ServiceLoader;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -46,11 +45,14 @@ public final class Variants {
       Map.entry(WITNESS, Map.of(
           Slot.REGISTER, "stable", Slot.QUORUM, "cheap", Slot.PASSIVE, "s3")));
 
-  private final List<Plugin> plugins = new ArrayList<>();
+  private final List<Plugin> plugins;
+  private final List<String> leftOut;
 
   /** Searches for plugins, which may read jars. */
   public Variants() {
-    ServiceLoader.load(Plugin.class, Variants.class.getClassLoader()).forEach(plugins::add);
+    InstalledPlugins installed = InstalledPlugins.find(Variants.class.getClassLoader());
+    plugins = installed.usable();
+    leftOut = installed.problems();
   }
 
   /** The names that {@link #named} knows, of variants with a log; {@link #ABD} has none. */
@@ -226,6 +228,7 @@ public final class Variants {
         .map(type::cast)
         .findFirst()
         .orElseThrow(() -> new IllegalArgumentException(
-            "no plugin on the class path offers " + slot.key() + " = " + name));
+            "no plugin on the class path offers " + slot.key() + " = " + name
+                + leftOut.stream().map("; "::concat).collect(Collectors.joining())));
   }
 }
