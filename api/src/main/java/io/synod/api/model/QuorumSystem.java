@@ -35,6 +35,12 @@ public interface QuorumSystem {
    * system that is used under high load replaces this method by one that creates no objects.
    */
   default long quorumWatermark(long[] reached) {
+    return reachedByWriteQuorum(reached);
+  }
+
+  /** @deprecated Use {@link #quorumWatermark}. */
+  @Deprecated
+  default long reachedByWriteQuorum(long[] reached) {
     long best = Long.MIN_VALUE;
     for (long mark : reached) {
       Set<NodeId> voted = new HashSet<>();
@@ -54,11 +60,5 @@ public interface QuorumSystem {
   @Deprecated
   default QuorumSystem without(Set<NodeId> recovered) {
     return this;
-  }
-
-  /** @deprecated Use {@link #quorumWatermark}. */
-  @Deprecated
-  default long reachedByWriteQuorum(long[] reached) {
-    return quorumWatermark(reached);
   }
 }
