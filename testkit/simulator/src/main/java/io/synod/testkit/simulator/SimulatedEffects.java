@@ -120,6 +120,7 @@ final class SimulatedEffects implements Effects, DurabilityRule.Output {
   }
 
   @Override
+  @SuppressWarnings("deprecation") // It implements the method of the network, not that of Effects.
   public void send(NodeId to, Message message) {
     crashPoint();
     observer.sent(run, to, message);
