@@ -142,6 +142,8 @@
     <awaitility.version>4.4.0</awaitility.version>
     <!-- Layer order and purity rules as tests. -->
     <archunit.version>1.5.1</archunit.version>
+    <!-- Finds the names of JSON fields in byte code, to compare them with earlier releases. -->
+    <asm.version>9.9.1</asm.version>
     <!-- Real Redis clients against the RESP port. -->
     <jedis.version>8.0.2</jedis.version>
     <lettuce.version>7.9.0.RELEASE</lettuce.version>
@@ -283,6 +285,7 @@
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${archunit.version}</version></dependency>
+      <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-analysis</artifactId><version>${asm.version}</version></dependency>
       <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>${h2.version}</version></dependency>
       <dependency>
         <groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${postgresql.version}</version>
@@ -378,6 +381,10 @@
             </dependencySourceIncludes>
             <!-- No internal types. The execution "stable-types" finds the others. -->
             <sourceFileIncludes>${javadoc.api},${stable.sources}</sourceFileIncludes>
+            <!-- The compiler must still find the types that are left out. -->
+            <additionalOptions>
+              <additionalOption>-sourcepath "${project.build.sourceDirectory}"</additionalOption>
+            </additionalOptions>
           </configuration>
         </plugin>
         <plugin>

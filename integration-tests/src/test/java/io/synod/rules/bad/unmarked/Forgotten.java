@@ -1,0 +1,4 @@
+package io.synod.rules.bad.unmarked;
+
+/** A public type in a package without a mark. */
+public final class Forgotten {}
