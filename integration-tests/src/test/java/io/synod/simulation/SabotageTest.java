@@ -203,6 +203,8 @@ class SabotageTest {
     assertThat(sabotages().map(Mutant::name))
         .containsExactlyInAnyOrderElementsOf(rows().keySet());
     assertThat(Mutants.named(names.get(0)).name()).isEqualTo(names.get(0));
+    assertThat(Mutants.named("floor-not-kept").name()).isEqualTo("decided-below-not-reported");
+    assertThat(Mutants.named("follower-unasked").name()).isEqualTo("read-unasked");
     assertThatThrownBy(() -> Mutants.named("nothing"))
         .hasMessageContaining("'nothing'").hasMessageContaining(names.get(0));
   }

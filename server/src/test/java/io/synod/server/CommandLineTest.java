@@ -203,6 +203,14 @@ class CommandLineTest {
   }
 
   @Test
+  void explainServesScriptsOfEarlierReleases() throws IOException {
+    assertThat(run("explain", "--variant", "cheap", "--speeds", "n1=9,n2=9,n3=1", "--json",
+        "-D", "synod.learn=all")).isZero();
+    assertThat(lastLine().path("reads").path("FOLLOWER").asText()).contains("round trip");
+    assertThat(err.toString()).containsOnlyOnce("synod.votes.to");
+  }
+
+  @Test
   void explainShowsIdleAuxiliaries() throws IOException {
     assertThat(run("explain", "--variant", "cheap-paxos", "--json")).isZero();
     assertThat(lastLine().path("load").path("commands").path("shares"))

@@ -4,9 +4,11 @@ import io.synod.api.effect.Clock;
 import io.synod.api.effect.Effects;
 import io.synod.api.effect.Events;
 import io.synod.api.effect.Timers;
+import io.synod.api.message.Message;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
+import io.synod.api.storage.DurableRecord;
 import java.util.random.RandomGenerator;
 
 /**
@@ -20,7 +22,36 @@ public record LayerContext(
     Timers timers, RandomGenerator random, Events events, Settings settings) {
   static LayerContext of(NodeContext node) {
     return new LayerContext(
-        node.self(), node.incarnation(), node.initialConfiguration(), node.effects(), node.clock(),
-        node.timers(), node.random(), node.log()::info, node.settings());
+        node.self(), node.incarnation(), node.initialConfiguration(),
+        new OnlyEffects(node.effects()), node.clock(), node.timers(), node.random(),
+        node.log()::info, node.settings());
+  }
+
+  /** Hides a method {@code send} that an implementation has for another purpose. */
+  private record OnlyEffects(Effects effects) implements Effects {
+    @Override
+    public void persist(DurableRecord record) {
+      effects.persist(record);
+    }
+
+    @Override
+    public void sendAfterSync(NodeId to, Message message) {
+      effects.sendAfterSync(to, message);
+    }
+
+    @Override
+    public void sendNow(NodeId to, Message message) {
+      effects.sendNow(to, message);
+    }
+
+    @Override
+    public void afterSync(Runnable then) {
+      effects.afterSync(then);
+    }
+
+    @Override
+    public void dropBeforeCheckpoint() {
+      effects.dropBeforeCheckpoint();
+    }
   }
 }

@@ -177,8 +177,15 @@ public final class ExplainCommand implements Callable<Integer> {
         .put("messages", properties.messages())
         .put("accesses", properties.accesses())
         .put("forcedLogs", properties.forcedLogs())
-        .put("reads", properties.reads())
+        .put("reads", withOldName(properties.reads()))
         .put("assumptions", properties.assumptions())
         .put("failures", FailureCases.of(config.initialConfiguration(), Set.of()));
+  }
+
+  /** Scripts may read the mode FOLLOWER, which is the same as LINEARIZABLE. */
+  private static Map<String, String> withOldName(Map<String, String> reads) {
+    Map<String, String> all = new LinkedHashMap<>(reads);
+    all.put("FOLLOWER", reads.get("LINEARIZABLE"));
+    return all;
   }
 }

@@ -57,8 +57,9 @@ record QuorumCapacity(Map<NodeId, Double> speeds, QuorumLoad writes, QuorumLoad 
       }
       speeds.put(id, positive(id, speed));
     }
+    List<NodeId> acceptors = config.initialConfiguration().acceptors();
     for (String name : given.keySet()) {
-      if (quorums.acceptors().stream().noneMatch(id -> id.name().equals(name))) {
+      if (acceptors.stream().noneMatch(id -> id.name().equals(name))) {
         throw CommandFailedException.usage("--speeds: " + name + " is not an acceptor");
       }
     }

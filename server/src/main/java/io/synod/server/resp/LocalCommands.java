@@ -192,8 +192,9 @@ final class LocalCommands {
   }
 
   private boolean readMode(String name) {
+    String current = name.equals("FOLLOWER") ? "LINEARIZABLE" : name; // an old name
     Optional<ReadMode> mode = Arrays.stream(ReadMode.values())
-        .filter(one -> one.name().equals(name)).findFirst();
+        .filter(one -> one.name().equals(current)).findFirst();
     if (mode.isEmpty()) {
       session.answer(Reply.error("ERR READMODE is linearizable, lease or stale"));
       return true;

@@ -144,8 +144,10 @@ class RespCommandsTest {
     assertThat(client.ask("READMODE", "lease")).isEqualTo("+OK");
     assertThat(client.ask("GET", "k")).isEqualTo("$1 w");
     assertThat(client.ask("READMODE", "sloppy")).startsWith("-ERR READMODE is");
+    assertThat(client.ask("READMODE", "follower")).isEqualTo("+OK");
+    assertThat(client.ask("GET", "k")).isEqualTo("$1 w");
     assertThat(fixture.node.modes()).containsExactly(
-        ReadMode.LINEARIZABLE, ReadMode.STALE, ReadMode.LEASE);
+        ReadMode.LINEARIZABLE, ReadMode.STALE, ReadMode.LEASE, ReadMode.LINEARIZABLE);
     assertThat(fixture.node.minima().get(1)).as("a stale read shows at least what was answered")
         .isEqualTo(InstanceId.of(2));
   }

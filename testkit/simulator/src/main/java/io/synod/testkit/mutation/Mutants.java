@@ -1,11 +1,15 @@
 package io.synod.testkit.mutation;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** All mutants, by name. */
 public final class Mutants {
+  private static final Map<String, String> RENAMED =
+      Map.of("floor-not-kept", "decided-below-not-reported", "follower-unasked", "read-unasked");
+
   private Mutants() {}
 
   /** All mutants, sorted by area. */
@@ -24,7 +28,7 @@ public final class Mutants {
   /** The one of that name; refuses an unknown one, naming the known. */
   public static Mutant named(String name) {
     return all().stream()
-        .filter(mutant -> mutant.name().equals(name))
+        .filter(mutant -> mutant.name().equals(RENAMED.getOrDefault(name, name)))
         .findFirst()
         .orElseThrow(() -> new IllegalArgumentException(
             "no sabotage is named '" + name + "'; known: " + all().stream()
