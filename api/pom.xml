@@ -16,4 +16,37 @@
     <module.name>io.synod.api</module.name>
     <javadoc.api>io/synod/api/**/*.java</javadoc.api>
   </properties>
+  <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+        <filtering>true</filtering>
+      </resource>
+    </resources>
+    <plugins>
+      <plugin>
+        <!-- The commit, for release.properties. -->
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.1.0</version>
+        <executions>
+          <execution>
+            <id>commit</id>
+            <phase>initialize</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <exportAntProperties>true</exportAntProperties>
+              <target>
+                <!-- Without git or a checkout, the property stays empty. -->
+                <exec executable="git" dir="${project.basedir}/.." failifexecutionfails="false"
+                      outputproperty="git.commit" errorproperty="git.error">
+                  <env key="GIT_DIR" value=".git"/>
+                  <arg line="describe --always --dirty --abbrev=40 --exclude=*"/>
+                </exec>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -53,7 +53,6 @@
           <archive>
             <manifest>
               <mainClass>io.synod.server.Main</mainClass>
-              <!-- What the option version says. -->
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
           </archive>

@@ -2,6 +2,7 @@ package io.synod.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.synod.api.model.Release;
 import io.synod.server.backup.BackupCommand;
 import io.synod.server.backup.RestoreCommand;
 import io.synod.server.cli.CommandFailedException;
@@ -97,10 +98,11 @@ public final class Main implements Callable<Integer> {
 
   /** Gives every command the option --version. */
   private static void tellVersion(CommandLine line) {
-    String release = Main.class.getPackage().getImplementationVersion();
+    Release release = Release.current();
     line.getCommandSpec().version(
-        "synod " + (release == null ? "(not packaged)" : release),
-        "Java " + System.getProperty("java.vm.version"));
+        "synod " + release.version(),
+        "Java " + System.getProperty("java.vm.version"),
+        "commit " + release.commit());
     line.getSubcommands().values().forEach(Main::tellVersion);
   }
 

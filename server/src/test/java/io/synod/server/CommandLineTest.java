@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.synod.api.model.Release;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
 import io.synod.server.admin.AdminServer;
@@ -52,7 +53,8 @@ class CommandLineTest {
   @Test
   void everyCommandShowsItsVersion() {
     assertThat(run("--version")).isZero();
-    assertThat(out.toString()).startsWith("synod ").contains("Java ");
+    assertThat(out.toString()).startsWith("synod ").contains("Java ")
+        .contains("commit " + Release.current().commit());
     assertThat(run("members", "list", "--version")).isZero();
     assertThat(out.toString()).startsWith("synod ");
   }
