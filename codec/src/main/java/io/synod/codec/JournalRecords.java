@@ -2,6 +2,7 @@ package io.synod.codec;
 
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.Phase1c;
+import io.synod.api.model.Release;
 import io.synod.api.storage.DurableRecord.AbdRewriteStart;
 import io.synod.api.storage.DurableRecord.Activated;
 import io.synod.api.storage.DurableRecord.Checkpoint;
@@ -19,11 +20,31 @@ import io.synod.api.storage.DurableRecord.RegisterCopy;
 import io.synod.api.storage.DurableRecord.StoreConfirmed;
 import io.synod.api.storage.DurableRecord.StoredPhase1c;
 import io.synod.api.storage.DurableRecord.Voted;
+import io.synod.api.transport.MessageCodec.MalformedException;
+import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** Reads and writes the records of the journal. */
+/**
+ * Reads and writes the records of journals and of passive acceptors. A record of version 1 begins
+ * with the number of its type. One of a later version begins with {@link WireIds#RECORD_FORMAT} and
+ * that version, so that this release can tell it from a damaged one.
+ */
 final class JournalRecords {
+  private static final int VERSION = 1;
+  /** Kryo adds 2 to the numbers that it writes. */
+  private static final byte FORMAT_FOLLOWS = WireIds.RECORD_FORMAT + 2;
+
   private JournalRecords() {}
+
+  static void refuseLaterFormat(ByteBuffer record) throws MalformedException {
+    int at = record.position();
+    if (record.remaining() > 1 && record.get(at) == FORMAT_FOLLOWS) {
+      int version = Byte.toUnsignedInt(record.get(at + 1));
+      if (version > VERSION) {
+        throw new MalformedException(Release.current().cannotRead("it", version, VERSION), null);
+      }
+    }
+  }
 
   static void register(TypeRegistry registry) {
     acceptor(registry);

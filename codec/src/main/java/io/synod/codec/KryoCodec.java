@@ -76,6 +76,7 @@ public final class KryoCodec implements MessageCodec {
 
   @Override
   public DurableRecord decodeRecord(ByteBuffer bytes) throws MalformedException {
+    JournalRecords.refuseLaterFormat(bytes);
     return read(DurableRecord.class, bytes);
   }
 

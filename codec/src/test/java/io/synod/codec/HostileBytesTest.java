@@ -220,4 +220,12 @@ class HostileBytesTest {
   private interface Decoder {
     Object decode(ByteBuffer bytes) throws MalformedException;
   }
+
+  @Test
+  void aRecordOfALaterFormatIsRefusedWithBothVersions() {
+    byte[] later = {WireIds.RECORD_FORMAT + 2, 2, 1, 2, 3};
+    assertThatThrownBy(() -> codec.decodeRecord(ByteBuffer.wrap(later)))
+        .isInstanceOf(MalformedException.class)
+        .hasMessageContaining("format version 2, but this release reads version 1");
+  }
 }

@@ -20,11 +20,17 @@ import java.util.Map;
  * Encodes the registered records of one application. The first two bytes of a command, query or
  * snapshot are the version of the application that it needs. For one thread at a time.
  *
+ * <p>The encoding itself has a version, too. This is version 1. Bytes of a later one begin with the
+ * application version 0, which does not exist, and then have their version in one byte.
+ *
  * <p>Decoding gives the same result at all replicas, also at those with another release of the
  * application: a replica that does not know a record or field refuses the bytes, and one that knows
  * it refuses them until the version is active.
  */
 final class Codec {
+  /** The version of this encoding. */
+  static final int FORMAT = 1;
+
   private static final int VERSION_BYTES = 2;
   private static final int MAX_REQUEST_DEPTH = 100;
   /** A state and a result contain what commands contained, inside other records. */
@@ -140,6 +146,11 @@ final class Codec {
   /** The version of the application that these bytes need. */
   static int version(byte[] bytes) {
     return bytes.length < VERSION_BYTES ? 0 : (bytes[0] & 0xff) << 8 | bytes[1] & 0xff;
+  }
+
+  /** The version of the encoding that these bytes claim to have. */
+  static int format(byte[] bytes) {
+    return bytes.length > VERSION_BYTES && version(bytes) == 0 ? bytes[VERSION_BYTES] & 0xff : 1;
   }
 
   /** Whether these bytes would be decoded as an {@link Announcement}, in any encoding. */

@@ -1,5 +1,6 @@
 package io.synod.typed;
 
+import io.synod.api.model.Release;
 import io.synod.api.replication.CommandRejectedException;
 import io.synod.api.replication.OlderReleaseException;
 import io.synod.api.replication.StateMachine;
@@ -108,6 +109,11 @@ public final class TypedStateMachine<S> implements StateMachine {
   @Override
   public void restore(InputStream snapshot) throws IOException {
     byte[] content = snapshot.readAllBytes();
+    // Only a snapshot can stop a replica in this way: any client can claim a format in a command.
+    if (Codec.format(content) > Codec.FORMAT) {
+      throw new IOException(
+          Release.current().cannotRead("the typed state", Codec.format(content), Codec.FORMAT));
+    }
     try {
       requireSupported(Codec.version(content));
       now = supported(types.decode(ReplicatedState.class, content, types.version()));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.api.replication.CommandRejectedException;
+import io.synod.api.replication.Outcome;
 import io.synod.api.replication.Outcome.Rejected.Reason;
 import io.synod.typed.CommandFailedException.Effect;
 import java.io.IOException;
@@ -203,5 +204,13 @@ class TypedStateMachineTest {
     reasons.forEach((type, reason) -> assertThatThrownBy(() -> new Codec(TYPES.add(99, type)))
         .isInstanceOf(IllegalArgumentException.class).hasMessageContaining(reason));
     assertThatThrownBy(() -> TYPES.add(3, Late.class)).hasMessageContaining("number 3");
+  }
+
+  @Test
+  void aLaterEncodingStopsAReplicaInASnapshotButNotInACommand() {
+    byte[] later = {0, 0, 2, 1, 1};
+    assertThat(replica.apply(later)).isInstanceOf(Outcome.Rejected.class);
+    assertThatThrownBy(() -> replica.restore(later)).isInstanceOf(IOException.class)
+        .hasMessageContaining("format version 2, but this release reads version 1");
   }
 }

@@ -4,6 +4,7 @@ import io.synod.api.model.Ballot;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.Release;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.transport.MessageCodec;
 import java.io.ByteArrayInputStream;
@@ -144,14 +145,15 @@ record AcceptorValue(
       }
       int format = in.readInt();
       if (format != FORMAT) {
-        throw new IOException("it has format version " + format + ", but this release reads"
-            + " version " + FORMAT + ": run the release that wrote it");
+        throw new IOException(Release.current().cannotRead("it", format, FORMAT));
       }
       if (ByteBuffer.wrap(bytes).getInt(end) != checksum(bytes, end)) {
         throw new IOException("its checksum is wrong");
       }
       return read(in, codec);
-    } catch (MessageCodec.MalformedException | IllegalArgumentException e) {
+    } catch (MessageCodec.MalformedException e) {
+      throw new IOException("a record in it cannot be read: " + e.getMessage(), e);
+    } catch (IllegalArgumentException e) {
       throw new IOException("it is damaged: " + e.getMessage(), e);
     }
   }

@@ -5,6 +5,7 @@ import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.KnownConfigurations;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.Release;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -82,7 +83,8 @@ public record MasterState(Ballot highest, KnownConfigurations eras) {
     try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes))) {
       int format = in.readByte();
       if (format != FORMAT) {
-        throw new IllegalArgumentException("not the state of a master: format " + format);
+        throw new IllegalArgumentException("not the state of a master: "
+            + Release.current().cannotRead("it", format, FORMAT));
       }
       Ballot highest = new Ballot(in.readLong(), NodeId.of(in.readUTF()), in.readInt());
       MasterState state = new MasterState(highest, KnownConfigurations.readFrom(in));

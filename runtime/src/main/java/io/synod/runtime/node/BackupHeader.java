@@ -2,6 +2,7 @@ package io.synod.runtime.node;
 
 import io.synod.api.MayGrow;
 import io.synod.api.model.InstanceId;
+import io.synod.api.model.Release;
 import io.synod.api.storage.StorageException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -34,8 +35,7 @@ public record BackupHeader(String cluster, InstanceId last) {
       }
       int version = in.readInt();
       if (version != VERSION) {
-        throw new StorageException("the backup has format version " + version + ", but this release"
-            + " reads version " + VERSION + ": restore it with the release that wrote it");
+        throw new StorageException(Release.current().cannotRead("the backup", version, VERSION));
       }
       return new BackupHeader(in.readUTF(), InstanceId.of(in.readLong()));
     } catch (StorageException e) {

@@ -52,8 +52,7 @@ final class Replay {
       record = codec.decodeRecord(bytes);
     } catch (MessageCodec.MalformedException e) {
       throw new StorageException("the record at position " + position + " of the journal in "
-          + config.data() + " has a correct checksum but invalid content (" + e.getMessage()
-          + "): was it written by a newer version?", e);
+          + config.data() + " has a correct checksum, but cannot be read: " + e.getMessage(), e);
     }
     if (records == 0) {
       needed = record.needsSnapshot();

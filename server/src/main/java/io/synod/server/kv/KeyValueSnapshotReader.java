@@ -1,6 +1,7 @@
 package io.synod.server.kv;
 
 import io.synod.api.lease.LeaseTable;
+import io.synod.api.model.Release;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.io.InputStream;
 
 /** Reads a snapshot of {@link KeyValueSnapshot} into a new state; rejects anything else. */
 final class KeyValueSnapshotReader {
+  private static final int VERSION = 3;
   private static final int BUFFER = 1 << 16;
 
   private final DataInputStream in;
@@ -29,6 +31,11 @@ final class KeyValueSnapshotReader {
   void readAll() throws IOException {
     long magic = in.readLong();
     boolean hasChanges = magic == KeyValueSnapshot.MAGIC_WITH_CHANGES;
+    long later = magic - KeyValueSnapshot.MAGIC_WITH_CHANGES; // the last byte is the version
+    if (later > 0 && later <= '9' - '0' - VERSION) {
+      throw new IOException(
+          Release.current().cannotRead("the key-value snapshot", VERSION + later, VERSION));
+    }
     require(hasChanges || magic == KeyValueSnapshot.MAGIC, "start");
     // The time is set last, so that keys that had expired but still existed are restored, too.
     long now = in.readLong();

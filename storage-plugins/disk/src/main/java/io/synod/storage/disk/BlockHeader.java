@@ -4,6 +4,7 @@ import io.synod.api.model.Ballot;
 import io.synod.api.model.Era;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.Release;
 import io.synod.api.passive.MergedBlocks;
 import io.synod.api.storage.StorageException;
 import java.nio.ByteBuffer;
@@ -96,8 +97,7 @@ record BlockHeader(long sequence, long generation, long durable, MergedBlocks me
   private static BlockHeader read(ByteBuffer in, String file) throws StorageException {
     int version = in.getInt();
     if (version != VERSION) {
-      throw new StorageException(file + " has format version " + version
-          + ", but this release reads version " + VERSION + ": run the release that wrote it");
+      throw new StorageException(Release.current().cannotRead(file, version, VERSION));
     }
     byte[] proposer = new byte[in.getInt()];
     long sequence = in.getLong();

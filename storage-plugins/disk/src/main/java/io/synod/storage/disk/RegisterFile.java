@@ -1,6 +1,7 @@
 package io.synod.storage.disk;
 
 import io.synod.api.model.NodeId;
+import io.synod.api.model.Release;
 import io.synod.api.storage.StorageException;
 import io.synod.passive.sharedstorage.LockRecord;
 import io.synod.storage.file.Disk;
@@ -75,8 +76,7 @@ final class RegisterFile {
   private LockRecord intact(ByteBuffer in) throws StorageException {
     int version = in.getInt();
     if (version != VERSION) {
-      throw new StorageException(path + " has format version " + version
-          + ", but this release reads version " + VERSION + ": run the release that wrote it");
+      throw new StorageException(Release.current().cannotRead(path, version, VERSION));
     }
     Duration write = Duration.ofNanos(in.getLong());
     Duration lease = Duration.ofNanos(in.getLong());

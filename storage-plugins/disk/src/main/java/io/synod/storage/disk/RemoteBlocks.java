@@ -15,6 +15,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.Release;
 import io.synod.api.plugin.Plugins.PassiveClient;
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.PeerAddress;
@@ -107,7 +108,7 @@ final class RemoteBlocks implements DiskBlocks {
       }
       if (version != DiskProtocol.VERSION) {
         throw new StorageException(place + " speaks version " + version + ", not "
-            + DiskProtocol.VERSION);
+            + DiskProtocol.VERSION + " (this is " + Release.current() + ")");
       }
       incarnation = new Incarnation(in.readLong());
       cut.greeted();

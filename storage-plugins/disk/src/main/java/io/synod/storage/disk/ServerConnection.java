@@ -11,6 +11,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.ReadTimeoutHandler;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.Release;
 import io.synod.api.plugin.Plugins.PassiveClient;
 import io.synod.api.storage.StorageException;
 import io.synod.security.Identity;
@@ -88,7 +89,8 @@ final class ServerConnection extends SimpleChannelInboundHandler<ByteBuf> {
   private DiskBlocks open(DiskProtocol.Hello hello, SslHandler tls) throws StorageException {
     if (hello.version() != DiskProtocol.VERSION) {
       throw new StorageException("the disk server speaks version " + DiskProtocol.VERSION
-          + ", the caller version " + hello.version());
+          + ", the caller version " + hello.version() + " (the server is " + Release.current()
+          + ")");
     }
     if (!DiskAddress.isName(hello.disk())) {
       throw new StorageException("'" + hello.disk() + "' cannot be the name of a disk");

@@ -250,7 +250,7 @@ final class AcceptorRows {
     try {
       return codec.decodeRecord(ByteBuffer.wrap(bytes));
     } catch (MessageCodec.MalformedException e) {
-      throw new SQLDataException("a record in the tables is damaged: " + e.getMessage(), e);
+      throw new SQLDataException("a record in the tables cannot be read: " + e.getMessage(), e);
     }
   }
 

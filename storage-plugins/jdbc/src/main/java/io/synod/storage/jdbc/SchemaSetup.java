@@ -2,6 +2,7 @@ package io.synod.storage.jdbc;
 
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Incarnation;
+import io.synod.api.model.Release;
 import io.synod.api.plugin.Plugins.PassiveClient;
 import io.synod.api.storage.StorageException;
 import java.sql.Connection;
@@ -124,9 +125,8 @@ final class SchemaSetup {
 
   private void check(Owner owner) throws StorageException {
     if (owner.format != FORMAT) {
-      throw new StorageException("the database " + session.place() + " has tables of format"
-          + " version " + owner.format + ", but this release reads version " + FORMAT
-          + ": run the release that made them");
+      throw new StorageException(
+          Release.current().cannotRead("the database " + session.place(), owner.format, FORMAT));
     } else if (!owner.cluster.equals(use.cluster())
         || !owner.member.equals(use.member().name())) {
       throw new StorageException("the database " + session.place() + " is the acceptor "

@@ -1,5 +1,6 @@
 package io.synod.storage.rocksdb;
 
+import io.synod.api.model.Release;
 import io.synod.api.storage.Journal;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
@@ -24,8 +25,12 @@ import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
-/** The database of a journal: the identity of its store, and the records by position. */
+/** The database of a journal: its format, the identity of its store, and records by position. */
 final class Database {
+  /** The key of the version, 4 bytes. A database without it has version 1. */
+  static final byte[] FORMAT = {0, 1};
+
+  private static final int VERSION = 1;
   private static final byte[] IDENTITY = {0};
 
   private final Path directory;
@@ -116,6 +121,7 @@ final class Database {
       Path directory, Options options, StoreIdentity identity, long durable)
       throws StorageException, RocksDBException {
     try (RocksDB rocks = RocksDB.openReadOnly(options, directory.toString())) {
+      refuseOtherFormat(directory, rocks.get(FORMAT));
       byte[] found = rocks.get(IDENTITY);
       if (found != null && !Arrays.equals(found, bytes(identity))) {
         throw new StorageException(directory + " belongs to "
@@ -131,6 +137,16 @@ final class Database {
     }
   }
 
+  private static void refuseOtherFormat(Path directory, byte[] format) throws StorageException {
+    if (format != null && format.length < Integer.BYTES) {
+      throw FileErrorMessages.of(directory, "it does not say which format it has", null);
+    }
+    int version = format == null ? 1 : ByteBuffer.wrap(format).getInt();
+    if (version != VERSION) {
+      throw new StorageException(Release.current().cannotRead(directory, version, VERSION));
+    }
+  }
+
   private static long last(RocksDB rocks) throws RocksDBException {
     try (RocksIterator all = rocks.newIterator()) {
       all.seekToLast();
@@ -143,12 +159,17 @@ final class Database {
     return ByteBuffer.wrap(key).getLong(1);
   }
 
+  /** Stored, so it must not follow a change of {@code StoreIdentity.toString}. */
   private static byte[] bytes(StoreIdentity identity) {
-    return identity.toString().getBytes(StandardCharsets.UTF_8);
+    return ("StoreIdentity[cluster=" + identity.cluster() + ", node=" + identity.node().name()
+        + ", incarnation=" + identity.incarnation() + "]").getBytes(StandardCharsets.UTF_8);
   }
 
   private void claim(StoreIdentity identity) throws StorageException {
     try {
+      if (rocks.get(FORMAT) == null) {
+        rocks.put(forced, FORMAT, ByteBuffer.allocate(Integer.BYTES).putInt(VERSION).array());
+      }
       if (rocks.get(IDENTITY) == null) {
         rocks.put(forced, IDENTITY, bytes(identity));
       }

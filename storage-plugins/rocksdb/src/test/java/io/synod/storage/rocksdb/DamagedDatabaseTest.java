@@ -19,6 +19,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.RocksDB;
 
 /** Databases that are torn, damaged, missing, or belong to another store. */
 class DamagedDatabaseTest {
@@ -132,5 +133,17 @@ class DamagedDatabaseTest {
     for (Path path : all) {
       Files.delete(path);
     }
+  }
+
+  @Test
+  void aDatabaseOfALaterFormatIsRefusedAndNotChanged() throws Exception {
+    try (RocksDB rocks = RocksDB.open(store.resolve("db").toString())) {
+      assertThat(rocks.get(Database.FORMAT)).containsExactly(0, 0, 0, 1);
+      rocks.put(Database.FORMAT, new byte[] {0, 0, 0, 2});
+    }
+    Path manifest = RocksStores.newest(store, "MANIFEST-*");
+    refused(() -> RocksStores.contents(store), store.resolve("db").toString(),
+        "format version 2, but this release reads version 1", "commit ");
+    assertThat(RocksStores.newest(store, "MANIFEST-*")).isEqualTo(manifest);
   }
 }

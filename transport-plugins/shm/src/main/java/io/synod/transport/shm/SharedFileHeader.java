@@ -1,6 +1,7 @@
 package io.synod.transport.shm;
 
 import io.synod.api.model.NodeId;
+import io.synod.api.model.Release;
 import io.synod.api.plugin.Plugins;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -84,7 +85,7 @@ final class SharedFileHeader {
     if (bytes.getInt(VERSION_AT) != VERSION) {
       throw new CorruptFileException(path, VERSION_AT, "it has format version "
           + bytes.getInt(VERSION_AT) + ", this release has version " + VERSION
-          + "; run the same release on all nodes");
+          + "; run the same release on all nodes (this is " + Release.current() + ")");
     }
     long expected = BYTES + Ring.bytes(bytes.getLong(CAPACITY_AT));
     if (file.length() != expected) {
