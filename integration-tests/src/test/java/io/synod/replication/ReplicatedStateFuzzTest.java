@@ -60,7 +60,7 @@ class ReplicatedStateFuzzTest {
 
       @Override
       public void expired(long session) {}
-    });
+    }, 300_000);
   }
 
   private static List<byte[]> batches() {

@@ -60,11 +60,12 @@ final class LayerRules {
     Map<String, List<String>> layers = new LinkedHashMap<>();
     layers.put("quorum", List.of());
     layers.put("retransmission", List.of());
+    layers.put("legacy", List.of());
     layers.put("register", List.of("quorum", "retransmission"));
     layers.put("passive", List.of("register"));
     layers.put("consensus", List.of("quorum", "retransmission", "register"));
     layers.put("broadcast", List.of("quorum", "retransmission", "register", "consensus"));
-    layers.put("replication", List.of("retransmission"));
+    layers.put("replication", List.of("retransmission", "legacy"));
     // Beside the others: they know a leader, or a shared memory, through the api only.
     layers.put("election", List.of("quorum", "retransmission"));
     layers.put("abd", List.of("quorum", "retransmission"));

@@ -49,7 +49,8 @@ public interface StateMachine {
     /**
      * The version of the log format at this command: the same at every replica. It rises when all
      * replicas run a release that supports the next version. A state machine that is released with
-     * Synod accepts new kinds of commands from such a version on.
+     * Synod accepts new kinds of commands from such a version on. It is 0 for a command that
+     * release a82f4a2 has written.
      */
     default int logFormat() {
       return 1;

@@ -119,7 +119,7 @@ public final class NodeCore implements MessageHandler {
     this.report = new StatusReport(layers, replica, policy, diagnosis);
     this.durablePrefix = new DurablePrefix(context, layers, tracker);
     this.check = new MessageCheck(layers, replica::format);
-    this.formats = new LogFormatUpgrade(context, layers.configurations()::learners,
+    this.formats = new LogFormatUpgrade(context, layers.configurations()::eras,
         layers.broadcast(), replica::format, LogFormatUpgrade.SUPPORTED);
     layers.broadcast().timeFrom(time);
     connect();
@@ -138,7 +138,7 @@ public final class NodeCore implements MessageHandler {
   void onBroadcastEvent(BroadcastEvent event) {
     if (event instanceof Delivered e) {
       policy.applied(e.value().size());
-      digests.add(e.instance(), LogDigests.hash(e.value().bytes()));
+      digests.add(e.instance(), e.value());
       replica.deliver(e.instance(), e.value());
     } else if (event instanceof SnapshotInstalled e) {
       install(e.last());
@@ -174,9 +174,8 @@ public final class NodeCore implements MessageHandler {
     Snapshots snapshots = layers.snapshots();
     InstanceId snapshot = snapshots.newest().map(SnapshotInfo::last).orElse(InstanceId.NONE);
     if (snapshots.newest().isPresent()) {
-      snapshots.restoreLatest(state::restore);
+      snapshots.restoreLatest(content -> state.restore(content, snapshot));
     }
-    long epoch = state.nextEpoch();
     tracker.start();
     store.members(layers.configurations().activeConfiguration());
     tracker.afterRestore().ifPresent(this::onActivated);
@@ -184,6 +183,7 @@ public final class NodeCore implements MessageHandler {
     layers.broadcast().start(snapshot);
     events.dispatch();
     replica.start();
+    long epoch = state.nextEpoch(); // not before: a log of a later format stops the node unchanged
     if (ahead) {
       // The node crashed after it received a snapshot and before the checkpoint. Without a new
       // checkpoint, there would be a gap in the journal before the next decisions.
@@ -342,7 +342,7 @@ public final class NodeCore implements MessageHandler {
 
   private void install(InstanceId last) {
     layers.snapshots().restoreReceived(content -> {
-      state.restore(content);
+      state.restore(content, last);
       Invariant.check(replica.applied().equals(last), "snapshot restored %s, expected %s",
           replica.applied(), last);
     });

@@ -11,7 +11,6 @@ import io.synod.reconfig.change.ActiveConfiguration;
 import io.synod.replication.LogDigests;
 import io.synod.replication.Replica;
 import io.synod.replication.SnapshotPolicy;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
@@ -67,9 +66,9 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
     return epoch;
   }
 
-  void restore(InputStream snapshot) throws IOException {
-    digests.readFrom(new DataInputStream(snapshot));
-    tracker.restored(replica.restore(snapshot));
+  /** Replaces the state by the content of the snapshot up to {@code last}. */
+  void restore(InputStream snapshot, InstanceId last) throws IOException {
+    tracker.restored(replica.restore(snapshot, last, digests));
     if (snapshot.read() >= 0) {
       context.log().warn("restore() of the state machine did not read the whole snapshot, so a"
           + " part of the state may be missing: compare it with snapshot()");
@@ -107,7 +106,7 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
   }
 
   SnapshotContent content(KnownConfigurations known) {
-    return digests.before(replica.snapshot(known));
+    return replica.snapshot(known, digests);
   }
 
   @Override

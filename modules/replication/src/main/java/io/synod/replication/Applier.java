@@ -4,6 +4,7 @@ import io.synod.api.broadcast.Batch;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Invariant;
 import io.synod.api.model.KnownConfigurations;
+import io.synod.api.model.Release;
 import io.synod.api.model.Value;
 import io.synod.api.replication.CommandRejectedException;
 import io.synod.api.replication.Limits;
@@ -11,6 +12,8 @@ import io.synod.api.replication.Outcome;
 import io.synod.api.replication.Outcome.Rejected.Reason;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
+import io.synod.legacy.OldLog;
+import io.synod.legacy.OldSnapshot;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -37,7 +40,11 @@ final class Applier implements StateMachine.Context {
   private final StateMachine machine;
   private final SessionTable sessions;
   private final Callers callers;
+  private final long oldTimeoutMillis;
   private final Batch.Visitor visitor = this::apply;
+  private LogKind kind = LogKind.EMPTY;
+  /** The sessions while the log is {@link LogKind#OLD}; otherwise null. */
+  private OldLog old;
   private InstanceId applied = InstanceId.NONE;
   private long commands;
   private InstanceId instance = InstanceId.NONE;
@@ -61,7 +68,9 @@ final class Applier implements StateMachine.Context {
     void expired(long session);
   }
 
-  Applier(StateMachine machine, SessionTable sessions, Callers callers) {
+  /** {@code oldTimeoutMillis} is the session timeout of an {@link OldLog}. */
+  Applier(StateMachine machine, SessionTable sessions, Callers callers, long oldTimeoutMillis) {
+    this.oldTimeoutMillis = oldTimeoutMillis;
     this.machine = machine;
     this.sessions = sessions;
     this.callers = callers;
@@ -97,7 +106,8 @@ final class Applier implements StateMachine.Context {
 
   private static String tooOld(int version) {
     return "the log has format " + version + ", but this release reads formats up to "
-        + LogFormatUpgrade.SUPPORTED + ": start this node with the release of the other nodes";
+        + LogFormatUpgrade.SUPPORTED + ": start this node with the release of the other nodes"
+        + " (this is " + Release.current() + ")";
   }
 
   /** How often the log has set the limits; 0 if they are the defaults. */
@@ -123,10 +133,31 @@ final class Applier implements StateMachine.Context {
     instance = at;
     if (value.kind() == Value.Kind.BATCH && Batch.isWellFormed(value)) {
       timeMillis = Math.max(timeMillis, Batch.timeMillis(value));
-      Batch.forEach(value, visitor);
-      sessions.expire(instance, timeMillis, limits.sessionTimeoutMillis());
+      kind = kind.after(value);
+      if (kind == LogKind.OLD) {
+        applyOld(value);
+      } else {
+        old = null;
+        Batch.forEach(value, visitor);
+        sessions.expire(instance, timeMillis, limits.sessionTimeoutMillis());
+      }
     }
     applied = at;
+  }
+
+  LogKind kind() {
+    return kind;
+  }
+
+  private void applyOld(Value batch) {
+    if (old == null) {
+      old = new OldLog(oldTimeoutMillis, sessions.sweptAt());
+      sessions.clear(0); // as after a snapshot of the old log
+    }
+    old.apply(instance, timeMillis, batch, (at, context, command) -> {
+      index = at;
+      outcome(context, command);
+    });
   }
 
   /**
@@ -138,20 +169,20 @@ final class Applier implements StateMachine.Context {
       return;
     }
     index = at;
-    byte kind = bytes.get();
-    switch (kind) {
-      case LogEntry.COMMAND, LogEntry.TOO_LARGE -> command(kind, bytes);
+    byte type = bytes.get();
+    switch (type) {
+      case LogEntry.COMMAND, LogEntry.TOO_LARGE -> command(type, bytes);
       case LogEntry.OPEN -> open(bytes);
       case LogEntry.KEEP_ALIVE -> keepAlive(bytes.getLong());
       case LogEntry.LIMITS -> setLimits(bytes);
       case LogEntry.FORMAT -> raiseFormat(bytes.getInt());
       case LogEntry.SKIP -> checkSkipped(LogEntry.skip(bytes));
-      default -> throw Invariant.broken("entry of kind %s in instance %s", kind, instance);
+      default -> throw Invariant.broken("entry of kind %s in instance %s", type, instance);
     }
   }
 
   /** Exactly once: a command takes effect only if it is the next one of its session. */
-  private void command(byte kind, ByteBuffer bytes) {
+  private void command(byte type, ByteBuffer bytes) {
     long number = bytes.getLong();
     long sequence = bytes.getLong();
     long answered = bytes.getLong();
@@ -165,7 +196,8 @@ final class Applier implements StateMachine.Context {
     session.touch(timeMillis);
     session.answered(answered);
     if (session.isNext(sequence)) {
-      Outcome outcome = kind == LogEntry.TOO_LARGE ? tooLarge(bytes.getLong()) : outcome(bytes);
+      Outcome outcome =
+          type == LogEntry.TOO_LARGE ? tooLarge(bytes.getLong()) : outcome(this, bytes);
       session.answer(outcome);
       sessions.limitResults(instance, limits.keptResultBytes());
       callers.answered(number, sequence, outcome);
@@ -182,7 +214,7 @@ final class Applier implements StateMachine.Context {
         + " bytes: give " + ReplicationSettings.MAX_COMMAND.key() + " the same value on all nodes");
   }
 
-  private Outcome outcome(ByteBuffer command) {
+  private Outcome outcome(StateMachine.Context context, ByteBuffer command) {
     if (!skipped.isEmpty() && skipped.contains(new LogPosition(instance, index))) {
       return new Outcome.Rejected(
           Reason.SKIPPED, "no replica could apply it; an operator told all to skip it");
@@ -190,7 +222,7 @@ final class Applier implements StateMachine.Context {
     byte[] result;
     applying = true;
     try {
-      result = machine.apply(this, command);
+      result = machine.apply(context, command);
       commands++;
     } catch (CommandRejectedException e) {
       return new Outcome.Rejected(Reason.STATE_MACHINE, shortened(e.getMessage()));
@@ -281,21 +313,15 @@ final class Applier implements StateMachine.Context {
   SnapshotContent snapshot(KnownConfigurations eras) {
     ByteArrayOutputStream head = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(head)) {
-      out.writeInt(VERSION);
-      out.writeInt(format);
-      out.writeLong(applied.number());
-      out.writeLong(timeMillis);
-      out.write(LogEntry.limits(limitsSet, limits));
-      eras.writeTo(out);
-      out.writeInt(skipped.size());
-      for (LogPosition position : skipped) {
-        out.writeLong(position.instance().number());
-        out.writeInt(position.index());
+      if (kind == LogKind.OLD) {
+        new OldSnapshot(applied, timeMillis, eras, old).writeTo(out);
+      } else {
+        writeHead(out, eras);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    SnapshotContent table = sessions.snapshot();
+    SnapshotContent table = kind == LogKind.OLD ? out -> {} : sessions.snapshot();
     SnapshotContent content = UserCode.snapshot(machine);
     byte[] own = head.toByteArray();
     return new SnapshotContent() {
@@ -311,6 +337,34 @@ final class Applier implements StateMachine.Context {
         content.release();
       }
     };
+  }
+
+  private void writeHead(DataOutputStream out, KnownConfigurations eras) throws IOException {
+    out.writeInt(VERSION);
+    out.writeInt(format);
+    out.writeLong(applied.number());
+    out.writeLong(timeMillis);
+    out.write(LogEntry.limits(limitsSet, limits));
+    eras.writeTo(out);
+    out.writeInt(skipped.size());
+    for (LogPosition position : skipped) {
+      out.writeLong(position.instance().number());
+      out.writeInt(position.index());
+    }
+  }
+
+  /** As {@link #restore}, for the rest of an {@link OldSnapshot} up to {@code last}. */
+  KnownConfigurations restoreOld(InputStream snapshot, InstanceId last) throws IOException {
+    DataInputStream in = new DataInputStream(snapshot);
+    OldSnapshot head = OldSnapshot.readFrom(in, last, oldTimeoutMillis);
+    applied = head.applied();
+    instance = applied;
+    timeMillis = head.timeMillis();
+    kind = head.log().wasUsed() ? LogKind.OLD : LogKind.EMPTY;
+    old = kind == LogKind.OLD ? head.log() : null;
+    sessions.clear(kind == LogKind.OLD ? 0 : head.log().sweptAt());
+    UserCode.restore(machine, in, applied);
+    return head.eras();
   }
 
   /** Replaces the whole state; returns the eras of the snapshot. */
@@ -330,7 +384,7 @@ final class Applier implements StateMachine.Context {
     int version = in.readInt();
     if (version != VERSION) {
       throw new IOException("the snapshot has format " + version + ", but this release reads format"
-          + " " + VERSION);
+          + " " + VERSION + ": run the release that wrote it (this is " + Release.current() + ")");
     }
     int logFormat = in.readInt();
     if (logFormat < 1 || logFormat > LogFormatUpgrade.SUPPORTED) {
@@ -349,6 +403,8 @@ final class Applier implements StateMachine.Context {
       skipped.add(new LogPosition(InstanceId.of(in.readLong()), in.readInt()));
     }
     sessions.readFrom(in);
+    kind = format > 1 || limitsSet > 0 || sessions.wasUsed() ? LogKind.NUMBERED : LogKind.EMPTY;
+    old = null;
     return eras;
   }
 }

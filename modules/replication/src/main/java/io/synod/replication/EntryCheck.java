@@ -49,6 +49,16 @@ public final class EntryCheck {
     };
   }
 
+  /** Whether the entry has an effect as the first one of a log. */
+  static boolean beginsLog(ByteBuffer entry) {
+    int at = entry.position();
+    return isValid(entry, 1) && switch (entry.get(at)) {
+      case LogEntry.OPEN, LogEntry.FORMAT -> true;
+      case LogEntry.LIMITS -> entry.getLong(at + 1) == 0;
+      default -> false;
+    };
+  }
+
   /**
    * The version of the log format that added this kind of entry; a new kind needs the next version.
    */

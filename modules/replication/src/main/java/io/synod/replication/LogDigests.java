@@ -3,6 +3,7 @@ package io.synod.replication;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Invariant;
 import io.synod.api.model.LogPoint;
+import io.synod.api.model.Value;
 import io.synod.api.storage.SnapshotContent;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -17,13 +18,21 @@ import java.util.Arrays;
  * Running digests of the decided log, one for each of the last instances. They depend on the log
  * alone and are part of snapshots, so all replicas have the same. They detect lost data, not forged
  * data, so a fast hash function is enough.
+ *
+ * <p>Snapshots of an {@link LogKind#OLD} log have no digests, so all its instances have the same
+ * one. That still tells it from the log of a release that took its entries for malformed.
  */
 public final class LogDigests {
   /** Two logs can be compared if the shorter one is behind by at most this number of instances. */
   static final int MAX = 1 << 16;
 
+  /** The first instance and the number of digests, with which a snapshot begins. */
+  static final int HEADER = Long.BYTES + Integer.BYTES;
+
+  private static final long OF_OLD_LOG = 0x4F4C442D4C4F4721L;
+  /** Follows an old snapshot of a log that was still empty; it matches every digest. */
+  private static final long UNKNOWN = 0x554E4B4E4F574E21L;
   private static final int FEWEST = 1 << 6;
-  private static final int HEADER = Long.BYTES + Integer.BYTES;
   private static final int STRIPE = 4 * Long.BYTES;
   private static final long PRIME = 0x9E3779B185EBCA87L;
   private static final long OTHER_PRIME = 0xC2B2AE3D27D4EB4FL;
@@ -34,6 +43,7 @@ public final class LogDigests {
   private long[] digests = new long[FEWEST];
   private long first;
   private long last;
+  private LogKind kind = LogKind.EMPTY;
 
   public LogPoint last() {
     return new LogPoint(InstanceId.of(last), at(last));
@@ -50,7 +60,8 @@ public final class LogDigests {
 
   /** Whether this log is equal up to that point; its instance must be known. */
   public boolean has(LogPoint point) {
-    return at(point.instance().number()) == point.digest();
+    long own = at(point.instance().number());
+    return own == point.digest() || own == UNKNOWN || point.digest() == UNKNOWN;
   }
 
   /** The digest at a known instance. */
@@ -58,11 +69,19 @@ public final class LogDigests {
     return new LogPoint(instance, at(instance.number()));
   }
 
+  /** Adds the next value of the log. */
+  public void add(InstanceId instance, Value value) {
+    kind = kind.after(value);
+    add(instance, hash(value.bytes()));
+  }
+
   /** Adds the next value of the log, given its {@link #hash}. */
-  public void add(InstanceId instance, long hash) {
+  void add(InstanceId instance, long hash) {
     Invariant.check(
         instance.number() == last + 1, "the digest of instance %s follows %s", instance, last);
-    append(mixed(at(last) * PRIME ^ hash));
+    long before = at(last);
+    append(kind == LogKind.OLD ? OF_OLD_LOG
+        : before == UNKNOWN ? UNKNOWN : mixed(before * PRIME ^ hash));
   }
 
   private void append(long digest) {
@@ -86,7 +105,7 @@ public final class LogDigests {
   }
 
   /** The hash of one value. */
-  public static long hash(byte[] bytes) {
+  static long hash(byte[] bytes) {
     long a = PRIME;
     long b = OTHER_PRIME;
     long c = 0;
@@ -118,7 +137,7 @@ public final class LogDigests {
   }
 
   /** A snapshot that begins with the current digests. */
-  public SnapshotContent before(SnapshotContent rest) {
+  SnapshotContent before(SnapshotContent rest) {
     int count = (int) (last - first + 1);
     ByteBuffer own = ByteBuffer.allocate(HEADER + count * Long.BYTES).putLong(first).putInt(count);
     for (long i = first; i <= last; i++) {
@@ -138,10 +157,23 @@ public final class LogDigests {
     };
   }
 
-  /** Replaces all digests. */
-  public void readFrom(DataInputStream in) throws IOException {
-    long from = in.readLong();
-    int count = in.readInt();
+  /** The digests were read from a snapshot of this kind of log. */
+  void restored(LogKind of) {
+    kind = of;
+  }
+
+  /** Replaces all digests after a snapshot up to {@code upTo} that has none. */
+  void restoredOld(InstanceId upTo, LogKind of) {
+    kind = of;
+    first = upTo.number();
+    last = first - 1;
+    append(first == 0 ? 0 : of == LogKind.OLD ? OF_OLD_LOG : UNKNOWN);
+  }
+
+  /** Replaces all digests by those that follow the {@link #HEADER} of a snapshot. */
+  void readFrom(ByteBuffer header, DataInputStream in) throws IOException {
+    long from = header.getLong();
+    int count = header.getInt();
     if (from < 0 || count < 1 || count > MAX) {
       throw new IOException(
           "the snapshot has " + count + " digests of the log from instance " + from + " on");

@@ -2,6 +2,8 @@ package io.synod.replication;
 
 import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.message.ReplicationMessage.LogFormat;
+import io.synod.api.model.KnownConfigurations;
+import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import java.time.Duration;
@@ -12,9 +14,12 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
- * Raises the version of the log format once all replicas support a later one. Until then, entries
+ * Raises the version of the log format once all members support a later one. Until then, entries
  * of later kinds are not accepted from peers and have no effect. So replicas with two releases have
- * the same state while a cluster is updated node by node. Loop thread only.
+ * the same state while a cluster is updated node by node.
+ *
+ * <p>New messages, and new records at passive acceptors, wait for the same version. Therefore
+ * auxiliary processes are asked too, although they apply no entry. Loop thread only.
  */
 public final class LogFormatUpgrade {
   /**
@@ -27,7 +32,7 @@ public final class LogFormatUpgrade {
   private static final long CHECK_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final NodeContext context;
-  private final Supplier<List<NodeId>> replicas;
+  private final Supplier<KnownConfigurations> eras;
   private final TotalOrderBroadcast broadcast;
   private final IntSupplier format;
   private final int supported;
@@ -36,14 +41,14 @@ public final class LogFormatUpgrade {
   /**
    * For a node that can read formats up to {@code supported}.
    *
-   * @param replicas the nodes that apply the log
+   * @param eras the configurations, of which the active one and later ones count
    * @param format the version in the log
    */
   public LogFormatUpgrade(
-      NodeContext context, Supplier<List<NodeId>> replicas, TotalOrderBroadcast broadcast,
+      NodeContext context, Supplier<KnownConfigurations> eras, TotalOrderBroadcast broadcast,
       IntSupplier format, int supported) {
     this.context = context;
-    this.replicas = replicas;
+    this.eras = eras;
     this.broadcast = broadcast;
     this.format = format;
     this.supported = supported;
@@ -64,19 +69,21 @@ public final class LogFormatUpgrade {
   }
 
   private void ask() {
-    for (NodeId replica : replicas.get()) {
-      if (!replica.equals(context.self())) {
-        context.effects().sendNow(replica, new LogFormat(supported, true));
-      }
-    }
+    others().forEach(id -> context.effects().sendNow(id, new LogFormat(supported, true)));
+  }
+
+  private List<NodeId> others() {
+    KnownConfigurations known = eras.get();
+    return new TreeMap<>(known.configurations()).tailMap(known.active()).values().stream()
+        .flatMap(configuration -> configuration.members().stream())
+        .filter(Member::isProcess).map(Member::id)
+        .filter(id -> !id.equals(context.self())).distinct().toList();
   }
 
   private void raise() {
     int common = supported;
-    for (NodeId replica : replicas.get()) {
-      if (!replica.equals(context.self())) {
-        common = Math.min(common, versions.getOrDefault(replica, 0));
-      }
+    for (NodeId other : others()) {
+      common = Math.min(common, versions.getOrDefault(other, 0));
     }
     if (common > format.getAsInt()) {
       broadcast.broadcast(LogEntry.format(common));

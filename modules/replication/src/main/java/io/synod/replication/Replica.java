@@ -21,9 +21,12 @@ import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
+import io.synod.legacy.OldSnapshot;
 import io.synod.retransmission.Retransmission;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -76,7 +79,8 @@ public final class Replica implements ReplicatedStateMachine {
         context.random(), this::applied, forwarder, this::retransmission);
     this.own = new OwnSession(context, openings, forwarder, this::retransmission);
     this.clients = new ClientSessions(context, sessions, forwarder, this::retransmission);
-    this.applier = new Applier(machine, sessions, new WaitingCallers(openings, own, clients));
+    this.applier = new Applier(machine, sessions, new WaitingCallers(openings, own, clients),
+        settings.get(ReplicationSettings.SESSION_TIMEOUT).toMillis());
     this.limits = new LimitsUpdate(context, broadcast, applier, forwarder);
     this.skips = new CommandSkipper(context, broadcast, applier, forwarder, members);
     this.readService = new ReadService(
@@ -246,12 +250,27 @@ public final class Replica implements ReplicatedStateMachine {
     skips.tellSkipped(node, from);
   }
 
-  public SnapshotContent snapshot(KnownConfigurations eras) {
-    return applier.snapshot(eras);
+  /** The digests of the log, then the replicated state. */
+  public SnapshotContent snapshot(KnownConfigurations eras, LogDigests digests) {
+    SnapshotContent state = applier.snapshot(eras);
+    return applier.kind() == LogKind.OLD ? state : digests.before(state);
   }
 
-  public KnownConfigurations restore(InputStream snapshot) throws IOException {
-    KnownConfigurations eras = applier.restore(snapshot);
+  /** Replaces the state and {@code digests} by a snapshot up to {@code last}; returns its eras. */
+  public KnownConfigurations restore(InputStream snapshot, InstanceId last, LogDigests digests)
+      throws IOException {
+    DataInputStream in = new DataInputStream(snapshot);
+    byte[] start = new byte[LogDigests.HEADER];
+    in.readFully(start);
+    KnownConfigurations eras;
+    if (OldSnapshot.beginsWith(start, last)) {
+      eras = applier.restoreOld(snapshot, last);
+      digests.restoredOld(last, applier.kind());
+    } else {
+      digests.readFrom(ByteBuffer.wrap(start), in);
+      eras = applier.restore(snapshot);
+      digests.restored(applier.kind());
+    }
     skips.restored();
     readService.onApplied();
     return eras;

@@ -53,6 +53,24 @@ final class SessionTable {
     return opens;
   }
 
+  /** Whether a session was ever opened. */
+  boolean wasUsed() {
+    return !byNumber.isEmpty() || !closed.equals(InstanceId.NONE);
+  }
+
+  /** The log time of the last search for unused sessions. */
+  long sweptAt() {
+    return sweptAt;
+  }
+
+  /** Becomes a table in which no session was ever opened. */
+  void clear(long lastSweep) {
+    byNumber.clear();
+    answers = new ResultCache();
+    closed = InstanceId.NONE;
+    sweptAt = lastSweep;
+  }
+
   Session get(long number) {
     return byNumber.get(number);
   }

@@ -11,6 +11,7 @@ import io.synod.api.model.Era;
 import io.synod.api.model.Invariant;
 import io.synod.api.model.KnownConfigurations;
 import io.synod.api.model.Reconfigure;
+import io.synod.api.model.Release;
 import io.synod.api.model.Value;
 import io.synod.api.replication.Limits;
 import io.synod.api.replication.Outcome;
@@ -60,7 +61,7 @@ class ApplierTest {
       public void expired(long session) {
         reported.add("expired " + session);
       }
-    });
+    }, 300_000);
   }
 
   /** As a node asks that has applied all there is. */
@@ -458,6 +459,7 @@ class ApplierTest {
     byte[] snapshot = state();
     snapshot[3] = 9;
     assertThatThrownBy(() -> restore(snapshot)).isInstanceOf(IOException.class)
-        .hasMessage("the snapshot has format 9, but this release reads format 3");
+        .hasMessage("the snapshot has format 9, but this release reads format 3: run the release"
+            + " that wrote it (this is " + Release.current() + ")");
   }
 }

@@ -42,7 +42,7 @@ class CommandSkipperTest {
     private final FakeBroadcast broadcast = new FakeBroadcast();
     private final ListMachine machine = new ListMachine();
     private final List<String> reported = new ArrayList<>();
-    private final Applier applier = new Applier(machine, new SessionTable(), this);
+    private final Applier applier = new Applier(machine, new SessionTable(), this, 300_000);
     private final CommandSkipper skipper;
 
     Replica(NodeId self, String skip) {

@@ -32,7 +32,7 @@ class LimitsUpdateTest {
 
         @Override
         public void expired(long session) {}
-      });
+      }, 300_000);
   private final LimitsUpdate limitsUpdate =
       new LimitsUpdate(context, broadcast, applier, new LeaderForwarder(context, broadcast));
   private final List<String> reported = new ArrayList<>();

@@ -10,6 +10,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.Set;
@@ -92,7 +93,7 @@ class LogDigestsTest {
   void aSnapshotContainsTheDigests() throws IOException {
     DataInputStream in = new DataInputStream(new ByteArrayInputStream(snapshot(of(200))));
     LogDigests restored = of(3);
-    restored.readFrom(in);
+    restored.readFrom(ByteBuffer.wrap(in.readNBytes(LogDigests.HEADER)), in);
     assertThat(in.read()).as("the rest follows").isEqualTo(7);
     assertThat(restored.last()).isEqualTo(of(200).last());
     assertThat(restored.has(of(100).last())).isTrue();
@@ -103,9 +104,9 @@ class LogDigestsTest {
   @Test
   void aSnapshotWithAnImpossibleCountIsRefused() {
     for (int count : new int[] {0, -1, LogDigests.MAX + 1}) {
-      byte[] bytes = ByteBuffer.allocate(12).putLong(1).putInt(count).array();
+      ByteBuffer header = ByteBuffer.allocate(12).putLong(1).putInt(count).flip();
       assertThatThrownBy(() ->
-          new LogDigests().readFrom(new DataInputStream(new ByteArrayInputStream(bytes))))
+          new LogDigests().readFrom(header, new DataInputStream(InputStream.nullInputStream())))
           .isInstanceOf(IOException.class).hasMessageContaining(count + " digests");
     }
   }

@@ -1,11 +1,21 @@
 package io.synod.replication;
 
+import io.synod.api.model.Era;
+import io.synod.api.model.Incarnation;
+import io.synod.api.model.KnownConfigurations;
+import io.synod.api.model.Member;
+import io.synod.api.model.NodeId;
+import io.synod.api.model.Role;
 import io.synod.testkit.fake.LayerHarness;
 import io.synod.testkit.fake.FakeBroadcast;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.message.ReplicationMessage.LogFormat;
 import io.synod.api.plugin.Settings;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -14,8 +24,9 @@ class LogFormatUpgradeTest {
   private final LayerHarness harness = new LayerHarness();
   private final FakeBroadcast broadcast = new FakeBroadcast();
   private int format = 1;
+  private KnownConfigurations eras = KnownConfigurations.initial(LayerHarness.THREE);
   private final LogFormatUpgrade upgrade = new LogFormatUpgrade(
-      harness.context(Settings.DEFAULTS), LayerHarness.THREE::ids, broadcast, () -> format, 3);
+      harness.context(Settings.DEFAULTS), () -> eras, broadcast, () -> format, 3);
 
   @BeforeEach
   void lead() {
@@ -46,6 +57,23 @@ class LogFormatUpgradeTest {
     upgrade.onMessage(LayerHarness.N3, new LogFormat(1, false));
     harness.advance(5000);
     assertThat(broadcast.take()).isEmpty();
+  }
+
+  @Test
+  void anAuxiliaryProcessOfAPendingEraMustSupportTheFormatToo() {
+    List<Member> members = new ArrayList<>(LayerHarness.THREE.members());
+    Member auxiliary = new Member(
+        NodeId.of("a"), Incarnation.FIRST_STORE, URI.create("node://a:1"), Role.AUXILIARY);
+    members.add(auxiliary);
+    members.add(new Member(
+        NodeId.of("w"), Incarnation.FIRST_STORE, URI.create("s3://b/w"), Role.AUXILIARY));
+    eras = new KnownConfigurations(Era.ZERO, new Era(1), Map.of(
+        Era.ZERO, LayerHarness.THREE, new Era(1), LayerHarness.THREE.members(members)));
+    upgrade.onMessage(LayerHarness.N2, new LogFormat(3, false));
+    upgrade.onMessage(LayerHarness.N3, new LogFormat(3, false));
+    assertThat(broadcast.take()).isEmpty();
+    upgrade.onMessage(auxiliary.id(), new LogFormat(3, false));
+    assertThat(broadcast.take()).as("a witness is no process").containsExactly(LogEntry.format(3));
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.synod.server.kv;
 
 import io.synod.api.replication.Limits;
+import io.synod.legacy.OldLog;
 import java.nio.ByteBuffer;
 
 /**
@@ -98,13 +99,14 @@ final class CommandRunner {
   byte[] apply(long time, Limits current, int logFormat, ByteBuffer command) {
     limits = current;
     for (CommandArguments reader : readers) {
-      reader.logFormat(logFormat);
+      reader.logFormat(Math.max(1, logFormat)); // the old log has the same commands
     }
     if (logFormat > 1) {
       store.countChanges();
     }
     int max = current.resultBytes();
-    store.limitValues(max - Math.min(AROUND_VALUE, max / 2));
+    store.limitValues(logFormat == OldLog.FORMAT
+        ? OldLog.MAX_VALUE_BYTES : max - Math.min(AROUND_VALUE, max / 2));
     boolean full = bytes() > current.dataBytes() - current.dataBytes() / EXTRA_PART;
     store.advance(time, full ? REMOVED_FOR_ROOM : REMOVED_AT_ONCE);
     once.forget(store.now(), full ? REMOVED_FOR_ROOM : REMOVED_AT_ONCE);

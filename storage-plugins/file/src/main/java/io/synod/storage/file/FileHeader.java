@@ -2,8 +2,10 @@ package io.synod.storage.file;
 
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.Release;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
+import io.synod.legacy.OldFiles;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -14,22 +16,29 @@ import java.util.zip.CRC32C;
 /**
  * The first bytes of a segment or snapshot: the kind of the file and the store that it belongs to.
  *
+ * @param version the format of the file; only the current one is written
  * @param number a segment's first position or a snapshot's last instance
  * @param checkpoint whether a segment starts with a checkpoint
  */
-record FileHeader(long magic, long number, boolean checkpoint, StoreIdentity identity) {
+record FileHeader(
+    long magic, int version, long number, boolean checkpoint, StoreIdentity identity) {
   static final int SIZE = 512;
   static final long SEGMENT = 0x3130474553_4e5953L;
   static final long SNAPSHOT = 0x3130504e53_4e5953L;
   /** The longest cluster name that fits, in bytes. */
   static final int MAX_NAME_LENGTH = 255;
-  private static final int VERSION = 2;
+  static final int VERSION = 2;
   private static final int CHECKSUM_AT = SIZE - Integer.BYTES;
+
+  /** The header of a new file. */
+  FileHeader(long magic, long number, boolean checkpoint, StoreIdentity identity) {
+    this(magic, VERSION, number, checkpoint, identity);
+  }
 
   /** The bytes to write. */
   ByteBuffer encode() {
     ByteBuffer out = Frames.buffer(SIZE);
-    out.putLong(magic).putInt(VERSION).putInt(checkpoint ? 1 : 0).putLong(number);
+    out.putLong(magic).putInt(version).putInt(checkpoint ? 1 : 0).putLong(number);
     out.putLong(identity.incarnation().number());
     put(out, identity.cluster());
     put(out, identity.node().name());
@@ -72,15 +81,14 @@ record FileHeader(long magic, long number, boolean checkpoint, StoreIdentity ide
         throw FileErrorMessages.at(path, 0, "it is not the kind of file that its name says");
       }
       int version = in.getInt();
-      if (version != VERSION) {
-        throw new StorageException(path + " has format version " + version
-            + ", but this release reads version " + VERSION + ": run the release that wrote it");
+      if (version != VERSION && version != OldFiles.VERSION) {
+        throw new StorageException(Release.current().cannotRead(path, version, VERSION));
       }
       boolean checkpoint = in.getInt() != 0;
       long number = in.getLong();
       Incarnation incarnation = new Incarnation(in.getLong());
       String cluster = text(in);
-      return new FileHeader(magic, number, checkpoint,
+      return new FileHeader(magic, version, number, checkpoint,
           new StoreIdentity(cluster, NodeId.of(text(in)), incarnation));
     } catch (BufferUnderflowException | IllegalArgumentException e) {
       throw new StorageException(

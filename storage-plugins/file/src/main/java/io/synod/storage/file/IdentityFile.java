@@ -2,6 +2,7 @@ package io.synod.storage.file;
 
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.Release;
 import io.synod.api.plugin.Slot;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
@@ -26,7 +27,7 @@ import java.util.zip.CRC32C;
 public final class IdentityFile {
   private static final Pattern FORMAT = Pattern.compile("(synod-[a-z0-9-]+) ([0-9]{1,9})");
   private static final String STORE = "synod-store";
-  private static final String VERSION = "1";
+  private static final int VERSION = 1;
   private static final int LINES = 5;
 
   private IdentityFile() {}
@@ -111,10 +112,9 @@ public final class IdentityFile {
       throw new StorageException(path + " says '" + first + "', not '" + format + " " + VERSION
           + "': this directory is in use for something else");
     }
-    String version = says.group(2);
-    if (!version.equals(VERSION)) {
-      throw new StorageException(path + " has format version " + version
-          + ", but this release reads version " + VERSION + ": run the release that wrote it");
+    int version = Integer.parseInt(says.group(2));
+    if (version != VERSION) {
+      throw new StorageException(Release.current().cannotRead(path, version, VERSION));
     }
   }
 

@@ -186,8 +186,7 @@ public final class JournalInspector {
       expected = firstRecord;
     }
     try (DiskFile file = disk.read(path)) {
-      header(file, path);
-      scanner.open(file, firstRecord);
+      scanner.open(file, version(file, path), firstRecord);
       records(path, firstRecord, stop);
     } catch (StorageException e) {
       throw e;
@@ -202,11 +201,13 @@ public final class JournalInspector {
     }
   }
 
-  private void header(DiskFile file, Path path) throws StorageException {
+  /** Checks the header. If it is damaged, the records may still be intact. */
+  private int version(DiskFile file, Path path) throws StorageException {
     try {
-      FileHeader.read(file, path, FileHeader.SEGMENT, identity);
+      return FileHeader.read(file, path, FileHeader.SEGMENT, identity).version();
     } catch (StorageException e) {
       damaged(e, path);
+      return FileHeader.VERSION;
     }
   }
 

@@ -109,7 +109,7 @@ final class Recovery {
         throw FileErrorMessages.at(path, 0, "its header says that it starts with record "
             + header.number());
       }
-      scanner.open(file, first);
+      scanner.open(file, header.version(), first);
       readFrames(next == null ? Long.MAX_VALUE : next);
       if (header.checkpoint() && expected > first) {
         checkpoints.add(first);

@@ -1,5 +1,6 @@
 package io.synod.storage.file;
 
+import io.synod.legacy.OldFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -28,9 +29,9 @@ final class SegmentScanner {
     this.frames = frames;
   }
 
-  /** Starts to read the file of the segment with this first position, behind its header. */
-  void open(DiskFile newFile, long first) throws IOException {
-    frames.segment(first);
+  /** Starts to read the segment with this format and first position, behind its header. */
+  void open(DiskFile newFile, int version, long first) throws IOException {
+    frames.segment(OldFiles.checksumPosition(version, first));
     file = newFile;
     size = newFile.size();
     window.clear().limit(0);

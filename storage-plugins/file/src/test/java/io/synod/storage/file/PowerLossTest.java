@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.synod.api.storage.Journal;
 import io.synod.api.storage.Storage;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,6 +51,43 @@ class PowerLossTest {
       disk.losePower();
     }
     assertThat(number).isGreaterThan(RUNS);
+  }
+
+  /** Each run is the first start of this release, and loses the power one step later. */
+  @Test
+  void recordsInSegmentsOfVersion1SurviveEachStepOfTheFirstStart() throws Exception {
+    for (int step = 1; step <= RUNS; step++) {
+      Path store = temp.toRealPath().resolve("store" + step);
+      writeVersion1(store, "a", "b", "c");
+      Random random = new Random(step);
+      LossyDisk disk =
+          new LossyDisk(random, Files.createDirectory(temp.resolve("trash" + step)), step);
+      assertThatThrownBy(() -> live(disk, store, random)).isInstanceOf(IOException.class);
+      disk.losePower();
+      check(Stores.contents(store));
+    }
+  }
+
+  /** A store as a82f4a2 left it: the checksums of its segment contain no position. */
+  private void writeVersion1(Path store, String... records) throws IOException {
+    Stores.contents(store);
+    StoreFiles files = new StoreFiles(store);
+    ByteBuffer segment = Frames.buffer(4 << 10).put(
+        new FileHeader(FileHeader.SEGMENT, 1, 1, false, Stores.IDENTITY).encode());
+    Frames frames = new Frames(Stores.IDENTITY);
+    for (int i = 0; i < records.length; i++) {
+      frames.write(segment, Frames.RECORD, i + 1, List.of(Stores.bytes(records[i])));
+    }
+    byte[] bytes = new byte[segment.capacity()];
+    segment.get(0, bytes);
+    Files.write(files.segment(1), bytes);
+    try (DurableEndFile end = DurableEndFile.open(new OsDisk(), files, Stores.IDENTITY)) {
+      end.write(end.current().newest(1).durable(records.length));
+    }
+    appended.clear();
+    appended.addAll(List.of(records));
+    acknowledged = records.length;
+    dropAllowed = 0;
   }
 
   @Test
