@@ -60,6 +60,15 @@ public interface Transport extends AutoCloseable {
     return Optional.empty();
   }
 
+  /**
+   * Why this node and that peer cannot communicate although the network works: they run releases
+   * without a common protocol. One clause for operators, which names the peer and both releases.
+   * Empty if nothing like that is known. Must not block.
+   */
+  default Optional<String> incompatibility(NodeId peer) {
+    return Optional.empty();
+  }
+
   /** The address where this transport listens, with the real port if 0 was requested. */
   PeerAddress listening();
 

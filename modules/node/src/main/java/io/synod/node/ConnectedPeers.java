@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Decides which nodes this node sends messages to and accepts messages from. A node that is not a
@@ -33,6 +34,7 @@ public final class ConnectedPeers {
   private final Map<NodeId, long[]> heardAt = new LinkedHashMap<>();
   private Consumer<Boolean> listensToAll = all -> {};
   private BiConsumer<NodeId, LeaderChange> leaderListener = (leader, reason) -> {};
+  private Function<NodeId, Optional<String>> incompatibility = id -> Optional.empty();
   private Optional<NodeId> lastLeader = Optional.empty();
 
   ConnectedPeers(NodeContext context, ProtocolStack layers, ActiveConfiguration eras) {
@@ -47,6 +49,15 @@ public final class ConnectedPeers {
    */
   public void listensToAll(Consumer<Boolean> listener) {
     listensToAll = listener;
+  }
+
+  /** Sets who knows whether a peer runs a release that this node cannot talk to. */
+  public void incompatibilities(Function<NodeId, Optional<String>> transport) {
+    incompatibility = transport;
+  }
+
+  Optional<String> incompatibility(NodeId id) {
+    return incompatibility.apply(id);
   }
 
   /** Sets the listener that is told of each new leader. Set once, before the start. */

@@ -279,6 +279,11 @@ final class Diagnosis {
 
   /** What to do about members that do not answer. */
   private String advice(Collection<NodeId> silent) {
+    List<String> releases =
+        silent.stream().flatMap(id -> peers.incompatibility(id).stream()).toList();
+    if (!releases.isEmpty()) {
+      return String.join("; ", releases) + ". Upgrade the older one (docs/compatibility.md).";
+    }
     List<NodeId> stores = silent.stream()
         .filter(id -> active().member(id).filter(member -> !member.isProcess()).isPresent())
         .toList();

@@ -74,6 +74,7 @@ final class StartupTask implements LoopTask {
     }
     core.addressBook(this::reach);
     core.peers().listensToAll(assembled.transport()::listenToAll);
+    core.peers().incompatibilities(assembled.transport()::incompatibility);
     reach(Map.of());
     core.start(assembled.storage().fresh());
     LOG.info("[{}] listens on {}, store {}{}", config.node(), assembled.transport().listening(),

@@ -2,11 +2,13 @@ package io.synod.transport.netty;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.synod.api.model.Release;
 import io.synod.api.transport.ClientReceiver.ClientLink;
 import io.synod.api.transport.ClientTransport;
 import io.synod.api.transport.MessageCodec;
 import io.synod.api.transport.PeerAddress;
 import io.synod.api.transport.TransportException;
+import io.synod.legacy.OldHandshake;
 import java.net.ConnectException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
@@ -26,7 +28,9 @@ final class ClientConnection implements OutboundConnection.Caller {
   private MessageCodec codec;
   private boolean welcome;
   private long partNanos = System.nanoTime();
-  private String fault = "the connection was closed during the handshake";
+  private String fault = "the connection was closed during the handshake. A node does this if it"
+      + " has too many connections, or if it runs " + OldHandshake.RELEASE
+      + ", which cannot talk to " + Release.current();
 
   ClientConnection(
       PeerAddress node, ClientTransport.Listener listener, NettyConnector connector,

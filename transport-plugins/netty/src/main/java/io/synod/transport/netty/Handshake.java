@@ -2,13 +2,16 @@ package io.synod.transport.netty;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.synod.api.model.Release;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
 
 /**
  * The first frame in each direction. Its layout is the same in all protocol versions, so that nodes
- * of any two versions can tell each other why they cannot communicate.
+ * of any two versions can tell each other why they cannot communicate. Fields may be added at the
+ * end; a reader ignores those that it does not know.
  */
 final class Handshake {
   /** "SYND". */
@@ -26,6 +29,7 @@ final class Handshake {
   static final String NO_MEMBER = " is no member of the cluster";
 
   private static final int MAX_TEXT_LENGTH = 1024;
+  private static final Pattern RELEASE = Pattern.compile("[A-Za-z0-9 ,.+_-]{1,100}");
 
   private Handshake() {}
 
@@ -33,16 +37,26 @@ final class Handshake {
    * The first frame of the dialling side; a client has no id.
    *
    * @param maxFrame the largest frame that it accepts
+   * @param release its name, for messages
    */
   record Hello(
       int minVersion, int maxVersion, boolean client, long incarnation, int maxFrame,
-      String cluster, String id) {
+      String cluster, String id, String release) {
+    /** The first frame of this release. */
+    Hello(
+        int minVersion, int maxVersion, boolean client, long incarnation, int maxFrame,
+        String cluster, String id) {
+      this(minVersion, maxVersion, client, incarnation, maxFrame, cluster, id,
+          Release.current().toString());
+    }
+
     ByteBuf frame() {
       ByteBuf frame = Unpooled.buffer();
       frame.writeInt(0).writeInt(MAGIC).writeByte(minVersion).writeByte(maxVersion);
       frame.writeBoolean(client).writeLong(incarnation).writeInt(maxFrame);
       put(frame, cluster);
       put(frame, id);
+      put(frame, release);
       return frame.setInt(0, frame.readableBytes() - Integer.BYTES);
     }
 
@@ -51,7 +65,7 @@ final class Handshake {
       try {
         return new Hello(
             bytes.get(), bytes.get(), bytes.get() != 0, bytes.getLong(), readMaxFrame(bytes),
-            text(bytes), text(bytes));
+            text(bytes), text(bytes), readRelease(bytes));
       } catch (BufferUnderflowException e) {
         throw new IllegalArgumentException("its handshake ends too early", e);
       }
@@ -99,6 +113,12 @@ final class Handshake {
     if (bytes.remaining() < Integer.BYTES || bytes.getInt() != MAGIC) {
       throw new IllegalArgumentException("it does not begin with a Synod handshake");
     }
+  }
+
+  /** The name goes into the log, so only harmless characters are taken. */
+  private static String readRelease(ByteBuffer bytes) {
+    String name = bytes.hasRemaining() ? text(bytes) : "";
+    return RELEASE.matcher(name).matches() ? name : "a release that does not give its name";
   }
 
   private static int readMaxFrame(ByteBuffer bytes) {

@@ -1,11 +1,14 @@
 package io.synod.transport.netty;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.ssl.SslHandler;
 import io.synod.api.message.ClientMessage;
 import io.synod.api.model.NodeId;
 import io.synod.api.transport.MessageCodec;
+import io.synod.legacy.OldHandshake;
 import io.synod.security.Identity;
 import io.synod.security.Role;
 import java.net.InetSocketAddress;
@@ -62,8 +65,18 @@ final class InboundConnection extends FrameReader {
     } else if (client != null) {
       take(codec.decodeClient(bytes));
     } else {
-      greet(ctx, Handshake.Hello.read(bytes));
+      OldHandshake.read(bytes).ifPresentOrElse(
+          old -> refuseOld(ctx, old), () -> greet(ctx, Handshake.Hello.read(bytes)));
     }
+  }
+
+  /** Answers in the layout of that release, so that it can show the reason. */
+  private void refuseOld(ChannelHandlerContext ctx, OldHandshake old) {
+    Handshake.Hello hello = new Handshake.Hello(OldHandshake.VERSION, OldHandshake.VERSION,
+        old.client(), 0, Handshake.MAX_FRAME, old.cluster(), old.id(), OldHandshake.RELEASE);
+    Handshake.Answer answer = inboundConnections.answer(hello, Optional.empty());
+    refuse(ctx, hello, answer.refusal(),
+        Unpooled.wrappedBuffer(OldHandshake.refusal(answer.id(), answer.refusal())));
   }
 
   private void take(ClientMessage message) {
@@ -102,7 +115,7 @@ final class InboundConnection extends FrameReader {
         .map(tls -> Identity.ofPeer(tls.engine().getSession()));
     Handshake.Answer answer = inboundConnections.answer(hello, caller);
     if (!answer.refusal().isEmpty()) {
-      refuse(ctx, hello, answer);
+      refuse(ctx, hello, answer.refusal(), answer.frame());
       return;
     }
     ctx.writeAndFlush(answer.frame(), ctx.voidPromise());
@@ -122,12 +135,12 @@ final class InboundConnection extends FrameReader {
   }
 
   private void refuse(
-      ChannelHandlerContext ctx, Handshake.Hello hello, Handshake.Answer answer) {
+      ChannelHandlerContext ctx, Handshake.Hello hello, String reason, ByteBuf answer) {
     String caller = hello.client() ? "a client" : "node " + hello.id();
     inboundConnections.log().warn("refused", caller + host(ctx), "refuses " + caller + " from "
-        + ctx.channel().remoteAddress() + ": " + answer.refusal());
+        + ctx.channel().remoteAddress() + ": " + reason);
     stopReading();
-    ctx.writeAndFlush(answer.frame()).addListener(ChannelFutureListener.CLOSE);
+    ctx.writeAndFlush(answer).addListener(ChannelFutureListener.CLOSE);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.synod.transport.netty;
 
 import io.netty.channel.Channel;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.Release;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.transport.ClientReceiver;
 import io.synod.api.transport.Transport;
@@ -25,6 +26,8 @@ final class InboundConnections {
   private final ClientReceiver clients;
   private final RateLimitedLog log;
   private final Map<String, Channel> peerChannels = new ConcurrentHashMap<>();
+  /** The peers whose last handshake had no common version, with the reason. */
+  private final Map<String, String> incompatible = new ConcurrentHashMap<>();
   private final AtomicInteger handshakes = new AtomicInteger();
   private final AtomicInteger clientCount = new AtomicInteger();
   private final AtomicLong unfinished = new AtomicLong();
@@ -64,6 +67,7 @@ final class InboundConnections {
    */
   void known(Set<String> ids) {
     known = ids;
+    incompatible.keySet().retainAll(ids);
     closeOthers();
   }
 
@@ -151,9 +155,7 @@ final class InboundConnections {
 
   private String refusal(Handshake.Hello hello, int version) {
     if (version < Math.max(hello.minVersion(), Handshake.MIN_VERSION)) {
-      return "it speaks protocol versions " + Handshake.MIN_VERSION + " to "
-          + Handshake.MAX_VERSION + ", the caller " + hello.minVersion() + " to "
-          + hello.maxVersion();
+      return otherRelease(hello);
     }
     if (!hello.cluster().equals(endpoint.cluster())) {
       return "it belongs to cluster '" + endpoint.cluster() + "', the caller to cluster '"
@@ -169,8 +171,27 @@ final class InboundConnections {
         + endpoint.self() + " knows: add it with 'synod members add', or switch it off";
   }
 
+  /** The refusal of a caller without a common version. */
+  private String otherRelease(Handshake.Hello hello) {
+    boolean peer = !hello.client() && known.contains(hello.id())
+        && hello.cluster().equals(endpoint.cluster());
+    String releases = Release.current()
+        .cannotTalk(endpoint.self(), peer ? hello.id() : "the caller", hello.release());
+    if (peer) {
+      incompatible.put(hello.id(), releases);
+    }
+    return "it speaks protocol versions " + Handshake.MIN_VERSION + " to " + Handshake.MAX_VERSION
+        + ", the caller " + hello.minVersion() + " to " + hello.maxVersion() + "; " + releases
+        + ". Upgrade the older one (docs/compatibility.md)";
+  }
+
+  Optional<String> incompatibility(NodeId peer) {
+    return Optional.ofNullable(incompatible.get(peer.name()));
+  }
+
   /** Only the newest connection of a peer counts: an older one remains from a network failure. */
   void peerIn(NodeId id, Channel channel) {
+    incompatible.remove(id.name());
     Channel older = peerChannels.put(id.name(), channel);
     if (older != null) {
       older.close();

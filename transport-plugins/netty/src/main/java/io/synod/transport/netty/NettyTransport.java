@@ -221,6 +221,11 @@ final class NettyTransport implements Transport {
   }
 
   @Override
+  public Optional<String> incompatibility(NodeId peer) {
+    return Optional.ofNullable(inboundConnections).flatMap(all -> all.incompatibility(peer));
+  }
+
+  @Override
   public PeerAddress listening() {
     return listening;
   }

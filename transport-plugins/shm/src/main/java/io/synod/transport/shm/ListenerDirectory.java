@@ -2,6 +2,7 @@ package io.synod.transport.shm;
 
 import io.synod.api.transport.PeerAddress;
 import io.synod.api.transport.TransportException;
+import io.synod.legacy.OldFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -63,6 +64,7 @@ final class ListenerDirectory implements AutoCloseable {
           directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
       takeLock(directory, lock);
       endEarlierRun(directory.resolve("listener"));
+      Files.deleteIfExists(directory.resolve(OldFiles.SHARED_MEMORY_LISTENER));
       MappedFile file = MappedFile.create(directory.resolve("listener"), SharedFileHeader.BYTES);
       SharedFileHeader listener = SharedFileHeader.write(file, SharedFileHeader.LISTENER, run, 0);
       listener.alive(System.nanoTime());

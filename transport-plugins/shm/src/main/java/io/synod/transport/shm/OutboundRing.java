@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -33,6 +34,7 @@ final class OutboundRing {
   private volatile boolean takes = true;
   private volatile boolean wanted;
   private volatile boolean closed;
+  private volatile Optional<String> incompatibility = Optional.empty();
 
   OutboundRing(ShmContext context, NodeId peer, PeerAddress address) {
     this.context = context;
@@ -50,6 +52,15 @@ final class OutboundRing {
 
   void moved(PeerAddress to) {
     address = to;
+  }
+
+  /** Why the releases of this node and the peer cannot talk, as of the last attempt to connect. */
+  Optional<String> incompatibility() {
+    return incompatibility;
+  }
+
+  void incompatibility(Optional<String> reason) {
+    incompatibility = reason;
   }
 
   // The loop's side.

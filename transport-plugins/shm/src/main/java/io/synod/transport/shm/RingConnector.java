@@ -1,9 +1,14 @@
 package io.synod.transport.shm;
 
+import io.synod.api.model.Release;
 import io.synod.api.transport.PeerAddress;
+import io.synod.legacy.OldFiles;
+import io.synod.legacy.OldHandshake;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -50,6 +55,10 @@ final class RingConnector {
   private void connect(long now) {
     called = out.address();
     Path path = ListenerDirectory.listenerFile(context.shared(), called);
+    out.incompatibility(Files.exists(path.resolveSibling(OldFiles.SHARED_MEMORY_LISTENER))
+        ? Optional.of(Release.current().cannotTalk(
+            context.run().endpoint().self(), out.peer(), OldHandshake.RELEASE))
+        : Optional.empty());
     try {
       listenerFile = MappedFile.open(path);
       listener = SharedFileHeader.read(listenerFile, SharedFileHeader.LISTENER);
@@ -66,7 +75,8 @@ final class RingConnector {
         made.end();
       }
     } catch (NoSuchFileException e) {
-      unreachable("no node of this host has opened " + path, now, PAUSE);
+      unreachable(
+          out.incompatibility().orElse("no node of this host has opened " + path), now, PAUSE);
     } catch (IOException e) {
       unreachable(ListenerDirectory.why(e), now, e instanceof CorruptFileException ? PAUSE
           : FULL_PAUSE);

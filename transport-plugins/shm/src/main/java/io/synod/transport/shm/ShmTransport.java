@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 
@@ -129,6 +130,11 @@ final class ShmTransport implements Transport {
       dirty.get(i).flush();
     }
     dirty.clear();
+  }
+
+  @Override
+  public Optional<String> incompatibility(NodeId peer) {
+    return Optional.ofNullable(channels.get(peer)).flatMap(OutboundRing::incompatibility);
   }
 
   @Override
