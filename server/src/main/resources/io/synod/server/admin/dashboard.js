@@ -1,3 +1,4 @@
+/* global Page */
 /* The dashboard of a cluster, as one of its nodes sees it. */
 (() => {
   'use strict';

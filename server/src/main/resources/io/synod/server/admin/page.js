@@ -1,3 +1,4 @@
+/* exported Page */
 /* What the pages of Synod's ports have in common: texts, charts of the last minutes, requests. */
 const Page = (() => {
   'use strict';

@@ -1,3 +1,4 @@
+/* global Page */
 /* The playground: shows a cluster several times a second, and asks the server to disturb it. */
 (() => {
   'use strict';

@@ -1,3 +1,4 @@
+/* global SpaceTime */
 /* The page around the diagram: which messages it shows, what one means, and the steps of the run. */
 (() => {
   'use strict';
