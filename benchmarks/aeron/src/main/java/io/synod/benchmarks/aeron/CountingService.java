@@ -13,6 +13,7 @@ import org.agrona.DirectBuffer;
  * Does the same work as the state machine in the benchmark of Synod: a count and a sum. The answer
  * is the first eight bytes of the command, which identify it.
  */
+@SuppressWarnings("NonAtomicVolatileUpdate") // one thread counts, others only read
 final class CountingService implements ClusteredService {
   private Cluster cluster;
   private long sum;

@@ -6,6 +6,7 @@ import java.io.IOException;
 import org.jgroups.raft.StateMachine;
 
 /** Does the same work as the state machine in the benchmark of Synod: a count and a sum. */
+@SuppressWarnings("NonAtomicVolatileUpdate") // one thread counts, others only read
 final class CountingStateMachine implements StateMachine {
   private static final byte[] NOTHING = {};
 

@@ -6,6 +6,7 @@ import com.alipay.sofa.jraft.core.StateMachineAdapter;
 import java.nio.ByteBuffer;
 
 /** Does the same work as the state machine in the benchmark of Synod: a count and a sum. */
+@SuppressWarnings("NonAtomicVolatileUpdate") // one thread counts, others only read
 final class CountingStateMachine extends StateMachineAdapter {
   private long sum;
   private volatile long count;

@@ -7,6 +7,7 @@ import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 
 /** Does the same work as the state machine in the benchmark of Synod: a count and a sum. */
+@SuppressWarnings("NonAtomicVolatileUpdate") // one thread counts, others only read
 final class CountingStateMachine extends BaseStateMachine {
   private long sum;
   private volatile long count;
