@@ -2,9 +2,11 @@ package io.synod.compatibility;
 
 import static org.awaitility.Awaitility.await;
 
+import io.synod.api.abd.AbdNode;
 import io.synod.api.node.Node;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Plugins;
+import io.synod.api.replication.StateMachine;
 import io.synod.api.transport.PeerAddress;
 import io.synod.runtime.Synod;
 import io.synod.runtime.config.Catalog;
@@ -14,7 +16,10 @@ import io.synod.runtime.config.NodeConfig;
 import io.synod.server.ServerSettings;
 import io.synod.server.kv.KeyValueMachine;
 import io.synod.server.resp.RespServer;
+import io.synod.tools.cluster.Directories;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.Socket;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -30,9 +35,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.net.SocketFactory;
 import org.awaitility.core.ThrowingRunnable;
 import redis.clients.jedis.DefaultJedisClientConfig;
-import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 
 /**
@@ -49,6 +54,7 @@ final class Site implements AutoCloseable {
   private final Catalog catalog;
   private final Map<String, String> overrides = new TreeMap<>(Map.of("synod.transport", "local"));
   private final Map<String, Node> nodes = new TreeMap<>();
+  private final List<AbdNode> registers = new ArrayList<>();
   private final Map<String, RespServer> servers = new TreeMap<>();
   private final Map<String, Integer> ports = new TreeMap<>();
 
@@ -119,12 +125,21 @@ final class Site implements AutoCloseable {
   /** Starts nodes of the key-value service, each with a Redis port. */
   void start(String... names) throws Exception {
     for (String name : names) {
-      NodeConfig config = config(name);
-      nodes.put(name,
-          Synod.node().configuration(config).stateMachine(new KeyValueMachine()).start());
-      servers.put(name, new RespServer(node(name), config.settings()));
+      servers.put(name,
+          new RespServer(start(name, new KeyValueMachine()), config(name).settings()));
       ports.put(name, servers.get(name).start(new PeerAddress("127.0.0.1", 0)));
     }
+  }
+
+  /** Starts a node with another state machine. */
+  Node start(String name, StateMachine machine) throws Exception {
+    nodes.put(name, Synod.node().configuration(config(name)).stateMachine(machine).start());
+    return node(name);
+  }
+
+  AbdNode startRegisters(String name) throws Exception {
+    registers.add(Synod.node().configuration(config(name)).startRegisters());
+    return registers.get(registers.size() - 1);
   }
 
   Node node(String name) {
@@ -136,12 +151,19 @@ final class Site implements AutoCloseable {
   }
 
   Jedis redis(String node) {
-    return redis(node, DefaultJedisClientConfig.builder());
+    return redis(node, SocketFactory.getDefault());
   }
 
-  Jedis redis(String node, DefaultJedisClientConfig.Builder client) {
-    return new Jedis(new HostAndPort("127.0.0.1", respPort(node)), client
-        .timeoutMillis((int) TIMEOUT.toMillis()).autoNegotiateProtocol(false).build());
+  Jedis redis(String node, SocketFactory sockets) {
+    return new Jedis(() -> {
+      try {
+        Socket socket = sockets.createSocket("127.0.0.1", respPort(node));
+        socket.setSoTimeout((int) TIMEOUT.toMillis());
+        return socket;
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }, DefaultJedisClientConfig.builder().autoNegotiateProtocol(false).build());
   }
 
   /** Sets a key, as soon as the cluster can. */
@@ -165,10 +187,17 @@ final class Site implements AutoCloseable {
     servers.remove(node).close();
   }
 
+  /** Deletes the files of a stopped node. */
+  void delete(String node) throws IOException {
+    Files.delete(directory.resolve(node + ".properties"));
+    Directories.delete(directory.resolve("data").resolve(node));
+  }
+
   /** Kills all nodes. */
   @Override
   public void close() throws IOException {
     nodes.values().forEach(Node::kill);
+    registers.forEach(AbdNode::kill);
     servers.values().forEach(RespServer::close);
     places.close();
     plugins.close();
