@@ -96,9 +96,8 @@ final class Cluster implements AutoCloseable {
   }
 
   /** Starts one with another release, and waits for nothing. */
-  ChildProcess launchRelease(int index, String classPath) {
-    nodes[index] =
-        ChildProcess.startRelease(directory, classPath, arguments(index, Map.of()));
+  ChildProcess launchRelease(int index, String classPath, Map<String, String> own) {
+    nodes[index] = ChildProcess.startRelease(directory, classPath, arguments(index, own));
     return nodes[index];
   }
 
@@ -155,7 +154,7 @@ final class Cluster implements AutoCloseable {
     return directory.resolve("data").resolve(id(index));
   }
 
-  private String replication(int index) {
+  String replication(int index) {
     return HOST + ":" + replicationPort(index);
   }
 
@@ -205,12 +204,19 @@ final class Cluster implements AutoCloseable {
   }
 
   JsonNode get(int index, String path) throws IOException {
-    HttpRequest request = HttpRequest.newBuilder(
-        URI.create("http://" + admin(index) + path))
-        .timeout(ChildProcess.TIMEOUT).build();
+    return new ObjectMapper().readTree(send(index, "GET", path).body());
+  }
+
+  HttpResponse<String> post(int index, String path) throws IOException {
+    return send(index, "POST", path);
+  }
+
+  private HttpResponse<String> send(int index, String method, String path) throws IOException {
+    HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + admin(index) + path))
+        .method(method, HttpRequest.BodyPublishers.noBody())
+        .header("Content-Type", "application/json").timeout(ChildProcess.TIMEOUT).build();
     try {
-      return new ObjectMapper().readTree(
-          http.send(request, HttpResponse.BodyHandlers.ofString()).body());
+      return http.send(request, HttpResponse.BodyHandlers.ofString());
     } catch (InterruptedException e) {
       throw new IllegalStateException("interrupted", e);
     }

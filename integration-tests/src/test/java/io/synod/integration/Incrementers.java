@@ -52,7 +52,7 @@ final class Incrementers implements AutoCloseable {
   }
 
   private void run(int client) {
-    int node = cluster.members().get(client % Cluster.SIZE);
+    int node = cluster.members().get(client % cluster.members().size());
     long sequence = 0;
     while (!abandoned.get()) {
       try (Jedis redis = cluster.redis(node)) {
