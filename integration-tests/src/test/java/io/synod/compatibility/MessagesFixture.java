@@ -67,11 +67,9 @@ final class MessagesFixture implements Fixture {
 
     /** The oldest version that this release may write; a node writes what its peer can read. */
     int version() throws ReflectiveOperationException {
-      if (this == JOURNAL) {
-        return 1; // records have no version yet
-      }
-      Field constant =
-          Class.forName("io.synod.transport.netty.Handshake").getDeclaredField("MIN_VERSION");
+      Field constant = this == JOURNAL
+          ? Class.forName("io.synod.codec.JournalRecords").getDeclaredField("VERSION")
+          : Class.forName("io.synod.transport.netty.Handshake").getDeclaredField("MIN_VERSION");
       constant.setAccessible(true);
       return constant.getInt(null);
     }
