@@ -6,6 +6,8 @@ public final class OldFiles {
   public static final int VERSION = 1;
   /** The file by which a node with the transport {@code shm} showed that it listens. */
   public static final String SHARED_MEMORY_LISTENER = "door";
+  /** Begins the name of the file in a shared storage that has the last run of a process. */
+  public static final String SHARED_STORAGE_RUN = "life-";
 
   private OldFiles() {}
 

@@ -9,11 +9,13 @@ import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
 import io.synod.api.transport.MessageCodec;
+import io.synod.legacy.OldFiles;
 import io.synod.passive.sharedstorage.LockRecord;
 import io.synod.storage.file.Disk;
 import io.synod.storage.file.Frames;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +64,7 @@ final class SharedStorageFiles implements AutoCloseable {
     List<RegisterFile> registers = List.of(
         new RegisterFile(guarded, root.resolve("lease"), salt, where),
         new RegisterFile(disk, root.resolve("lock-request"), salt, where),
-        new RegisterFile(disk, root.resolve("run-" + use.process()), salt, where));
+        new RegisterFile(disk, runFile(disk, root, use.process()), salt, where));
     for (RegisterFile register : registers) {
       register.make();
     }
@@ -74,6 +76,20 @@ final class SharedStorageFiles implements AutoCloseable {
       throw DiskErrorMessages.unwritable(root, e);
     }
     return new SharedStorageFiles(blocks, use, codec, registers);
+  }
+
+  /** Takes over the file of a82f4a2: it says whether a write of the last run may still arrive. */
+  private static Path runFile(Disk disk, Path root, NodeId process) throws StorageException {
+    Path file = root.resolve("run-" + process);
+    Path old = root.resolve(OldFiles.SHARED_STORAGE_RUN + process);
+    try {
+      if (Files.exists(old) && !Files.exists(file)) {
+        disk.move(old, file);
+      }
+      return file;
+    } catch (IOException e) {
+      throw DiskErrorMessages.unwritable(old, e);
+    }
   }
 
   Incarnation incarnation() {
