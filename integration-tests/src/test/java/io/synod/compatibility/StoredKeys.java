@@ -8,6 +8,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import redis.clients.jedis.Jedis;
 
@@ -57,11 +58,10 @@ final class StoredKeys {
     assertThat(held).as("keys at " + node).containsExactlyInAnyOrderEntriesOf(values);
     expected.get("values").fieldNames().forEachRemaining(key -> {
       JsonNode deadline = expected.required("deadlines").get(key);
-      long left = redis.ttl(bytes(key));
       if (deadline == null) {
-        assertThat(left).as("TTL of %s at %s", key, node).isEqualTo(-1);
+        assertThat(redis.ttl(bytes(key))).as("TTL of %s at %s", key, node).isEqualTo(-1);
       } else {
-        checkDeadline(redis, key + " at " + node, left, deadline);
+        checkDeadline(redis, key + " at " + node, () -> redis.ttl(bytes(key)), deadline);
       }
     });
   }
@@ -73,13 +73,15 @@ final class StoredKeys {
       assertThat(held).as(what).isNotNull();
       assertThat(text((byte[]) held.get(0))).as(what).isEqualTo(lease.get("holder").asText());
       assertThat(held.get(1)).as(what).isEqualTo(lease.get("token").asLong());
-      checkDeadline(redis, what, (Long) held.get(2) / 1000, lease.get("until"));
+      checkDeadline(redis, what, () -> (Long) ((List<?>) send(redis, "HOLDER", name)).get(2) / 1000,
+          lease.get("until"));
     });
   }
 
-  private static void checkDeadline(Jedis redis, String what, long left, JsonNode expected) {
-    assertThat(now(redis) + left).as("end of " + what)
-        .isBetween(expected.asLong() - SLACK_SECONDS, expected.asLong() + SLACK_SECONDS);
+  /** Soon after a start the log's time jumps over the pause, perhaps between the two answers. */
+  private static void checkDeadline(Jedis redis, String what, LongSupplier left, JsonNode end) {
+    Site.eventually(() -> assertThat(now(redis) + left.getAsLong()).as("end of " + what)
+        .isBetween(end.asLong() - SLACK_SECONDS, end.asLong() + SLACK_SECONDS));
   }
 
   /** The time of the log, in seconds. */
