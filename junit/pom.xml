@@ -16,6 +16,7 @@
     <module.name>io.synod.junit</module.name>
   </properties>
   <dependencies>
+    <dependency><groupId>io.synod</groupId><artifactId>synod-api</artifactId></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-client</artifactId><scope>test</scope></dependency>

@@ -25,6 +25,7 @@
     </dependencies>
   </dependencyManagement>
   <dependencies>
+    <dependency><groupId>io.synod</groupId><artifactId>synod-api</artifactId></dependency>
     <dependency>
       <groupId>io.synod</groupId><artifactId>synod</artifactId>
       <exclusions>

@@ -17,6 +17,7 @@
     <javadoc.api>io/synod/package-info.java,io/synod/api/**/*.java</javadoc.api>
   </properties>
   <dependencies>
+    <dependency><groupId>io.synod</groupId><artifactId>synod-api</artifactId></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-runtime</artifactId></dependency>
   </dependencies>
   <build>

@@ -17,6 +17,7 @@
     <test.forks>2</test.forks>
   </properties>
   <dependencies>
+    <dependency><groupId>io.synod</groupId><artifactId>synod-api</artifactId></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-base</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>

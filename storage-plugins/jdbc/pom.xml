@@ -15,6 +15,7 @@
     <module.name>io.synod.storage.jdbc</module.name>
   </properties>
   <dependencies>
+    <dependency><groupId>io.synod</groupId><artifactId>synod-api</artifactId></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod</artifactId></dependency>
     <!-- The drivers are found by URL; each application adds that of its own database. -->
     <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><scope>test</scope></dependency>

@@ -15,6 +15,7 @@
     <module.name>io.synod.transport.shm</module.name>
   </properties>
   <dependencies>
+    <dependency><groupId>io.synod</groupId><artifactId>synod-api</artifactId></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod</artifactId></dependency>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-testkit</artifactId><scope>test</scope></dependency>

@@ -124,6 +124,14 @@ final class BoundaryRules {
     return found;
   }
 
+  /** The Javadoc plugin sees only direct dependencies, and builds no jar without any type. */
+  static List<String> everyJarCanHaveJavadoc(List<SourceFile> files) {
+    return files.stream()
+        .filter(file -> file.path().endsWith("/pom.xml") && file.text().contains("<module.name>"))
+        .filter(file -> !file.text().contains("<artifactId>synod-api</artifactId>"))
+        .map(file -> file.path() + ": add the dependency synod-api, for the Javadoc").toList();
+  }
+
   private static String internal(Class<?> type) {
     Class<?> outer = type.getNestHost();
     String entry = outer.isAnnotationPresent(Deprecated.class)

@@ -89,6 +89,15 @@ class BoundaryTest {
         .containsExactly("Mark", "Bare", "Text");
   }
 
+  @Test
+  void everyJarCanHaveJavadoc() {
+    assertThat(BoundaryRules.everyJarCanHaveJavadoc(files)).isEmpty();
+    assertThat(BoundaryRules.everyJarCanHaveJavadoc(List.of(
+        new SourceFile("new/pom.xml", "<module.name>io.synod.other</module.name>"),
+        new SourceFile("unpublished/pom.xml", "")))).singleElement().asString()
+        .startsWith("new/pom.xml");
+  }
+
   private static SourceFile source(String name, String text) {
     return new SourceFile("api/src/main/java/" + name + ".java", text);
   }
