@@ -109,12 +109,23 @@ final class RollingUpgrade implements AutoCloseable {
     ChildProcess.Result stopped = cluster.node(node).terminate();
     assertThat(stopped.exit()).as(stopped.err()).isZero();
     serve();
+    endBallot(others);
     others.forEach(other -> post(other, "/snapshot"));
     start.accept(node);
     cluster.node(node).awaitReady();
     patiently().untilAsserted(
         () -> assertThat(cluster.node(node).log()).contains("caught up with a snapshot"));
     awaitAllVote();
+  }
+
+  /** Within its ballot, a leader would send the missed proposals again instead of a snapshot. */
+  private void endBallot(List<Integer> running) {
+    if (running.size() > 1) {
+      running.forEach(this::lead);
+    } else {
+      patiently().untilAsserted(() -> assertThat(cluster.get(running.get(0), "/members")
+          .path("members").findValuesAsText("role")).contains("learner"));
+    }
   }
 
   private void lead(int node) {
