@@ -6,7 +6,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,17 +43,19 @@ class EarlierProgramsTest {
   void theirTestsPassWithThePluginJarOfThatRelease() throws Exception {
     Path classes = compile();
     Path log = directory.resolve("log");
+    Path report = Files.createFile(directory.resolve("report"));
     Process tests = new ProcessBuilder(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED", "-cp",
         String.join(File.pathSeparator,
             PROGRAMS.resolve("plugins.jar").toString(), classes.toString(), CLASS_PATH),
-        AllTests.class.getName(), classes.toString())
+        AllTests.class.getName(), classes.toString(), report.toString())
         .directory(directory.toFile()).redirectErrorStream(true).redirectOutput(log.toFile())
         .start();
     try {
       boolean ended = tests.waitFor(10, TimeUnit.MINUTES);
-      assertThat(ended && tests.exitValue() == 0).as(Files.readString(log)).isTrue();
+      assertThat(ended && tests.exitValue() == 0)
+          .as("%s%n%s", Files.readString(report), Files.readString(log)).isTrue();
     } finally {
       tests.destroyForcibly();
     }
@@ -76,20 +77,23 @@ class EarlierProgramsTest {
     return classes;
   }
 
-  /** Runs all tests in a directory of classes. */
+  /** Runs all tests in a directory of classes, and writes a report into a file. */
   static final class AllTests {
     private AllTests() {}
 
-    public static void main(String[] arguments) {
+    public static void main(String[] arguments) throws IOException {
       SummaryGeneratingListener listener = new SummaryGeneratingListener();
       LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request()
           .selectors(DiscoverySelectors.selectClasspathRoots(Set.of(Path.of(arguments[0]))))
           .build(), listener);
       TestExecutionSummary summary = listener.getSummary();
-      StringWriter failures = new StringWriter();
-      summary.printFailuresTo(new PrintWriter(failures));
-      assertThat(summary.getTotalFailureCount()).as(failures.toString()).isZero();
-      assertThat(summary.getTestsSucceededCount()).as("tests that passed").isPositive();
+      try (PrintWriter report = new PrintWriter(arguments[1], Charset.defaultCharset())) {
+        summary.printFailuresTo(report);
+        summary.printTo(report);
+      }
+      // A test that fails may leave a node behind, whose threads would keep this JVM alive.
+      System.exit(summary.getTotalFailureCount() == 0 && summary.getTestsSucceededCount() > 0
+          ? 0 : 1);
     }
   }
 }
