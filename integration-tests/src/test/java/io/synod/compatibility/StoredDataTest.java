@@ -14,11 +14,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a release has stored opens, whole, in this one. */
+@Tag("realtime")
 class StoredDataTest {
   @TestFactory
   Stream<DynamicTest> theDataOfEveryReleaseOpens(@TempDir Path directory) {

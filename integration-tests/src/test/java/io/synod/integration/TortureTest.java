@@ -110,7 +110,7 @@ class TortureTest {
   void aLongInterruptionCanBeAllowed() throws Exception {
     Result result = torture(CLASS_PATH, "--allow-slow", "--faults", "kill-all",
         "-D", "synod.election=lease", "-D", "synod.election.lease=45s",
-        "-D", "synod.election.timeout-max=60s");
+        "-D", "synod.election.timeout-max=60s", "--recovery-timeout", "60");
 
     assertThat(result.exit()).as(result.err()).isZero();
     assertThat(result.line().path("findings").toString()).contains("could change nothing for");
