@@ -10,6 +10,7 @@ import io.synod.api.message.Message;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.transport.MessageCodec;
 import io.synod.codec.KryoCodec;
+import io.synod.replication.LogFormatUpgrade;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.net.URL;
@@ -28,9 +29,12 @@ import java.util.stream.Stream;
 
 /**
  * The bytes of every message and journal record, one file each. The JSON has, for each family, the
- * version of its format, all types that the release had, and the fields of each sample.
+ * version of its format and of its gate, all types that the release had, and the fields of each
+ * sample.
  */
 final class MessagesFixture implements Fixture {
+  private static final String HANDSHAKE = "io.synod.transport.netty.Handshake";
+
   private enum Family {
     PEER(Message.class), CLIENT(ClientMessage.class), JOURNAL(DurableRecord.class);
 
@@ -67,9 +71,17 @@ final class MessagesFixture implements Fixture {
 
     /** The oldest version that this release may write; a node writes what its peer can read. */
     int version() throws ReflectiveOperationException {
-      Field constant = this == JOURNAL
-          ? Class.forName("io.synod.codec.JournalRecords").getDeclaredField("VERSION")
-          : Class.forName("io.synod.transport.netty.Handshake").getDeclaredField("MIN_VERSION");
+      return this == JOURNAL ? constant("io.synod.codec.JournalRecords", "VERSION")
+          : constant(HANDSHAKE, "MIN_VERSION");
+    }
+
+    /** The version that all readers must have announced before a new type is used. */
+    int gate() throws ReflectiveOperationException {
+      return this == CLIENT ? constant(HANDSHAKE, "MAX_VERSION") : LogFormatUpgrade.SUPPORTED;
+    }
+
+    private static int constant(String type, String name) throws ReflectiveOperationException {
+      Field constant = Class.forName(type).getDeclaredField(name);
       constant.setAccessible(true);
       return constant.getInt(null);
     }
@@ -84,7 +96,8 @@ final class MessagesFixture implements Fixture {
   public JsonNode write(Path directory) throws Exception {
     ObjectNode expected = JsonNodeFactory.instance.objectNode();
     for (Family family : Family.values()) {
-      ObjectNode stored = expected.putObject(family.label()).put("version", family.version());
+      ObjectNode stored = expected.putObject(family.label()).put("version", family.version())
+          .put("gate", family.gate());
       types(family.type).sorted().forEach(stored.putArray("types")::add);
       ObjectNode samples = stored.putObject("samples");
       for (Object sample : samples().stream().filter(family.type::isInstance).toList()) {
@@ -145,6 +158,11 @@ final class MessagesFixture implements Fixture {
       }
       assertThat(sampled).as("the types with a sample, among all that the release had")
           .containsAll(stored.required("types").valueStream().map(JsonNode::asText).toList());
+      if (family.gate() <= stored.required("gate").asInt()) {
+        assertThat(types(family.type)).as("that release cannot read a new type: raise"
+            + " LogFormatUpgrade.SUPPORTED (for clients Handshake.MAX_VERSION), and use the type"
+            + " only when that version is agreed").isSubsetOf(sampled);
+      }
     }
   }
 

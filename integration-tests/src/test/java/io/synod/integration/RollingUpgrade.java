@@ -108,6 +108,8 @@ final class RollingUpgrade implements AutoCloseable {
     awaitAllVote();
     ChildProcess.Result stopped = cluster.node(node).terminate();
     assertThat(stopped.exit()).as(stopped.err()).isZero();
+    assertThat(stopped.err()).as("each release gets only what it can read")
+        .doesNotContain("not a valid Message", "not a valid DurableRecord", "rejected a message");
     serve();
     endBallot(others);
     others.forEach(other -> post(other, "/snapshot"));

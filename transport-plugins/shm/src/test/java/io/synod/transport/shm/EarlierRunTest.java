@@ -9,12 +9,14 @@ import io.synod.api.message.ReplicationMessage.ReadIndex;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Plugins;
+import io.synod.api.plugin.Settings;
 import io.synod.api.transport.ClientReceiver;
 import io.synod.api.transport.PeerAddress;
 import io.synod.api.transport.Transport;
 import io.synod.codec.KryoCodec;
 import io.synod.testkit.contracts.TransportNode;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -56,6 +58,23 @@ class EarlierRunTest {
       ring.pieces().commit(at);
       earlier.alive(System.nanoTime());
     }
+  }
+
+  @Test
+  void aPeerOfA82f4a2IsNamedUntilItIsUpgraded() throws Exception {
+    Settings settings = Settings.DEFAULTS.with(ShmTransportPlugin.DIRECTORY, directory.toString());
+    PeerAddress old = new PeerAddress("127.0.0.1", 1);
+    Path door = Files.createDirectory(ListenerDirectory.at(directory, old)).resolve("door");
+    Files.createFile(door);
+    try (TransportNode n1 =
+        TransportNode.start(new ShmTransportPlugin(), "c", "n1", ANYWHERE, settings)) {
+      n1.knows(N3, old);
+      n1.send(N3, new ReadIndex(1));
+      n1.says("n3 runs synod, commit a82f4a2", "cannot talk to each other");
+    }
+    ListenerDirectory.open(directory, old, new SharedFileHeader.ProcessRun(local(N3, old), 7, 0))
+        .close();
+    assertThat(door).doesNotExist();
   }
 
   private static final class NoClients implements ClientReceiver {
