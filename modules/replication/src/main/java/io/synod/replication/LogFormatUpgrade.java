@@ -7,11 +7,11 @@ import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Raises the version of the log format once all members support a later one. Until then, entries
@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  * the same state while a cluster is updated node by node.
  *
  * <p>New messages, and new records at passive acceptors, wait for the same version. Therefore
- * auxiliary processes are asked too, although they apply no entry. Loop thread only.
+ * auxiliary processes count too, although they apply no entry. Loop thread only.
  */
 public final class LogFormatUpgrade {
   /**
@@ -29,6 +29,8 @@ public final class LogFormatUpgrade {
    */
   public static final int SUPPORTED = 2;
 
+  /** The versions up to this one add entries only, so an auxiliary need not support them. */
+  private static final int ENTRIES_ONLY = 2;
   private static final long CHECK_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final NodeContext context;
@@ -69,22 +71,26 @@ public final class LogFormatUpgrade {
   }
 
   private void ask() {
-    others().forEach(id -> context.effects().sendNow(id, new LogFormat(supported, true)));
+    others().filter(member -> leastOf(member) < supported).map(Member::id).distinct()
+        .forEach(id -> context.effects().sendNow(id, new LogFormat(supported, true)));
   }
 
-  private List<NodeId> others() {
+  /** What a member supports without being asked. */
+  private static int leastOf(Member member) {
+    return member.role().learns() ? 0 : ENTRIES_ONLY;
+  }
+
+  private Stream<Member> others() {
     KnownConfigurations known = eras.get();
     return new TreeMap<>(known.configurations()).tailMap(known.active()).values().stream()
         .flatMap(configuration -> configuration.members().stream())
-        .filter(Member::isProcess).map(Member::id)
-        .filter(id -> !id.equals(context.self())).distinct().toList();
+        .filter(member -> member.isProcess() && !member.id().equals(context.self()));
   }
 
   private void raise() {
-    int common = supported;
-    for (NodeId other : others()) {
-      common = Math.min(common, versions.getOrDefault(other, 0));
-    }
+    int common = others()
+        .mapToInt(member -> Math.max(leastOf(member), versions.getOrDefault(member.id(), 0)))
+        .reduce(supported, Math::min);
     if (common > format.getAsInt()) {
       broadcast.broadcast(LogEntry.format(common));
     }

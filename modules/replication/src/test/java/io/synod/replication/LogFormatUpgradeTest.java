@@ -60,7 +60,7 @@ class LogFormatUpgradeTest {
   }
 
   @Test
-  void anAuxiliaryProcessOfAPendingEraMustSupportTheFormatToo() {
+  void anAuxiliaryProcessOfAPendingEraMustSupportEveryFormatAbove2() {
     List<Member> members = new ArrayList<>(LayerHarness.THREE.members());
     Member auxiliary = new Member(
         NodeId.of("a"), Incarnation.FIRST_STORE, URI.create("node://a:1"), Role.AUXILIARY);
@@ -71,7 +71,7 @@ class LogFormatUpgradeTest {
         Era.ZERO, LayerHarness.THREE, new Era(1), LayerHarness.THREE.members(members)));
     upgrade.onMessage(LayerHarness.N2, new LogFormat(3, false));
     upgrade.onMessage(LayerHarness.N3, new LogFormat(3, false));
-    assertThat(broadcast.take()).isEmpty();
+    assertThat(broadcast.take()).containsExactly(LogEntry.format(2));
     upgrade.onMessage(auxiliary.id(), new LogFormat(3, false));
     assertThat(broadcast.take()).as("a witness is no process").containsExactly(LogEntry.format(3));
   }
