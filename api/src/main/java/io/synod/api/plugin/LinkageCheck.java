@@ -47,7 +47,8 @@ final class LinkageCheck {
       Optional<ClassReferences> file = read(name).filter(found ->
           name.equals(plugin) || found.classes().stream().anyMatch(LinkageCheck::isOfSynod));
       Optional<String> mismatch = file.flatMap(found ->
-          missingClass(found).or(() -> missingMember(found)).or(() -> unimplemented(name)));
+          missingClass(found).or(() -> missingMember(found)).or(() -> unimplemented(name))
+              .or(() -> wrapsElection(found)));
       if (mismatch.isPresent()) {
         return Optional.of(name + " " + mismatch.get());
       }
@@ -69,6 +70,15 @@ final class LinkageCheck {
         .filter(member -> load(member.owner()).filter(owner -> lacks(owner, member)).isPresent())
         .findFirst().map(member -> "uses " + member.owner() + "." + member.name()
             + ", which this release does not have with these types");
+  }
+
+  /** The elections of Synod lack the old methods, which exist only to be implemented. */
+  private static Optional<String> wrapsElection(ClassReferences file) {
+    return file.members().stream()
+        .filter(member -> isOfSynod(member.owner()) && member.name().equals("create")
+            && member.descriptor().startsWith("(Lio/synod/api/plugin/LayerContext;)"))
+        .findFirst().map(member -> "calls " + member.owner() + ".create(LayerContext), which the"
+            + " elections of this release do not have");
   }
 
   private static boolean lacks(Class<?> owner, ClassReferences.Member member) {

@@ -48,6 +48,13 @@ final class DisklessQuorums extends AbstractQuorumSystem {
     return next.needed < needed ? next : this;
   }
 
+  /** @deprecated For plugins of a82f4a2 that wrap these quorums. */
+  @Deprecated
+  @Override
+  public QuorumSystem without(Set<NodeId> lost) {
+    return excluding(lost);
+  }
+
   @Override
   public boolean isReadQuorum(Set<NodeId> answered) {
     Set<NodeId> counting = new TreeSet<>(answered);
