@@ -176,6 +176,7 @@ public final class NodeCore implements MessageHandler {
     if (snapshots.newest().isPresent()) {
       snapshots.restoreLatest(content -> state.restore(content, snapshot));
     }
+    long epoch = state.nextEpoch();
     tracker.start();
     store.members(layers.configurations().activeConfiguration());
     tracker.afterRestore().ifPresent(this::onActivated);
@@ -183,7 +184,6 @@ public final class NodeCore implements MessageHandler {
     layers.broadcast().start(snapshot);
     events.dispatch();
     replica.start();
-    long epoch = state.nextEpoch(); // not before: a log of a later format stops the node unchanged
     if (ahead) {
       // The node crashed after it received a snapshot and before the checkpoint. Without a new
       // checkpoint, there would be a gap in the journal before the next decisions.

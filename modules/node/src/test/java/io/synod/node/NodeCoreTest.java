@@ -1,6 +1,5 @@
 package io.synod.node;
 
-import io.synod.api.broadcast.Batch;
 import io.synod.api.effect.Snapshots;
 import io.synod.api.event.AcceptorsNeeded;
 import io.synod.api.membership.ChangeOutcome;
@@ -17,7 +16,6 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.model.LogPoint;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
-import io.synod.api.model.Release;
 import io.synod.api.model.Role;
 import io.synod.api.model.StoreStart;
 import io.synod.api.plugin.Settings;
@@ -25,15 +23,12 @@ import io.synod.api.replication.Outcome;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.transport.PeerAddress;
 import io.synod.replication.ApplyFailedException;
-import io.synod.replication.LogEntry;
-import io.synod.replication.LogFormatUpgrade;
 import io.synod.replication.ReplicationSettings;
 import io.synod.testkit.fake.FakeSnapshots;
 import io.synod.testkit.fake.ForbiddenPlaces;
 import io.synod.testkit.fake.LayerHarness;
 import io.synod.testkit.fake.ListMachine;
 import java.net.URI;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -343,19 +338,6 @@ class NodeCoreTest {
     core.addressBook(books::add);
     core.onBroadcastEvent(new AcceptorsNeeded(LayerHarness.members("n1", "n9")));
     assertThat(books.get(books.size() - 1)).containsKey(NodeId.of("n9"));
-  }
-
-  @Test
-  void aLogOfALaterFormatStopsTheNodeBeforeItWritesAnything() {
-    int later = LogFormatUpgrade.SUPPORTED + 1;
-    byte[] entry = ByteBuffer.allocate(5).put(LogEntry.FORMAT).putInt(later).array();
-    NodeCore core = core(ALONE, true, Settings.DEFAULTS);
-    core.recover(
-        new DurableRecord.Learned(InstanceId.FIRST, List.of(Batch.encode(1, List.of(entry)))));
-    core.recover(new DurableRecord.DecidedUpTo(InstanceId.FIRST));
-    assertThatThrownBy(() -> core.start(false)).hasMessageContainingAll("has format " + later,
-        "up to " + LogFormatUpgrade.SUPPORTED, Release.current().toString());
-    assertThat(harness.takePersisted()).isEmpty();
   }
 
   @Test

@@ -133,7 +133,9 @@ final class Applier implements StateMachine.Context {
     instance = at;
     if (value.kind() == Value.Kind.BATCH && Batch.isWellFormed(value)) {
       timeMillis = Math.max(timeMillis, Batch.timeMillis(value));
-      kind = kind.after(value);
+      if (kind != LogKind.NUMBERED) {
+        kind = kind.after(value);
+      }
       if (kind == LogKind.OLD) {
         applyOld(value);
       } else {

@@ -71,7 +71,9 @@ public final class LogDigests {
 
   /** Adds the next value of the log. */
   public void add(InstanceId instance, Value value) {
-    kind = kind.after(value);
+    if (kind != LogKind.NUMBERED) {
+      kind = kind.after(value);
+    }
     add(instance, hash(value.bytes()));
   }
 

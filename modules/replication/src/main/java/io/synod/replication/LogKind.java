@@ -19,7 +19,7 @@ public enum LogKind {
 
   /** The kind of the log that continues with this value. A batch is of one leader and release. */
   LogKind after(Value value) {
-    if (this == NUMBERED || !Batch.isWellFormed(value)) {
+    if (!Batch.isWellFormed(value)) {
       return this;
     }
     LogKind[] kind = {this};

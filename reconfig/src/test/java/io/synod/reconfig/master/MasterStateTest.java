@@ -141,6 +141,7 @@ class MasterStateTest {
           .isInstanceOf(IllegalArgumentException.class);
     }
     sound[0] = 9;
-    assertThatThrownBy(() -> MasterState.decode(sound)).hasMessageContaining("format 9");
+    assertThatThrownBy(() -> MasterState.decode(sound)).hasMessageContaining(
+        "format version 9, but this release reads version 1");
   }
 }
