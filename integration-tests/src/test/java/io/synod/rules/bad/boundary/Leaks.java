@@ -2,6 +2,7 @@ package io.synod.rules.bad.boundary;
 
 import io.synod.codec.KryoCodec;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** A stable type that names an internal one in each possible place. */
 public abstract class Leaks {
@@ -22,7 +23,7 @@ public abstract class Leaks {
   /** Users cannot call it. */
   void allowed(KryoCodec codec) {}
 
-  public interface Subtype extends Comparable<KryoCodec> {}
+  public interface Subtype extends Supplier<KryoCodec> {}
 
   static final class Hidden extends Exception {}
 }
