@@ -111,8 +111,8 @@ public final class NodeStarter {
         new RequestContext.Limits(queueBytes / 2, requestBytes, capacity), measurements,
         core::outage);
     Transport.PeerReceiver inbox = loop.receiver(core, queueBytes);
-    PassiveAcceptorThreads passives =
-        new PassiveAcceptorThreads(config, assembled.layers().context(), inbox, measurements);
+    PassiveAcceptorThreads passives = new PassiveAcceptorThreads(config,
+        assembled.layers().context(), core, to -> loop.receiver(to, queueBytes), measurements);
     environment.output().passives(passives);
     environment.output().sendsTo(core.peers()::sendsTo);
     core.passives(passives);

@@ -1,5 +1,6 @@
 package io.synod.runtime.node;
 
+import io.synod.api.effect.MessageHandler;
 import io.synod.api.message.Message;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
@@ -14,12 +15,14 @@ import io.synod.passive.PassiveAcceptorProxy;
 import io.synod.reconfig.log.LogReconfigPlugin;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.PassiveMembers;
+import java.net.URI;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,19 +38,22 @@ final class PassiveAcceptorThreads implements PassiveAcceptors, AutoCloseable {
   private final NodeConfig config;
   private final PassiveMembers allowed;
   private final NodeContext context;
-  private final Transport.PeerReceiver inbox;
+  private final MessageHandler node;
+  private final Function<MessageHandler, Transport.PeerReceiver> inboxes;
   private final Measurements measurements;
   private final SecureRandom random = new SecureRandom();
   private final Map<NodeId, PassiveAcceptorThread> threads = new TreeMap<>();
   private InstanceId durableAtAll = InstanceId.NONE;
   private InstanceId durableAtMost = InstanceId.NONE;
 
-  PassiveAcceptorThreads(NodeConfig config, NodeContext context, Transport.PeerReceiver inbox,
-      Measurements measurements) {
+  /** {@code inboxes} returns a receiver that passes messages to a handler, on the loop. */
+  PassiveAcceptorThreads(NodeConfig config, NodeContext context, MessageHandler node,
+      Function<MessageHandler, Transport.PeerReceiver> inboxes, Measurements measurements) {
     this.config = config;
     this.allowed = new PassiveMembers(config);
     this.context = context;
-    this.inbox = inbox;
+    this.node = node;
+    this.inboxes = inboxes;
     this.measurements = measurements;
   }
 
@@ -80,6 +86,7 @@ final class PassiveAcceptorThreads implements PassiveAcceptors, AutoCloseable {
     }
     NodeId id = member.id();
     var plugin = (Plugins.Passive) config.passives().get(member.acceptor().getScheme());
+    Transport.PeerReceiver inbox = inboxes.apply(new Answers(member.acceptor()));
     PassiveAcceptorProxy passiveAcceptorProxy = new PassiveAcceptorProxy(
         context, id, own -> new LogReconfigPlugin().create(own),
         message -> inbox.onMessage(id, message));
@@ -95,6 +102,29 @@ final class PassiveAcceptorThreads implements PassiveAcceptors, AutoCloseable {
     thread.durablePrefix(durableAtAll, durableAtMost);
     threads.put(id, thread);
     thread.start();
+  }
+
+  /**
+   * Drops answers from an address that the member has left. A change of members would take them
+   * for those of the new store, and give the vote to the old one.
+   */
+  private final class Answers implements MessageHandler {
+    private final URI address;
+
+    Answers(URI address) {
+      this.address = address;
+    }
+
+    @Override
+    public void onMessage(NodeId from, Message message) {
+      PassiveAcceptorThread current = threads.get(from);
+      if (current == null || current.member().acceptor().equals(address)) {
+        node.onMessage(from, message);
+      }
+    }
+
+    @Override
+    public void endOfTurn() {}
   }
 
   @Override
