@@ -9,15 +9,15 @@ import io.synod.legacy.OldLog;
  * release a82f4a2 records this for its votes, so the log itself decides, alike at every replica.
  * A command needs a session, so each log shows its kind before its first command.
  */
-public enum LogKind {
+enum LogKind {
   /** No entry has had an effect. */
   EMPTY,
   /** The first entry with an effect was one of a82f4a2, and no later release has written since. */
   OLD,
-  /** For good: an entry of the old format is now as invalid as any other malformed one. */
+  /** The log keeps this kind. An entry of the old format is malformed in it. */
   NUMBERED;
 
-  /** The kind of the log that continues with this value. A batch is of one leader and release. */
+  /** The kind of the log that continues with this value. One release writes a whole batch. */
   LogKind after(Value value) {
     if (!Batch.isWellFormed(value)) {
       return this;

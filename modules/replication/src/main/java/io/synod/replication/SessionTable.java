@@ -155,8 +155,7 @@ final class SessionTable {
 
   /** Replaces the table by the content of a snapshot. */
   void readFrom(DataInputStream in) throws IOException {
-    byNumber.clear();
-    answers = new ResultCache();
+    clear(0);
     closed = InstanceId.of(in.readLong());
     sweptAt = in.readLong();
     int count = in.readInt();
