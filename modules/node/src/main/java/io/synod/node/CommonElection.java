@@ -36,6 +36,11 @@ final class CommonElection implements WeakLeaderElection {
   private static final long HEAD_START_NANOS = Duration.ofMillis(200).toNanos();
   /** How long a member's word that elections differ counts, unless it is withdrawn. */
   private static final long WORD_NANOS = Duration.ofSeconds(3).toNanos();
+  /**
+   * After the leader has left the common election, no word counts for this time. Each entry asks
+   * all members, so words and withdrawals that alternate would multiply the messages.
+   */
+  private static final long QUIET_NANOS = Duration.ofSeconds(1).toNanos();
   private static final Alive WITHDRAWN = new Alive(new TreeMap<>(), Optional.empty());
 
   private final NodeContext context;
@@ -48,6 +53,7 @@ final class CommonElection implements WeakLeaderElection {
   private Configuration members;
   private boolean eligible = true;
   private boolean differs;
+  private long quietUntil;
   /** Null while the configured election counts. */
   private Run common;
 
@@ -55,6 +61,7 @@ final class CommonElection implements WeakLeaderElection {
     this.context = context;
     this.own = own;
     this.members = context.initialConfiguration();
+    this.quietUntil = context.clock().nanos();
   }
 
   /** These layers with this election in the place of the configured one. */
@@ -93,11 +100,15 @@ final class CommonElection implements WeakLeaderElection {
   }
 
   void onCommon(NodeId from, CommonHeartbeat heartbeat) {
-    boolean changed = heartbeat.differs() && members.member(from).isPresent()
-        ? saidDiffers.put(from, context.clock().nanos()) == null : saidDiffers.remove(from) != null;
+    long now = context.clock().nanos();
+    boolean counts =
+        heartbeat.differs() && members.member(from).isPresent() && now - quietUntil >= 0;
+    boolean changed =
+        counts ? saidDiffers.put(from, now) == null : saidDiffers.remove(from) != null;
     // The others are about to withdraw their word, too. To stay would depose the leader.
     if (heartbeat.withdraws() && leader().equals(Optional.of(from))) {
       saidDiffers.clear();
+      quietUntil = now + QUIET_NANOS;
       changed = true;
     }
     if (changed) {

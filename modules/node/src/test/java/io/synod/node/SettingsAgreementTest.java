@@ -223,6 +223,25 @@ class SettingsAgreementTest {
     assertThat(harness.notes()).contains("all members have the same election, which counts again");
   }
 
+  /** Each entry asks all members, and each of them answers. */
+  @Test
+  void wordsAndWithdrawalsInTurnDoNotMultiplyMessages() {
+    journal.addAll(OLDER);
+    NodeCore core = start();
+    Alive forN2 = new Alive(
+        new TreeMap<>(Map.of(LayerHarness.N1, 5L, N2, 1L, N3, 5L)), Optional.of(N2));
+    for (int beat = 0; beat < 10; beat++) {
+      core.onMessage(N2, forN2);
+      harness.advance(50);
+    }
+    for (int turn = 0; turn < 10; turn++) {
+      core.onMessage(N3, new CommonHeartbeat(forN2, false, true));
+      core.onMessage(N2,
+          new CommonHeartbeat(new Alive(new TreeMap<>(), Optional.empty()), false, false));
+    }
+    assertThat(harness.notes()).filteredOn(line -> line.endsWith("which counts again")).hasSize(1);
+  }
+
   /** That node may have got an old word late, and would elect itself. */
   @Test
   void aNodeThatIsAloneInTheCommonElectionIsTold() {

@@ -115,6 +115,12 @@ final class Attendance {
     return isMute(absence, timeout) ? "does not vote" : "";
   }
 
+  /** Whether the member has reported since the check before the last, with its voting store. */
+  boolean isPresent(Member member) {
+    Absence absence = absences.get(member.id());
+    return absence != null && absence.away == 0;
+  }
+
   /** Whether the member answers and has caught up. */
   boolean isBack(Member member) {
     Absence absence = absences.get(member.id());

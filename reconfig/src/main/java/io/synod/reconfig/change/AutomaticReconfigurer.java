@@ -188,7 +188,9 @@ public final class AutomaticReconfigurer {
     if (!reasons.isEmpty() && pendingNanos >= Attendance.MUTE_TIMEOUTS * timeout) {
       keepOnlyHolders(members, reasons);
     }
-    return hasAcceptor(members) ? due(Kind.SUSPEND, members, reasons) : Optional.empty();
+    // A leader that is leaving must not hand everything to acceptors that may just have failed.
+    return members.stream().anyMatch(m -> m.role() == Role.ACCEPTOR && attendance.isPresent(m))
+        ? due(Kind.SUSPEND, members, reasons) : Optional.empty();
   }
 
   /**

@@ -8,6 +8,9 @@ import java.util.function.Predicate;
 
 /** Keeps the events of a range, and the state of the cluster at its beginning. */
 final class RangeRecorder implements Consumer<TraceEvent> {
+  /** Heartbeats do not count as messages, and a faulty run may have millions of them. */
+  static final int MAX_EVENTS = 200_000;
+
   private final DiagramRange range;
   private final Predicate<TraceEvent> counts;
   private final ClusterState before = new ClusterState();
@@ -31,7 +34,7 @@ final class RangeRecorder implements Consumer<TraceEvent> {
     } else if (event.at() <= range.to() && !full && !isOver()) {
       events.add(event);
       messages += counts.test(event) ? 1 : 0;
-      full = !range.last() && messages >= range.messages();
+      full = !range.last() && (messages >= range.messages() || events.size() >= MAX_EVENTS);
       dropFirst();
     }
   }
@@ -42,7 +45,7 @@ final class RangeRecorder implements Consumer<TraceEvent> {
   }
 
   private void dropFirst() {
-    while (messages > range.messages()) {
+    while (messages > range.messages() || events.size() > MAX_EVENTS) {
       TraceEvent first = events.remove();
       before.add(first);
       messages -= counts.test(first) ? 1 : 0;

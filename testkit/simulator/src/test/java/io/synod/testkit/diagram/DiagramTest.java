@@ -10,6 +10,7 @@ import io.synod.testkit.trace.TraceEvent;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,15 @@ class DiagramTest {
     assertThat(recorder.events()).filteredOn(TraceEvent.Sent.class::isInstance).hasSize(10);
     assertThat(recorder.before().events()).hasAtLeastOneElementOfType(TraceEvent.Leads.class)
         .hasAtLeastOneElementOfType(TraceEvent.AcceptorChanged.class);
+  }
+
+  @Test
+  void aFloodOfHeartbeatsIsNotKeptWhole() {
+    RangeRecorder recorder =
+        new RangeRecorder(new DiagramRange(0, Long.MAX_VALUE, 10, true), event -> false);
+    TraceEvent any = TRACE.get(TRACE.size() - 1);
+    Collections.nCopies(RangeRecorder.MAX_EVENTS + 5, any).forEach(recorder);
+    assertThat(recorder.events()).hasSize(RangeRecorder.MAX_EVENTS);
   }
 
   /** Reading the figures fails if a line does not exist. */

@@ -282,6 +282,22 @@ class AutomaticChangesTest {
     });
   }
 
+  /** The slow acceptor has the only copy. Without it, no later leader could read the next era. */
+  @Test
+  void aLeavingLeaderDoesNotRelyOnAnAcceptorThatHasJustFailed() {
+    run(VERTICAL, 11, story -> {
+      story.change(2, 1,
+          new Change.SetMembers(List.of(seat(N4, Role.ACCEPTOR), seat(N5, Role.ACCEPTOR))));
+      story.when(2, () -> story.isPending(1), () -> story.node(5).pause(3 * EventSimulator.SECOND));
+      story.at(2.7, story.node(4)::crash);
+      story.at(4, () -> {
+        assertThat(story.node(1).eras().latestDecided().number()).isOne();
+        story.node(4).start();
+      });
+      story.decides(4, 9, 10.5, true);
+    });
+  }
+
   @Test
   void anAuxiliaryDeletesItsVotesAndStaysUsableAfterARestart() {
     run(CHEAP, 14, story -> {
