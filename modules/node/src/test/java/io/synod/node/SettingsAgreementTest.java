@@ -55,6 +55,10 @@ class SettingsAgreementTest {
   /** What an earlier release has left. */
   private static final List<DurableRecord> OLDER = List.of(new EpochStarted(1),
       new StoreConfirmed(), new Activated(Era.ZERO, THREE), new StoredPhase1c(BEGUN));
+  private static final Alive FOR_N2 =
+      new Alive(new TreeMap<>(Map.of(LayerHarness.N1, 5L, N2, 1L, N3, 5L)), Optional.of(N2));
+  private static final CommonHeartbeat WITHDRAWAL =
+      new CommonHeartbeat(new Alive(new TreeMap<>(), Optional.empty()), false, false);
 
   private final SortedMap<String, String> values = new TreeMap<>(Map.of(
       "synod.register", "stable", "synod.reconfig", "log", "synod.election", "omega",
@@ -210,34 +214,28 @@ class SettingsAgreementTest {
   void aNodeThatOnlyHeardOfADifferenceLeavesTheCommonElectionWithItsLeader() {
     journal.addAll(OLDER);
     NodeCore core = start();
-    Alive forN2 = new Alive(
-        new TreeMap<>(Map.of(LayerHarness.N1, 5L, N2, 1L, N3, 5L)), Optional.of(N2));
     for (int beat = 0; beat < 10; beat++) {
-      core.onMessage(N3, new CommonHeartbeat(forN2, false, true));
-      core.onMessage(N2, new CommonHeartbeat(forN2, false, false));
+      core.onMessage(N3, new CommonHeartbeat(FOR_N2, false, true));
+      core.onMessage(N2, new CommonHeartbeat(FOR_N2, false, false));
       harness.advance(50);
     }
     assertThat(core.status().leader()).contains(N2);
-    core.onMessage(N2,
-        new CommonHeartbeat(new Alive(new TreeMap<>(), Optional.empty()), false, false));
+    core.onMessage(N2, WITHDRAWAL);
     assertThat(harness.notes()).contains("all members have the same election, which counts again");
   }
 
   /** Each entry asks all members, and each of them answers. */
   @Test
-  void wordsAndWithdrawalsInTurnDoNotMultiplyMessages() {
+  void wordsAndWithdrawalsInTurnStartTheCommonElectionOnce() {
     journal.addAll(OLDER);
     NodeCore core = start();
-    Alive forN2 = new Alive(
-        new TreeMap<>(Map.of(LayerHarness.N1, 5L, N2, 1L, N3, 5L)), Optional.of(N2));
     for (int beat = 0; beat < 10; beat++) {
-      core.onMessage(N2, forN2);
+      core.onMessage(N2, FOR_N2);
       harness.advance(50);
     }
     for (int turn = 0; turn < 10; turn++) {
-      core.onMessage(N3, new CommonHeartbeat(forN2, false, true));
-      core.onMessage(N2,
-          new CommonHeartbeat(new Alive(new TreeMap<>(), Optional.empty()), false, false));
+      core.onMessage(N3, new CommonHeartbeat(FOR_N2, false, true));
+      core.onMessage(N2, WITHDRAWAL);
     }
     assertThat(harness.notes()).filteredOn(line -> line.endsWith("which counts again")).hasSize(1);
   }
