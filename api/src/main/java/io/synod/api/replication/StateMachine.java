@@ -5,6 +5,7 @@ import io.synod.api.storage.SnapshotContent;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -111,6 +112,16 @@ public interface StateMachine {
    * applied. If the method throws, the node keeps its log and tries again later.
    */
   SnapshotContent snapshot();
+
+  /**
+   * A consistent view of the current state, for the check that all replicas have the same state
+   * ({@code synod verify}); empty if this state machine provides none. All replicas call it at the
+   * same position of the log. It must change nothing. A view for a snapshot may be in use at the
+   * same time. If the method throws, this replica is not compared, and nothing else is affected.
+   */
+  default Optional<LogicalState> logicalState(Context context) {
+    return Optional.empty();
+  }
 
   /**
    * Replaces the whole state by the content of a snapshot. Every exception stops the replica, which

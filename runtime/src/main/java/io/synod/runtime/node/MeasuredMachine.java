@@ -1,6 +1,7 @@
 package io.synod.runtime.node;
 
 import io.synod.api.replication.CommandRejectedException;
+import io.synod.api.replication.LogicalState;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
 import java.io.FilterOutputStream;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** The state machine of a node that is observed. */
@@ -54,6 +56,11 @@ record MeasuredMachine(StateMachine machine, Measurements measurements) implemen
         content.release();
       }
     };
+  }
+
+  @Override
+  public Optional<LogicalState> logicalState(Context context) {
+    return machine.logicalState(context);
   }
 
   @Override

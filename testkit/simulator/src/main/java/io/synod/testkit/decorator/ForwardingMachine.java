@@ -1,10 +1,12 @@
 package io.synod.testkit.decorator;
 
+import io.synod.api.replication.LogicalState;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Forwards all calls to another state machine. Subclasses override some of them. */
@@ -44,6 +46,11 @@ public abstract class ForwardingMachine implements StateMachine {
   @Override
   public SnapshotContent snapshot() {
     return inner.snapshot();
+  }
+
+  @Override
+  public Optional<LogicalState> logicalState(Context context) {
+    return inner.logicalState(context);
   }
 
   @Override
