@@ -1,5 +1,6 @@
 package io.synod.callbacks;
 
+import io.synod.security.SafeLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -9,8 +10,6 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs callbacks of the user in batches, on the user's executor or on a thread of its own. The
@@ -20,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * takes all later batches.
  */
 public final class CallbackExecutor implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(CallbackExecutor.class);
+  private static final SafeLog LOG = SafeLog.of(CallbackExecutor.class);
   /** While this many threads are blocked, further callbacks wait. */
   private static final int MAX_BLOCKED = 64;
 

@@ -5,17 +5,16 @@ import io.synod.api.transport.ClientReceiver.ClientLink;
 import io.synod.api.transport.ClientTransport;
 import io.synod.api.transport.PeerAddress;
 import io.synod.callbacks.Watchdog;
+import io.synod.security.SafeLog;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The client's only thread: takes the events of callers and of the transport from the queue, passes
  * them to the core, and sleeps until the next event or until the core must be called again.
  */
 final class ClientLoop implements Connector {
-  private static final Logger LOG = LoggerFactory.getLogger(ClientLoop.class);
+  private static final SafeLog LOG = SafeLog.of(ClientLoop.class);
   /** The longest time for closing the connection and its threads. */
   private static final long LEAVING_NANOS = TimeUnit.SECONDS.toNanos(15);
 

@@ -32,6 +32,7 @@ class ArchitectureRulesTest {
         Arguments.of(PURITY.noChance(), "register.DrawsLots"),
         Arguments.of(PURITY.noHashOrder(), "register.FollowsHashOrder"),
         Arguments.of(PURITY.noLogging(), "register.Logs"),
+        Arguments.of(PURITY.logsThroughSafeLogOnly(), "api.UsesLibrary"),
         Arguments.of(PURITY.noThreadStartsOutsideTheRim(), "api.StartsThread"),
         Arguments.of(PURITY.noMutableStatics(), "api.KeepsStatic"));
   }

@@ -58,6 +58,7 @@ final class PurityRules {
         noChance(),
         noHashOrder(),
         noLogging(),
+        logsThroughSafeLogOnly(),
         noThreadStartsOutsideTheRim(),
         noMutableStatics());
   }
@@ -110,6 +111,19 @@ final class PurityRules {
                     "(org\\.slf4j|java\\.util\\.logging"
                         + "|org\\.apache\\.(log4j|logging|commons\\.logging)|ch\\.qos\\.logback"
                         + "|io\\.netty\\.util\\.internal\\.logging)(\\..*)?"));
+  }
+
+  ArchRule logsThroughSafeLogOnly() {
+    return noClasses()
+        .that()
+        .resideInAPackage(root + "..")
+        .and()
+        .doNotHaveFullyQualifiedName(root + ".security.SafeLog")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("org.slf4j..")
+        .because("SafeLog keeps text from outside on its line")
+        .allowEmptyShould(true);
   }
 
   ArchRule noThreadStartsOutsideTheRim() {

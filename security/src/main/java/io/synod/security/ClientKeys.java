@@ -11,15 +11,13 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * TLS for a client that may log in with a password: as {@link Keys}, but its directory needs only
  * {@code ca.crt}. Thread-safe.
  */
 public record ClientKeys(SSLContext context) {
-  private static final Logger LOG = LoggerFactory.getLogger(ClientKeys.class);
+  private static final SafeLog LOG = SafeLog.of(ClientKeys.class);
 
   /**
    * The keys in the directory that a setting names; empty if it names none.

@@ -22,8 +22,6 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedKeyManager;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The certificate of this process, and the authority that it trusts. Creates the TLS side of
@@ -35,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * change their addresses.
  */
 public final class Keys {
-  private static final Logger LOG = LoggerFactory.getLogger(Keys.class);
+  private static final SafeLog LOG = SafeLog.of(Keys.class);
   private static final String PROTOCOL = "TLSv1.3";
   private static final String ALIAS = "synod";
   private static final Duration RENEWAL = Duration.ofDays(30);

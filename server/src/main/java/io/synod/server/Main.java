@@ -3,6 +3,8 @@ package io.synod.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.synod.api.model.Release;
+import io.synod.security.PlainFailure;
+import io.synod.security.PlainText;
 import io.synod.server.backup.BackupCommand;
 import io.synod.server.backup.RestoreCommand;
 import io.synod.server.cli.CommandFailedException;
@@ -73,9 +75,10 @@ public final class Main implements Callable<Integer> {
 
   private static int failed(String command, Exception e, PrintWriter err) {
     Optional<String> expected = message(e);
-    expected.orElse(command + UNEXPECTED).lines().forEach(line -> err.println("synod: " + line));
+    expected.orElse(command + UNEXPECTED).lines()
+        .forEach(line -> err.println("synod: " + PlainText.line(line)));
     if (expected.isEmpty()) {
-      e.printStackTrace(err);
+      PlainFailure.of(e).printStackTrace(err);
     }
     return e instanceof CommandFailedException failed ? failed.exitCode() : ExitCodes.FAILED;
   }

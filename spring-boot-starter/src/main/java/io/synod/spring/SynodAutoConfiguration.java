@@ -8,7 +8,7 @@ import io.synod.api.replication.StateMachine;
 import io.synod.metrics.NodeMetrics;
 import io.synod.runtime.NodeBuilder;
 import io.synod.runtime.Synod;
-import org.slf4j.LoggerFactory;
+import io.synod.security.SafeLog;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -45,7 +45,7 @@ public class SynodAutoConfiguration {
       throws Exception {
     NodeBuilder builder = Synod.node().stateMachine(machine);
     SynodProperties.of(application.getEnvironment(), Synod.catalog().keys(),
-        LoggerFactory.getLogger("io.synod.node")::warn).forEach(builder::set);
+        SafeLog.of("io.synod.node")::warn).forEach(builder::set);
     bindings.orderedStream().forEach(builder::bindings);
     observers.orderedStream().forEach(builder::observer);
     Node node = builder.start();

@@ -1,5 +1,6 @@
 package io.synod.runtime.config;
 
+import io.synod.security.PlainText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,7 @@ final class Doubts {
     if (invisible.find()) {
       int found = text.codePointAt(invisible.start());
       doubts.add("the value contains " + (found == '\u00a0' || found == '\u202f'
-          ? "a no-break space" : "an invisible character") + " (" + SafeText.code(found)
+          ? "a no-break space" : "an invisible character") + " (" + PlainText.code(found)
           + "); remove it unless this is meant");
     }
     boolean variable = WHOLE_VARIABLE.matcher(text).matches() || PathText.VARIABLE.matcher(text)

@@ -1,5 +1,6 @@
 package io.synod.runtime.config;
 
+import io.synod.security.PlainText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -14,7 +15,6 @@ final class SafeText {
       "(?i)(password|pwd|passphrase|token|secret|credentials|-key)[\"']?\\s{0,20}[=:]");
   private static final Pattern SECRET_IN_ADDRESS = Pattern.compile(
       "(?i)((?:password|pwd|token|secret)=)[^;&\\s]+|(://[^/@:\\s]{0,100}:)[^/\\s]{1,300}(?=@)");
-  private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Z}&&[^ ]]");
 
   private SafeText() {}
 
@@ -39,16 +39,11 @@ final class SafeText {
         break;
       }
       String hidden = SECRET_IN_ADDRESS.matcher(message).replaceAll("$1$2***");
-      String line = cut(INVISIBLE.matcher(hidden)
-          .replaceAll(found -> "<" + code(found.group().codePointAt(0)) + ">"), MAX_MESSAGE);
+      String line = cut(PlainText.line(hidden), MAX_MESSAGE);
       safe.add(line);
       length += line.length();
     }
     return safe;
-  }
-
-  static String code(int character) {
-    return String.format("U+%04X", character);
   }
 
   private static String cut(String text, int most) {

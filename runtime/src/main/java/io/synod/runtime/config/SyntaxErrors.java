@@ -1,5 +1,6 @@
 package io.synod.runtime.config;
 
+import io.synod.security.PlainText;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.yaml.snakeyaml.error.Mark;
@@ -33,7 +34,7 @@ final class SyntaxErrors {
     } else if (error instanceof ReaderException unprintable) {
       int at = Math.max(0, text.indexOf(unprintable.getCodePoint()));
       return file + ":" + text.substring(0, at + 1).lines().count() + ": cannot be read: contains a"
-          + " control character (" + SafeText.code(unprintable.getCodePoint()) + ")";
+          + " control character (" + PlainText.code(unprintable.getCodePoint()) + ")";
     }
     return file + ":" + reached + ": cannot be read: " + cause(String.valueOf(error.getMessage()));
   }

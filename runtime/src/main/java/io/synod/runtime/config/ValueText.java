@@ -1,6 +1,7 @@
 package io.synod.runtime.config;
 
 import io.synod.api.plugin.Setting;
+import io.synod.security.PlainText;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
@@ -66,7 +67,7 @@ final class ValueText {
       boolean lineBreak = found == '\n' || found == '\r';
       if (lineBreak ? oneLine : found != '\t' || oneLine && escaped) {
         throw new IllegalArgumentException("contains "
-            + (lineBreak ? "a line break" : "a control character") + " (" + SafeText.code(found)
+            + (lineBreak ? "a line break" : "a control character") + " (" + PlainText.code(found)
             + ")" + (escaped ? ", because a backslash begins an escape such as \\n or \\t; write"
                 + " \\\\ for a backslash, or / in a path" : "; remove it"));
       }

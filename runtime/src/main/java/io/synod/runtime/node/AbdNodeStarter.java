@@ -24,20 +24,19 @@ import io.synod.runtime.config.RuntimeSettings;
 import io.synod.runtime.wiring.NodeAssembly;
 import io.synod.runtime.wiring.NodeAssembly.StoreAndNetwork;
 import io.synod.runtime.wiring.NodeLog;
+import io.synod.security.SafeLog;
 import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Starts a node of atomic registers from its configuration. It uses the same loop, stores and
  * transports as a node with a log, but none of its layers.
  */
 public final class AbdNodeStarter {
-  private static final Logger LOG = LoggerFactory.getLogger(AbdNodeStarter.class);
+  private static final SafeLog LOG = SafeLog.of(AbdNodeStarter.class);
 
   private final NodeConfig config;
   private final NodeAssembly assembly;

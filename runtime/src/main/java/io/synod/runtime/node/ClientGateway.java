@@ -9,6 +9,7 @@ import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.api.transport.ClientReceiver;
 import io.synod.replication.ReplicationSettings;
 import io.synod.replication.UserCode;
+import io.synod.security.SafeLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +17,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Handles the requests of clients on the loop. Replies are sent at the end of a turn, and only if
@@ -52,7 +51,7 @@ final class ClientGateway implements ClientReceiver {
   private static final long SILENT_NANOS = TimeUnit.SECONDS.toNanos(2);
   private static final long COUNT_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-  private static final Logger LOG = LoggerFactory.getLogger(ClientGateway.class);
+  private static final SafeLog LOG = SafeLog.of(ClientGateway.class);
 
   private final NodeId self;
   private final EventLoop loop;

@@ -2,6 +2,7 @@ package io.synod.runtime.node;
 
 import io.synod.api.model.NodeId;
 import io.synod.api.storage.Storage;
+import io.synod.security.SafeLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,8 +10,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Decides whether the disk of a node has space for more commands. The last part of the disk is kept
@@ -20,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * accepted since.
  */
 final class DiskSpace {
-  private static final Logger LOG = LoggerFactory.getLogger(DiskSpace.class);
+  private static final SafeLog LOG = SafeLog.of(DiskSpace.class);
   private static final long RESERVE = 16L << 20;
   private static final int PART = 8;
   private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(250);

@@ -7,6 +7,7 @@ import io.synod.api.storage.StorageException;
 import io.synod.api.transport.Poller;
 import io.synod.api.transport.Transport;
 import io.synod.callbacks.Watchdog;
+import io.synod.security.SafeLog;
 import java.lang.invoke.VarHandle;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -15,8 +16,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jctools.queues.atomic.MpscUnboundedAtomicArrayQueue;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The thread that runs all algorithms of a node, and its queue, the only way for input. A turn
@@ -48,7 +47,7 @@ final class EventLoop implements Watchdog.Work {
     }
   }
 
-  private static final Logger LOG = LoggerFactory.getLogger(EventLoop.class);
+  private static final SafeLog LOG = SafeLog.of(EventLoop.class);
   private static final int CHUNK = 1024;
   private static final int TASKS_A_TURN = 1024;
 

@@ -6,13 +6,12 @@ import io.synod.api.node.NodeObserver;
 import io.synod.api.node.NodeObserver.CommandTimes;
 import io.synod.api.replication.Outcome;
 import io.synod.api.transport.Transport;
+import io.synod.security.SafeLog;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Measures a node for its {@link NodeObserver}s. It follows one command at a time, so that the
@@ -21,7 +20,7 @@ import org.slf4j.LoggerFactory;
 final class Measurements {
   static final Measurements NONE = new Measurements(List.of());
 
-  private static final Logger LOG = LoggerFactory.getLogger(Measurements.class);
+  private static final SafeLog LOG = SafeLog.of(Measurements.class);
   private static final int INSTANCES = 4096;
   private static final long MAX_ROUND_TRIP_NANOS = 10_000_000_000L;
 

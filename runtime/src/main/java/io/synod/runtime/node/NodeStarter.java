@@ -21,17 +21,16 @@ import io.synod.runtime.config.RuntimeSettings;
 import io.synod.runtime.config.SwapWarnings;
 import io.synod.runtime.wiring.AssembledNode;
 import io.synod.runtime.wiring.NodeAssembly;
+import io.synod.security.SafeLog;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Starts a node from its configuration. */
 public final class NodeStarter {
-  private static final Logger LOG = LoggerFactory.getLogger(NodeStarter.class);
+  private static final SafeLog LOG = SafeLog.of(NodeStarter.class);
 
   private final NodeConfig config;
   private final NodeAssembly assembly;

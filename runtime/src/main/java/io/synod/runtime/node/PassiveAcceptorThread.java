@@ -10,13 +10,12 @@ import io.synod.api.passive.PassiveAcceptorStore;
 import io.synod.api.storage.StorageException;
 import io.synod.passive.MarkKeeper;
 import io.synod.passive.PassiveAcceptorProxy;
+import io.synod.security.SafeLog;
 import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The only thread that accesses a certain passive acceptor, so that one that hangs delays nothing
@@ -24,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * until the acceptor answers again; if a write has failed, until a write works.
  */
 final class PassiveAcceptorThread implements Runnable {
-  private static final Logger LOG = LoggerFactory.getLogger(PassiveAcceptorThread.class);
+  private static final SafeLog LOG = SafeLog.of(PassiveAcceptorThread.class);
   private static final long LOOK = TimeUnit.MILLISECONDS.toNanos(100);
   /** The time between two reads of an auxiliary that is idle; each read may cost money. */
   private static final long IDLE_LOOK = TimeUnit.MINUTES.toNanos(1);

@@ -15,6 +15,7 @@ import io.synod.passive.PassiveAcceptorProxy;
 import io.synod.reconfig.log.LogReconfigPlugin;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.PassiveMembers;
+import io.synod.security.SafeLog;
 import java.net.URI;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -23,15 +24,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The passive acceptors that this node uses, each with its own thread. Loop thread only. Their
  * answers enter the queue like messages of peers.
  */
 final class PassiveAcceptorThreads implements PassiveAcceptors, AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(PassiveAcceptorThreads.class);
+  private static final SafeLog LOG = SafeLog.of(PassiveAcceptorThreads.class);
 
   private static final long MAX_NANOS_TO_END = Duration.ofSeconds(1).toNanos();
 

@@ -7,15 +7,14 @@ import io.synod.api.storage.StorageException;
 import io.synod.api.transport.MessageCodec;
 import io.synod.codec.KryoCodec;
 import io.synod.runtime.config.NodeConfig;
+import io.synod.security.SafeLog;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Replays the journal into the layers of a node that starts. Loop thread only; used once. */
 final class Replay {
-  private static final Logger LOG = LoggerFactory.getLogger(Replay.class);
+  private static final SafeLog LOG = SafeLog.of(Replay.class);
 
   private final NodeConfig config;
   private final ProcessOutput output;

@@ -6,6 +6,7 @@ import io.synod.api.storage.StorageException;
 import io.synod.callbacks.Watchdog;
 import io.synod.node.StoreRefusedException;
 import io.synod.replication.ApplyFailedException;
+import io.synod.security.SafeLog;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -15,8 +16,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Ends a node that was closed, was killed or has failed. The loop itself closes the resources.
@@ -28,7 +27,7 @@ final class Shutdown {
       Runnable network, Journal journal, Runnable snapshotsAndStore, Runnable callers,
       Runnable executor) {}
 
-  private static final Logger LOG = LoggerFactory.getLogger(Shutdown.class);
+  private static final SafeLog LOG = SafeLog.of(Shutdown.class);
   private static final long LAST_FORCE_SECONDS = 10;
   private static final long LOOK_MILLIS = 100;
   /** Longest time for the current turn of the loop, which may run code of the user. */

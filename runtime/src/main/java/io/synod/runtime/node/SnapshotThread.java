@@ -7,6 +7,7 @@ import io.synod.api.storage.SnapshotInfo;
 import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.StorageException;
 import io.synod.callbacks.Watchdog;
+import io.synod.security.SafeLog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -21,8 +22,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Writes, receives and reads snapshots on one background thread, in the order of the calls, and
@@ -31,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * receiving snapshots never wait for it.
  */
 final class SnapshotThread implements Snapshots {
-  private static final Logger LOG = LoggerFactory.getLogger(SnapshotThread.class);
+  private static final SafeLog LOG = SafeLog.of(SnapshotThread.class);
   private static final long CLOSE_SECONDS = 10;
 
   /** Work of the background thread; the returned task runs on the loop. */

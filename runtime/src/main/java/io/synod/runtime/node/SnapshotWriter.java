@@ -8,6 +8,7 @@ import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.StorageException;
 import io.synod.callbacks.Watchdog;
 import io.synod.replication.UserCode;
+import io.synod.security.SafeLog;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Optional;
@@ -18,8 +19,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs the user's snapshot code on its own thread. The written bytes go to the store's thread in
@@ -32,7 +31,7 @@ final class SnapshotWriter extends OutputStream implements Runnable, Watchdog.Wo
       String threadName, SnapshotStore store, ExecutorService storeThread, DiskSpace space,
       Watchdog watchdog, Consumer<LoopTask> poster) {}
 
-  private static final Logger LOG = LoggerFactory.getLogger(SnapshotWriter.class);
+  private static final SafeLog LOG = SafeLog.of(SnapshotWriter.class);
   private static final int PIECE = 256 << 10;
   /** The code may compute for a while before it writes. */
   private static final long TIMEOUT_SECONDS = 20;

@@ -15,10 +15,9 @@ import io.synod.node.NodeCore;
 import io.synod.node.StoreRefusedException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.wiring.AssembledNode;
+import io.synod.security.SafeLog;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The first task of the loop: replays the journal, starts to listen, then lets the core take part.
@@ -40,7 +39,7 @@ final class StartupTask implements LoopTask {
     }
   }
 
-  private static final Logger LOG = LoggerFactory.getLogger(StartupTask.class);
+  private static final SafeLog LOG = SafeLog.of(StartupTask.class);
 
   private final NodeConfig config;
   private final AssembledNode assembled;

@@ -13,11 +13,10 @@ import io.synod.runtime.injection.ApplicationBindings;
 import io.synod.runtime.injection.BindingException;
 import io.synod.runtime.injection.PluginInjector;
 import io.synod.runtime.injection.PluginOptions;
+import io.synod.security.SafeLog;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Puts the plugins of an application in the place of configured ones. This happens before the
@@ -26,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * @param received what the node has got from the application besides bindings
  */
 public record Overrides(ApplicationBindings application, List<?> received) {
-  private static final Logger LOG = LoggerFactory.getLogger("io.synod.node");
+  private static final SafeLog LOG = SafeLog.of("io.synod.node");
 
   /** Resolves and checks a configuration. Opens nothing. */
   public NodeAssembly apply(Catalog catalog, ConfigurationInputs inputs)

@@ -1,7 +1,6 @@
 package io.synod.server.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.synod.api.transport.PeerAddress;
 import io.synod.security.Keys;
 import io.synod.server.ServerSettings;
@@ -104,7 +103,7 @@ public final class AdminClient {
           http.send(request, HttpResponse.BodyHandlers.ofInputStream());
       try (InputStream body = response.body()) {
         if (response.statusCode() != OK) {
-          throw refusal(new ObjectMapper().readTree(body));
+          throw refusal(PlainJson.MAPPER.readTree(body));
         }
         return body.transferTo(to);
       }
@@ -174,7 +173,7 @@ public final class AdminClient {
 
   private JsonNode read(HttpResponse<byte[]> response) {
     try {
-      JsonNode body = new ObjectMapper().readTree(response.body());
+      JsonNode body = PlainJson.MAPPER.readTree(response.body());
       if (response.statusCode() != OK) {
         throw refusal(body);
       }

@@ -1,5 +1,6 @@
 package io.synod.server.cli;
 
+import io.synod.security.PlainText;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,7 +33,7 @@ public final class Table {
     }
     List<String> row = new ArrayList<>();
     for (Object cell : cells) {
-      row.add(cell == null ? "-" : cell.toString());
+      row.add(cell == null ? "-" : PlainText.line(cell.toString()));
     }
     rows.add(row);
     return this;

@@ -10,6 +10,7 @@ import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.RuntimeSettings;
 import io.synod.runtime.config.Variant;
+import io.synod.security.PlainText;
 import io.synod.security.SecuritySettings;
 import io.synod.server.ServerSettings;
 import io.synod.server.cli.CommandFailedException;
@@ -97,7 +98,7 @@ public final class ConfigurationLoader {
 
   /** Prints the warnings of a configuration, for a command that starts no node. */
   public static void warn(Collection<String> warnings, PrintWriter err) {
-    warnings.forEach(warning -> err.println("synod: warning: " + warning));
+    warnings.forEach(warning -> err.println("synod: warning: " + PlainText.line(warning)));
     err.flush();
   }
 

@@ -5,6 +5,7 @@ import io.synod.api.model.Value;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.transport.MessageCodec;
 import io.synod.codec.KryoCodec;
+import io.synod.security.PlainText;
 import io.synod.storage.file.JournalInspector;
 import java.io.PrintWriter;
 import java.nio.ByteBuffer;
@@ -46,7 +47,7 @@ final class RecordPrinter implements JournalInspector.Visitor {
       text = "cannot be read by this version: " + e.getMessage();
     }
     out.println(entry.position() + " " + entry.file().getFileName() + "+" + entry.offset() + " "
-        + entry.length() + "B " + text);
+        + entry.length() + "B " + PlainText.line(text));
   }
 
   @Override
@@ -56,7 +57,7 @@ final class RecordPrinter implements JournalInspector.Visitor {
 
   void damaged(String description) {
     out.flush();
-    err.println("synod: " + description);
+    err.println("synod: " + PlainText.line(description));
     err.flush();
   }
 
@@ -68,7 +69,7 @@ final class RecordPrinter implements JournalInspector.Visitor {
     } else if (record instanceof DurableRecord.PluginRecord stored) {
       // Not the value, which may be a secret of the plugin.
       return "PluginRecord plugin=" + stored.plugin() + " key="
-          + stored.key().replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?")
+          + stored.key()
           + stored.value().map(value -> " bytes=" + value.length).orElse(" removed");
     }
     String text = record.toString();

@@ -13,6 +13,7 @@ import io.synod.replication.ReplicationSettings;
 import io.synod.runtime.Synod;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
+import io.synod.security.SafeLog;
 import io.synod.server.ServerSettings;
 import io.synod.server.admin.AdminServer;
 import io.synod.server.admin.DiskUse;
@@ -24,8 +25,6 @@ import io.synod.server.resp.RespServer;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Future;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A running node with its ports. If one port cannot be opened, none is. {@link #close} blocks and
@@ -36,7 +35,7 @@ public final class RunningServer implements AutoCloseable {
     int start(PeerAddress address) throws IOException;
   }
 
-  private static final Logger LOG = LoggerFactory.getLogger(RunningServer.class);
+  private static final SafeLog LOG = SafeLog.of(RunningServer.class);
 
   private final NodeConfig config;
   private final Node node;

@@ -5,6 +5,8 @@ import io.synod.api.transport.TransportException;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.RuntimeSettings;
+import io.synod.security.PlainText;
+import io.synod.security.SafeLog;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.IoErrors;
@@ -17,8 +19,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
     footer = {"", "Example: synod server --config examples/cluster/n1.properties"
       + " -D synod.resp.listen=127.0.0.1:6379"})
 public final class ServerCommand implements Callable<Integer> {
-  private static final Logger LOG = LoggerFactory.getLogger(ServerCommand.class);
+  private static final SafeLog LOG = SafeLog.of(ServerCommand.class);
 
   @Option(names = "--config", required = true, paramLabel = "FILE",
       description = "the node's configuration file (.properties, .yaml, .yml or .json)")
@@ -122,7 +122,7 @@ public final class ServerCommand implements Callable<Integer> {
       return ExitCodes.DONE;
     } catch (ExecutionException e) {
       Throwable cause = e.getCause();
-      System.err.println("synod: " + cause.getMessage());
+      System.err.println(PlainText.line("synod: " + cause.getMessage()));
       return ExitCodes.FAILED;
     }
   }

@@ -2,6 +2,7 @@ package io.synod.server.keys;
 
 import io.synod.api.plugin.Settings;
 import io.synod.security.Role;
+import io.synod.security.SafeLog;
 import io.synod.security.SavedText;
 import io.synod.security.SecretFiles;
 import io.synod.server.ServerSettings;
@@ -20,8 +21,6 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The users with a password, from the file {@link ServerSettings#USERS}. A thread reads the file
@@ -29,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * remain. Thread-safe.
  */
 public final class Accounts implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Accounts.class);
+  private static final SafeLog LOG = SafeLog.of(Accounts.class);
   private static final int PARTS = 3;
   private static final Pattern BLANKS = Pattern.compile("[\\s\\h]+");
 

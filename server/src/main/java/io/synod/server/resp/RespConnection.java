@@ -10,6 +10,7 @@ import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.synod.security.Identity;
+import io.synod.security.SafeLog;
 import io.synod.server.kv.Reply;
 import io.synod.transport.netty.TlsDetector;
 import java.io.IOException;
@@ -18,8 +19,6 @@ import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One connection of a Redis client: reads bytes, passes requests to the session, and sends replies
@@ -28,7 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 final class RespConnection extends ChannelInboundHandlerAdapter {
   private static final long QUIET_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-  private static final Logger LOG = LoggerFactory.getLogger(RespConnection.class);
+  private static final SafeLog LOG = SafeLog.of(RespConnection.class);
   private static final int NANOS_IN_MILLI = 1_000_000;
   private static final long LAST_RESULTS_NANOS = 200_000_000;
   private static final int WRITTEN_AT_ONCE = 64 << 10;

@@ -17,6 +17,7 @@ import io.synod.api.node.Node;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
 import io.synod.security.Keys;
+import io.synod.security.SafeLog;
 import io.synod.security.SecuritySettings;
 import io.synod.server.ServerSettings;
 import io.synod.server.keys.Accounts;
@@ -34,8 +35,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Serves Redis clients with a node whose state machine is
@@ -43,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * and {@link #close} block.
  */
 public final class RespServer implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(RespServer.class);
+  private static final SafeLog LOG = SafeLog.of(RespServer.class);
   private static final long WARNING_NANOS = 60_000_000_000L;
   private static final int CHECK_MILLIS = 100;
   private static final int STATE_MILLIS = 250;

@@ -15,6 +15,7 @@ import io.synod.api.model.Release;
 import io.synod.api.plugin.Plugins.PassiveClient;
 import io.synod.api.storage.StorageException;
 import io.synod.security.Identity;
+import io.synod.security.SafeLog;
 import io.synod.storage.file.Disk;
 import io.synod.storage.file.OwnerOnlyFiles;
 import java.io.DataInputStream;
@@ -26,8 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The connection of one process at a disk server. A thread of this connection does all its work,
@@ -35,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * closed and no operation of it is running any more.
  */
 final class ServerConnection extends SimpleChannelInboundHandler<ByteBuf> {
-  private static final Logger LOG = LoggerFactory.getLogger(ServerConnection.class);
+  private static final SafeLog LOG = SafeLog.of(ServerConnection.class);
 
   private final Disk disk;
   private final Path data;

@@ -2,13 +2,12 @@ package io.synod.storage.file;
 
 import io.synod.api.storage.Journal.SyncListener;
 import io.synod.api.storage.StorageException;
+import io.synod.security.SafeLog;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The thread that writes and forces the journal and notifies listeners. One force answers all syncs
@@ -16,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * more, because a second force could succeed although the data is not on the disk.
  */
 final class JournalThread implements Runnable {
-  private static final Logger LOG = LoggerFactory.getLogger(JournalThread.class);
+  private static final SafeLog LOG = SafeLog.of(JournalThread.class);
 
   private final JournalBackend medium;
   private final Queue<Request> requests = new ConcurrentLinkedQueue<>();

@@ -1,5 +1,6 @@
 package io.synod.storage.file;
 
+import io.synod.security.SafeLog;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -8,15 +9,13 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Creates directories and files that only their owner may read, because they hold all data of a
  * service. If the file system does not support such permissions, its default ones apply.
  */
 public final class OwnerOnlyFiles {
-  private static final Logger LOG = LoggerFactory.getLogger(OwnerOnlyFiles.class);
+  private static final SafeLog LOG = SafeLog.of(OwnerOnlyFiles.class);
 
   private static final Set<PosixFilePermission> DIRECTORY =
       PosixFilePermissions.fromString("rwx------");

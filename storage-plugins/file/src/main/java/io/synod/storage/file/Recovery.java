@@ -3,6 +3,7 @@ package io.synod.storage.file;
 import io.synod.api.storage.Journal;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
+import io.synod.security.SafeLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -10,8 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads a journal at the start of a node: checks that it is intact up to the last position that was
@@ -20,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * no repair, because the node may still refuse to start.
  */
 final class Recovery {
-  private static final Logger LOG = LoggerFactory.getLogger(Recovery.class);
+  private static final SafeLog LOG = SafeLog.of(Recovery.class);
   private static final int BLOCK = 1 << 20;
 
   private final Disk disk;

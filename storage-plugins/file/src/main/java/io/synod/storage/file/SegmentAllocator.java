@@ -1,5 +1,6 @@
 package io.synod.storage.file;
 
+import io.synod.security.SafeLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -12,8 +13,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Prepares the file of the next segment in advance, on a separate thread. Its blocks are already
@@ -32,7 +31,7 @@ final class SegmentAllocator implements AutoCloseable {
   private static final int MAX_SPARE = 8;
   /** Files are kept only while there is disk space for this many more. */
   private static final int ROOM = 16;
-  private static final Logger LOG = LoggerFactory.getLogger(SegmentAllocator.class);
+  private static final SafeLog LOG = SafeLog.of(SegmentAllocator.class);
 
   private final Disk disk;
   private final StoreFiles files;

@@ -1,17 +1,16 @@
 package io.synod.storage.file;
 
 import io.synod.api.storage.StoreIdentity;
+import io.synod.security.SafeLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Writes and forces segments, and begins new ones. Only the journal's thread uses it. */
 final class SegmentWriter {
-  private static final Logger LOG = LoggerFactory.getLogger(SegmentWriter.class);
+  private static final SafeLog LOG = SafeLog.of(SegmentWriter.class);
 
   private final Disk disk;
   private final StoreFiles files;

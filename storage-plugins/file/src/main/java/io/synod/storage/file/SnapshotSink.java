@@ -5,15 +5,14 @@ import io.synod.api.storage.SnapshotInfo;
 import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
+import io.synod.security.SafeLog;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Writes a snapshot under a temporary name and makes it visible in one step. */
 final class SnapshotSink implements SnapshotStore.Sink {
-  private static final Logger LOG = LoggerFactory.getLogger(SnapshotSink.class);
+  private static final SafeLog LOG = SafeLog.of(SnapshotSink.class);
   /** Too many dirty pages would delay the journal's forces. */
   private static final long FORCED_TOGETHER = 8L << 20;
 

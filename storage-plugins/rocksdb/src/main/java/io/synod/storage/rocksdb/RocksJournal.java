@@ -2,6 +2,7 @@ package io.synod.storage.rocksdb;
 
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
+import io.synod.security.SafeLog;
 import io.synod.storage.file.DurableEndFile;
 import io.synod.storage.file.FileErrorMessages;
 import io.synod.storage.file.JournalBackend;
@@ -14,15 +15,13 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.rocksdb.WriteBatch;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A journal whose records are entries of a database. The loop fills a batch. The journal's thread
  * writes whole batches to the database's log and syncs it once for all waiting callers.
  */
 final class RocksJournal extends ThreadedJournal {
-  private static final Logger LOG = LoggerFactory.getLogger(RocksJournal.class);
+  private static final SafeLog LOG = SafeLog.of(RocksJournal.class);
   /** A batch of this size is passed to the thread even if no caller has requested a force. */
   private static final long BATCH = 256L << 10;
 

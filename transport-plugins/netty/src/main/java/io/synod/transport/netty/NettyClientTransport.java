@@ -8,13 +8,13 @@ import io.synod.api.transport.MessageCodec;
 import io.synod.api.transport.PeerAddress;
 import io.synod.api.transport.TransportException;
 import io.synod.security.Keys;
+import io.synod.security.SafeLog;
 import java.net.ConnectException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
-import org.slf4j.LoggerFactory;
 
 /**
  * The client side of the transport {@code netty}. One thread serves all its connections, calls the
@@ -26,7 +26,7 @@ final class NettyClientTransport implements ClientTransport {
 
   private final String cluster;
   private final RateLimitedLog log =
-      new RateLimitedLog(LoggerFactory.getLogger(NettyClientTransport.class)::warn);
+      new RateLimitedLog(SafeLog.of(NettyClientTransport.class)::warn);
   private final EventLoops loops;
   private final AddressResolver resolver;
   private final NettyConnector connector;
