@@ -5,7 +5,8 @@ package io.synod.typed;
  *
  * @param number 1 for the first command that took effect, and one more for each later one. Use it
  *     for ids and fencing tokens, or as the seed of random numbers. For a query it is the number of
- *     the last command
+ *     the last command. After a restore it jumps above the numbers of the earlier cluster, to about
+ *     2^51
  * @param timeMillis the log time in milliseconds since 1970; it never goes back
  * @param version the active version of the application, see {@link Since}
  */

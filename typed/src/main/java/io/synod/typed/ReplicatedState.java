@@ -13,8 +13,8 @@ import java.util.TreeMap;
  */
 record ReplicatedState(
     long number, int version, SortedMap<String, Integer> announced, Object state) {
-  ReplicatedState applied() {
-    return new ReplicatedState(number + 1, version, announced, state);
+  ReplicatedState applied(long tokenFloor) {
+    return new ReplicatedState(Math.max(number, tokenFloor) + 1, version, announced, state);
   }
 
   /** The context of the last command that took effect, or of a query. */

@@ -51,8 +51,9 @@ public final class TypedStateMachine<S> implements StateMachine {
     } else if (!(decoded instanceof Command<?, ?>)) {
       throw new CommandRejectedException("the command was not applied: it is of no command type");
     }
-    ReplicatedState next = now.applied();
-    Object result = command(decoded).apply(state(), next.context(context.timeMillis()));
+    ReplicatedState next = now.applied(context.tokenFloor());
+    Object result = Corrected.apply(
+        command(decoded), state(), next.context(context.timeMillis()), context.logFormat());
     now = next;
     return result(decoded, result);
   }

@@ -22,7 +22,7 @@ import java.util.TreeSet;
  * therefore measures its lease on its own clock from <em>before</em> it sent the request, subtracts
  * this 1 % and the possible error of its clock, and then stops using the resource. A holder that
  * was suspended does not notice the end of its lease. So the resource itself should refuse a token
- * that is lower than one it has seen.
+ * that is lower than one it has seen. {@link #raiseTokens} keeps that safe after a restore.
  */
 public final class LeaseTable {
   /** The largest number of resources that can be leased at the same time. */
@@ -95,6 +95,15 @@ public final class LeaseTable {
     Grant grant = new Grant(holder, ++lastToken, until, false);
     put(resource, grant);
     return Optional.of(grant);
+  }
+
+  /**
+   * Makes all later tokens higher than {@code floor}; existing grants keep theirs. Call it with
+   * {@code StateMachine.Context.tokenFloor} before {@link #acquire}. Otherwise tokens repeat after
+   * a backup was restored.
+   */
+  public void raiseTokens(long floor) {
+    lastToken = Math.max(lastToken, floor);
   }
 
   /** Removes at most {@code max} ended leases, the earliest first. */

@@ -77,7 +77,10 @@ public interface Node extends AutoCloseable {
     throw missing("addListener");
   }
 
-  /** Stops calling {@code listener}. Calls that have begun or are waiting may still follow. */
+  /**
+   * Stops calling {@code listener}. Calls that have begun or are waiting may still follow. If it
+   * was told that this node leads, it also gets {@link NodeListener#leadershipLost}.
+   */
   default void removeListener(NodeListener listener) {
     throw missing("removeListener");
   }

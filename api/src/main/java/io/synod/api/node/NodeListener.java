@@ -16,13 +16,14 @@ public interface NodeListener {
    * take over before this one notices. So pass the token to the systems that you use, and let them
    * refuse a token that is lower than one they have seen.
    *
-   * @param fencingToken higher than that of every earlier leader of the cluster
+   * @param fencingToken higher than that of every earlier leader of the cluster, and of the
+   *     cluster that it was restored from
    */
   default void leadershipGained(long fencingToken) {}
 
   /**
-   * This node no longer leads, or it has stopped. Called once for each call of
-   * {@link #leadershipGained}, before the next one.
+   * This node no longer leads, it has stopped, or this listener was removed. Called once for each
+   * call of {@link #leadershipGained}, before the next one.
    */
   default void leadershipLost() {}
 

@@ -56,6 +56,15 @@ public interface StateMachine {
     default int logFormat() {
       return 1;
     }
+
+    /**
+     * Every fencing token that is issued now must be above this number: the same at every replica.
+     * It is 0 until the cluster is created from a backup or from one survivor. Then it is above the
+     * tokens that the earlier cluster has issued, which the state may not know.
+     */
+    default long tokenFloor() {
+      return 0;
+    }
   }
 
   /**

@@ -382,6 +382,7 @@ public final class NodeCore implements MessageHandler {
     events.dispatch();
     automaticReconfigurer.endOfTurn();
     disks.endOfTurn();
+    formats.endOfTurn();
     replica.endOfTurn();
     layers.broadcast().endOfTurn();
     policy.endOfTurn();
@@ -525,6 +526,11 @@ public final class NodeCore implements MessageHandler {
   /** The node that this one follows. */
   public Optional<NodeId> leader() {
     return layers.election().leader();
+  }
+
+  /** The fencing token of this node, if it leads and has applied what earlier leaders decided. */
+  public Optional<Long> leaderToken() {
+    return layers.broadcast().leadingSince().map(replica::leaderToken);
   }
 
   /** Sets the access to passive acceptors. Set once, before the start. */

@@ -113,7 +113,13 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
     return content(layers.configurations().asOfSnapshot());
   }
 
-  SnapshotContent content(KnownConfigurations known) {
+  /** The first snapshot of a new cluster, which has these eras. */
+  SnapshotContent contentOfNewCluster(KnownConfigurations known) {
+    replica.beginCluster();
+    return content(known);
+  }
+
+  private SnapshotContent content(KnownConfigurations known) {
     return replica.snapshot(known, digests);
   }
 

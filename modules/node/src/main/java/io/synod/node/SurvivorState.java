@@ -100,7 +100,7 @@ public final class SurvivorState {
 
   /** A snapshot up to the last instance; it contains {@code alone} as the last configuration. */
   public SnapshotContent snapshot(Configuration alone) {
-    return core.state().content(eras(alone));
+    return core.state().contentOfNewCluster(eras(alone));
   }
 
   /** The only record in the first store of the new cluster; it belongs to the snapshot. */

@@ -33,7 +33,9 @@ import java.util.TreeSet;
  * it, and the results go on to {@link WaitingCallers}.
  */
 final class Applier implements StateMachine.Context {
-  private static final int VERSION = 3;
+  private static final int VERSION = 4;
+  /** Written while there is no {@link TokenFloor}, so that earlier releases can read it. */
+  private static final int WITHOUT_FLOOR = 3;
   private static final int MAX_REASON = 1_000;
   private static final byte[] EMPTY = {};
 
@@ -52,6 +54,7 @@ final class Applier implements StateMachine.Context {
   private Limits limits = Limits.DEFAULT;
   private long limitsSet;
   private int format = 1;
+  private TokenFloor tokens = TokenFloor.NONE;
   /** The position of the entry that is being applied, in its instance. */
   private int index;
   /** The state machine has not returned yet. */
@@ -95,6 +98,22 @@ final class Applier implements StateMachine.Context {
   @Override
   public int logFormat() {
     return format;
+  }
+
+  @Override
+  public long tokenFloor() {
+    return tokens.value();
+  }
+
+  TokenFloor tokens() {
+    return tokens;
+  }
+
+  /** This state becomes that of a new cluster. The old format has no place for the floor. */
+  void beginCluster(long wallMillis) {
+    tokens = tokens.next(wallMillis, applied);
+    kind = LogKind.NUMBERED;
+    old = null;
   }
 
   /** Stops a node whose release cannot read the entries that may follow. */
@@ -343,7 +362,7 @@ final class Applier implements StateMachine.Context {
   }
 
   private void writeHead(DataOutputStream out, KnownConfigurations eras) throws IOException {
-    out.writeInt(VERSION);
+    out.writeInt(tokenFloor() > 0 ? VERSION : WITHOUT_FLOOR);
     out.writeInt(format);
     out.writeLong(applied.number());
     out.writeLong(timeMillis);
@@ -353,6 +372,9 @@ final class Applier implements StateMachine.Context {
     for (LogPosition position : skipped) {
       out.writeLong(position.instance().number());
       out.writeInt(position.index());
+    }
+    if (tokenFloor() > 0) {
+      tokens.writeTo(out);
     }
   }
 
@@ -385,7 +407,7 @@ final class Applier implements StateMachine.Context {
 
   private KnownConfigurations readHead(DataInputStream in) throws IOException {
     int version = in.readInt();
-    if (version != VERSION) {
+    if (version < WITHOUT_FLOOR || version > VERSION) {
       throw new IOException("the snapshot has format " + version + ", but this release reads format"
           + " " + VERSION + ": run the release that wrote it (this is " + Release.current() + ")");
     }
@@ -405,8 +427,10 @@ final class Applier implements StateMachine.Context {
     for (int left = in.readInt(); left > 0; left--) {
       skipped.add(new LogPosition(InstanceId.of(in.readLong()), in.readInt()));
     }
+    tokens = version > WITHOUT_FLOOR ? TokenFloor.readFrom(in) : TokenFloor.NONE;
     sessions.readFrom(in);
-    kind = format > 1 || limitsSet > 0 || sessions.wasUsed() ? LogKind.NUMBERED : LogKind.EMPTY;
+    kind = format > 1 || limitsSet > 0 || sessions.wasUsed() || tokenFloor() > 0
+        ? LogKind.NUMBERED : LogKind.EMPTY;
     old = null;
     return eras;
   }

@@ -39,6 +39,7 @@ public final class LogFormatUpgrade {
   private final IntSupplier format;
   private final int supported;
   private final PeerFormats versions;
+  private boolean led;
 
   /**
    * For a node that can read formats up to {@code supported}.
@@ -84,11 +85,23 @@ public final class LogFormatUpgrade {
   }
 
   private void check() {
+    tryToRaise();
+    start();
+  }
+
+  /** A new leader does not wait for the timer, so that a new cluster begins with today's rules. */
+  public void endOfTurn() {
+    if (led != broadcast.leading()) {
+      led = !led;
+      tryToRaise();
+    }
+  }
+
+  private void tryToRaise() {
     if (broadcast.leading() && format.getAsInt() < supported) {
       ask();
       raise();
     }
-    start();
   }
 
   /** Auxiliaries stay idle until only their answers are missing. */
@@ -122,9 +135,8 @@ public final class LogFormatUpgrade {
 
   public void onMessage(NodeId from, LogFormat message) {
     versions.onMessage(from, message);
-    if (!message.asks() && broadcast.leading() && format.getAsInt() < supported) {
-      ask();
-      raise();
+    if (!message.asks()) {
+      tryToRaise();
     }
   }
 }

@@ -31,4 +31,9 @@ record QueryContext(Applier applier, LongSupplier now) implements StateMachine.C
   public int logFormat() {
     return applier.logFormat();
   }
+
+  @Override
+  public long tokenFloor() {
+    return applier.tokenFloor();
+  }
 }

@@ -331,6 +331,16 @@ public final class Replica implements ReplicatedStateMachine {
     return applier.commands();
   }
 
+  /** The state becomes that of a new cluster, whose fencing tokens exceed all earlier ones. */
+  public void beginCluster() {
+    applier.beginCluster(context.clock().wallMillis());
+  }
+
+  /** The fencing token of the leader whose first instance this is; it must be applied. */
+  public long leaderToken(InstanceId first) {
+    return applier.tokens().tokenOf(first);
+  }
+
   /** The version of the log format. */
   public int format() {
     return applier.logFormat();

@@ -2,7 +2,6 @@ package io.synod.runtime.node;
 
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
-import io.synod.api.model.InstanceId;
 import io.synod.api.node.NodeListener;
 import io.synod.callbacks.CallbackExecutor;
 import java.util.ArrayList;
@@ -18,18 +17,26 @@ final class ListenerCalls {
   /**
    * What listeners hear about.
    *
-   * @param led see {@code TotalOrderBroadcast.leadingSince}
+   * @param led the fencing token, while the node leads
    */
-  record State(
-      Optional<InstanceId> led, Era era, Configuration configuration, boolean caughtUp) {}
+  record State(Optional<Long> led, Era era, Configuration configuration, boolean caughtUp) {
+    State withoutLead() {
+      return new State(Optional.empty(), era, configuration, caughtUp);
+    }
+  }
+
+  /** A state, and how often the listener had been removed before it. */
+  private record Offer(State state, int removals) {}
 
   private final CallbackExecutor callbacks;
   private final NodeListener listener;
   /** The number of states since the last call began; 0 if no call is running or planned. */
   private final AtomicInteger changes = new AtomicInteger();
-  private volatile State newest;
+  private volatile Offer newest;
   /** Only the current call uses it. */
-  private State reported;
+  private Offer reported;
+  /** Loop thread only. */
+  private int removals;
 
   ListenerCalls(CallbackExecutor callbacks, NodeListener listener) {
     this.callbacks = callbacks;
@@ -42,15 +49,29 @@ final class ListenerCalls {
 
   /** Called on the loop. */
   void offer(State state) {
-    newest = state;
+    newest = new Offer(state, removals);
     if (changes.getAndIncrement() == 0) {
       callbacks.run(this::call);
     }
   }
 
+  /**
+   * The listener is removed. It would never hear of the end of the leadership, so that ends for it
+   * now. A later {@link #offer} begins anew. Called on the loop.
+   */
+  void remove() {
+    offer(newest.state.withoutLead());
+    removals++;
+  }
+
+  /** Whether no call is running or planned. */
+  boolean isIdle() {
+    return changes.get() == 0;
+  }
+
   private void call() {
     int seen = changes.get();
-    State before = reported;
+    Offer before = reported;
     reported = newest;
     try {
       runAll(calls(before, reported));
@@ -61,10 +82,12 @@ final class ListenerCalls {
     }
   }
 
-  private List<Runnable> calls(State before, State now) {
+  private List<Runnable> calls(Offer told, Offer offer) {
     List<Runnable> calls = new ArrayList<>();
-    Optional<InstanceId> led = before == null ? Optional.empty() : before.led;
-    if (led.isPresent() && !led.equals(now.led)) {
+    State before = told == null || told.removals != offer.removals ? null : told.state;
+    State now = offer.state;
+    boolean sameLead = before != null && before.led.equals(now.led);
+    if (told != null && told.state.led.isPresent() && !sameLead) {
       calls.add(listener::leadershipLost);
     }
     if (before == null || !before.era.equals(now.era)) {
@@ -73,8 +96,8 @@ final class ListenerCalls {
     if (now.caughtUp && (before == null || !before.caughtUp)) {
       calls.add(listener::caughtUp);
     }
-    if (now.led.isPresent() && !led.equals(now.led)) {
-      calls.add(() -> listener.leadershipGained(now.led.get().number()));
+    if (now.led.isPresent() && !sameLead) {
+      calls.add(() -> listener.leadershipGained(now.led.get()));
     }
     return calls;
   }

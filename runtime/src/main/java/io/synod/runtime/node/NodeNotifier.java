@@ -7,8 +7,8 @@ import io.synod.api.node.NodeListener;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
-import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.callbacks.CallbackExecutor;
+import io.synod.node.NodeCore;
 import io.synod.runtime.node.ListenerCalls.State;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,34 +18,40 @@ import java.util.Optional;
 final class NodeNotifier {
   private final TotalOrderBroadcast broadcast;
   private final ConfigurationSource configurations;
-  private final ReplicatedStateMachine machine;
+  private final NodeCore core;
   private final CallbackExecutor callbacks;
   private final List<ListenerCalls> listeners = new ArrayList<>();
+  /** Their last calls may still run; those of a listener that is added again must follow them. */
+  private final List<ListenerCalls> removed = new ArrayList<>();
   private State state;
   private boolean caughtUp;
 
   NodeNotifier(
       TotalOrderBroadcast broadcast, ConfigurationSource configurations,
-      ReplicatedStateMachine machine, CallbackExecutor callbacks) {
+      NodeCore core, CallbackExecutor callbacks) {
     this.broadcast = broadcast;
     this.configurations = configurations;
-    this.machine = machine;
+    this.core = core;
     this.callbacks = callbacks;
   }
 
   void add(NodeListener listener) {
     if (state == null) {
-      state = current();
       awaitIndex();
     }
-    ListenerCalls added = new ListenerCalls(callbacks, listener);
+    if (listeners.isEmpty()) {
+      state = current(); // nobody has followed it
+    }
+    ListenerCalls added = removed.stream().filter(calls -> calls.isFor(listener)).findFirst()
+        .orElseGet(() -> new ListenerCalls(callbacks, listener));
+    removed.remove(added);
     listeners.add(added);
     added.offer(state);
   }
 
   /** The index of a linearizable read covers everything that was acknowledged before. */
   private void awaitIndex() {
-    machine.read(ReadMode.LINEARIZABLE, InstanceId.NONE, null, outcome -> {
+    core.machine().read(ReadMode.LINEARIZABLE, InstanceId.NONE, null, outcome -> {
       if (outcome instanceof ReadOutcome.Answer) {
         caughtUp = true;
       } else {
@@ -55,16 +61,22 @@ final class NodeNotifier {
   }
 
   void remove(NodeListener listener) {
-    listeners.removeIf(calls -> calls.isFor(listener));
+    List<ListenerCalls> found = listeners.stream().filter(calls -> calls.isFor(listener)).toList();
+    listeners.removeAll(found);
+    found.forEach(ListenerCalls::remove);
+    removed.addAll(found);
   }
 
   void endOfTurn() {
+    if (!removed.isEmpty()) {
+      removed.removeIf(ListenerCalls::isIdle);
+    }
     if (listeners.isEmpty()) {
       return;
     }
-    Optional<InstanceId> led = broadcast.leadingSince();
+    Optional<Long> led = core.leaderToken();
     if (led.isEmpty() && broadcast.leading()) {
-      broadcast.proposeLogTime(); // proposes an entry, whose instance is the token
+      broadcast.proposeLogTime(); // proposes an entry, whose instance gives the token
     }
     Era era = configurations.active();
     if (!led.equals(state.led()) || !era.equals(state.era()) || caughtUp != state.caughtUp()) {
@@ -75,14 +87,13 @@ final class NodeNotifier {
   /** The node has stopped, so it does not lead any more. */
   void ended() {
     if (state != null) {
-      tell(new State(Optional.empty(), state.era(), state.configuration(), state.caughtUp()));
+      tell(state.withoutLead());
     }
   }
 
   private State current() {
     Era era = configurations.active();
-    return new State(
-        broadcast.leadingSince(), era, configurations.configuration(era), caughtUp);
+    return new State(core.leaderToken(), era, configurations.configuration(era), caughtUp);
   }
 
   private void tell(State now) {

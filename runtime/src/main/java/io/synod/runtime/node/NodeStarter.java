@@ -129,7 +129,7 @@ public final class NodeStarter {
     core.settings(OwnSettings.of(config));
     core.limits().refusalReason(limits -> FrameLimit.validationError(config, limits));
     NodeNotifier notifier = new NodeNotifier(assembled.layers().broadcast(),
-        assembled.layers().configurations(), core.machine(), callbacks);
+        assembled.layers().configurations(), core, callbacks);
     Shutdown shutdown = new Shutdown(self, loop, completions, new Shutdown.Resources(
         () -> closeNetwork(assembled.transport(), passives), assembled.storage().journal(),
         () -> closeStore(assembled.storage()),

@@ -22,6 +22,7 @@ public final class KeyValueMachine implements StateMachine {
 
   @Override
   public byte[] apply(Context context, ByteBuffer command) {
+    store.leases().raiseTokens(context.tokenFloor());
     return runner.apply(
         context.timeMillis(), context.limits(), context.logFormat(), command);
   }

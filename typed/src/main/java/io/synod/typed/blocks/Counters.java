@@ -1,7 +1,8 @@
 package io.synod.typed.blocks;
 
-import io.synod.typed.Command;
+import io.synod.api.replication.CommandRejectedException;
 import io.synod.typed.Context;
+import io.synod.typed.Corrected;
 import io.synod.typed.Query;
 import java.util.List;
 import java.util.SortedMap;
@@ -23,12 +24,29 @@ public record Counters(SortedMap<String, Long> values) {
     Counters counters();
   }
 
-  /** Adds to a counter and returns its new value. A counter that becomes 0 needs no memory. */
-  public record Add(String name, long number) implements Command<In, Long> {
+  /**
+   * Adds to a counter and returns its new value. Rejected if that does not fit into a
+   * {@code long}. A counter that becomes 0 needs no memory.
+   */
+  public record Add(String name, long number) implements Corrected<In, Long> {
     @Override
     public Long apply(In state, Context context) {
+      long value = state.counters().values.getOrDefault(name, 0L);
+      try {
+        return set(state, Math.addExact(value, number));
+      } catch (ArithmeticException e) {
+        throw new CommandRejectedException(
+            "the counter is " + value + ", and would overflow if " + number + " were added");
+      }
+    }
+
+    @Override
+    public Long applyAsBefore(In state, Context context) {
+      return set(state, state.counters().values.getOrDefault(name, 0L) + number);
+    }
+
+    private long set(In state, long sum) {
       SortedMap<String, Long> values = state.counters().values;
-      long sum = values.getOrDefault(name, 0L) + number;
       if (sum == 0) {
         values.remove(name);
       } else {

@@ -5,8 +5,9 @@ import io.synod.api.node.NodeListener;
 
 /**
  * Runs a task on the node that leads, and on no other: give one to {@link Node#addListener} of each
- * node. The task has its own thread, which is interrupted when the node no longer leads. On one
- * node, a task begins only after the previous one has ended.
+ * node. The task has its own thread, which is interrupted when the node no longer leads or stops,
+ * and when the listener is removed. On one node, a task begins only after the previous one has
+ * ended.
  *
  * <p>Another node may begin before this one notices that it no longer leads. If that does harm, let
  * the systems that the task changes refuse fencing tokens that are lower than one they have seen.
@@ -35,15 +36,18 @@ public final class LeaderTask implements NodeListener {
   }
 
   @Override
-  public void leadershipGained(long fencingToken) {
+  public synchronized void leadershipGained(long fencingToken) {
+    leadershipLost(); // if this listener was added twice, nobody could end the first task later
     thread = new Thread(() -> run(fencingToken), name);
     thread.setDaemon(true);
     thread.start();
   }
 
   @Override
-  public void leadershipLost() {
-    thread.interrupt();
+  public synchronized void leadershipLost() {
+    if (thread != null) {
+      thread.interrupt();
+    }
   }
 
   private void run(long fencingToken) {

@@ -2,6 +2,7 @@ package io.synod.typed.blocks;
 
 import io.synod.typed.Command;
 import io.synod.typed.Context;
+import io.synod.typed.Corrected;
 import io.synod.typed.Deadlines;
 import io.synod.typed.Query;
 import java.util.List;
@@ -52,18 +53,28 @@ public record Locks(SortedMap<String, Lock> held) {
 
   /**
    * Acquires a lock for {@code millis} and returns it; empty if somebody else has it. The owner can
-   * repeat this to keep the lock, which then has the same token.
+   * repeat this to keep the lock, which then has the same token. {@link Long#MAX_VALUE} means until
+   * it is released; a negative time is rejected.
    */
   public record Acquire(String name, String owner, long millis)
-      implements Command<In, Optional<Lock>> {
+      implements Corrected<In, Optional<Lock>> {
     @Override
     public Optional<Lock> apply(In state, Context context) {
+      return acquire(state, context, LogTimes.after(millis, context));
+    }
+
+    @Override
+    public Optional<Lock> applyAsBefore(In state, Context context) {
+      return acquire(state, context, context.timeMillis() + millis);
+    }
+
+    private Optional<Lock> acquire(In state, Context context, long untilMillis) {
       Optional<Lock> live = state.locks().live(name, context);
       if (live.isPresent() && !live.get().owner.equals(owner)) {
         return Optional.empty();
       }
       long token = live.map(Lock::token).orElse(context.number());
-      Lock lock = new Lock(owner, token, context.timeMillis() + millis);
+      Lock lock = new Lock(owner, token, untilMillis);
       state.locks().held.put(name, lock);
       return Optional.of(lock);
     }

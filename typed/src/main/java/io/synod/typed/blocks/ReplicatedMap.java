@@ -74,6 +74,9 @@ public record ReplicatedMap<V>(SortedMap<String, V> entries) {
   public record Keys<V>(String first, int limit) implements Query<In<V>, List<String>> {
     @Override
     public List<String> answer(In<V> state, Context context) {
+      if (limit < 0) {
+        throw new IllegalArgumentException("a limit is not negative, but was " + limit);
+      }
       return state.map().entries.tailMap(first).keySet().stream().limit(limit).toList();
     }
   }

@@ -2,6 +2,7 @@ package io.synod.typed.blocks;
 
 import io.synod.typed.Command;
 import io.synod.typed.Context;
+import io.synod.typed.Corrected;
 import io.synod.typed.Query;
 import java.util.List;
 import java.util.Map;
@@ -50,15 +51,26 @@ public record WorkQueue<E>(SortedMap<Long, Entry<E>> entries) {
     }
   }
 
-  /** Takes the oldest task that no worker has, for {@code millis}. */
-  public record Take<E>(long millis) implements Command<In<E>, Optional<Entry<E>>> {
+  /**
+   * Takes the oldest task that no worker has, for {@code millis}. {@link Long#MAX_VALUE} means
+   * until it is done; a negative time is rejected.
+   */
+  public record Take<E>(long millis) implements Corrected<In<E>, Optional<Entry<E>>> {
     @Override
     public Optional<Entry<E>> apply(In<E> state, Context context) {
+      return take(state, context, LogTimes.after(millis, context));
+    }
+
+    @Override
+    public Optional<Entry<E>> applyAsBefore(In<E> state, Context context) {
+      return take(state, context, context.timeMillis() + millis);
+    }
+
+    private Optional<Entry<E>> take(In<E> state, Context context, long untilMillis) {
       Map<Long, Entry<E>> entries = state.queue().entries;
       Optional<Entry<E>> taken = entries.values().stream()
           .filter(entry -> entry.untilMillis <= context.timeMillis()).findFirst()
-          .map(entry -> new Entry<>(
-              entry.id, entry.task, context.number(), context.timeMillis() + millis));
+          .map(entry -> new Entry<>(entry.id, entry.task, context.number(), untilMillis));
       taken.ifPresent(entry -> entries.put(entry.id, entry));
       return taken;
     }
