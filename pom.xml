@@ -58,6 +58,7 @@
     <module>storage-plugins/memory</module>
     <module>storage-plugins/file</module>
     <module>transport-plugins/local</module>
+    <module>transport-plugins/pipeline</module>
     <module>transport-plugins/netty</module>
     <module>runtime</module>
     <module>artifacts/synod</module>
@@ -183,6 +184,10 @@
     <!-- What a Javadoc shows of synod-api: at least the two marks, because there is no Javadoc without any type. -->
     <javadoc.api>io/synod/api/*.java</javadoc.api>
 
+    <!-- Libraries that are merged into the jars of Synod, and so are left out of the directories "lib". -->
+    <merged.groups>io.synod.modules,io.netty,org.jctools</merged.groups>
+    <merged.artifacts>commons-configuration2,commons-io,commons-lang3,commons-logging,commons-text</merged.artifacts>
+
     <!-- Known to some JVMs only, so unknown ones are ignored: agrona, Netty, Kryo and Guice reach below the JDK. -->
     <jvm.access>-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED --add-opens java.base/jdk.internal.misc=ALL-UNNAMED</jvm.access>
     <!-- A module that mocks sets this to -javaagent:<path of mockito-core>: JDK 25 warns when an agent attaches itself. -->
@@ -235,6 +240,7 @@
       <dependency><groupId>io.synod</groupId><artifactId>synod-storage-s3</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-storage-etcd</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-storage-kubernetes</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.synod.modules</groupId><artifactId>synod-transport-pipeline</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-transport-netty</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-transport-shm</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-runtime</artifactId><version>${project.version}</version></dependency>
@@ -406,7 +412,33 @@
                 <artifact>io.synod.modules:*</artifact>
                 <excludes><exclude>META-INF/maven/**</exclude></excludes>
               </filter>
+              <!-- Its other files describe Netty under its own name. -->
+              <filter>
+                <artifact>io.netty:*</artifact>
+                <includes>
+                  <include>io/netty/**/*.class</include>
+                  <include>META-INF/native/*.so</include>
+                </includes>
+              </filter>
             </filters>
+            <!-- An application can have any Netty, so Synod has its own under another name. synod-transport-netty contains it;
+                 in other jars only the references change. The name is not below io.synod, where the rules look for classes. -->
+            <relocations>
+              <relocation>
+                <pattern>io.netty</pattern>
+                <shadedPattern>synod.shaded.io.netty</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>io.synod.transport.pipeline</pattern>
+                <shadedPattern>synod.shaded.pipeline</shadedPattern>
+              </relocation>
+              <!-- Netty derives the names of its native libraries from the prefix of its packages. -->
+              <relocation>
+                <pattern>META-INF/native/libnetty</pattern>
+                <shadedPattern>META-INF/native/libsynod_shaded_netty</shadedPattern>
+                <rawString>true</rawString>
+              </relocation>
+            </relocations>
             <transformers>
               <!-- Each merged module has a list of its plugins. -->
               <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>

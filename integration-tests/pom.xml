@@ -35,6 +35,7 @@
     <dependency><groupId>io.synod</groupId><artifactId>synod-storage-etcd</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-storage-kubernetes</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-transport-local</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.synod.modules</groupId><artifactId>synod-transport-pipeline</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-transport-netty</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-transport-shm</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-runtime</artifactId><scope>test</scope></dependency>

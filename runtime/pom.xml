@@ -51,10 +51,11 @@
                   <include>io.synod.modules:synod-storage-*</include>
                   <include>io.synod.modules:synod-transport-local</include>
                   <include>org.jctools:jctools-core</include>
+                  <include>*:commons-*</include>
                 </includes>
               </artifactSet>
-              <!-- The one queue that the event loop needs, under a name that no application uses: a tenth of the library. -->
-              <filters>
+              <filters combine.children="append">
+                <!-- The one queue that the event loop needs: a tenth of the library. -->
                 <filter>
                   <artifact>org.jctools:jctools-core</artifact>
                   <includes>
@@ -68,8 +69,25 @@
                     <include>org/jctools/util/RangeUtil*</include>
                   </includes>
                 </filter>
+                <filter>
+                  <artifact>*:commons-*</artifact>
+                  <includes>
+                    <include>org/apache/commons/**/*.class</include>
+                    <include>META-INF/NOTICE.txt</include>
+                  </includes>
+                </filter>
               </filters>
-              <relocations>
+              <transformers combine.children="append">
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/NOTICE.txt</resource>
+                </transformer>
+              </transformers>
+              <!-- Under names that no application uses: it may have other versions, such as the commons-lang3 of Spring Boot. -->
+              <relocations combine.self="override">
+                <relocation>
+                  <pattern>org.apache.commons</pattern>
+                  <shadedPattern>synod.shaded.org.apache.commons</shadedPattern>
+                </relocation>
                 <relocation>
                   <pattern>org.jctools</pattern>
                   <shadedPattern>io.synod.runtime.jctools</shadedPattern>

@@ -15,6 +15,8 @@
     <maven.install.skip>true</maven.install.skip>
     <!-- Its tests mostly wait. -->
     <test.forks>2</test.forks>
+    <!-- Each build merges into a new jar, because classes of an older one would stay. -->
+    <maven.jar.forceCreation>true</maven.jar.forceCreation>
   </properties>
   <dependencies>
     <dependency><groupId>io.synod</groupId><artifactId>synod</artifactId></dependency>
@@ -31,6 +33,7 @@
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-storage-rocksdb</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
+    <dependency><groupId>io.synod.modules</groupId><artifactId>synod-transport-pipeline</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-base</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
@@ -59,6 +62,26 @@
         </configuration>
       </plugin>
       <plugin>
+        <!-- Adds the parts of Netty that synod-transport-netty does not have. -->
+        <artifactId>maven-shade-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>merge</id>
+            <goals><goal>shade</goal></goals>
+            <configuration>
+              <artifactSet>
+                <includes>
+                  <include>io.netty:netty-codec-http</include>
+                  <include>io.netty:netty-codec-compression</include>
+                </includes>
+              </artifactSet>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <createSourcesJar>false</createSourcesJar>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <!-- The class path of a node: target/synod-server.jar and target/lib. -->
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
@@ -68,8 +91,8 @@
             <goals><goal>copy-dependencies</goal></goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <!-- Merged into synod-core and synod-runtime. -->
-              <excludeGroupIds>io.synod.modules,org.jctools</excludeGroupIds>
+              <excludeGroupIds>${merged.groups}</excludeGroupIds>
+              <excludeArtifactIds>${merged.artifacts}</excludeArtifactIds>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
           </execution>

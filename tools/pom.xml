@@ -15,12 +15,15 @@
     <maven.install.skip>true</maven.install.skip>
     <!-- Its tests mostly wait. -->
     <test.forks>2</test.forks>
+    <!-- Each build merges into a new jar, because classes of an older one would stay. -->
+    <maven.jar.forceCreation>true</maven.jar.forceCreation>
   </properties>
   <dependencies>
     <dependency><groupId>io.synod</groupId><artifactId>synod-server</artifactId></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-simulator</artifactId></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-linearizability</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId></dependency>
     <!-- The bucket of 'synod demo' with a witness. -->
     <dependency><groupId>io.synod</groupId><artifactId>synod-test-servers</artifactId></dependency>
     <!-- The Redis client of 'synod torture'. -->
@@ -33,6 +36,25 @@
     <finalName>synod-tools</finalName>
     <plugins>
       <plugin>
+        <!-- Merges nothing, and only relocates the references to Netty. -->
+        <artifactId>maven-shade-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>merge</id>
+            <goals><goal>shade</goal></goals>
+            <configuration>
+              <artifactSet>
+                <includes>
+                  <include>io.synod:synod-tools</include>
+                </includes>
+              </artifactSet>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <createSourcesJar>false</createSourcesJar>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <!-- The class path of ./synod: target/synod-tools.jar and target/lib. -->
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
@@ -42,8 +64,8 @@
             <goals><goal>copy-dependencies</goal></goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <!-- Merged into synod-core and synod-runtime. -->
-              <excludeGroupIds>io.synod.modules,org.jctools</excludeGroupIds>
+              <excludeGroupIds>${merged.groups}</excludeGroupIds>
+              <excludeArtifactIds>${merged.artifacts}</excludeArtifactIds>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
           </execution>

@@ -52,6 +52,8 @@
               <artifactSet>
                 <includes><include>io.synod.modules:*</include></includes>
               </artifactSet>
+              <!-- It does not use Netty. -->
+              <relocations combine.self="override"/>
             </configuration>
           </execution>
         </executions>

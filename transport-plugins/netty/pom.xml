@@ -15,10 +15,14 @@
     <module.name>io.synod.transport.netty</module.name>
     <!-- Its tests mostly wait. -->
     <test.forks>2</test.forks>
+    <!-- Each build merges into a new jar, because classes of an older one would stay. -->
+    <maven.jar.forceCreation>true</maven.jar.forceCreation>
   </properties>
   <dependencies>
     <dependency><groupId>io.synod</groupId><artifactId>synod-api</artifactId></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-core</artifactId></dependency>
+    <!-- Merged into this jar, under other names. -->
+    <dependency><groupId>io.synod.modules</groupId><artifactId>synod-transport-pipeline</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport</artifactId></dependency>
     <!-- Sockets by epoll, and its libraries for the usual processors; elsewhere the JDK's sockets are used. -->
@@ -29,4 +33,26 @@
     <dependency><groupId>io.synod</groupId><artifactId>synod-testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <!-- The one copy of Netty: see the relocations in the parent. -->
+        <artifactId>maven-shade-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>merge</id>
+            <goals><goal>shade</goal></goals>
+            <configuration>
+              <artifactSet>
+                <includes>
+                  <include>io.netty:*</include>
+                  <include>io.synod.modules:synod-transport-pipeline</include>
+                </includes>
+              </artifactSet>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

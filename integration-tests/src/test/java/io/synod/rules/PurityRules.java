@@ -110,7 +110,7 @@ final class PurityRules {
                 .matches(
                     "(org\\.slf4j|java\\.util\\.logging"
                         + "|org\\.apache\\.(log4j|logging|commons\\.logging)|ch\\.qos\\.logback"
-                        + "|io\\.netty\\.util\\.internal\\.logging)(\\..*)?"));
+                        + "|(.*\\.)?io\\.netty\\.util\\.internal\\.logging)(\\..*)?"));
   }
 
   ArchRule logsThroughSafeLogOnly() {

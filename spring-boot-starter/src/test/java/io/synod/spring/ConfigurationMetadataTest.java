@@ -42,7 +42,9 @@ class ConfigurationMetadataTest {
   private static List<String> ofThisProject() throws IOException {
     List<String> classes = new ArrayList<>();
     for (String slot : List.of("../storage-plugins", "../transport-plugins")) {
-      try (var modules = Files.newDirectoryStream(Path.of(slot), Files::isDirectory)) {
+      // The pipeline is code that several modules share, and no plugin.
+      try (var modules = Files.newDirectoryStream(Path.of(slot),
+          module -> Files.isDirectory(module) && !module.endsWith("pipeline"))) {
         for (Path module : modules) {
           classes.addAll(Files.readAllLines(module.resolve(
               "src/main/resources/META-INF/services").resolve(Plugin.class.getName())));

@@ -12,7 +12,7 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.synod.security.Identity;
 import io.synod.security.SafeLog;
 import io.synod.server.kv.Reply;
-import io.synod.transport.netty.TlsDetector;
+import io.synod.transport.pipeline.TlsDetector;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Optional;

@@ -22,7 +22,7 @@ import io.synod.security.SecuritySettings;
 import io.synod.server.ServerSettings;
 import io.synod.server.keys.Accounts;
 import io.synod.server.kv.Reply;
-import io.synod.transport.netty.TlsDetector;
+import io.synod.transport.pipeline.TlsDetector;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Comparator;

@@ -17,7 +17,7 @@ import io.synod.api.transport.PeerAddress;
 import io.synod.security.Keys;
 import io.synod.storage.file.Disk;
 import io.synod.storage.file.OsDisk;
-import io.synod.transport.netty.TlsDetector;
+import io.synod.transport.pipeline.TlsDetector;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;

@@ -12,6 +12,7 @@ import io.synod.legacy.OldHandshake;
 import io.synod.security.Identity;
 import io.synod.security.Role;
 import io.synod.security.TlsMode;
+import io.synod.transport.pipeline.TlsDetector;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -20,6 +20,7 @@ import io.synod.api.transport.Transport.PeerReceiver;
 import io.synod.api.transport.TransportException;
 import io.synod.security.Keys;
 import io.synod.security.TlsMode;
+import io.synod.transport.pipeline.TlsDetector;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,4 +1,4 @@
-package io.synod.transport.netty;
+package io.synod.transport.pipeline;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -44,7 +44,7 @@ public final class TlsDetector extends ChannelInboundHandlerAdapter {
   }
 
   /** Whether a connection with these first bytes uses TLS. */
-  static boolean beginsTls(ByteBuf first) {
+  public static boolean beginsTls(ByteBuf first) {
     return first.isReadable() && first.getByte(first.readerIndex()) == HANDSHAKE;
   }
 

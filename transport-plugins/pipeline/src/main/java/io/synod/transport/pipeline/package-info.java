@@ -1,0 +1,11 @@
+/**
+ * Handlers for Netty that the transport, the disk server and the ports of the server share.
+ *
+ * <p>Sources use Netty under its own name, and the build relocates it in each jar. So one module
+ * cannot pass a type of Netty to another one. This package is the exception, because it is
+ * relocated together with Netty.
+ */
+@Internal
+package io.synod.transport.pipeline;
+
+import io.synod.api.Internal;
