@@ -15,6 +15,7 @@ public final class EntrySamples {
         "command", command,
         "open", LogEntry.open(-5, 11, InstanceId.of(70_000)),
         "keep-alive", LogEntry.keepAlive(11),
+        "note", LogEntry.note(new byte[] {1, 2, 3}),
         "limits", LogEntry.limits(3, new Limits(60_000, 2 << 10, 3 << 10, 4 << 10)),
         "skip", LogEntry.skip(new LogPosition(InstanceId.of(70_000), 17)),
         "format", LogEntry.format(2),

@@ -1,10 +1,12 @@
 package io.synod.api.replication;
 
 import io.synod.api.model.InstanceId;
+import io.synod.api.model.NodeId;
 import io.synod.api.storage.SnapshotContent;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -13,13 +15,18 @@ import java.util.OptionalLong;
  * must be deterministic: its effect may depend on the state, the command and the context only, not
  * on a clock, random numbers or the order of a hash map.
  *
+ * <p>A state machine must be empty when its node starts. The node restores the newest snapshot, if
+ * there is one, and applies all later commands again. So a state machine that keeps its data
+ * elsewhere, such as in a database or a file, and does not start empty gets these commands twice.
+ * Delete that data before the start, and replace all of it in {@link #restore}.
+ *
  * <p>While a method runs, the node answers no request. The method must return quickly, and must not
  * wait for anything that the node does, such as the outcome of another command. It may call
  * {@code Node.close()}, which returns at once there; the node stops after the method. To stop the
  * node because of an error, throw an exception instead of calling {@code System.exit()}.
  *
- * <p>An exception stops the replica only in {@code apply} and {@code restore}; docs/user-code.md
- * describes what happens in each case.
+ * <p>An exception stops the replica only in {@code apply}, {@code applyNote} and {@code restore};
+ * docs/user-code.md describes what happens in each case.
  */
 public interface StateMachine {
   /** The position of a command in the log, and its time. */
@@ -67,6 +74,24 @@ public interface StateMachine {
     }
   }
 
+  /** The cluster as this node knows it now, for {@link #note}. Other nodes may know another one. */
+  interface Cluster {
+    /** This node. */
+    NodeId self();
+
+    /** Whether this node leads. */
+    boolean leads();
+
+    /**
+     * The members that keep the state machine, in order. At the leader also those that a change in
+     * progress adds.
+     */
+    List<NodeId> replicas();
+
+    /** Whether the log takes notes. It does from format 3 on, which all members must support. */
+    boolean takesNotes();
+  }
+
   /**
    * Applies a command and returns its result; null is an empty result. The node keeps the array for
    * retries, so it must not change later. If the result is larger than {@link Limits#resultBytes},
@@ -89,6 +114,39 @@ public interface StateMachine {
   default boolean isForMembers(byte[] command) {
     return false;
   }
+
+  /**
+   * The bytes that this node writes into the log for a submitted command. A check whose result may
+   * differ between releases of the application belongs here: return bytes that every release
+   * rejects in place of a command that fails it. Must change nothing. If the method throws, or
+   * returns null or more bytes than it got, the command stays as it is.
+   *
+   * @param command not to be changed
+   */
+  default byte[] admit(byte[] command) {
+    return command;
+  }
+
+  /**
+   * What this replica wants to tell all replicas through the log, such as the members or a fact
+   * about its release; empty if nothing. The node asks very often, so the method must be fast, and
+   * it must not change the replicated state. A note may be lost, or applied twice: return it until
+   * the state shows that it was applied. Keep it small, like a command. If the method throws, the
+   * node logs this and asks again later.
+   *
+   * @param cluster valid during the call only
+   */
+  default Optional<byte[]> note(Cluster cluster) {
+    return Optional.empty();
+  }
+
+  /**
+   * Applies a {@link #note} of any replica, in the order of the log. As deterministic as
+   * {@link #apply}. Every exception stops this replica.
+   *
+   * @param note read-only, and valid during the call only, from position to limit
+   */
+  default void applyNote(ByteBuffer note) {}
 
   /**
    * Answers a read without changing anything; null is an empty result. If the method throws, or if
@@ -119,6 +177,10 @@ public interface StateMachine {
   /**
    * A consistent view of the current state. Another thread writes it while more commands are
    * applied. If the method throws, the node keeps its log and tries again later.
+   *
+   * <p>A written snapshot replaces the log, and the node cannot try {@link #restore} without losing
+   * the state. If restoring can fail, read the bytes back in {@link SnapshotContent#writeTo} and
+   * throw there: the log is then kept, too.
    */
   SnapshotContent snapshot();
 

@@ -157,6 +157,7 @@ public final class NodeCore implements MessageHandler {
     layers.election().onChange(events.to(this::onLeader));
     peers.awaited(id -> reconfigurationClient.awaitsOutcomeFrom(id)
         || reconfiguration.awaitsReports() && tracker.contacts(id));
+    replica.joining(reconfiguration::wantedReplicas);
     reconfigurationClient.onEvent(events.to(changed -> notices.tell()));
   }
 

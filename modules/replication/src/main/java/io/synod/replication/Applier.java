@@ -49,6 +49,7 @@ final class Applier implements StateMachine.Context {
   private OldLog old;
   private InstanceId applied = InstanceId.NONE;
   private long commands;
+  private long notes;
   private InstanceId instance = InstanceId.NONE;
   private long timeMillis;
   private Limits limits = Limits.DEFAULT;
@@ -144,6 +145,11 @@ final class Applier implements StateMachine.Context {
     return commands;
   }
 
+  /** How many notes the state machine has applied since the start. */
+  long notes() {
+    return notes;
+  }
+
   SessionTable sessions() {
     return sessions;
   }
@@ -196,6 +202,7 @@ final class Applier implements StateMachine.Context {
       case LogEntry.COMMAND, LogEntry.TOO_LARGE -> command(type, bytes);
       case LogEntry.OPEN -> open(bytes);
       case LogEntry.KEEP_ALIVE -> keepAlive(bytes.getLong());
+      case LogEntry.NOTE -> note(bytes);
       case LogEntry.LIMITS -> setLimits(bytes);
       case LogEntry.FORMAT -> raiseFormat(bytes.getInt());
       case LogEntry.SKIP -> checkSkipped(LogEntry.skip(bytes));
@@ -229,6 +236,16 @@ final class Applier implements StateMachine.Context {
         callers.answered(number, sequence, kept);
       }
     }
+  }
+
+  private void note(ByteBuffer note) {
+    applying = true;
+    try {
+      UserCode.applyNote(machine, note, instance);
+    } finally {
+      applying = false;
+    }
+    notes++;
   }
 
   private static Outcome tooLarge(long limit) {

@@ -14,6 +14,8 @@ public final class EntryCheck {
 
   /** The first version of the log format with entries for commands that are too large. */
   public static final int TOO_LARGE_SINCE = 2;
+  /** The first version with notes of the state machine. */
+  static final int NOTE_SINCE = 3;
 
   /** No release adds so many versions at once. */
   private static final int MAX_FORMATS_AHEAD = 100;
@@ -37,6 +39,7 @@ public final class EntryCheck {
       case LogEntry.OPEN -> length == LogEntry.OPEN_LENGTH
           && entry.getLong(at + SESSION_AT + Long.BYTES) > 0
           && entry.getLong(at + APPLIED_AT) >= 0;
+      case LogEntry.NOTE -> true;
       case LogEntry.KEEP_ALIVE -> length == ONE_NUMBER;
       case LogEntry.LIMITS -> length == LogEntry.LIMITS_LENGTH && hasValidLimits(entry);
       case LogEntry.SKIP -> length == LogEntry.SKIP_LENGTH && entry.getLong(at + SESSION_AT) > 0
@@ -63,6 +66,9 @@ public final class EntryCheck {
    * The version of the log format that added this kind of entry; a new kind needs the next version.
    */
   private static int since(byte kind) {
+    if (kind == LogEntry.NOTE) {
+      return NOTE_SINCE;
+    }
     if (kind == LogEntry.TOO_LARGE) {
       return TOO_LARGE_SINCE;
     }

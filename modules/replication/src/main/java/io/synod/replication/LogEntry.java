@@ -16,6 +16,7 @@ import java.util.Optional;
  * skip        the instance of an earlier command, its position in the instance (4 bytes)
  * format      version (4 bytes)
  * too large   session, sequence, answered, the largest command that the leader accepts
+ * note        the bytes of the state machine
  * </pre>
  *
  * <p>The client has received all results below {@code answered}.
@@ -28,6 +29,7 @@ public final class LogEntry {
   public static final byte SKIP = 4;
   public static final byte FORMAT = 5;
   public static final byte TOO_LARGE = 6;
+  static final byte NOTE = 11;
 
   private static final int SEQUENCE_AT = 1 + Long.BYTES;
   private static final int COMMAND_HEADER = 1 + 3 * Long.BYTES;
@@ -105,6 +107,10 @@ public final class LogEntry {
   static byte[] skip(LogPosition position) {
     return ByteBuffer.allocate(SKIP_LENGTH).put(SKIP)
         .putLong(position.instance().number()).putInt(position.index()).array();
+  }
+
+  static byte[] note(byte[] content) {
+    return ByteBuffer.allocate(1 + content.length).put(NOTE).put(content).array();
   }
 
   /** The position after the first field. */

@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -62,6 +63,8 @@ public final class Replica implements ReplicatedStateMachine {
   private final Supplier<Collection<NodeId>> members;
   private final LimitsUpdate limits;
   private final CommandSkipper skips;
+  private final StateMachine machine;
+  private final MachineNotes notes;
   private final int maxCommand;
   private final long requestTimeoutNanos;
   private boolean retrySoon;
@@ -88,6 +91,8 @@ public final class Replica implements ReplicatedStateMachine {
     this.applier = new Applier(machine, sessions, callers,
         settings.get(ReplicationSettings.SESSION_TIMEOUT).toMillis());
     this.limits = new LimitsUpdate(context, broadcast, applier, forwarder);
+    this.machine = machine;
+    this.notes = new MachineNotes(context, broadcast, machine, applier, forwarder, members);
     this.skips = new CommandSkipper(context, broadcast, applier, forwarder, members);
     this.readService = new ReadService(
         context, broadcast,
@@ -152,7 +157,8 @@ public final class Replica implements ReplicatedStateMachine {
     if (rejection.isPresent()) {
       then.accept(rejection.get());
     } else {
-      byte[] entry = LogEntry.command(OwnSession.NO_SESSION, 0, 0, command);
+      byte[] entry =
+          LogEntry.command(OwnSession.NO_SESSION, 0, 0, UserCode.admit(machine, command));
       own.add(new PendingCommands.Pending(0, entry, deadline(), new Waiter(then)));
     }
   }
@@ -165,13 +171,15 @@ public final class Replica implements ReplicatedStateMachine {
   @Override
   public void submit(
       long session, long sequence, long answered, List<byte[]> commands, SessionListener then) {
+    List<byte[]> admitted = new ArrayList<>(commands.size());
     for (int i = 0; i < commands.size(); i++) {
       Invariant.check(
           commands.get(i).length <= maxCommand, "command of %s bytes; the limit is %s",
           commands.get(i).length, maxCommand);
+      admitted.add(UserCode.admit(machine, commands.get(i)));
     }
     clients.submit(
-        new ClientSessions.Run(session, sequence, answered, commands), deadline(), then);
+        new ClientSessions.Run(session, sequence, answered, admitted), deadline(), then);
   }
 
   @Override
@@ -243,6 +251,7 @@ public final class Replica implements ReplicatedStateMachine {
     clients.sendAgain();
     openings.sendAgain();
     readService.askAgain();
+    notes.askAgain();
   }
 
   public void endOfTurn() {
@@ -252,6 +261,7 @@ public final class Replica implements ReplicatedStateMachine {
       sendAgain(); // entries from an earlier ballot of this node are lost
     }
     led = leads;
+    notes.endOfTurn();
     if (forwarder.open()) {
       own.sendPending();
       clients.sendPending();
@@ -268,6 +278,11 @@ public final class Replica implements ReplicatedStateMachine {
       progress.delivered();
     }
     readService.onApplied();
+  }
+
+  /** Sets the source of the replicas that a change in progress adds. Set once, before the start. */
+  public void joining(Supplier<Collection<NodeId>> replicas) {
+    notes.joining(replicas);
   }
 
   public LimitsUpdate limits() {

@@ -6,6 +6,7 @@ import io.synod.api.storage.SnapshotContent;
 import io.synod.api.storage.StorageException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 
 /**
  * Calls user code, and describes its exceptions in one sentence for callers, the status and the
@@ -32,6 +33,25 @@ public final class UserCode {
       return call + " threw " + what + (stack.length == 0 ? "" : " at " + stack[0]);
     } catch (Throwable e) {
       return call + " threw " + thrown.getClass().getName();
+    }
+  }
+
+  /** The bytes for the log: never more than those of the command, whose size was checked. */
+  static byte[] admit(StateMachine machine, byte[] command) {
+    try {
+      byte[] admitted = machine.admit(command);
+      return admitted == null || admitted.length > command.length ? command : admitted;
+    } catch (Throwable e) { // apply() gets the same bytes, and reports what is wrong with them
+      return command;
+    }
+  }
+
+  static void applyNote(StateMachine machine, ByteBuffer note, InstanceId instance) {
+    try {
+      machine.applyNote(note);
+    } catch (Throwable e) { // errors too, because the state is then unknown
+      throw new IllegalStateException("this replica stops in instance " + instance + ": "
+          + threw("applyNote()", e), e);
     }
   }
 

@@ -134,6 +134,11 @@ public final class ReconfigurationCoordinator {
     return Optional.ofNullable(running).map(change -> change.doing).or(decided::doing);
   }
 
+  /** The members that keep the state machine after the running change. */
+  public List<NodeId> wantedReplicas() {
+    return running == null ? List.of() : running.joiningMembers.wanted().learners();
+  }
+
   /** All members of the configuration that the running change makes. */
   public Set<NodeId> concerned() {
     return running == null ? new TreeSet<>() : new TreeSet<>(running.joiningMembers.wanted().ids());

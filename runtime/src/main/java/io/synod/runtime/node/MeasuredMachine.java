@@ -26,6 +26,21 @@ record MeasuredMachine(StateMachine machine, Measurements measurements) implemen
   }
 
   @Override
+  public byte[] admit(byte[] command) {
+    return machine.admit(command);
+  }
+
+  @Override
+  public Optional<byte[]> note(Cluster cluster) {
+    return machine.note(cluster);
+  }
+
+  @Override
+  public void applyNote(ByteBuffer note) {
+    machine.applyNote(note);
+  }
+
+  @Override
   public byte[] query(ByteBuffer query) {
     return machine.query(query);
   }

@@ -29,6 +29,21 @@ public abstract class ForwardingMachine implements StateMachine {
   }
 
   @Override
+  public byte[] admit(byte[] command) {
+    return inner.admit(command);
+  }
+
+  @Override
+  public Optional<byte[]> note(Cluster cluster) {
+    return inner.note(cluster);
+  }
+
+  @Override
+  public void applyNote(ByteBuffer note) {
+    inner.applyNote(note);
+  }
+
+  @Override
   public byte[] query(ByteBuffer query) {
     return inner.query(query);
   }
