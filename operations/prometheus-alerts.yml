@@ -26,7 +26,7 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} warns that the next failure would do more harm: see /status"
+          summary: "{{ $labels.instance }} has a warning: see /status"
       - alert: SynodLeaderChanges
         expr: sum by (instance) (increase(synod_leader_changes_total{reason!="first"}[15m])) > 3
         labels: {severity: warning}
@@ -56,8 +56,19 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} cannot write a snapshot: its log grows"
+      - alert: SynodCertificateEnds
+        expr: synod_certificate_remaining_seconds < 14 * 86400
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "the certificate of {{ $labels.instance }} has {{ $value | humanizeDuration }} left"
+      - alert: SynodCertificateExpired
+        expr: synod_certificate_remaining_seconds <= 0
+        labels: {severity: critical}
+        annotations:
+          summary: "the certificate of {{ $labels.instance }} has expired: new connections fail"
       - alert: SynodHeap
-        expr: jvm_gc_live_data_size_bytes / jvm_gc_max_data_size_bytes > 0.8
+        expr: jvm_gc_live_data_size_bytes{job="synod"} / jvm_gc_max_data_size_bytes{job="synod"} > 0.8
         for: 5m
         labels: {severity: warning}
         annotations:

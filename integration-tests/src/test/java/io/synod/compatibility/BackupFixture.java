@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
 import io.synod.server.admin.AdminServer;
-import io.synod.server.admin.DiskUse;
 import io.synod.server.admin.ServerMetrics;
 import java.nio.file.Path;
 
@@ -26,7 +25,7 @@ final class BackupFixture implements Fixture {
       keys.snapshot("n1");
       keys.round("n1", "second");
       try (ServerMetrics metrics = new ServerMetrics(); AdminServer admin = new AdminServer(
-          site.node("n1"), new DiskUse(directory), metrics, Settings.DEFAULTS)) {
+          site.node("n1"), metrics, Settings.DEFAULTS)) {
         int port = admin.start(new PeerAddress("127.0.0.1", 0));
         Commands.run("backup", "--server", "127.0.0.1:" + port, directory.resolve(FILE));
       }

@@ -10,10 +10,13 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeObserver;
+import io.synod.api.node.NodeResources;
 import io.synod.api.node.NodeStatus;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -115,12 +118,31 @@ public final class NodeMetrics implements NodeObserver {
     gauge("synod.members", "members of the active configuration",
         s -> s.node.configuration().members().size());
     gauge("synod.era", "number of the active configuration", s -> s.node.era().number());
+    NodeResources resources = started.resources();
+    gauge("synod.data", BaseUnits.BYTES, "size of the node's files",
+        s -> known(resources.dataBytes()));
+    gauge("synod.disk.free", BaseUnits.BYTES, "free space of the node's disk",
+        s -> known(resources.freeDiskBytes()));
+    gauge("synod.certificate.remaining", "seconds", "time until the node's certificate ends",
+        s -> resources.certificateEnd().map(NodeMetrics::secondsUntil).orElse(Double.NaN));
     update();
   }
 
+  private static double known(OptionalLong number) {
+    return number.isPresent() ? (double) number.getAsLong() : Double.NaN;
+  }
+
+  private static double secondsUntil(Instant end) {
+    return (double) Duration.between(Instant.now(), end).toSeconds();
+  }
+
   private void gauge(String name, String description, ToDoubleFunction<State> value) {
+    gauge(name, null, description, value);
+  }
+
+  private void gauge(String name, String unit, String description, ToDoubleFunction<State> value) {
     Gauge.builder(name, this, metrics -> metrics.read(value)).description(description)
-        .register(registry);
+        .baseUnit(unit).register(registry);
   }
 
   private double read(ToDoubleFunction<State> value) {

@@ -85,6 +85,13 @@ class NodeMetricsTest {
   }
 
   @Test
+  void anEmbeddedNodeShowsItsDisk() {
+    assertThat(gauge("n1", "synod.data")).isPositive();
+    assertThat(gauge("n1", "synod.disk.free")).isPositive();
+    assertThat(gauge("n1", "synod.certificate.remaining")).as("it has none").isNaN();
+  }
+
+  @Test
   void theStagesOfACommandAddUpToItsLatency() {
     String leader = leader();
     long begin = System.nanoTime();

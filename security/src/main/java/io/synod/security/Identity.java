@@ -3,9 +3,7 @@ package io.synod.security;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -35,33 +33,32 @@ public record Identity(Role role, String name) {
    * none. Several nodes may share a certificate.
    */
   public static List<Identity> ofPeer(SSLSession session) {
-    try {
-      Certificate[] chain = session.getPeerCertificates();
-      return chain[0] instanceof X509Certificate certificate ? in(certificate) : List.of();
-    } catch (SSLPeerUnverifiedException e) {
-      return List.of(); // it has sent no certificate
-    }
+    return certificateOfPeer(session).map(Identity::in).orElse(List.of());
   }
 
-  /** The identity with the highest role in the certificate of the other side. */
-  public static Optional<Identity> highestOfPeer(SSLSession session) {
-    return ofPeer(session).stream().max(Comparator.comparing(Identity::role));
+  static Optional<X509Certificate> certificateOfPeer(SSLSession session) {
+    try {
+      Certificate[] chain = session.getPeerCertificates();
+      return chain[0] instanceof X509Certificate certificate
+          ? Optional.of(certificate) : Optional.empty();
+    } catch (SSLPeerUnverifiedException e) {
+      return Optional.empty(); // it has sent no certificate
+    }
   }
 
   /** All identities in a certificate. */
   public static List<Identity> in(X509Certificate certificate) {
-    List<Identity> found = new ArrayList<>();
+    return uris(certificate).stream().flatMap(uri -> parse(uri).stream()).toList();
+  }
+
+  static List<String> uris(X509Certificate certificate) {
     try {
       Collection<List<?>> names = certificate.getSubjectAlternativeNames();
-      for (List<?> name : names == null ? List.<List<?>>of() : names) {
-        if (name.get(0).equals(URI_NAME)) {
-          parse((String) name.get(1)).ifPresent(found::add);
-        }
-      }
+      return names == null ? List.of() : names.stream().filter(name -> name.get(0).equals(URI_NAME))
+          .map(name -> (String) name.get(1)).toList();
     } catch (CertificateParsingException e) {
       return List.of(); // a name that cannot be read identifies nobody
     }
-    return found;
   }
 
   private static Optional<Identity> parse(String uri) {

@@ -6,19 +6,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
 import java.security.KeyStore;
 import java.security.PrivateKey;
-import java.security.PublicKey;
-import java.security.Signature;
+import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Arrays;
-import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
@@ -31,14 +28,15 @@ final class KeyFiles {
   static final String AUTHORITY = "ca.crt";
   static final String CERTIFICATE = "tls.crt";
   static final String KEY = "tls.key";
-
-  private static final Pattern PEM_KEY = Pattern.compile(
-      "-----BEGIN PRIVATE KEY-----([A-Za-z0-9+/=\\s]+)-----END PRIVATE KEY-----");
+  /** What Java passes to trust managers in a handshake of TLS 1.3. */
+  private static final String TLS13_KEY_EXCHANGE = "UNKNOWN";
 
   private final List<byte[]> contents;
   private final X509Certificate[] chain;
   private final PrivateKey key;
   private final X509TrustManager trust;
+  /** Of the authority that has signed the chain; empty if it is not among the trusted ones. */
+  private final Optional<Validity> authority;
 
   private KeyFiles(List<byte[]> contents, X509Certificate[] chain, PrivateKey key,
       X509TrustManager trust) {
@@ -46,6 +44,19 @@ final class KeyFiles {
     this.chain = chain;
     this.key = key;
     this.trust = trust;
+    this.authority = Stream.of(trust.getAcceptedIssuers())
+        .filter(one -> Stream.of(chain).anyMatch(link -> isSignedBy(link, one)))
+        .map(one -> Validity.of("the certificate of the authority in " + AUTHORITY, one))
+        .max(Comparator.comparing(Validity::end));
+  }
+
+  private static boolean isSignedBy(X509Certificate certificate, X509Certificate signer) {
+    try {
+      certificate.verify(signer.getPublicKey());
+      return true;
+    } catch (GeneralSecurityException e) {
+      return false;
+    }
   }
 
   /** The certificate, followed by those of the authorities between it and {@code ca.crt}. */
@@ -60,6 +71,48 @@ final class KeyFiles {
   /** Accepts the certificates that the authority has signed. */
   X509TrustManager trust() {
     return trust;
+  }
+
+  List<Identity> identities() {
+    return Identity.in(chain[0]);
+  }
+
+  /** Of each certificate of the chain that the other side checks. */
+  List<Validity> validities() {
+    List<X509Certificate> trusted = List.of(trust.getAcceptedIssuers());
+    return Stream.concat(Stream.of(Validity.of("the certificate " + CERTIFICATE, chain[0])),
+        Stream.of(chain).skip(1).takeWhile(link -> !trusted.contains(link))
+            .map(link -> Validity.of("an intermediate certificate in " + CERTIFICATE, link)))
+        .toList();
+  }
+
+  /** Java ignores the end of a trusted authority, but Redis clients and browsers do not. */
+  Validity firstToEnd() {
+    return Stream.concat(validities().stream(), authority.stream())
+        .min(Comparator.comparing(Validity::end)).orElseThrow();
+  }
+
+  /** Whether one of the trusted authorities has signed the certificate. */
+  boolean hasAuthority() {
+    return authority.isPresent();
+  }
+
+  /** Why others who trust the same authorities would refuse the certificate. */
+  Optional<String> distrust() {
+    try {
+      trust.checkClientTrusted(chain(), key.getAlgorithm());
+      if (identities().stream().anyMatch(one -> one.role() == Role.NODE)) {
+        trust.checkServerTrusted(chain(), TLS13_KEY_EXCHANGE);
+      }
+      return Optional.empty();
+    } catch (CertificateException e) {
+      return Optional.of("those who trust " + AUTHORITY + " would refuse " + CERTIFICATE + ": "
+          + (hasAuthority() ? e.getMessage() : "another authority has signed it"));
+    }
+  }
+
+  boolean hasCertificateOf(KeyFiles other) {
+    return Arrays.equals(chain, other.chain);
   }
 
   /** Whether the files had these contents. */
@@ -86,16 +139,11 @@ final class KeyFiles {
   static KeyFiles of(List<byte[]> contents) throws IOException {
     X509Certificate[] authorities = certificates(AUTHORITY, contents.get(0));
     X509Certificate[] chain = certificates(CERTIFICATE, contents.get(1));
-    PublicKey owner = chain[0].getPublicKey();
-    PrivateKey key = key(contents.get(2), owner.getAlgorithm());
+    PrivateKey key = PrivateKeys.read(KEY, contents.get(2), CERTIFICATE, chain[0].getPublicKey());
     try {
-      if (!belong(key, owner)) {
-        throw new IOException(KEY + " does not belong to the certificate in " + CERTIFICATE);
-      }
       return new KeyFiles(contents, chain, key, trust(authorities));
     } catch (GeneralSecurityException e) {
-      throw new IOException(KEY + " does not fit to the certificate in " + CERTIFICATE + ": "
-          + e.getMessage(), e);
+      throw new IOException(AUTHORITY + " cannot be used: " + e.getMessage(), e);
     }
   }
 
@@ -123,36 +171,6 @@ final class KeyFiles {
     } catch (GeneralSecurityException e) {
       throw new IOException(file + " has no valid certificates: " + e.getMessage(), e);
     }
-  }
-
-  private static PrivateKey key(byte[] pem, String algorithm) throws IOException {
-    Matcher found = PEM_KEY.matcher(SecretFiles.pem(pem));
-    if (!found.find()) {
-      throw new IOException(KEY + " has no private key in the format PKCS #8 without a password;"
-          + " convert it with 'openssl pkcs8 -topk8 -nocrypt -in " + KEY + " -out new.key'");
-    }
-    try {
-      return KeyFactory.getInstance(algorithm).generatePrivate(
-          new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(found.group(1))));
-    } catch (GeneralSecurityException e) {
-      throw new IOException(KEY + " has no valid " + algorithm + " key: " + e.getMessage(), e);
-    }
-  }
-
-  /** Whether the private key signs what the public key verifies. */
-  private static boolean belong(PrivateKey key, PublicKey owner) throws GeneralSecurityException {
-    String algorithm = switch (key.getAlgorithm()) {
-      case "EC" -> "SHA256withECDSA";
-      case "RSA" -> "SHA256withRSA";
-      default -> key.getAlgorithm();
-    };
-    Signature signature = Signature.getInstance(algorithm);
-    signature.initSign(key);
-    signature.update(owner.getEncoded());
-    byte[] signed = signature.sign();
-    signature.initVerify(owner);
-    signature.update(owner.getEncoded());
-    return signature.verify(signed);
   }
 
   private static X509TrustManager trust(X509Certificate... authorities)

@@ -8,13 +8,11 @@ import java.security.GeneralSecurityException;
 import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
+import java.time.Clock;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
@@ -26,31 +24,29 @@ import javax.net.ssl.X509ExtendedKeyManager;
 /**
  * The certificate of this process, and the authority that it trusts. Creates the TLS side of
  * connections, always with TLS 1.3. Each handshake reads the files again, so that changed
- * certificates need no restart; if they are not valid, the earlier ones remain in use and the log
- * names the problem. Thread-safe.
+ * certificates need no restart; if they are not valid, the earlier ones remain in use
+ * ({@link KeyDirectory}). Thread-safe.
  *
  * <p>A server must have the certificate of a node. Its host name does not matter, because members
  * change their addresses.
  */
 public final class Keys {
-  private static final SafeLog LOG = SafeLog.of(Keys.class);
   private static final String PROTOCOL = "TLSv1.3";
   private static final String ALIAS = "synod";
-  private static final Duration RENEWAL = Duration.ofDays(30);
-  private static final Duration REMINDER = Duration.ofDays(1);
   private static final int IDLE_SECONDS = 10;
 
-  private final Path directory;
-  private final SSLContext context;
-  private final ThreadPoolExecutor handshakes = new ThreadPoolExecutor(
-      1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), Keys::thread);
-  private KeyFiles files;
-  private String problem = "";
-  private Instant nextReminder = Instant.MIN;
+  /** Whether changed files, wrong files and the coming end of the certificate are logged. */
+  public enum Reports { LOGGED, NONE }
 
-  private Keys(Path directory) throws IOException {
+  private final KeyDirectory directory;
+  private final SSLContext context;
+  private final ScheduledThreadPoolExecutor handshakes =
+      new ScheduledThreadPoolExecutor(1, Keys::thread);
+  private Optional<Future<?>> following = Optional.empty();
+
+  private Keys(KeyDirectory directory) throws IOException {
     this.directory = directory;
-    this.files = KeyFiles.of(KeyFiles.contents(directory));
+    handshakes.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
     handshakes.allowCoreThreadTimeOut(true);
     try {
       context = SSLContext.getInstance(PROTOCOL);
@@ -72,11 +68,7 @@ public final class Keys {
 
   /** Reads a directory. The message of the exception says which file is missing or wrong. */
   public static Keys open(Path directory) throws IOException {
-    try {
-      return new Keys(directory);
-    } catch (IOException e) {
-      throw new IOException("cannot use the keys in " + directory + ": " + e.getMessage(), e);
-    }
+    return new Keys(new KeyDirectory(directory, Optional.empty(), Clock.systemUTC(), true));
   }
 
   /**
@@ -85,15 +77,25 @@ public final class Keys {
    * @throws IllegalArgumentException if they cannot be used
    */
   public static Optional<Keys> of(Settings settings) {
+    return of(settings, Optional.empty(), Reports.LOGGED);
+  }
+
+  private static Optional<Keys> of(Settings settings, Optional<Identity> owner, Reports reports) {
     if (!SecuritySettings.hasKeys(settings)) {
       return Optional.empty();
     }
     try {
-      return Optional.of(open(Path.of(settings.get(SecuritySettings.KEYS))));
+      return Optional.of(new Keys(new KeyDirectory(Path.of(settings.get(SecuritySettings.KEYS)),
+          owner, Clock.systemUTC(), reports == Reports.LOGGED)));
     } catch (IOException e) {
       throw new IllegalArgumentException(
           SecuritySettings.KEYS.key() + ": " + e.getMessage(), e);
     }
+  }
+
+  /** As {@link #of(Settings)}, but changed files count only if they name this node. */
+  public static Optional<Keys> ofNode(Settings settings, String node, Reports reports) {
+    return of(settings, Optional.of(Identity.node(node)), reports);
   }
 
   /**
@@ -107,10 +109,8 @@ public final class Keys {
           + " without TLS during a change, choose mixed");
     }
     try {
-      Identity own = Identity.node(node);
-      return of(settings).filter(keys -> !Identity.in(keys.files.chain()[0]).contains(own))
-          .map(keys -> SecuritySettings.KEYS.key() + ": the certificate in " + keys.directory
-              + " is not that of " + node + ": it has no name " + own.uri());
+      return ofNode(settings, node, Reports.NONE).flatMap(keys -> keys.directory.validationError())
+          .map(error -> SecuritySettings.KEYS.key() + ": " + error);
     } catch (IllegalArgumentException e) {
       return Optional.of(e.getMessage());
     }
@@ -154,34 +154,29 @@ public final class Keys {
     return handshakes;
   }
 
-  /** The files as they are now, or as they were when they were last valid. */
-  private synchronized KeyFiles current() {
-    try {
-      List<byte[]> contents = KeyFiles.contents(directory);
-      if (!files.isFrom(contents)) {
-        files = KeyFiles.of(contents);
-        nextReminder = Instant.MIN;
-        LOG.info("uses the changed certificates in {}", directory);
-      }
-      problem = "";
-    } catch (IOException e) {
-      if (!problem.equals(e.getMessage())) {
-        problem = e.getMessage();
-        LOG.warn("goes on with the earlier certificates of {}: {}", directory, problem);
-      }
-    }
-    remind();
-    return files;
+  /** The files in use. */
+  public KeyDirectory directory() {
+    return directory;
   }
 
-  private void remind() {
-    Instant now = Instant.now();
-    Instant end = files.chain()[0].getNotAfter().toInstant();
-    if (now.isAfter(nextReminder) && now.isAfter(end.minus(RENEWAL))) {
-      nextReminder = now.plus(REMINDER);
-      LOG.warn("the certificate in {} is valid until {}: renew it with 'synod keys'", directory,
-          end);
-    }
+  /**
+   * Reads the files every second until {@link #stopFollowing}. Without this, a port that gets no
+   * new connections would miss a renewal, and have nothing to go on with after a wrong one.
+   */
+  public synchronized void follow() {
+    stopFollowing();
+    following =
+        Optional.of(handshakes.scheduleWithFixedDelay(directory::refresh, 1, 1, TimeUnit.SECONDS));
+  }
+
+  /** From now on only handshakes read the files. */
+  public synchronized void stopFollowing() {
+    following.ifPresent(task -> task.cancel(false));
+  }
+
+  private KeyFiles current() {
+    directory.refresh();
+    return directory.files();
   }
 
   /** Shows the certificate of this process. */
@@ -224,16 +219,12 @@ public final class Keys {
 
     @Override
     public X509Certificate[] getCertificateChain(String alias) {
-      synchronized (Keys.this) {
-        return files.chain();
-      }
+      return directory.files().chain();
     }
 
     @Override
     public PrivateKey getPrivateKey(String alias) {
-      synchronized (Keys.this) {
-        return files.key();
-      }
+      return directory.files().key();
     }
   }
 }

@@ -16,6 +16,11 @@ public final class SecuritySettings {
       "directory with the certificate of this process, as 'synod keys' creates it: ca.crt, tls.crt"
           + " and tls.key; all ports, and connections to nodes and disk servers, then use TLS");
 
+  /** The file with the users. */
+  public static final Setting<String> USERS = Setting.text("synod.users", "",
+      "file with the users who have a password for the Redis port and the admin port, as"
+          + " 'synod keys user --password' creates it; it also limits their certificates");
+
   private static final String NONE = "none";
   private static final String MIXED = "mixed";
 
@@ -32,7 +37,7 @@ public final class SecuritySettings {
 
   /** All settings of this class. */
   public static List<Setting<?>> all() {
-    return List.of(KEYS, SECURITY);
+    return List.of(KEYS, SECURITY, USERS);
   }
 
   /** Whether the configuration has certificates. */

@@ -1,6 +1,7 @@
 package io.synod.server;
 
 import io.synod.api.plugin.Setting;
+import io.synod.security.SecuritySettings;
 import java.time.Duration;
 import java.util.List;
 
@@ -52,9 +53,7 @@ public final class ServerSettings {
   public static final Setting<String> RESP_PASSWORD = Setting.text("synod.resp.password", "",
       "password that Redis clients give with AUTH or HELLO; empty: no password");
   /** The file with the users. */
-  public static final Setting<String> USERS = Setting.text("synod.users", "",
-      "file with the users who have a password for the Redis port and the admin port, as"
-          + " 'synod keys user --password' creates it");
+  public static final Setting<String> USERS = SecuritySettings.USERS;
   /** Where the HTTP endpoints are. */
   public static final Setting<String> ADMIN_LISTEN = Setting.text("synod.admin.listen",
       "127.0.0.1:8371",

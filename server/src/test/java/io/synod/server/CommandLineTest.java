@@ -10,7 +10,6 @@ import io.synod.api.model.Release;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
 import io.synod.server.admin.AdminServer;
-import io.synod.server.admin.DiskUse;
 import io.synod.server.admin.ServerMetrics;
 import java.io.IOException;
 import java.io.InputStream;
@@ -254,7 +253,7 @@ class CommandLineTest {
   void statusAndSnapshotAskTheAdminPort() throws IOException {
     FakeNode node = new FakeNode();
     try (AdminServer admin = new AdminServer(
-        node, new DiskUse(directory), new ServerMetrics(), Settings.DEFAULTS)) {
+        node, new ServerMetrics(), Settings.DEFAULTS)) {
       String address = "127.0.0.1:" + admin.start(new PeerAddress("127.0.0.1", 0));
       assertThat(run("status", "--server", address)).isZero();
       assertThat(out.toString()).contains("ballot").contains("node://127.0.0.1:7371");

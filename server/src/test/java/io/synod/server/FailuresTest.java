@@ -11,7 +11,6 @@ import io.synod.api.model.Role;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
 import io.synod.server.admin.AdminServer;
-import io.synod.server.admin.DiskUse;
 import io.synod.server.admin.ServerMetrics;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -63,7 +62,7 @@ class FailuresTest {
         new Member(NodeId.of("witness"), Incarnation.FIRST_STORE, URI.create(WITNESS),
             Role.AUXILIARY));
     try (AdminServer admin = new AdminServer(
-        node, new DiskUse(directory), new ServerMetrics(), Settings.DEFAULTS)) {
+        node, new ServerMetrics(), Settings.DEFAULTS)) {
       String address = "127.0.0.1:" + admin.start(new PeerAddress("127.0.0.1", 0));
       check(run("status", "--server", address, "--json").path("failures"));
       check(run("members", "--server", address, "plan", "set",

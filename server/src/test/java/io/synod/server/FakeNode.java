@@ -10,6 +10,7 @@ import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeListener;
+import io.synod.api.node.NodeResources;
 import io.synod.api.node.NodeStatus;
 import io.synod.api.replication.Limits;
 import io.synod.api.replication.Outcome;
@@ -17,10 +18,12 @@ import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotInfo;
+import io.synod.runtime.node.ProcessResources;
 import io.synod.server.kv.KeyValueMachine;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -53,6 +56,7 @@ public final class FakeNode implements Node {
   private boolean holdingCommands;
   private boolean holdingReads;
   private volatile Outcome refusal;
+  private volatile NodeResources resources = new NodeResources() {};
   private volatile boolean readsRefused;
   private volatile boolean leaderless;
   private volatile int logFormat = 2;
@@ -224,6 +228,16 @@ public final class FakeNode implements Node {
   @Override
   public void removeListener(NodeListener listener) {
     throw new UnsupportedOperationException("no server listens");
+  }
+
+  /** Lets this directory be the node's. */
+  public void directory(Path directory) {
+    resources = new ProcessResources(directory, Optional::empty);
+  }
+
+  @Override
+  public NodeResources resources() {
+    return resources;
   }
 
   @Override

@@ -3,17 +3,22 @@ package io.synod.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.plugin.Settings;
+import io.synod.security.Accounts;
+import io.synod.security.ClientCertificate;
 import io.synod.security.Role;
-import io.synod.server.keys.Accounts;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -93,5 +98,77 @@ class KeysCommandTest {
     assertThat(keys("user", "--role", "node", "bob")).isEqualTo(2);
     assertThat(keys("node", "bob")).isEqualTo(1);
     assertThat(err.toString()).contains("cannot both be named bob");
+  }
+
+  private List<X509Certificate> certificates(Path file) throws Exception {
+    return CertificateFactory.getInstance("X.509")
+        .generateCertificates(new ByteArrayInputStream(Files.readAllBytes(file))).stream()
+        .map(X509Certificate.class::cast).toList();
+  }
+
+  private ClientCertificate certificateOf(String user) throws Exception {
+    return ClientCertificate.of(certificates(keys().resolve(user).resolve("tls.crt")).get(0));
+  }
+
+  /** The role at a node that starts now. */
+  private Optional<Role> role(ClientCertificate certificate) {
+    try (Accounts accounts = Accounts.of(Settings.DEFAULTS.with(
+        ServerSettings.USERS, keys().resolve("users").toString())).orElseThrow()) {
+      return certificate.role(Optional.of(accounts), node -> false);
+    }
+  }
+
+  @Test
+  void aCertificateGivesNoMoreThanTheAccountOfItsUser() throws Exception {
+    keys("init");
+    keys("user", "--role", "admin", "alice");
+    keys("user", "--role", "admin", "--password", "bob");
+    ClientCertificate first = certificateOf("bob");
+    assertThat(role(first)).hasValue(Role.ADMIN);
+    keys("user", "--role", "read", "--password", "bob");
+    assertThat(role(first)).hasValue(Role.READ);
+    assertThat(keys("user", "--role", "write", "bob")).isZero();
+    assertThat(err.toString()).contains("gives only the role read");
+
+    Files.writeString(keys().resolve("users"), "");
+    assertThat(role(first)).isEmpty();
+    assertThat(role(certificateOf("bob"))).as("renewed without a new password").isEmpty();
+    assertThat(role(certificateOf("alice"))).as("never had an account").hasValue(Role.ADMIN);
+  }
+
+  @Test
+  void aUserWithoutAPasswordCanBeDeleted() throws Exception {
+    keys("init");
+    keys("user", "alice");
+    assertThat(keys("user", "--delete", "alise")).isEqualTo(1);
+    assertThat(keys("user", "--delete", "alice")).isZero();
+    assertThat(role(certificateOf("alice"))).isEmpty();
+    assertThat(keys("user", "--password", "alice")).isEqualTo(1);
+    assertThat(err.toString()).contains("would be valid again");
+  }
+
+  @Test
+  void aRenewalKeepsBothAuthoritiesDuringAChange() throws Exception {
+    Path other = directory.resolve("other");
+    run("keys", "init", "--dir", other.toString());
+    keys("init");
+    String first = Files.readString(keys().resolve("ca.crt"));
+    String both = Files.readString(other.resolve("ca.crt")) + first;
+    Path own = keys().resolve("n1/ca.crt");
+
+    Files.writeString(keys().resolve("ca.crt"), both);
+    assertThat(keys("node", "n1")).isZero();
+    assertThat(certificates(own)).hasSize(2);
+    certificates(keys().resolve("n1/tls.crt")).get(0)
+        .verify(certificates(own).get(1).getPublicKey());
+
+    Files.writeString(keys().resolve("ca.crt"), first);
+    keys("node", "n1");
+    assertThat(certificates(own)).as("after the change").hasSize(1);
+
+    Files.writeString(own, both);
+    keys("node", "n1");
+    keys("node", "n1");
+    assertThat(certificates(own)).as("added in the node's directory only").hasSize(2);
   }
 }

@@ -16,7 +16,6 @@ import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
 import io.synod.server.admin.AdminServer;
-import io.synod.server.admin.DiskUse;
 import io.synod.server.admin.ServerMetrics;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -24,7 +23,6 @@ import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,7 +51,7 @@ class MembersCommandTest {
   void start() throws IOException {
     node.membership(membership);
     server = new AdminServer(
-        node, new DiskUse(Path.of("")), new ServerMetrics(), Settings.DEFAULTS);
+        node, new ServerMetrics(), Settings.DEFAULTS);
     address = "127.0.0.1:" + server.start(new PeerAddress("127.0.0.1", 0));
   }
 

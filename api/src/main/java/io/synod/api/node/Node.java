@@ -85,6 +85,11 @@ public interface Node extends AutoCloseable {
     throw missing("removeListener");
   }
 
+  /** The disk space and the certificate of this node. Does not block; any thread. */
+  default NodeResources resources() {
+    return new NodeResources() {};
+  }
+
   /** Completes when the node has stopped; exceptionally if the node failed. */
   CompletionStage<Void> stopped();
 

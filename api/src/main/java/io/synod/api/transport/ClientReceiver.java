@@ -12,6 +12,14 @@ public interface ClientReceiver {
   /** The client has disconnected; no more messages of it will follow. */
   void onClientClosed(ClientLink client);
 
+  /**
+   * Whether the node with this id is a member now; must not block. A transport lets the certificate
+   * of another node act as a client only while this is true.
+   */
+  default boolean isMember(String node) {
+    return false;
+  }
+
   /** One end of a connection between a client and a node. */
   interface ClientLink {
     /**

@@ -6,7 +6,6 @@ import io.synod.api.transport.PeerAddress;
 import io.synod.runtime.Synod;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.server.admin.AdminServer;
-import io.synod.server.admin.DiskUse;
 import io.synod.server.admin.ServerMetrics;
 import io.synod.server.command.ConfigurationLoader;
 import io.synod.server.kv.KeyValueMachine;
@@ -47,7 +46,7 @@ final class SampleCluster implements AutoCloseable {
       closers.push(Synod.node().configuration(file(other)).stateMachine(new KeyValueMachine())
           .start()::close);
     }
-    AdminServer admin = new AdminServer(node, new DiskUse(first.data()), metrics, first.settings());
+    AdminServer admin = new AdminServer(node, metrics, first.settings());
     closers.push(admin::close);
     adminPort = admin.start(new PeerAddress(HOST, 0));
     RespServer redis = new RespServer(node, first.settings());

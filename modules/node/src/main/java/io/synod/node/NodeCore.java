@@ -59,6 +59,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -517,6 +518,11 @@ public final class NodeCore implements MessageHandler {
   /** Adds a warning that the status shows as long as the node runs. Before the start. */
   public void warnWhileRunning(String text) {
     diagnosis.concerns().warning(() -> Optional.of(text), "");
+  }
+
+  /** A warning for the status only, because its source logs it. Set before the start. */
+  public void warnInStatus(Supplier<Optional<String>> text, String subject) {
+    diagnosis.concerns().warning(text, subject, Long.MAX_VALUE);
   }
 
   /** The settings that this node compares with its store and its peers. Set before the start. */

@@ -15,6 +15,7 @@ import io.synod.node.variant.UnknownVariantException;
 import io.synod.quorum.MajorityPlugin;
 import io.synod.runtime.config.FileEntries.Entry;
 import io.synod.runtime.config.FileEntries.Form;
+import io.synod.security.Accounts;
 import io.synod.security.Keys;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -147,6 +148,7 @@ final class ConfigurationResolver {
   private void checkKeys(Settings settings, NodeIdentity identity) {
     identity.node().flatMap(node -> Keys.validationError(settings, node.name()))
         .ifPresent(errors::add);
+    Accounts.validationError(settings).ifPresent(errors::add);
   }
 
   private void checkPassive(Configuration initial, CommandLimit limit, Settings settings) {

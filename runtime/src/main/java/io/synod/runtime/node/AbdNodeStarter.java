@@ -47,9 +47,11 @@ public final class AbdNodeStarter {
   private final EventLoop loop;
   private final CallbackExecutor callbacks;
   private final CompletionBatch completions;
+  private final CertificateWatch certificate;
 
   private AbdNodeStarter(NodeAssembly assembly, Optional<Executor> callers) {
     this.config = assembly.config();
+    this.certificate = new CertificateWatch(config);
     this.assembly = assembly;
     this.self = config.node();
     this.loop = new EventLoop(
@@ -113,6 +115,7 @@ public final class AbdNodeStarter {
     loop.start(turn(registers, output.effects()), transport, boot, shutdown::ended);
     NodeStarter.await(booted, shutdown);
     callbacks.watchdog().add(loop);
+    certificate.followUntil(shutdown.done());
     return new AbdNodeHandle(self, loop, registers, requests, shutdown);
   }
 

@@ -36,9 +36,10 @@ final class ClientGateway implements ClientReceiver {
    * @param requestBytes the largest command or query
    * @param waiting most reads and new sessions that wait for an answer
    * @param forMembers the commands that clients may not submit
+   * @param isMember whether a node is a member, on any thread
    */
   record Limits(long bytes, long requestBytes, int waiting, Capacity capacity,
-      Predicate<byte[]> forMembers) {
+      Predicate<byte[]> forMembers, Predicate<String> isMember) {
     long requestsOfOne() {
       return bytes / 2;
     }
@@ -87,6 +88,11 @@ final class ClientGateway implements ClientReceiver {
           : "this client has sent more than " + limits.requestsOfOne() + " bytes that wait at "
               + self));
     }
+  }
+
+  @Override
+  public boolean isMember(String node) {
+    return limits.isMember().test(node);
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.synod.api.membership.Membership;
 import io.synod.api.model.InstanceId;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeListener;
+import io.synod.api.node.NodeResources;
 import io.synod.api.node.NodeStatus;
 import io.synod.api.replication.Limits;
 import io.synod.api.replication.Outcome;
@@ -29,6 +30,7 @@ final class NodeHandle implements Node {
   private static final String TOO_MANY = "too many requests wait for this node";
 
   private final NodeConfig config;
+  private final NodeResources resources;
   private final EventLoop loop;
   private final NodeCore core;
   private final RequestContext requests;
@@ -40,9 +42,11 @@ final class NodeHandle implements Node {
   private final Timers timers;
 
   NodeHandle(
-      NodeConfig config, EventLoop loop, NodeCore core, RequestContext requests, Shutdown shutdown,
-      NodeNotifier notifier, SnapshotThread snapshots, NodeMembership.MembershipServices services) {
-    this.config = config;
+      NodeResources resources, EventLoop loop, NodeCore core, RequestContext requests,
+      Shutdown shutdown, NodeNotifier notifier, SnapshotThread snapshots,
+      NodeMembership.MembershipServices services) {
+    this.resources = resources;
+    this.config = services.config();
     this.snapshots = snapshots;
     this.timers = services.timers();
     this.loop = loop;
@@ -183,6 +187,11 @@ final class NodeHandle implements Node {
     LoopQuery<T> query = new LoopQuery<>(requests, body, "node " + config.node() + " is stopped");
     loop.post(query);
     return query.stage;
+  }
+
+  @Override
+  public NodeResources resources() {
+    return resources;
   }
 
   @Override

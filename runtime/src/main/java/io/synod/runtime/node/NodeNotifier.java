@@ -1,6 +1,7 @@
 package io.synod.runtime.node;
 
 import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.InstanceId;
 import io.synod.api.node.NodeListener;
@@ -25,6 +26,7 @@ final class NodeNotifier {
   private final List<ListenerCalls> removed = new ArrayList<>();
   private State state;
   private boolean caughtUp;
+  private volatile Configuration active;
 
   NodeNotifier(
       TotalOrderBroadcast broadcast, ConfigurationSource configurations,
@@ -67,7 +69,14 @@ final class NodeNotifier {
     removed.addAll(found);
   }
 
+  /** Whether that node was a member after the last turn. Any thread. */
+  boolean isMember(String id) {
+    Configuration known = active;
+    return known != null && known.members().stream().anyMatch(one -> one.id().name().equals(id));
+  }
+
   void endOfTurn() {
+    active = configurations.activeConfiguration();
     if (!removed.isEmpty()) {
       removed.removeIf(ListenerCalls::isIdle);
     }

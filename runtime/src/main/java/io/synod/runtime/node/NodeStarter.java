@@ -41,12 +41,14 @@ public final class NodeStarter {
   private final CallbackExecutor callbacks;
   private final CompletionBatch completions;
   private final Measurements measurements;
+  private final CertificateWatch certificate;
 
   private NodeStarter(
       NodeAssembly assembly, StateMachine machine, Optional<Executor> callers,
       List<NodeObserver> observers) {
     this.measurements = new Measurements(observers);
     this.config = assembly.config();
+    this.certificate = new CertificateWatch(config);
     this.assembly = assembly;
     this.self = config.node();
     Clock clock = new SystemClock();
@@ -122,6 +124,7 @@ public final class NodeStarter {
     environment.output().sendsTo(core.peers()::sendsTo);
     core.passives(passives);
     SwapWarnings.of(config.settings()).forEach(core::warnWhileRunning);
+    core.warnInStatus(certificate::warning, "certificate");
     core.disks().own(() -> space.isFull() ? DiskState.FULL
         : environment.output().isDiskSlow() ? DiskState.SLOW : DiskState.GOOD,
         space::refusedByCluster);
@@ -140,7 +143,7 @@ public final class NodeStarter {
     ClientGateway clients = new ClientGateway(self, loop, core.machine(),
         new ClientGateway.Limits(
             queueBytes / 2, requestBytes, config.get(ReplicationSettings.MAX_WAITING), capacity,
-            environment.machine()::isForMembers));
+            environment.machine()::isForMembers, notifier::isMember));
     StartupTask startupTask = new StartupTask(config, assembled, core, environment.output(),
         new StartupTask.Receivers(measurements.measured(inbox), clients));
     environment.output().measure(measurements);
@@ -151,7 +154,9 @@ public final class NodeStarter {
     loop.start(new NodeTurn(core, environment.output().effects(), clients, notifier, completions),
         assembled.transport(), startupTask, shutdown::ended);
     await(startupTask.done(), shutdown);
-    return new NodeHandle(config, loop, core, requests, shutdown, notifier, environment.snapshots(),
+    certificate.followUntil(shutdown.done());
+    return new NodeHandle(new ProcessResources(config.data(), certificate::end), loop, core,
+        requests, shutdown, notifier, environment.snapshots(),
         new NodeMembership.MembershipServices(
         timers, environment.clock(), completions, assembled.layers().quorums(), config));
   }

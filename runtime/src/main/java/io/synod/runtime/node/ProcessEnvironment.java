@@ -66,8 +66,7 @@ final class ProcessEnvironment implements NodeEnvironment {
 
   @Override
   public EventLog eventLog() {
-    return new NodeLog(
-        NodeLog.NODE, self, line -> measurements.tell(observer -> observer.warned(line)));
+    return NodeLog.of(self, line -> measurements.tell(observer -> observer.warned(line)));
   }
 
   @Override

@@ -14,12 +14,16 @@ import java.util.function.Consumer;
  */
 public record NodeLog(SafeLog log, NodeId node, Consumer<String> warned)
     implements EventLog, Plugins.Log {
-  /** The usual logger of a node. */
-  public static final SafeLog NODE = SafeLog.of("io.synod.node");
+  private static final SafeLog NODE = SafeLog.of("io.synod.node");
 
   /** A log whose warnings nobody else is told. */
   public NodeLog(SafeLog log, NodeId node) {
     this(log, node, line -> {});
+  }
+
+  /** The usual log of a node. */
+  public static NodeLog of(NodeId node, Consumer<String> warned) {
+    return new NodeLog(NODE, node, warned);
   }
 
   @Override

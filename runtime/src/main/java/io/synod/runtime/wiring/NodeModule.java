@@ -66,7 +66,7 @@ final class NodeModule extends AbstractModule {
     Plugins.LocalEndpoint endpoint = new Plugins.LocalEndpoint(
         config.cluster(), config.node(), storage.identity().incarnation(), config.listen());
     return plugin.node(
-        endpoint, KryoCodec::new, config.settings(), new NodeLog(NodeLog.NODE, config.node()));
+        endpoint, KryoCodec::new, config.settings(), NodeLog.of(config.node(), line -> {}));
   }
 
   /** The opened store, which must be closed if the rest of the node cannot be created. */

@@ -4,9 +4,10 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.synod.security.ClientCertificate;
 import io.synod.security.Role;
 import io.synod.server.ServerSettings;
-import io.synod.server.keys.Accounts;
+import io.synod.server.keys.PortSecurity;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Base64;
@@ -15,7 +16,7 @@ import java.util.Optional;
 /**
  * Decides who may use the admin port: everybody if the port is open, otherwise those with a
  * certificate, a password or the token. Reading needs the role {@link Role#READ}, everything else
- * the role {@link Role#ADMIN}. Immutable.
+ * the role {@link Role#ADMIN}. Thread-safe.
  */
 final class AdminAccess {
   private static final String BEARER = "Bearer ";
@@ -23,26 +24,31 @@ final class AdminAccess {
 
   private final boolean open;
   private final String token;
-  private final Optional<Accounts> accounts;
+  private final PortSecurity security;
 
-  AdminAccess(boolean open, String token, Optional<Accounts> accounts) {
+  AdminAccess(boolean open, String token, PortSecurity security) {
     this.open = open;
     this.token = token;
-    this.accounts = accounts;
+    this.security = security;
   }
 
   /**
    * The reason to reject a request; empty if it is allowed.
    *
-   * @param certificate the role in the certificate of the client, if it has one
+   * @param certificate that of the client, if it has one
    */
-  Optional<AdminResponse> rejected(HttpRequest request, Optional<Role> certificate) {
+  Optional<AdminResponse> rejected(HttpRequest request, Optional<ClientCertificate> certificate) {
     if (open || RequestCheck.isProbe(request)) {
       return Optional.empty();
     }
     Role needed = request.method().equals(HttpMethod.GET) ? Role.READ : Role.ADMIN;
     Optional<Role> role = hasToken(request)
-        ? Optional.of(Role.ADMIN) : certificate.or(() -> withPassword(request));
+        ? Optional.of(Role.ADMIN) : certificate.flatMap(security::roleOf)
+            .or(() -> withPassword(request));
+    if (role.isEmpty() && certificate.isPresent()) {
+      return Optional.of(
+          AdminResponse.error(HttpResponseStatus.UNAUTHORIZED, certificate.get().refusal()));
+    }
     if (role.isEmpty()) {
       return Optional.of(AdminResponse.error(HttpResponseStatus.UNAUTHORIZED, "this port needs the"
           + " certificate of a user (--keys), the name and password of a user in "
@@ -55,7 +61,7 @@ final class AdminAccess {
   }
 
   private Optional<Role> withPassword(HttpRequest request) {
-    return accounts.flatMap(users -> nameAndPassword(request).flatMap(user ->
+    return security.accounts().flatMap(users -> nameAndPassword(request).flatMap(user ->
         users.logIn(user[0], user[1].getBytes(StandardCharsets.UTF_8)).get()));
   }
 

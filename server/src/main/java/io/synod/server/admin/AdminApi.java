@@ -5,6 +5,7 @@ import io.synod.api.membership.MembershipStatus;
 import io.synod.api.membership.MembershipStatus.MemberStatus;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
+import io.synod.api.node.NodeResources;
 import io.synod.api.node.NodeStatus;
 import io.synod.api.storage.SnapshotInfo;
 import io.synod.quorum.FailureCases;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -27,12 +29,10 @@ final class AdminApi {
   private static final long STATUS_SECONDS = 5;
 
   private final Node node;
-  private final DiskUse diskUse;
   private final HttpRoutes routes = new HttpRoutes();
 
-  AdminApi(Node node, DiskUse diskUse, ServerMetrics metrics) {
+  AdminApi(Node node, ServerMetrics metrics) {
     this.node = node;
-    this.diskUse = diskUse;
     routes.files(AdminApi.class, "dashboard.html", "dashboard.css", "dashboard.js",
         "page.js");
     MembersApi members = new MembersApi(node, this::status);
@@ -133,9 +133,15 @@ final class AdminApi {
     fields.put("snapshot", status.snapshot().number());
     fields.put("snapshotProblem", status.snapshotProblem().orElse(null));
     fields.put("waiting", status.pendingCommands());
-    fields.put("diskBytes", diskUse.bytes());
-    fields.put("diskFree", diskUse.free());
+    NodeResources resources = node.resources();
+    fields.put("diskBytes", orNull(resources.dataBytes()));
+    fields.put("diskFree", orNull(resources.freeDiskBytes()));
+    fields.put("certificateEnd", resources.certificateEnd().map(Object::toString).orElse(null));
     return fields;
+  }
+
+  private static Long orNull(OptionalLong number) {
+    return number.isPresent() ? Long.valueOf(number.getAsLong()) : null;
   }
 
   private static Set<NodeId> silent(MembershipStatus membership) {

@@ -15,10 +15,8 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
-import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.Future;
-import io.synod.security.Identity;
-import io.synod.security.Role;
+import io.synod.server.keys.PortSecurity;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.time.Duration;
@@ -96,14 +94,13 @@ final class AdminHandler extends SimpleChannelInboundHandler<HttpObject> {
       refuseBody(ctx);
       return;
     }
-    Guard rules = guard.get();
-    rules.check().rejected(request).or(() -> rules.access().rejected(request, certifiedRole(ctx)))
+    guard.get().check().rejected(request).or(() -> denied(ctx))
         .ifPresent(response -> refuse(ctx, response));
   }
 
-  private static Optional<Role> certifiedRole(ChannelHandlerContext ctx) {
-    return Optional.ofNullable(ctx.pipeline().get(SslHandler.class))
-        .flatMap(tls -> Identity.highestOfPeer(tls.engine().getSession())).map(Identity::role);
+  /** The answer if the client lacks the role for its request at this moment. */
+  private Optional<AdminResponse> denied(ChannelHandlerContext ctx) {
+    return guard.get().access().rejected(head, PortSecurity.certificateOf(ctx.channel()));
   }
 
   private void take(ChannelHandlerContext ctx, HttpContent content) {
@@ -116,6 +113,11 @@ final class AdminHandler extends SimpleChannelInboundHandler<HttpObject> {
     content.content().readBytes(bytes);
     body.writeBytes(bytes);
     if (content instanceof LastHttpContent) {
+      Optional<AdminResponse> denial = denied(ctx); // the body may have come much later
+      if (denial.isPresent()) {
+        refuse(ctx, denial.get());
+        return;
+      }
       closing = true;
       deadline.cancel(false);
       ask(ctx, new AdminRequest(head.method(), head.uri(), body.toByteArray()));
@@ -124,7 +126,7 @@ final class AdminHandler extends SimpleChannelInboundHandler<HttpObject> {
 
   private void ask(ChannelHandlerContext ctx, AdminRequest request) {
     if (request.path().equals(EventStream.PATH) && request.method().equals(HttpMethod.GET)) {
-      events.follow(ctx.channel());
+      events.follow(ctx.channel(), () -> denied(ctx).isEmpty());
       return;
     }
     Optional<CompletionStage<InputStream>> stream = routes.stream(request);

@@ -4,6 +4,7 @@ import io.synod.api.node.Node;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
 import java.io.IOException;
+import java.util.Optional;
 
 /**
  * Serves status, metrics, probes, snapshots and members of a node over HTTP. Does not close the
@@ -13,14 +14,11 @@ public final class AdminServer implements AutoCloseable {
   private final HttpPort port;
   private final Dashboard dashboard;
 
-  /**
-   * Serves this node, whose files are in the directory of {@code diskUse}, and which reports to the
-   * observer of {@code metrics}.
-   */
-  public AdminServer(Node node, DiskUse diskUse, ServerMetrics metrics, Settings settings) {
-    metrics.watch(node, diskUse);
-    AdminApi api = new AdminApi(node, diskUse, metrics);
-    this.port = new HttpPort(api.routes(), settings);
+  /** Serves this node, which reports to the observer of {@code metrics}. */
+  public AdminServer(Node node, ServerMetrics metrics, Settings settings) {
+    metrics.watch(node);
+    AdminApi api = new AdminApi(node, metrics);
+    this.port = new HttpPort(api.routes(), settings, Optional.of(node));
     this.dashboard = new Dashboard(api, port.events(), metrics.recent());
   }
 

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -24,8 +25,10 @@ public final class EventStream {
   /** Where the events are. */
   static final String PATH = "/events";
 
+  private record Follower(Channel channel, BooleanSupplier allowed) {}
+
   private final EventLoop loop;
-  private final List<Channel> followers = new ArrayList<>();
+  private final List<Follower> followers = new ArrayList<>();
   private Supplier<Map<String, ?>> history = Map::of;
 
   EventStream(EventLoop loop) {
@@ -44,22 +47,22 @@ public final class EventStream {
 
   /** Sends an event to all open pages. Must be called on the loop. */
   public void send(String name, Map<String, ?> data) {
-    followers.removeIf(follower -> !follower.isActive());
+    followers.removeIf(follower -> !follower.channel().isActive());
     if (followers.isEmpty()) {
       return;
     }
     byte[] event = event(name, data);
-    for (Channel follower : followers) {
-      if (follower.isWritable()) {
-        follower.writeAndFlush(content(event));
+    for (Follower follower : followers) {
+      if (follower.channel().isWritable() && follower.allowed().getAsBoolean()) {
+        follower.channel().writeAndFlush(content(event));
       } else {
-        follower.close(); // it reads too slowly, and the browser connects again
+        follower.channel().close(); // the browser connects again, and is checked again
       }
     }
   }
 
-  /** Sends events over this connection until the client closes it. */
-  void follow(Channel follower) {
+  /** Sends events until the client closes the connection, or is not allowed any more. */
+  void follow(Channel follower, BooleanSupplier allowed) {
     HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
     head.headers()
         .set(HttpHeaderNames.CONTENT_TYPE, "text/event-stream")
@@ -68,7 +71,7 @@ public final class EventStream {
     follower.write(head);
     loop.execute(() -> {
       follower.writeAndFlush(content(event("history", history.get())));
-      followers.add(follower);
+      followers.add(new Follower(follower, allowed));
     });
   }
 

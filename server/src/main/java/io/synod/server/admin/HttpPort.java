@@ -12,12 +12,12 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import io.synod.api.node.Node;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
-import io.synod.security.Keys;
 import io.synod.security.SecuritySettings;
 import io.synod.server.ServerSettings;
-import io.synod.server.keys.Accounts;
+import io.synod.server.keys.PortSecurity;
 import io.synod.transport.pipeline.TlsDetector;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -41,9 +41,7 @@ public final class HttpPort implements AutoCloseable {
   private final int maxConnections;
   private final Duration stall;
   private final String token;
-  private final Optional<Keys> keys;
-  private final boolean mixed;
-  private final Optional<Accounts> accounts;
+  private final PortSecurity security;
   /** Connections that are added after the group is closed are closed, too. */
   private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
   private final EventLoopGroup group = new MultiThreadIoEventLoopGroup(
@@ -53,14 +51,17 @@ public final class HttpPort implements AutoCloseable {
 
   /** Answers requests by these routes; the settings are those of the admin port. */
   public HttpPort(HttpRoutes routes, Settings settings) {
+    this(routes, settings, Optional.empty());
+  }
+
+  /** A port at which the certificates of this node and of its members are administrators. */
+  HttpPort(HttpRoutes routes, Settings settings, Optional<Node> node) {
     this.routes = routes;
     this.names = List.of(settings.get(ServerSettings.ADMIN_HOSTS).split(","));
     this.maxConnections = settings.get(ServerSettings.ADMIN_MAX_CONNECTIONS);
     this.stall = settings.get(ServerSettings.ADMIN_STALL_TIMEOUT);
     this.token = settings.get(ServerSettings.ADMIN_TOKEN);
-    this.keys = Keys.of(settings);
-    this.mixed = SecuritySettings.isMixed(settings);
-    this.accounts = Accounts.of(settings);
+    this.security = new PortSecurity(node, settings);
   }
 
   /** The events for the pages of this port. */
@@ -70,6 +71,7 @@ public final class HttpPort implements AutoCloseable {
 
   /** Listens on this address and returns the port. Fails if the address is not available. */
   public int start(PeerAddress address) throws IOException {
+    security.start(group);
     AdminHandler.Guard plain = guard(address, false);
     AdminHandler.Guard secure = guard(address, true);
     ServerBootstrap bootstrap = new ServerBootstrap()
@@ -88,6 +90,7 @@ public final class HttpPort implements AutoCloseable {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted while binding " + address, e);
     } catch (Exception e) { // Netty throws the checked cause undeclared
+      security.close();
       group.shutdownGracefully();
       throw new IOException(e.getMessage(), e);
     }
@@ -97,9 +100,9 @@ public final class HttpPort implements AutoCloseable {
   /** The rules for connections with or without TLS. */
   private AdminHandler.Guard guard(PeerAddress address, boolean tls) {
     // Passwords count only with TLS, because the command line cannot send a password.
-    boolean restricted = !token.isEmpty() || tls && accounts.isPresent();
+    boolean restricted = !token.isEmpty() || tls && security.accounts().isPresent();
     return new AdminHandler.Guard(new RequestCheck(address, names, tls), new AdminAccess(
-        SecuritySettings.isLoopback(address.host()) && !restricted, token, accounts));
+        SecuritySettings.isLoopback(address.host()) && !restricted, token, security));
   }
 
   private void accept(Channel channel, Supplier<AdminHandler> handler) {
@@ -108,15 +111,14 @@ public final class HttpPort implements AutoCloseable {
       channel.close();
       return;
     }
-    keys.ifPresent(own -> channel.pipeline().addLast(
-        TlsDetector.handler(own, Keys::serverForPasswords, mixed)));
+    security.secure(channel);
     channel.pipeline().addLast(
         new HttpServerCodec(MAX_LINE_LENGTH, LARGEST_HEADERS, CHUNK), handler.get());
   }
 
   @Override
   public void close() {
-    accounts.ifPresent(Accounts::close);
+    security.close();
     if (listening != null && listening.isOpen()) {
       listening.close().syncUninterruptibly();
     }

@@ -1,7 +1,5 @@
 package io.synod.server.admin;
 
-import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.binder.BaseUnits;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
@@ -14,7 +12,6 @@ import io.synod.api.node.NodeObserver;
 import io.synod.metrics.NodeMetrics;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 
 /**
  * The metrics of a node, its process and its files, for Prometheus. Thread-safe. The process is
@@ -54,18 +51,9 @@ public final class ServerMetrics implements AutoCloseable {
     return recent;
   }
 
-  /** Adds the state of the node, which has started, and the size of its files. */
-  void watch(Node started, DiskUse files) {
+  /** Adds the state of the node, which has started. */
+  void watch(Node started) {
     node.watch(started);
-    bytes("synod.data", "size of the node's files", files::bytes);
-    bytes("synod.disk.free", "free space of the node's disk", files::free);
-  }
-
-  private void bytes(String name, String description, Supplier<Long> size) {
-    Gauge.builder(name, () -> {
-      Long known = size.get();
-      return known == null ? Double.NaN : (double) known;
-    }).description(description).baseUnit(BaseUnits.BYTES).register(registry);
   }
 
   /** The current values, in the text format of Prometheus. */

@@ -16,7 +16,6 @@ import io.synod.runtime.config.NodeConfig;
 import io.synod.security.SafeLog;
 import io.synod.server.ServerSettings;
 import io.synod.server.admin.AdminServer;
-import io.synod.server.admin.DiskUse;
 import io.synod.server.admin.ServerMetrics;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.IoErrors;
@@ -50,7 +49,7 @@ public final class RunningServer implements AutoCloseable {
     this.node = node;
     this.resp = new RespServer(node, config.settings());
     this.admin = new AdminServer(
-        node, new DiskUse(config.data()), metrics, config.settings());
+        node, metrics, config.settings());
     ready.append(" node=").append(config.node()).append(" replication=").append(config.listen());
   }
 

@@ -6,7 +6,6 @@ import io.synod.api.transport.PeerAddress;
 import io.synod.runtime.config.RuntimeSettings;
 import io.synod.security.SecuritySettings;
 import io.synod.server.ServerSettings;
-import io.synod.server.keys.Accounts;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Checks the ports and the users in the configuration of a server. */
+/** Checks the ports in the configuration of a server. */
 final class ServerChecks {
   private static final Set<String> ALL_INTERFACES = Set.of("0.0.0.0", "::", "[::]");
 
@@ -31,7 +30,6 @@ final class ServerChecks {
     listen.ifPresent(address -> checks.check(RuntimeSettings.LISTEN, address));
     checks.check(ServerSettings.RESP_LISTEN);
     checks.check(ServerSettings.ADMIN_LISTEN);
-    Accounts.validationError(settings).ifPresent(checks.errors::add);
     return checks.errors;
   }
 

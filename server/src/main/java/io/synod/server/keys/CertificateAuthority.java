@@ -1,8 +1,11 @@
 package io.synod.server.keys;
 
 import io.netty.util.NetUtil;
+import io.synod.security.ClientCertificate;
 import io.synod.security.Identity;
+import io.synod.security.PrivateKeys;
 import io.synod.security.Role;
+import io.synod.security.SecretFiles;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -47,17 +50,17 @@ final class CertificateAuthority {
   private static final int SERIAL_BITS = 127;
 
   private final Path directory;
-  private final X509Certificate certificate;
+  private final Authorities authorities;
   private final PrivateKey key;
 
-  private CertificateAuthority(Path directory, X509Certificate certificate, PrivateKey key) {
+  private CertificateAuthority(Path directory, Authorities authorities, PrivateKey key) {
     this.directory = directory;
-    this.certificate = certificate;
+    this.authorities = authorities;
     this.key = key;
   }
 
   X509Certificate certificate() {
-    return certificate;
+    return authorities.signer();
   }
 
   /** Creates an authority. Refuses a directory that has one already. */
@@ -78,7 +81,8 @@ final class CertificateAuthority {
         ids.createSubjectKeyIdentifier(pair.getPublic()));
     X509Certificate certificate = sign(builder, pair.getPrivate());
     PemFiles.writeAuthority(directory, certificate, pair.getPrivate());
-    return new CertificateAuthority(directory, certificate, pair.getPrivate());
+    return new CertificateAuthority(
+        directory, new Authorities(certificate, List.of(certificate)), pair.getPrivate());
   }
 
   /** Opens the authority that {@link #create} has made. */
@@ -87,17 +91,31 @@ final class CertificateAuthority {
       throw new IOException("there is no authority in " + directory
           + ": create it with 'synod keys init --dir " + directory + "'");
     }
-    return new CertificateAuthority(directory, PemFiles.authority(directory),
-        PemFiles.key(PemFiles.authorityKey(directory)));
+    Path keyFile = PemFiles.authorityKey(directory);
+    Path file = PemFiles.authorities(directory);
+    byte[] key = SecretFiles.read(keyFile);
+    List<X509Certificate> all = Authorities.read(file);
+    IOException mismatch = null;
+    for (X509Certificate one : all) {
+      try {
+        return new CertificateAuthority(directory, new Authorities(one, all),
+            PrivateKeys.read(keyFile.toString(), key, file.toString(), one.getPublicKey()));
+      } catch (IOException e) {
+        mismatch = e; // the key may be that of the next one
+      }
+    }
+    throw mismatch;
   }
 
   /**
    * Creates a certificate and its key, or replaces them. Returns their directory.
    *
    * @param hosts the names and IP addresses at which clients other than Synod's own reach a node
+   * @param listed whether the certificate gives a role only while its user has an account
    */
-  Path issue(Identity identity, List<String> hosts, Duration validity)
+  Path issue(Identity identity, List<String> hosts, Duration validity, boolean listed)
       throws IOException, GeneralSecurityException {
+    X509Certificate certificate = certificate();
     KeyPair pair = keyPair();
     X500Name issuer = X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded());
     JcaX509v3CertificateBuilder builder = builder(issuer, name(identity.name()), pair, validity);
@@ -111,14 +129,17 @@ final class CertificateAuthority {
     builder.addExtension(Extension.authorityKeyIdentifier, false,
         ids.createAuthorityKeyIdentifier(certificate));
     builder.addExtension(Extension.subjectAlternativeName, false,
-        names(identity, node ? hosts : List.of()));
+        names(identity, node ? hosts : List.of(), listed));
     return PemFiles.write(
-        directory, identity, sign(builder, key), certificate, pair.getPrivate());
+        directory, identity, sign(builder, key), authorities, pair.getPrivate());
   }
 
-  private static GeneralNames names(Identity identity, List<String> hosts) {
+  private static GeneralNames names(Identity identity, List<String> hosts, boolean listed) {
     List<GeneralName> names = new ArrayList<>();
     names.add(new GeneralName(GeneralName.uniformResourceIdentifier, identity.uri()));
+    if (listed) {
+      names.add(new GeneralName(GeneralName.uniformResourceIdentifier, ClientCertificate.LISTED));
+    }
     if (identity.role() == Role.NODE) {
       LOCAL.forEach(host -> names.add(host(host)));
       hosts.stream().filter(host -> !LOCAL.contains(host)).forEach(host -> names.add(host(host)));
@@ -154,7 +175,7 @@ final class CertificateAuthority {
       throws GeneralSecurityException {
     try {
       return new JcaX509CertificateConverter().getCertificate(
-          builder.build(new JcaContentSignerBuilder("SHA256withECDSA").build(key)));
+          builder.build(new JcaContentSignerBuilder(PrivateKeys.signatureOf(key)).build(key)));
     } catch (OperatorCreationException e) {
       throw new GeneralSecurityException("this Java cannot sign certificates", e);
     }

@@ -1,6 +1,7 @@
 package io.synod.server.keys;
 
 import io.synod.api.model.NodeId;
+import io.synod.security.Account;
 import io.synod.security.Identity;
 import io.synod.security.Role;
 import io.synod.security.SecretFiles;
@@ -16,6 +17,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -77,7 +79,8 @@ public final class KeysCommand implements Callable<Integer> {
       for (String node : nodes) {
         String[] parts = node.split("@", 2);
         created.add(authority.issue(Identity.node(name(parts[0])),
-            parts.length == 1 ? List.of() : List.of(parts[1].split(",")), Duration.ofDays(days)));
+            parts.length == 1 ? List.of() : List.of(parts[1].split(",")), Duration.ofDays(days),
+            false));
       }
       return created;
     });
@@ -92,20 +95,50 @@ public final class KeysCommand implements Callable<Integer> {
               + " default: write") String role,
       @Option(names = "--password", description = "also creates a password, for Redis clients, in"
           + " the file users of the directory (synod.users)") boolean password,
+      @Option(names = "--delete", description = "marks the user as deleted in the file users, so"
+          + " that nodes with this file refuse the password and all certificates") boolean delete,
       @Parameters(paramLabel = "NAME", description = "the name of the user") String name) {
     Role granted = Role.labelled(role).filter(one -> one != Role.NODE).orElseThrow(() ->
         CommandFailedException.usage("--role is read, write or admin, not '" + role + "'"));
-    return creating(() -> {
-      List<Path> created = new ArrayList<>(List.of(CertificateAuthority.open(directory)
-          .issue(new Identity(granted, name(name)), List.of(), Duration.ofDays(days))));
-      if (password) {
-        created.add(directory.resolve("users"));
-        String secret = Account.newPassword();
-        Accounts.put(directory.resolve("users"), name, Account.of(granted, secret));
-        spec.commandLine().getOut().println("the password of " + name + " is " + secret);
-      }
-      return created;
-    });
+    if (delete && password) {
+      throw CommandFailedException.usage("--delete contradicts --password: leave out one of them");
+    }
+    return creating(
+        () -> delete ? delete(name(name)) : create(new Identity(granted, name(name)), password));
+  }
+
+  private Path users() {
+    return directory.resolve("users");
+  }
+
+  private List<Path> create(Identity user, boolean password)
+      throws IOException, GeneralSecurityException {
+    Optional<Account> before = Optional.ofNullable(UsersFile.read(users()).get(user.name()));
+    if (before.filter(Account::isDeleted).isPresent()) {
+      throw new IOException(user.name() + " is deleted, and the earlier certificates would be valid"
+          + " again: choose another name, or remove the line from " + users());
+    }
+    Path own = CertificateAuthority.open(directory)
+        .issue(user, List.of(), Duration.ofDays(days), password || before.isPresent());
+    if (password) {
+      String secret = Account.newPassword();
+      UsersFile.put(users(), user.name(), Account.of(user.role(), secret));
+      spec.commandLine().getOut().println("the password of " + user.name() + " is " + secret);
+      return List.of(own, users());
+    }
+    before.map(Account::role).filter(role -> !role.includes(user.role())).ifPresent(role ->
+        spec.commandLine().getErr().println("synod: warning: the certificate gives only the role "
+            + role.label() + ", which " + user.name() + " has in " + users()
+            + "; add --password to change it"));
+    return List.of(own);
+  }
+
+  private List<Path> delete(String name) throws IOException {
+    if (!UsersFile.read(users()).containsKey(name) && !PemFiles.hasUser(directory, name)) {
+      throw new IOException("there is no user " + name + " in " + directory);
+    }
+    UsersFile.put(users(), name, Account.DELETED);
+    return List.of(users());
   }
 
   private static String name(String text) {

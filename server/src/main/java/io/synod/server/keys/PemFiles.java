@@ -2,9 +2,7 @@ package io.synod.server.keys;
 
 import io.synod.security.Identity;
 import io.synod.security.Role;
-import io.synod.security.SecretFiles;
 import java.io.IOException;
-import java.io.StringReader;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
@@ -14,13 +12,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.PrivateKey;
-import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
-import org.bouncycastle.cert.X509CertificateHolder;
-import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
-import org.bouncycastle.openssl.PEMParser;
-import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 
@@ -47,60 +39,48 @@ final class PemFiles {
     replace(directory.resolve(AUTHORITY), certificate);
   }
 
-  static X509Certificate authority(Path directory) throws IOException {
-    return certificate(directory.resolve(AUTHORITY));
+  static Path authorities(Path directory) {
+    return directory.resolve(AUTHORITY);
   }
 
   /** Writes the three files that a node or client needs, and returns their directory. */
   static Path write(Path directory, Identity identity, X509Certificate certificate,
-      X509Certificate authority, PrivateKey key) throws IOException {
+      Authorities authorities, PrivateKey key) throws IOException {
     Path own = directory.resolve(identity.name());
     if (Files.exists(own.resolve(CERTIFICATE)) && !belongs(own, identity)) {
       throw new IOException("a node and a user cannot both be named " + identity.name()
           + ": choose another name, or delete " + own);
     }
     Files.createDirectories(own);
-    replace(own.resolve(AUTHORITY), authority);
+    replace(authorities(own),
+        authorities.trustFor(authorities(own)).getBytes(StandardCharsets.US_ASCII), false);
     replace(own.resolve(KEY), new JcaPKCS8Generator(key, null));
     replace(own.resolve(CERTIFICATE), certificate);
     return own;
   }
 
+  /** Whether the directory has the certificate of a user with this name. */
+  static boolean hasUser(Path directory, String name) throws IOException {
+    Path own = directory.resolve(name);
+    return Files.exists(own.resolve(CERTIFICATE)) && belongs(own, new Identity(Role.READ, name));
+  }
+
   private static boolean belongs(Path own, Identity identity) throws IOException {
-    return Identity.in(certificate(own.resolve(CERTIFICATE))).stream().anyMatch(one ->
+    return Identity.in(Authorities.read(own.resolve(CERTIFICATE)).get(0)).stream().anyMatch(one ->
         (one.role() == Role.NODE) == (identity.role() == Role.NODE));
   }
 
-  private static X509Certificate certificate(Path file) throws IOException {
-    try {
-      return new JcaX509CertificateConverter()
-          .getCertificate(read(file, X509CertificateHolder.class));
-    } catch (CertificateException e) {
-      throw new IOException(file + " has no valid certificate: " + e.getMessage(), e);
-    }
-  }
-
-  static PrivateKey key(Path file) throws IOException {
-    return new JcaPEMKeyConverter().getPrivateKey(read(file, PrivateKeyInfo.class));
-  }
-
-  private static <T> T read(Path file, Class<T> type) throws IOException {
-    String text = SecretFiles.pem(SecretFiles.read(file));
-    try (PEMParser parser = new PEMParser(new StringReader(text))) {
-      Object found = parser.readObject();
-      if (!type.isInstance(found)) {
-        throw new IOException(file + " has no " + type.getSimpleName());
-      }
-      return type.cast(found);
-    }
-  }
-
-  private static void replace(Path file, Object content) throws IOException {
+  /** A certificate or a key in PEM format. */
+  static String text(Object content) throws IOException {
     StringWriter text = new StringWriter();
     try (JcaPEMWriter writer = new JcaPEMWriter(text)) {
       writer.writeObject(content);
     }
-    replace(file, text.toString().getBytes(StandardCharsets.US_ASCII),
+    return text.toString();
+  }
+
+  private static void replace(Path file, Object content) throws IOException {
+    replace(file, text(content).getBytes(StandardCharsets.US_ASCII),
         content instanceof JcaPKCS8Generator);
   }
 

@@ -6,13 +6,14 @@ package io.synod.server.kv;
  * object has a limited number of steps for all texts together, so that no pattern keeps the node
  * busy for long.
  */
-final class Glob {
+public final class Glob {
   private static final long MAX_STEPS = 1L << 26;
 
   private final byte[] pattern;
   private long steps;
 
-  Glob(byte[] pattern) {
+  /** Uses the array without copying it. */
+  public Glob(byte[] pattern) {
     this.pattern = pattern;
   }
 
@@ -32,7 +33,7 @@ final class Glob {
   }
 
   /** Whether the whole text matches. After a mismatch, only the last star is tried again. */
-  boolean matches(byte[] text) {
+  public boolean matches(byte[] text) {
     int p = 0;
     int t = 0;
     int star = -1;

@@ -1,7 +1,6 @@
 package io.synod.server.resp;
 
 import io.netty.buffer.ByteBuf;
-import io.synod.security.Role;
 import io.synod.server.kv.Operation;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,11 +99,6 @@ record Command(String name, Operation operation, Local local) {
   int logFormat() {
     return operation != null ? operation.logFormat()
         : runsScript() || local == Local.WATCH ? Operation.LOCKSCRIPT.logFormat() : 1;
-  }
-
-  /** The role that a user needs for this command. EXEC runs commands that were checked before. */
-  Role needed() {
-    return writes() && local != Local.EXEC ? Role.WRITE : Role.READ;
   }
 
   private static List<Command> all() {

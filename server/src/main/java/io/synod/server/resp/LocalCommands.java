@@ -5,8 +5,9 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.node.NodeStatus;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
+import io.synod.security.Accounts;
 import io.synod.security.Role;
-import io.synod.server.keys.Accounts;
+import io.synod.server.kv.Glob;
 import io.synod.server.kv.KvCodec;
 import io.synod.server.kv.Operation;
 import io.synod.server.kv.Reply;
@@ -16,10 +17,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** Runs the commands that a connection answers itself. Event loop only. */
 final class LocalCommands {
@@ -34,6 +38,9 @@ final class LocalCommands {
   private static final Set<Operation> KEYLESS = Set.of(Operation.KEYS, Operation.SCAN,
       Operation.DBSIZE, Operation.FLUSHALL, Operation.FLUSHDB, Operation.TIME);
   private static final Set<String> MANY_KEYS = Set.of("DEL", "UNLINK", "EXISTS", "MGET", "WATCH");
+  /** Only what redis-benchmark needs: it asks how durable the server is. */
+  private static final Map<String, String> PARAMETERS =
+      new TreeMap<>(Map.of("save", "", "appendonly", "yes"));
 
   private final RespSession session;
   private final RespConnection connection;
@@ -92,6 +99,15 @@ final class LocalCommands {
     return true;
   }
 
+  /** The reply that EXEC gives for a command; empty unless it changes nothing and is known now. */
+  Optional<byte[]> replyInTransaction(Command.Local command, RespParser parser, ByteBuf in) {
+    return switch (command) {
+      case PING, ECHO, SELECT, COMMAND, CONFIG -> Optional.of(reply(command, parser, in));
+      case UNWATCH -> Optional.of(Reply.ok()); // as in Redis, EXEC compares the keys before
+      default -> Optional.empty();
+    };
+  }
+
   private byte[] reply(Command.Local command, RespParser parser, ByteBuf in) {
     return switch (command) {
       case PING -> parser.count() == 1 ? Reply.simple("PONG") : Reply.bulk(parser.bytes(in, 1));
@@ -118,7 +134,7 @@ final class LocalCommands {
   }
 
   private byte[] auth(String user, byte[] password) {
-    Optional<Accounts> accounts = server.accounts();
+    Optional<Accounts> accounts = server.security().accounts();
     if (config.password().length == 0 && accounts.isEmpty()) {
       return Reply.error(NO_PASSWORD);
     }
@@ -177,18 +193,7 @@ final class LocalCommands {
         Reply.bulk("proto"), Reply.integer(three ? 3 : 2), Reply.bulk("id"), Reply.integer(id),
         Reply.bulk("mode"), Reply.bulk("standalone"), Reply.bulk("role"), Reply.bulk(ROLE),
         Reply.bulk("modules"), Reply.array(List.of())));
-    return three ? map(parts) : Reply.array(parts);
-  }
-
-  /** Converts an array of keys and values to a map of RESP3. */
-  private static byte[] map(List<byte[]> parts) {
-    byte[] array = Reply.array(parts);
-    byte[] head = ("%" + parts.size() / 2 + "\r\n").getBytes(StandardCharsets.US_ASCII);
-    int from = ("*" + parts.size() + "\r\n").length();
-    byte[] map = new byte[head.length + array.length - from];
-    System.arraycopy(head, 0, map, 0, head.length);
-    System.arraycopy(array, from, map, head.length, array.length - from);
-    return map;
+    return RespArrays.map(parts, three);
   }
 
   private boolean readMode(String name) {
@@ -207,20 +212,20 @@ final class LocalCommands {
     return true;
   }
 
-  private static byte[] command(RespParser parser, ByteBuf in) {
+  private byte[] command(RespParser parser, ByteBuf in) {
     String sub = parser.count() == 1 ? "" : word(parser, in, 1);
     return switch (sub) {
-      case "" -> Reply.array(Command.list().stream().map(LocalCommands::describe).toList());
+      case "" -> Reply.array(Command.list().stream().map(this::describe).toList());
       case "COUNT" -> Reply.integer(Command.list().size());
       case "LIST" -> Reply.array(
           Command.list().stream().map(c -> Reply.bulk(c.name().toLowerCase(Locale.ROOT))).toList());
-      case "DOCS" -> Reply.array(List.of());
+      case "DOCS" -> RespArrays.map(List.of(), session.usesResp3());
       case "INFO" -> commandInfo(parser, in);
       default -> Reply.error("ERR unknown subcommand '" + sub + "' of COMMAND");
     };
   }
 
-  private static byte[] commandInfo(RespParser parser, ByteBuf in) {
+  private byte[] commandInfo(RespParser parser, ByteBuf in) {
     List<byte[]> found = new ArrayList<>();
     for (int i = 2; i < parser.count(); i++) {
       Command command = Command.find(in, parser.offset(i), parser.length(i));
@@ -230,7 +235,7 @@ final class LocalCommands {
   }
 
   /** Describes a command as Redis does: name, arity, flags, first key, last key, step. */
-  private static byte[] describe(Command command) {
+  private byte[] describe(Command command) {
     boolean keyed = command.operation() != null && !KEYLESS.contains(command.operation())
         || command.local() == Command.Local.WATCH;
     boolean pairs = List.of("MSET", "MSETNX").contains(command.name());
@@ -238,22 +243,30 @@ final class LocalCommands {
         : pairs || MANY_KEYS.contains(command.name()) ? -1 : 1;
     return Reply.array(List.of(
         Reply.bulk(command.name().toLowerCase(Locale.ROOT)), Reply.integer(command.arity()),
-        Reply.array(List.of(Reply.simple(command.writes() ? "write" : "readonly"))),
+        RespArrays.set(
+            List.of(Reply.simple(command.writes() ? "write" : "readonly")), session.usesResp3()),
         Reply.integer(keyed ? 1 : 0), Reply.integer(keyed ? last : 0),
         Reply.integer(!keyed ? 0 : pairs ? 2 : 1)));
   }
 
-  /** Only what redis-benchmark needs: it asks how durable the server is. */
-  private static byte[] config(RespParser parser, ByteBuf in) {
-    if (parser.count() < 3 || !"GET".equals(word(parser, in, 1))) {
+  private byte[] config(RespParser parser, ByteBuf in) {
+    if (!"GET".equals(word(parser, in, 1))) {
       return Reply.error("ERR CONFIG GET only: keys are set in the server's configuration file");
+    } else if (parser.count() < 3) {
+      return Reply.error("ERR wrong number of arguments for 'config|get' command");
     }
-    String key = text(parser, in, 2);
-    return switch (key) {
-      case "save" -> Reply.array(List.of(Reply.bulk(key), Reply.bulk("")));
-      case "appendonly" -> Reply.array(List.of(Reply.bulk(key), Reply.bulk("yes")));
-      default -> Reply.array(List.of());
-    };
+    List<byte[]> found = new ArrayList<>();
+    PARAMETERS.forEach((name, value) -> {
+      if (IntStream.range(2, parser.count()).anyMatch(i -> matches(text(parser, in, i), name))) {
+        found.addAll(List.of(Reply.bulk(name), Reply.bulk(value)));
+      }
+    });
+    return RespArrays.map(found, session.usesResp3());
+  }
+
+  private static boolean matches(String pattern, String name) {
+    return new Glob(pattern.toLowerCase(Locale.ROOT).getBytes(StandardCharsets.UTF_8))
+        .matches(name.getBytes(StandardCharsets.UTF_8));
   }
 
   private byte[] client(RespParser parser, ByteBuf in) {

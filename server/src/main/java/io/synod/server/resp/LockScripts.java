@@ -96,9 +96,18 @@ final class LockScripts {
     }
   }
 
+  /** Whether this SCRIPT changes the scripts of all users; LOAD may evict some. */
+  static boolean changes(RespParser parser, ByteBuf in) {
+    return List.of("LOAD", "FLUSH").contains(subcommand(parser, in));
+  }
+
+  private static String subcommand(RespParser parser, ByteBuf in) {
+    return ascii(parser.bytes(in, 1)).toUpperCase(Locale.ROOT);
+  }
+
   /** Answers SCRIPT. */
   byte[] manage(RespParser parser, ByteBuf in) {
-    String sub = ascii(parser.bytes(in, 1)).toUpperCase(Locale.ROOT);
+    String sub = subcommand(parser, in);
     int count = parser.count();
     switch (sub) {
       case "LOAD" -> {

@@ -7,15 +7,13 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.ssl.NotSslRecordException;
-import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
-import io.synod.security.Identity;
 import io.synod.security.SafeLog;
+import io.synod.server.keys.PortSecurity;
 import io.synod.server.kv.Reply;
 import io.synod.transport.pipeline.TlsDetector;
 import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
@@ -108,8 +106,7 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
   @Override
   public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
     if (event instanceof SslHandshakeCompletionEvent completion && completion.isSuccess()) {
-      Identity.highestOfPeer(ctx.pipeline().get(SslHandler.class).engine().getSession())
-          .ifPresent(user -> session.allow(() -> Optional.of(user.role())));
+      PortSecurity.certificateOf(ctx.channel()).ifPresent(session::identify);
     }
   }
 

@@ -16,13 +16,11 @@ import io.netty.util.concurrent.EventExecutor;
 import io.synod.api.node.Node;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
-import io.synod.security.Keys;
 import io.synod.security.SafeLog;
 import io.synod.security.SecuritySettings;
 import io.synod.server.ServerSettings;
-import io.synod.server.keys.Accounts;
+import io.synod.server.keys.PortSecurity;
 import io.synod.server.kv.Reply;
-import io.synod.transport.pipeline.TlsDetector;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Comparator;
@@ -63,9 +61,7 @@ public final class RespServer implements AutoCloseable {
   private final AtomicInteger open = new AtomicInteger();
   private final AtomicLong ids = new AtomicLong();
   private final AtomicLong nextWarning = new AtomicLong(System.nanoTime());
-  private final Optional<Keys> keys;
-  private final boolean mixed;
-  private final Optional<Accounts> accounts;
+  private final PortSecurity security;
   private Channel listening;
   /** Whether other machines can reach the port. */
   private volatile boolean exposed;
@@ -76,9 +72,7 @@ public final class RespServer implements AutoCloseable {
     this.config = RespConfig.of(settings);
     this.memory = new PortMemory(config.maxMemory());
     this.service = new ServiceState(node);
-    this.keys = Keys.of(settings);
-    this.mixed = SecuritySettings.isMixed(settings);
-    this.accounts = Accounts.of(settings);
+    this.security = new PortSecurity(Optional.of(node), settings);
     this.group = new MultiThreadIoEventLoopGroup(config.threads(),
         new DefaultThreadFactory("synod-resp", true), NioIoHandler.newFactory());
     for (EventExecutor loop : group) {
@@ -89,12 +83,14 @@ public final class RespServer implements AutoCloseable {
   /** Listens on this address and returns the port. Fails if the address is not available. */
   public int start(PeerAddress address) throws IOException {
     exposed = !SecuritySettings.isLoopback(address.host());
+    security.start(group);
     try {
       listening = bootstrap().bind(address.host(), address.port()).sync().channel();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted while binding " + address, e);
     } catch (Exception e) { // Netty throws the checked cause undeclared
+      security.close();
       group.shutdownGracefully();
       throw new IOException(e.getMessage(), e);
     }
@@ -123,8 +119,7 @@ public final class RespServer implements AutoCloseable {
   }
 
   private void accept(Channel channel) {
-    keys.ifPresent(own -> channel.pipeline().addLast(
-        TlsDetector.handler(own, Keys::serverForPasswords, mixed)));
+    security.secure(channel);
     if (open.incrementAndGet() > config.maxConnections()) {
       open.decrementAndGet();
       channel.writeAndFlush(Unpooled.wrappedBuffer(
@@ -187,11 +182,11 @@ public final class RespServer implements AutoCloseable {
 
   /** Whether a client with or without TLS must identify itself before it sends commands. */
   boolean isGuarded(boolean tls) {
-    return config.password().length > 0 || accounts.isPresent() || tls && exposed;
+    return config.password().length > 0 || security.accounts().isPresent() || tls && exposed;
   }
 
-  Optional<Accounts> accounts() {
-    return accounts;
+  PortSecurity security() {
+    return security;
   }
 
   int openConnections() {
@@ -212,7 +207,7 @@ public final class RespServer implements AutoCloseable {
     if (group.isShuttingDown()) {
       return;
     }
-    accounts.ifPresent(Accounts::close);
+    security.close();
     if (listening != null) {
       listening.close().syncUninterruptibly();
     }

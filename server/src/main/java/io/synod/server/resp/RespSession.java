@@ -2,19 +2,20 @@ package io.synod.server.resp;
 
 import io.netty.buffer.ByteBuf;
 import io.synod.replication.ReplicationSettings;
+import io.synod.security.ClientCertificate;
 import io.synod.security.Role;
 import io.synod.server.ServerSettings;
+import io.synod.server.keys.PortSecurity;
 import io.synod.server.kv.KvCodec;
 import io.synod.server.kv.Operation;
 import io.synod.server.kv.Reply;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
 /**
  * Handles the requests of one connection: passes commands on data to the {@link BatchSender} in
@@ -23,10 +24,6 @@ import java.util.function.UnaryOperator;
  */
 final class RespSession {
   private static final int SHOWN = 128;
-  /** The bytes of a transaction besides its commands. */
-  private static final int AROUND_QUEUE = 8;
-  /** The bytes of a queued command besides its own. */
-  private static final int PER_QUEUED = Integer.BYTES + 1;
 
   private final RespConnection connection;
   private final BatchSender sender;
@@ -34,16 +31,16 @@ final class RespSession {
   private final ServiceState service;
   private final LocalCommands locals;
   private final LockScripts scripts;
-  private List<byte[]> queued;
-  private long queuedBytes;
-  private boolean queuedAdds;
-  private boolean transactionFailed;
+  private final PortSecurity security;
+  /** Null outside of MULTI. */
+  private Transaction queued;
   private WatchedKeys watched = new WatchedKeys();
   /**
    * The role of the client at each moment; empty if it has not identified itself, or if its account
    * was deleted or has another password.
    */
   private Supplier<Optional<Role>> user;
+  private Optional<ClientCertificate> certificate = Optional.empty();
   private boolean resp3;
   private long now;
 
@@ -53,6 +50,7 @@ final class RespSession {
     this.config = server.config();
     this.service = server.service();
     this.scripts = server.scripts();
+    this.security = server.security();
     this.locals = new LocalCommands(this, connection, sender, server);
     this.user = () ->
         server.isGuarded(connection.usesTls()) ? Optional.empty() : Optional.of(Role.WRITE);
@@ -67,9 +65,13 @@ final class RespSession {
   boolean handle(RespParser parser, ByteBuf in) {
     Command command = Command.find(in, parser.offset(0), parser.length(0));
     String error = error(command, parser, in);
+    if (error != null && queued != null && command != null
+        && command.local() == Command.Local.EXEC) {
+      abort("of: " + error);
+      return true;
+    }
     if (error != null) {
-      transactionFailed = queued != null;
-      answer(Reply.error(error));
+      refuse(error);
       return true;
     }
     if (!service.supports(command.logFormat())) {
@@ -99,12 +101,31 @@ final class RespSession {
         || command.local() == Command.Local.QUIT;
     Optional<Role> role = user.get();
     if (role.isEmpty()) {
-      return open ? null : "NOAUTH Authentication required.";
+      return open ? null : "NOAUTH Authentication required."
+          + certificate.map(own -> " Also, " + own.refusal()).orElse("");
     }
-    return role.get().includes(command.needed()) ? null
+    Role needed = writes(command, parser, in) ? Role.WRITE : Role.READ;
+    return role.get().includes(needed) ? null
         : "NOPERM this user has the role " + role.get().label()
         + ", but '" + command.name().toLowerCase(Locale.ROOT) + "' needs the role "
-        + command.needed().label();
+        + needed.label();
+  }
+
+  /** Whether the request changes what other users see. The role may have changed since MULTI. */
+  private boolean writes(Command command, RespParser parser, ByteBuf in) {
+    if (command.local() == Command.Local.EXEC) {
+      return queued != null && queued.writes();
+    }
+    return command.local() == Command.Local.SCRIPT ? LockScripts.changes(parser, in)
+        : command.writes();
+  }
+
+  /** Answers with an error, which also makes an open transaction fail. */
+  private void refuse(String error) {
+    if (queued != null) {
+      queued.fail();
+    }
+    answer(Reply.error(error));
   }
 
   private static String shown(RespParser parser, ByteBuf in, int index) {
@@ -133,11 +154,11 @@ final class RespSession {
 
   /** Sends a command of several parts through the log; false if it must wait. */
   boolean submit(byte[] command, boolean adds) {
-    return submit(command, true, adds, UnaryOperator.identity());
+    return submit(command, true, adds, reply -> { });
   }
 
   private boolean submit(
-      byte[] command, boolean writes, boolean adds, UnaryOperator<ByteBuffer> reader) {
+      byte[] command, boolean writes, boolean adds, Consumer<PendingReply> prepare) {
     Optional<String> refusal = service.refusal(adds);
     if (command.length > config.maxCommand()) {
       tooLarge(command.length);
@@ -145,7 +166,7 @@ final class RespSession {
       answer(Reply.error(refusal.get()));
     } else if (sender.accepts(command.length, writes)) {
       PendingReply reply = slot(writes);
-      reply.read(reader);
+      prepare.accept(reply);
       sender.add(command, writes, reply);
     } else {
       return false;
@@ -169,16 +190,14 @@ final class RespSession {
 
   /** A request above the port's limit was skipped. */
   void tooLarge() {
-    transactionFailed = queued != null;
-    answer(Reply.error("ERR request too large: the limit is " + config.maxRequest()
-        + " bytes (" + ServerSettings.RESP_MAX_REQUEST.key() + "); nothing was done"));
+    refuse("ERR request too large: the limit is " + config.maxRequest()
+        + " bytes (" + ServerSettings.RESP_MAX_REQUEST.key() + "); nothing was done");
   }
 
   private void tooLarge(long size) {
-    transactionFailed = queued != null;
-    answer(Reply.error("ERR request too large: " + size + " bytes, the limit is "
+    refuse("ERR request too large: " + size + " bytes, the limit is "
         + config.maxCommand() + " (" + ReplicationSettings.MAX_COMMAND.key()
-        + "); nothing was done"));
+        + "); nothing was done");
   }
 
   private static long encodedSize(RespParser parser, int name) {
@@ -209,9 +228,8 @@ final class RespSession {
     if (service.isNew() && System.nanoTime() - now < config.timeoutNanos()) {
       return false;
     }
-    transactionFailed = queued != null;
-    answer(Reply.error("UNAVAILABLE nothing was done: " + command.name()
-        + " can be used when all nodes run this release"));
+    refuse("UNAVAILABLE nothing was done: " + command.name()
+        + " can be used when all nodes run this release");
     return true;
   }
 
@@ -220,31 +238,44 @@ final class RespSession {
     try {
       call = scripts.encode(command.local() == Command.Local.EVALSHA, parser, in);
     } catch (LockScripts.RefusedException e) {
-      transactionFailed = queued != null;
-      answer(Reply.error(e.getMessage()));
+      refuse(e.getMessage());
       return true;
     }
     if (queued == null) {
       return submit(call, false);
     }
     if (fitsQueue(call.length)) {
-      queue(call, false);
+      queue(() -> queued.add(call, true, false));
     }
     return true;
   }
 
   private void queue(Command command, RespParser parser, ByteBuf in) {
-    if (command.operation() == null) {
-      transactionFailed = true;
-      answer(Reply.error("ERR " + command.name() + " is not allowed in MULTI"));
-    } else if (fitsQueue(encodedSize(parser, 0))) {
-      queue(encode(command.operation(), parser, in, 0), command.operation().addsData());
+    if (command.operation() != null) {
+      if (fitsQueue(encodedSize(parser, 0))) {
+        byte[] encoded = encode(command.operation(), parser, in, 0);
+        queue(() -> queued.add(encoded, command.writes(), command.operation().addsData()));
+      }
+      return;
     }
+    Optional<byte[]> reply = locals.replyInTransaction(command.local(), parser, in);
+    if (reply.isEmpty()) {
+      refuse("ERR " + command.name() + " is not allowed in MULTI");
+    } else if (fitsQueue(reply.get().length)) {
+      queue(() -> queued.addReply(reply.get()));
+    }
+  }
+
+  private void queue(Runnable addition) {
+    long before = queued.bytes();
+    addition.run();
+    connection.hold(queued.bytes() - before);
+    answer(Reply.queued());
   }
 
   /** Whether a command of this size fits into the transaction; otherwise answers an error. */
   private boolean fitsQueue(long size) {
-    long all = queuedBytes + size + PER_QUEUED;
+    long all = queued.bytesWith(size);
     if (all > config.maxRequest()) {
       tooLarge();
     } else if (all > config.maxCommand()) {
@@ -253,15 +284,6 @@ final class RespSession {
       return true;
     }
     return false;
-  }
-
-  private void queue(byte[] command, boolean adds) {
-    long size = (long) command.length + PER_QUEUED;
-    queued.add(command);
-    queuedBytes += size;
-    queuedAdds |= adds;
-    connection.hold(size);
-    answer(Reply.queued());
   }
 
   /** Reads the versions of keys, which EXEC compares; false if this must wait. */
@@ -277,7 +299,7 @@ final class RespSession {
     WatchedKeys target = watched;
     long before = target.bytes();
     byte[] command = KvCodec.encode(Operation.VERSIONS, keys.toArray(new byte[0][]));
-    if (!submit(command, false, false, answer -> target.read(keys, answer))) {
+    if (!submit(command, false, false, reply -> reply.read(answer -> target.read(keys, answer)))) {
       return false;
     }
     target.expect(keys);
@@ -296,9 +318,8 @@ final class RespSession {
       answer(Reply.error("ERR MULTI calls can not be nested"));
       return;
     }
-    queued = new ArrayList<>();
-    queuedBytes = AROUND_QUEUE;
-    connection.hold(queuedBytes);
+    queued = new Transaction();
+    connection.hold(queued.bytes());
     answer(Reply.ok());
   }
 
@@ -306,22 +327,28 @@ final class RespSession {
   boolean exec() {
     if (queued == null) {
       answer(Reply.error("ERR EXEC without MULTI"));
-    } else if (transactionFailed) {
-      endTransaction();
-      answer(Reply.error("EXECABORT Transaction discarded because of previous errors."));
-    } else if (!watched.isEmpty() && !sender.isIdle() || !sender.accepts(queuedBytes, true)) {
+    } else if (queued.hasFailed()) {
+      abort("of previous errors.");
+    } else if (!watched.isEmpty() && !sender.isIdle()
+        || !sender.accepts(queued.bytes(), queued.writes())) {
       return false;
     } else if (!watched.isComplete()) {
-      endTransaction();
-      answer(Reply.error("EXECABORT Transaction discarded because WATCH has failed."));
+      abort("WATCH has failed.");
     } else {
-      byte[] transaction = KvCodec.encode(Operation.MULTI, queued.toArray(new byte[0][]));
-      byte[] command = watched.isEmpty() ? transaction : watched.guard(transaction);
-      boolean adds = queuedAdds;
+      Transaction ended = queued;
+      byte[] command = watched.isEmpty() ? ended.takeCommand() : watched.guard(ended.takeCommand());
       endTransaction();
-      return submit(command, adds);
+      return submit(command, ended.writes(), ended.adds(), reply -> {
+        reply.read(ended::reply);
+        connection.hold(reply, ended.replyBytes());
+      });
     }
     return true;
+  }
+
+  private void abort(String reason) {
+    endTransaction();
+    answer(Reply.error("EXECABORT Transaction discarded because " + reason));
   }
 
   void discard() {
@@ -336,16 +363,23 @@ final class RespSession {
   /** Drops the commands that were queued after MULTI, and forgets the keys of WATCH. */
   void endTransaction() {
     unwatch();
-    connection.hold(-queuedBytes);
-    queued = null;
-    queuedBytes = 0;
-    queuedAdds = false;
-    transactionFailed = false;
+    if (queued != null) {
+      connection.hold(-queued.bytes());
+      queued = null;
+    }
+  }
+
+  /** The client has shown a certificate. While that gives no role, it is as if it had none. */
+  void identify(ClientCertificate shown) {
+    Supplier<Optional<Role>> without = user;
+    user = () -> security.roleOf(shown).or(without);
+    certificate = Optional.of(shown);
   }
 
   /** The client has identified itself as a user with this role, which may change. */
   void allow(Supplier<Optional<Role>> role) {
     user = role;
+    certificate = Optional.empty();
   }
 
   boolean isAllowed() {

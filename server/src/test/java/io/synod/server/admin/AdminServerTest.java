@@ -33,7 +33,8 @@ class AdminServerTest {
 
   @BeforeEach
   void start() throws IOException {
-    server = new AdminServer(node, new DiskUse(directory), new ServerMetrics(), Settings.DEFAULTS);
+    node.directory(directory);
+    server = new AdminServer(node, new ServerMetrics(), Settings.DEFAULTS);
     port = server.start(new PeerAddress("127.0.0.1", 0));
     client = AdminClient.of("127.0.0.1:" + port);
   }

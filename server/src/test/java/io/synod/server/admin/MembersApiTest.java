@@ -24,7 +24,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -51,7 +50,7 @@ class MembersApiTest {
   @BeforeEach
   void start() throws IOException {
     node.membership(membership);
-    server = new AdminServer(node, new DiskUse(Path.of("")), new ServerMetrics(),
+    server = new AdminServer(node, new ServerMetrics(),
         Settings.DEFAULTS.with(ServerSettings.ADMIN_STALL_TIMEOUT, STALL));
     port = server.start(new PeerAddress("127.0.0.1", 0));
   }

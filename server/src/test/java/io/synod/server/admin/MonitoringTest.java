@@ -45,7 +45,8 @@ class MonitoringTest {
   @BeforeEach
   void read() throws IOException, InterruptedException {
     node.membership(new FakeMembership());
-    server = new AdminServer(node, new DiskUse(directory), metrics, Settings.DEFAULTS);
+    node.directory(directory);
+    server = new AdminServer(node, metrics, Settings.DEFAULTS);
     int port = server.start(new PeerAddress("127.0.0.1", 0));
     metrics.observer().roundTrip(NodeId.of("n2"), 1_000);
     metrics.observer().command(new NodeObserver.CommandTimes(1, 2, 3, 4, 5));
@@ -89,6 +90,13 @@ class MonitoringTest {
         .map(name -> name.group()).collect(Collectors.toCollection(TreeSet::new));
     assertThat(used).hasSizeGreaterThan(5);
     assertThat(exported()).containsAll(used);
+  }
+
+  @Test
+  void theAlertsLookAtNoOtherJvm() throws IOException {
+    assertThat(Files.readAllLines(OPERATIONS.resolve("prometheus-alerts.yml")))
+        .filteredOn(line -> line.contains("expr:")).isNotEmpty()
+        .allMatch(line -> line.contains("synod_") || line.contains("{job=\"synod\"}"));
   }
 
   @Test

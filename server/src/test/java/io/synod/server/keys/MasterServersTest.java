@@ -8,6 +8,7 @@ import io.synod.reconfig.master.MasterSettings;
 import io.synod.reconfig.master.MasterValues;
 import io.synod.runtime.master.MasterKey;
 import io.synod.runtime.master.MasterServers;
+import io.synod.security.Account;
 import io.synod.security.Role;
 import io.synod.security.SecuritySettings;
 import io.synod.server.FakeNode;
@@ -59,7 +60,7 @@ class MasterServersTest {
 
   private Settings startWithTls(TestAuthority authority) throws IOException {
     Path users = directory.resolve("users");
-    Accounts.put(users, "bob", Account.of(Role.WRITE, SECRET));
+    UsersFile.put(users, "bob", Account.of(Role.WRITE, SECRET));
     return start(Settings.DEFAULTS.with(SecuritySettings.KEYS, authority.node("m1").toString())
         .with(ServerSettings.USERS, users.toString()));
   }

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.plugin.Settings;
+import io.synod.security.Account;
+import io.synod.security.Accounts;
 import io.synod.security.Keys;
 import io.synod.security.Role;
 import io.synod.security.SecuritySettings;
@@ -57,7 +59,7 @@ class SavedKeyFilesTest {
   void aUserIsAddedToAFileWithAByteOrderMark() throws IOException {
     Path file = Path.of(users("\ufeffbob write %s").get(ServerSettings.USERS));
 
-    Accounts.put(file, "bob", Account.of(Role.READ, "other"));
+    UsersFile.put(file, "bob", Account.of(Role.READ, "other"));
 
     assertThat(Accounts.parse(Files.readString(file))).containsOnlyKeys("bob");
   }

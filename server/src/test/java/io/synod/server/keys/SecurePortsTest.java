@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.SslOptions;
+import io.synod.api.model.Member;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
+import io.synod.security.Account;
 import io.synod.security.Keys;
 import io.synod.security.Role;
 import io.synod.security.SecuritySettings;
@@ -14,10 +16,10 @@ import io.synod.server.FakeNode;
 import io.synod.server.ServerSettings;
 import io.synod.server.admin.AdminClient;
 import io.synod.server.admin.AdminServer;
-import io.synod.server.admin.DiskUse;
 import io.synod.server.admin.ServerMetrics;
 import io.synod.server.resp.RespServer;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -65,13 +67,13 @@ class SecurePortsTest {
   void start() throws IOException {
     authority = TestAuthority.in(directory);
     users = directory.resolve("users");
-    Accounts.put(users, "alice", Account.of(Role.WRITE, "alice's password"));
-    Accounts.put(users, "bob", Account.of(Role.READ, "bob's password"));
+    UsersFile.put(users, "alice", Account.of(Role.WRITE, "alice's password"));
+    UsersFile.put(users, "bob", Account.of(Role.READ, "bob's password"));
     Settings settings = TlsPlugin.with(Settings.DEFAULTS, authority.node("n1"))
         .with(ServerSettings.USERS, users.toString()).with(ServerSettings.ADMIN_TOKEN, TOKEN);
     resp = new RespServer(node, settings);
     respPort = resp.start(EVERYWHERE);
-    admin = new AdminServer(node, new DiskUse(directory), new ServerMetrics(), settings);
+    admin = new AdminServer(node, new ServerMetrics(), settings);
     adminPort = admin.start(EVERYWHERE);
   }
 
@@ -142,10 +144,10 @@ class SecurePortsTest {
   void aChangedAccountAppliesToOpenConnections() throws IOException {
     try (RedisClient alice = redis("alice", "alice's password")) {
       assertThat(alice.set("k", "v")).isEqualTo("OK");
-      Accounts.put(users, "alice", Account.of(Role.READ, "alice's password"));
+      UsersFile.put(users, "alice", Account.of(Role.READ, "alice's password"));
       Awaitility.await().atMost(TIMEOUT).untilAsserted(() ->
           assertThatThrownBy(() -> alice.set("k", "w")).hasMessageContaining("NOPERM"));
-      Accounts.put(users, "alice", Account.of(Role.READ, "another password"));
+      UsersFile.put(users, "alice", Account.of(Role.READ, "another password"));
       Awaitility.await().atMost(TIMEOUT).untilAsserted(() ->
           assertThatThrownBy(() -> alice.get("k")).hasMessageContaining("NOAUTH"));
     }
@@ -164,6 +166,37 @@ class SecurePortsTest {
     assertThatThrownBy(() -> reader.post("/snapshot", TIMEOUT)).hasMessageContaining("role admin");
     AdminClient boss = AdminClient.of("localhost:" + adminPort, authority.user(Role.ADMIN, "a"));
     assertThat(boss.post("/snapshot", TIMEOUT).path("bytes").asLong()).isPositive();
+  }
+
+  @Test
+  void theCertificateOfANodeCountsWhileItIsAMember() throws IOException {
+    Path n2 = authority.node("n2");
+    AdminClient client = AdminClient.of("localhost:" + adminPort, n2);
+    assertThatThrownBy(() -> client.get("/status", TIMEOUT)).hasMessageContaining("not a member");
+    Member n1 = Member.initial("n1", "127.0.0.1:7371");
+    node.members(n1, Member.initial("n2", "127.0.0.1:7372"));
+    Awaitility.await().atMost(TIMEOUT).ignoreExceptions()
+        .until(() -> client.post("/snapshot", TIMEOUT).has("bytes"));
+    try (RedisClient open = redis(Keys.open(n2).context(), config -> { })) {
+      Awaitility.await().atMost(TIMEOUT).ignoreExceptions()
+          .until(() -> open.set("k", "v").equals("OK"));
+      node.members(n1);
+      Awaitility.await().atMost(TIMEOUT).untilAsserted(() ->
+          assertThatThrownBy(() -> open.get("k")).hasMessageContaining("NOAUTH"));
+    }
+  }
+
+  @Test
+  void eventsEndWithTheAccountOfTheirUser() throws Exception {
+    HttpResponse<InputStream> events = HttpClient.newBuilder()
+        .sslContext(Keys.open(authority.user(Role.READ, "bob")).context()).build()
+        .send(HttpRequest.newBuilder(URI.create("https://localhost:" + adminPort + "/events"))
+            .build(), HttpResponse.BodyHandlers.ofInputStream());
+    assertThat(events.statusCode()).isEqualTo(200);
+    Files.writeString(users, "");
+    try (InputStream body = events.body()) {
+      Awaitility.await().atMost(TIMEOUT).until(() -> body.readAllBytes().length > 0);
+    }
   }
 
   @Test
@@ -203,7 +236,7 @@ class SecurePortsTest {
 
   private int statusOnLoopback(Settings settings) throws Exception {
     admin.close();
-    admin = new AdminServer(node, new DiskUse(directory), new ServerMetrics(), settings);
+    admin = new AdminServer(node, new ServerMetrics(), settings);
     adminPort = admin.start(new PeerAddress("127.0.0.1", 0));
     return status(HttpClient.newBuilder().sslContext(authority.trusting()).build(), "/status", "");
   }

@@ -30,12 +30,22 @@ public final class TestAuthority {
 
   /** Creates or renews the certificate of a node; returns its directory. */
   public Path node(String id) {
-    return issue(Identity.node(id));
+    return node(id, Duration.ofDays(1));
+  }
+
+  /** A certificate that began an hour ago, and ends after this time. */
+  Path node(String id, Duration validity) {
+    return issue(Identity.node(id), validity, false);
+  }
+
+  /** The certificate of a user with an account. */
+  Path listedUser(Role role, String name) {
+    return issue(new Identity(role, name), Duration.ofDays(1), true);
   }
 
   /** Creates or renews the certificate of a user; returns its directory. */
   public Path user(Role role, String name) {
-    return issue(new Identity(role, name));
+    return issue(new Identity(role, name), Duration.ofDays(1), false);
   }
 
   /** TLS for a client that trusts the authority and has no certificate. */
@@ -54,9 +64,9 @@ public final class TestAuthority {
     }
   }
 
-  private Path issue(Identity identity) {
+  private Path issue(Identity identity, Duration validity, boolean listed) {
     try {
-      return authority.issue(identity, List.of(), Duration.ofDays(1));
+      return authority.issue(identity, List.of(), validity, listed);
     } catch (IOException | GeneralSecurityException e) {
       throw new IllegalStateException(e);
     }

@@ -12,10 +12,8 @@ import io.synod.server.FakeNode;
 import io.synod.server.admin.AdminClient;
 import io.synod.server.admin.AdminServer;
 import io.synod.server.admin.ChangeRequest;
-import io.synod.server.admin.DiskUse;
 import io.synod.server.admin.ServerMetrics;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +32,7 @@ class ChangeRequesterTest {
     Change change = new Change.Remove(NodeId.of("n1"));
     List<String> shown = new CopyOnWriteArrayList<>();
     try (AdminServer server =
-        new AdminServer(node, new DiskUse(Path.of("")), new ServerMetrics(), Settings.DEFAULTS)) {
+        new AdminServer(node, new ServerMetrics(), Settings.DEFAULTS)) {
       int port = server.start(new PeerAddress("127.0.0.1", 0));
       ChangeRequester run = new ChangeRequester(
           AdminClient.of("127.0.0.1:" + port), Duration.ofMillis(10), shown::add);

@@ -109,7 +109,7 @@ class RespCommandsTest {
 
   @Test
   void aTransactionWithAnInvalidCommandDoesNothing() throws IOException {
-    for (String[] wrong : new String[][] {{"NOSUCH"}, {"GET"}, {"PING"}, {"SET", "k", "x".repeat(
+    for (String[] wrong : new String[][] {{"NOSUCH"}, {"GET"}, {"ECHO"}, {"SET", "k", "x".repeat(
         RespFixture.LIMIT)}}) {
       client.ask("MULTI");
       assertThat(client.ask("SET", "k", "9")).isEqualTo("+QUEUED");

@@ -7,13 +7,11 @@ import io.synod.api.replication.StateMachine;
 import io.synod.api.transport.PeerAddress;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.server.admin.AdminServer;
-import io.synod.server.admin.DiskUse;
 import io.synod.server.admin.ServerMetrics;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.tools.cluster.NodeStarter;
 import io.synod.tools.cluster.SynodStarter;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
@@ -32,8 +30,7 @@ final class Dashboards implements NodeStarter {
   public Node start(Map<String, String> keys, StateMachine machine) {
     ServerMetrics metrics = new ServerMetrics();
     Node node = new SynodStarter(change, metrics.dashboard()).start(keys, machine);
-    AdminServer admin = new AdminServer(
-        node, new DiskUse(Path.of(keys.get("synod.data"))), metrics, Settings.DEFAULTS);
+    AdminServer admin = new AdminServer(node, metrics, Settings.DEFAULTS);
     String id = keys.get("synod.node");
     int port = listen(admin);
     ports.put(id, port);

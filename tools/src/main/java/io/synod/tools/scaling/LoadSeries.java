@@ -1,6 +1,6 @@
 package io.synod.tools.scaling;
 
-import io.synod.server.admin.DiskUse;
+import io.synod.runtime.node.ProcessResources;
 import io.synod.server.cli.Progress;
 import io.synod.tools.cluster.LocalCluster;
 import io.synod.tools.cluster.SynodStarter;
@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
@@ -97,7 +98,8 @@ final class LoadSeries {
         progress.show("under load: part " + part + " of " + PARTS);
         ClosedLoop.Stretch measured = load.measure(millis);
         series.add("" + part * millis / 1_000, measured.throughput(), heapAfterCollection() / MB,
-            measured.micros(99), new DiskUse(directory).bytes() / MB);
+            measured.micros(99),
+            new ProcessResources(directory, Optional::empty).dataBytes().orElse(0) / MB);
       }
       load.end();
     }

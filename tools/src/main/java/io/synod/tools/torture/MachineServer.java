@@ -6,7 +6,6 @@ import io.synod.runtime.Synod;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.server.ServerSettings;
 import io.synod.server.admin.AdminServer;
-import io.synod.server.admin.DiskUse;
 import io.synod.server.admin.ServerMetrics;
 import io.synod.server.command.ConfigurationLoader;
 import java.nio.file.Files;
@@ -27,7 +26,7 @@ final class MachineServer {
     Node node = Synod.node().configuration(config)
         .stateMachine(new MachineTrace(MachineWorkload.load(args[1]).create(), trace))
         .observer(metrics.observer()).start();
-    new AdminServer(node, new DiskUse(config.data()), metrics, config.settings())
+    new AdminServer(node, metrics, config.settings())
         .start(PeerAddress.parse(config.get(ServerSettings.ADMIN_LISTEN)));
     System.out.println("ready node=" + config.node());
     try {

@@ -11,7 +11,6 @@ import io.synod.security.SecuritySettings;
 import io.synod.server.Main;
 import io.synod.server.ServerSettings;
 import io.synod.server.admin.AdminServer;
-import io.synod.server.admin.DiskUse;
 import io.synod.server.admin.ServerMetrics;
 import io.synod.server.kv.KeyValueMachine;
 import io.synod.server.kv.KvCodec;
@@ -65,7 +64,7 @@ class DashboardTest {
   /** Opens the dashboard of the leader. */
   private void open(Settings settings, String host, String address) throws Exception {
     int leader = cluster.awaitLeader();
-    admin = new AdminServer(cluster.node(leader), new DiskUse(directory), metrics, settings);
+    admin = new AdminServer(cluster.node(leader), metrics, settings);
     int port = admin.start(new PeerAddress(host, 0));
     browser.open(URI.create(address + ":" + port + "/"));
   }

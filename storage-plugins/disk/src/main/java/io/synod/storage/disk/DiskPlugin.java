@@ -1,5 +1,6 @@
 package io.synod.storage.disk;
 
+import io.synod.api.model.NodeId;
 import io.synod.api.passive.PassiveAcceptorStore;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Setting;
@@ -13,7 +14,9 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Passive acceptors on disks: a directory that all processes can access, or a disk at a disk
@@ -24,6 +27,9 @@ public final class DiskPlugin implements Plugins.Passive {
   public static final Setting<Duration> TIMEOUT = Setting.duration("synod.disk.timeout",
       Duration.ofSeconds(5), Duration.ofMillis(10), Duration.ofMinutes(10),
       "how long a passive disk may take to answer before it counts as failed");
+
+  /** Kept beyond a connection, so that a wrong file leaves the earlier certificate in use. */
+  private final Map<List<String>, Optional<Keys>> keys = new ConcurrentHashMap<>();
 
   /** For the service loader. */
   public DiskPlugin() {}
@@ -68,12 +74,17 @@ public final class DiskPlugin implements Plugins.Passive {
     DiskBlocks blocks;
     if (where.server().isPresent()) {
       blocks = RemoteBlocks.open(
-          where.server().get(), where.path(), use, timeout, Keys.of(settings));
+          where.server().get(), where.path(), use, timeout, keysOf(use.process(), settings));
     } else {
       Path directory = Path.of(where.path());
       blocks = TimeoutDiskBlocks.open(directory.toString(), timeout,
           () -> DirectoryBlocks.open(new OsDisk(), directory, use));
     }
     return DiskStore.open(blocks, use, codec);
+  }
+
+  private Optional<Keys> keysOf(NodeId node, Settings settings) {
+    return keys.computeIfAbsent(List.of(node.name(), settings.get(SecuritySettings.KEYS)),
+        key -> Keys.ofNode(settings, node.name(), Keys.Reports.NONE));
   }
 }

@@ -9,13 +9,12 @@ import io.synod.api.message.ClientMessage;
 import io.synod.api.model.NodeId;
 import io.synod.api.transport.MessageCodec;
 import io.synod.legacy.OldHandshake;
-import io.synod.security.Identity;
+import io.synod.security.ClientCertificate;
 import io.synod.security.Role;
 import io.synod.security.TlsMode;
 import io.synod.transport.pipeline.TlsDetector;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -32,7 +31,8 @@ final class InboundConnection extends FrameReader {
   private boolean counted;
   private NodeId peer;
   private ClientChannel client;
-  private boolean reader;
+  /** That of a client; empty without TLS. */
+  private Optional<ClientCertificate> certificate = Optional.empty();
   private int unfinished;
   private boolean begun;
 
@@ -78,7 +78,7 @@ final class InboundConnection extends FrameReader {
     if (peer != null) {
       inboundConnections.peers().onMessage(peer, codec.decode(bytes));
     } else if (client != null) {
-      take(codec.decodeClient(bytes));
+      take(ctx, codec.decodeClient(bytes));
     } else {
       OldHandshake.read(bytes).ifPresentOrElse(
           old -> refuseOld(ctx, old), () -> greet(ctx, Handshake.Hello.read(bytes)));
@@ -94,7 +94,14 @@ final class InboundConnection extends FrameReader {
         Unpooled.wrappedBuffer(OldHandshake.refusal(answer.id(), answer.refusal())));
   }
 
-  private void take(ClientMessage message) {
+  private void take(ChannelHandlerContext ctx, ClientMessage message) {
+    Optional<Role> role = certificate.isEmpty() ? Optional.of(Role.WRITE)
+        : inboundConnections.roleOf(certificate.get());
+    if (role.isEmpty()) {
+      end(ctx, certificate.orElseThrow().refusal());
+      return;
+    }
+    boolean reader = role.get() == Role.READ;
     if (reader && message instanceof ClientMessage.Submit submit) {
       submit.refusal("the role of this user is " + Role.READ.label() + ", which allows no commands")
           .ifPresent(client::send);
@@ -126,8 +133,8 @@ final class InboundConnection extends FrameReader {
   }
 
   private void greet(ChannelHandlerContext ctx, Handshake.Hello hello) {
-    Optional<List<Identity>> caller = Optional.ofNullable(ctx.pipeline().get(SslHandler.class))
-        .map(tls -> Identity.ofPeer(tls.engine().getSession()));
+    Optional<ClientCertificate> caller = Optional.ofNullable(ctx.pipeline().get(SslHandler.class))
+        .map(tls -> ClientCertificate.ofPeer(tls.engine().getSession()));
     Handshake.Answer answer = inboundConnections.answer(hello, caller);
     if (!answer.refusal().isEmpty()) {
       refuse(ctx, caller(hello, answer), answer.refusal(), answer.frame());
@@ -145,8 +152,7 @@ final class InboundConnection extends FrameReader {
       client = new ClientChannel(
           ctx.channel(), codec, inboundConnections.limits(), hello.maxFrame(),
           inboundConnections.log(), refused -> { });
-      reader = caller.isPresent()
-          && caller.get().stream().noneMatch(one -> one.role().includes(Role.WRITE));
+      certificate = caller;
     } else {
       peer = NodeId.of(hello.id());
       inboundConnections.peerIn(peer, ctx.channel());

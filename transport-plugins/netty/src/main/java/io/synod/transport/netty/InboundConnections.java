@@ -6,9 +6,11 @@ import io.synod.api.model.Release;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.transport.ClientReceiver;
 import io.synod.api.transport.Transport;
+import io.synod.security.Accounts;
+import io.synod.security.ClientCertificate;
 import io.synod.security.Identity;
+import io.synod.security.Role;
 import io.synod.security.TlsMode;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -30,7 +32,7 @@ final class InboundConnections {
    *
    * @param peerTransport the transport on which peers must call, if this one is for clients only
    */
-  record Policy(TlsMode tls, Optional<String> peerTransport) {}
+  record Policy(TlsMode tls, Optional<String> peerTransport, Optional<Accounts> accounts) {}
 
   private final Policy policy;
   /** When peers have last called although they must use another transport. */
@@ -148,14 +150,14 @@ final class InboundConnections {
    *
    * @param caller whom the caller's certificate names; empty without TLS
    */
-  Handshake.Answer answer(Handshake.Hello hello, Optional<List<Identity>> caller) {
+  Handshake.Answer answer(Handshake.Hello hello, Optional<ClientCertificate> caller) {
     if (caller.isEmpty() && policy.tls() == TlsMode.ON) {
       return Handshake.Answer.anonymous(Mismatch.ONLY_TLS);
     }
     int version = Math.min(hello.maxVersion(), Handshake.MAX_VERSION);
     String refusal = refusal(hello, version);
     if (refusal.isEmpty()) {
-      refusal = caller.map(names -> refusal(hello, names)).orElse("");
+      refusal = caller.map(certificate -> refusal(hello, certificate)).orElse("");
     }
     if (refusal.isEmpty() && hello.client() && !take(clientCount)) {
       refusal = NettySettings.MAX_CONNECTIONS.key() + " = " + limits.maxConnections()
@@ -166,13 +168,18 @@ final class InboundConnections {
         refusal);
   }
 
-  private static String refusal(Handshake.Hello hello, List<Identity> caller) {
+  /** The role of a client with this certificate at this moment. */
+  Optional<Role> roleOf(ClientCertificate caller) {
+    return caller.role(
+        policy.accounts(), id -> id.equals(endpoint.self().name()) || clients.isMember(id));
+  }
+
+  private String refusal(Handshake.Hello hello, ClientCertificate caller) {
     if (hello.client()) {
-      return caller.isEmpty()
-          ? "the certificate of the caller names neither a user nor a node" : "";
+      return roleOf(caller).isEmpty() ? caller.refusal() : "";
     }
     Identity claimed = Identity.node(hello.id());
-    return caller.contains(claimed) ? ""
+    return caller.names().contains(claimed) ? ""
         : "the certificate of the caller is not that of " + hello.id() + ": it has no name "
             + claimed.uri();
   }

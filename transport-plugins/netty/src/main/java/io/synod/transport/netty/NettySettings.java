@@ -55,7 +55,8 @@ public final class NettySettings {
 
   static List<Setting<?>> all() {
     return List.of(
-        SecuritySettings.KEYS, SecuritySettings.SECURITY, THREADS, MAX_CONNECTIONS, MAX_FRAME,
+        SecuritySettings.KEYS, SecuritySettings.SECURITY, SecuritySettings.USERS,
+        THREADS, MAX_CONNECTIONS, MAX_FRAME,
         PEER_QUEUE, CLIENT_QUEUE, CONNECT_TIMEOUT, HANDSHAKE_TIMEOUT, RECONNECT_MIN, RECONNECT_MAX,
         PING_INTERVAL, IDLE_TIMEOUT);
   }

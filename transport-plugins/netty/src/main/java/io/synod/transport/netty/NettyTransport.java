@@ -18,7 +18,9 @@ import io.synod.api.transport.Poller;
 import io.synod.api.transport.Transport;
 import io.synod.api.transport.Transport.PeerReceiver;
 import io.synod.api.transport.TransportException;
+import io.synod.security.Accounts;
 import io.synod.security.Keys;
+import io.synod.security.SecuritySettings;
 import io.synod.security.TlsMode;
 import io.synod.transport.pipeline.TlsDetector;
 import java.net.InetSocketAddress;
@@ -63,10 +65,11 @@ final class NettyTransport implements Transport {
   NettyTransport(
       Plugins.LocalEndpoint endpoint, Supplier<MessageCodec> codecs, Settings settings,
       Plugins.Log log, Optional<String> peerTransport) {
-    this.policy = new InboundConnections.Policy(TlsMode.of(settings), peerTransport);
+    this.policy = new InboundConnections.Policy(TlsMode.of(settings), peerTransport,
+        SecuritySettings.hasKeys(settings) ? Accounts.of(settings) : Optional.empty());
     this.endpoint = endpoint;
     this.limits = NettyLimits.of(settings);
-    this.keys = Keys.of(settings);
+    this.keys = Keys.ofNode(settings, endpoint.self().name(), Keys.Reports.NONE);
     this.log = new RateLimitedLog(log);
     this.threads = settings.get(NettySettings.THREADS);
     String name = "synod-net-" + endpoint.self();
@@ -116,6 +119,7 @@ final class NettyTransport implements Transport {
           bound.cause());
     }
     loops.opened(bound.channel());
+    keys.ifPresent(Keys::follow);
     listening = new PeerAddress(
         wanted.host(), ((InetSocketAddress) bound.channel().localAddress()).getPort());
     inboundConnections = opening;
@@ -239,6 +243,8 @@ final class NettyTransport implements Transport {
   @Override
   public void close() {
     closed = true;
+    keys.ifPresent(Keys::stopFollowing);
+    policy.accounts().ifPresent(Accounts::close);
     resolver.close();
     loops.close();
   }

@@ -1,6 +1,5 @@
-package io.synod.server.keys;
+package io.synod.security;
 
-import io.synod.security.Role;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -13,12 +12,16 @@ import java.util.regex.Pattern;
  * The role of a user and the SHA-256 digest of the password. A fast digest is enough, because
  * passwords are random and too long to be guessed; it lets a node check many logins.
  */
-record Account(Role role, String digest) {
+public record Account(Role role, String digest) {
+  /** Says that a user is deleted. No password has this digest, so earlier releases can read it. */
+  public static final Account DELETED = new Account(Role.READ, "0".repeat(64));
+
   private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{64}");
   private static final int PASSWORD_BITS = 130;
   private static final int LETTERS_AND_DIGITS = 32;
 
-  static Account of(Role role, String password) {
+  /** The account with this password. */
+  public static Account of(Role role, String password) {
     return new Account(role, digest(password.getBytes(StandardCharsets.UTF_8)));
   }
 
@@ -27,9 +30,14 @@ record Account(Role role, String digest) {
   }
 
   /** A new password of 26 letters and digits. */
-  static String newPassword() {
+  public static String newPassword() {
     return new BigInteger(PASSWORD_BITS, new SecureRandom()).setBit(PASSWORD_BITS - 1)
         .toString(LETTERS_AND_DIGITS);
+  }
+
+  /** Whether it gives no role, and takes the role from the certificates of its user. */
+  public boolean isDeleted() {
+    return digest.equals(DELETED.digest);
   }
 
   boolean hasPassword(byte[] password) {

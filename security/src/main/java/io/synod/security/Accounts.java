@@ -1,14 +1,7 @@
-package io.synod.server.keys;
+package io.synod.security;
 
 import io.synod.api.plugin.Settings;
-import io.synod.security.Role;
-import io.synod.security.SafeLog;
-import io.synod.security.SavedText;
-import io.synod.security.SecretFiles;
-import io.synod.server.ServerSettings;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -23,9 +16,9 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * The users with a password, from the file {@link ServerSettings#USERS}. A thread reads the file
+ * The users with a password, from the file {@link SecuritySettings#USERS}. A thread reads the file
  * every second, so that a change needs no restart; while the file has an error, the earlier users
- * remain. Thread-safe.
+ * remain. A user whose line disappears counts as deleted. Thread-safe.
  */
 public final class Accounts implements AutoCloseable {
   private static final SafeLog LOG = SafeLog.of(Accounts.class);
@@ -46,7 +39,8 @@ public final class Accounts implements AutoCloseable {
     reader.scheduleWithFixedDelay(this::update, 1, 1, TimeUnit.SECONDS);
   }
 
-  private static String read(Path file) throws IOException {
+  /** The text of a file of users. */
+  public static String read(Path file) throws IOException {
     try {
       return SavedText.of(SecretFiles.read(file)).text();
     } catch (NoSuchFileException e) {
@@ -66,19 +60,19 @@ public final class Accounts implements AutoCloseable {
    * @throws IllegalArgumentException if the file cannot be used
    */
   public static Optional<Accounts> of(Settings settings) {
-    String file = settings.get(ServerSettings.USERS);
+    String file = settings.get(SecuritySettings.USERS);
     try {
       return file.isEmpty() ? Optional.empty() : Optional.of(new Accounts(Path.of(file)));
     } catch (IOException e) {
-      throw new IllegalArgumentException(ServerSettings.USERS.key() + ": " + e.getMessage(), e);
+      throw new IllegalArgumentException(SecuritySettings.USERS.key() + ": " + e.getMessage(), e);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          ServerSettings.USERS.key() + ": " + file + ": " + e.getMessage(), e);
+          SecuritySettings.USERS.key() + ": " + file + ": " + e.getMessage(), e);
     }
   }
 
   /**
-   * The reason why a server cannot use the users of its configuration; empty if it can, or if the
+   * The reason why a node cannot use the users of its configuration; empty if it can, or if the
    * configuration has none.
    */
   public static Optional<String> validationError(Settings settings) {
@@ -103,11 +97,26 @@ public final class Accounts implements AutoCloseable {
         .filter(now -> now.digest().equals(account.digest())).map(Account::role);
   }
 
+  /**
+   * The role of a user with a certificate: at most that of the account. Users need no account,
+   * unless the certificate says that they had one.
+   */
+  Optional<Role> roleWithCertificate(Identity user, boolean listed) {
+    Account account = accounts.get(user.name());
+    if (account == null ? listed : account.isDeleted()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        account == null || account.role().includes(user.role()) ? user.role() : account.role());
+  }
+
   private void update() {
     try {
       String now = read(file);
       if (!now.equals(content)) {
-        accounts = parse(now);
+        Map<String, Account> all = new HashMap<>(parse(now));
+        accounts.keySet().forEach(name -> all.putIfAbsent(name, Account.DELETED));
+        accounts = all;
         content = now;
         LOG.info("uses the changed users in {}", file);
       }
@@ -121,7 +130,7 @@ public final class Accounts implements AutoCloseable {
   }
 
   /** Reads lines of the form {@code name role digest}; empty lines and comments are ignored. */
-  static Map<String, Account> parse(String content) {
+  public static Map<String, Account> parse(String content) {
     Map<String, Account> found = new TreeMap<>();
     Map<String, Integer> lines = new HashMap<>();
     int number = 0;
@@ -158,17 +167,6 @@ public final class Accounts implements AutoCloseable {
             + (parts[1].matches("[A-Za-z,+-]{1,20}") ? " '" + parts[1] + "'" : "")
             + "; the roles are read, write and admin"));
     return new Account(role, digest);
-  }
-
-  /** Adds a user to a file, or changes the user's role and password. */
-  static void put(Path file, String name, Account account) throws IOException {
-    Map<String, Account> all =
-        new TreeMap<>(Files.exists(file) ? parse(read(file)) : Map.of());
-    all.put(name, account);
-    StringBuilder text = new StringBuilder("# name, role, SHA-256 of the password\n");
-    all.forEach((user, one) -> text.append(user).append(' ').append(one.role().label())
-        .append(' ').append(one.digest()).append('\n'));
-    PemFiles.replace(file, text.toString().getBytes(StandardCharsets.UTF_8), true);
   }
 
   @Override
