@@ -19,8 +19,10 @@ import io.synod.api.message.ReplicationMessage.LeaseReadIndex;
 import io.synod.api.message.ReplicationMessage.LogFormat;
 import io.synod.api.message.ReplicationMessage.ReadIndex;
 import io.synod.api.message.ReplicationMessage.ReadIndexReply;
+import io.synod.api.message.ReplicationMessage.RequestStateHash;
 import io.synod.api.message.ReplicationMessage.RequestTime;
 import io.synod.api.message.ReplicationMessage.Skip;
+import io.synod.api.message.ReplicationMessage.StateHash;
 import io.synod.api.message.ReplicationMessage.TimeReply;
 import io.synod.api.message.StoreCheckMessage.AnnounceStore;
 import io.synod.api.message.StoreCheckMessage.CommonHeartbeat;
@@ -45,6 +47,7 @@ final class PeerMessages {
     broadcast(registry);
     snapshots(registry);
     replication(registry);
+    stateHashes(registry);
     admission(registry);
     ReconfigMessages.register(registry);
     AbdMessages.register(registry);
@@ -214,6 +217,19 @@ final class PeerMessages {
           out.any(m.shownMillis());
         },
         in -> new TimeReply(in.any(), in.any(), in.any(), in.any(), in.any()));
+  }
+
+  private static void stateHashes(TypeRegistry registry) {
+    registry.add(WireIds.REQUEST_STATE_HASH, RequestStateHash.class,
+        (out, m) -> out.instance(m.instance()), in -> new RequestStateHash(in.instance()));
+    registry.add(WireIds.STATE_HASH, StateHash.class,
+        (out, m) -> {
+          out.instance(m.instance());
+          WireEnums.HASH_STATUSES.write(out, m.status());
+          out.text(m.version());
+          out.text(m.text());
+        },
+        in -> new StateHash(in.instance(), WireEnums.HASH_STATUSES.read(in), in.text(), in.text()));
   }
 
   private static void admission(TypeRegistry registry) {

@@ -5,6 +5,7 @@ import io.synod.api.membership.DiskState;
 import io.synod.api.message.ClientMessage;
 import io.synod.api.message.ReconfigMessage;
 import io.synod.api.message.ReplicationMessage.Skip;
+import io.synod.api.message.ReplicationMessage.StateHash.HashStatus;
 import io.synod.api.model.ConsensusMode;
 import io.synod.api.model.Role;
 import io.synod.api.replication.Outcome;
@@ -47,6 +48,9 @@ final class WireEnums<E extends Enum<E>> {
       new WireEnums<>(List.of(
           Skip.SkipStatus.WANTED, Skip.SkipStatus.WAITS, Skip.SkipStatus.APPLIED,
           Skip.SkipStatus.SKIPPED));
+
+  static final WireEnums<HashStatus> HASH_STATUSES = new WireEnums<>(
+      List.of(HashStatus.BEHIND, HashStatus.HASHING, HashStatus.DONE, HashStatus.NONE));
 
   private final List<E> byNumber;
 

@@ -118,5 +118,9 @@ final class WireIds {
   static final int PLUGIN_MESSAGE = 160;
   static final int PLUGIN_RECORD = 161;
 
+  // The comparison of states: 180 and 181.
+  static final int REQUEST_STATE_HASH = 180;
+  static final int STATE_HASH = 181;
+
   private WireIds() {}
 }

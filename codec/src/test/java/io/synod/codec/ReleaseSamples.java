@@ -46,6 +46,8 @@ public final class ReleaseSamples {
         each(ReconfigMessage.Signal.values(),
             signal -> new ReconfigMessage.ChangeSignal(1, signal)),
         each(DiskState.values(), disk -> new ReconfigMessage.Notice(false, disk, List.of())),
+        each(ReplicationMessage.StateHash.HashStatus.values(),
+            status -> new ReplicationMessage.StateHash(Samples.AT, status, "version", "text")),
         each(ReplicationMessage.Skip.SkipStatus.values(),
             status -> new ReplicationMessage.Skip(Samples.AT, 1, status)))
         .forEach(all::addAll);

@@ -56,8 +56,10 @@ import io.synod.api.message.ReplicationMessage.LeaseReadIndex;
 import io.synod.api.message.ReplicationMessage.LogFormat;
 import io.synod.api.message.ReplicationMessage.ReadIndex;
 import io.synod.api.message.ReplicationMessage.ReadIndexReply;
+import io.synod.api.message.ReplicationMessage.RequestStateHash;
 import io.synod.api.message.ReplicationMessage.RequestTime;
 import io.synod.api.message.ReplicationMessage.Skip;
+import io.synod.api.message.ReplicationMessage.StateHash;
 import io.synod.api.message.ReplicationMessage.TimeReply;
 import io.synod.api.message.StoreCheckMessage.AnnounceStore;
 import io.synod.api.message.StoreCheckMessage.CommonHeartbeat;
@@ -180,6 +182,7 @@ final class Samples {
         new Forward(List.of(new byte[0], new byte[200], new byte[] {1})),
         new ForwardRefused(Optional.of(N1), false), new ForwardRefused(Optional.empty(), true),
         new LogFormat(3, true),
+        new RequestStateHash(AT), new StateHash(AT, StateHash.HashStatus.DONE, "2", "00ff"),
         new ReadIndex(-5), new LeaseReadIndex(-5), new ReadIndexReply(1L << 50, AT),
         new Skip(AT, 17, Skip.SkipStatus.WANTED), new Skip(AT, 0, Skip.SkipStatus.SKIPPED),
         new RequestTime(-8), new TimeReply(-8, 1L << 41, 1L << 40, -1, Long.MAX_VALUE),

@@ -22,6 +22,7 @@ import io.synod.server.command.SnapshotCommand;
 import io.synod.server.command.StatusCommand;
 import io.synod.server.command.StorageCommand;
 import io.synod.server.command.VariantsCommand;
+import io.synod.server.command.VerifyCommand;
 import io.synod.server.diskserver.DiskServerCommand;
 import io.synod.server.keys.KeysCommand;
 import io.synod.server.members.LeaderCommand;
@@ -46,8 +47,9 @@ import picocli.CommandLine.Spec;
       ServerCommand.class, DiskServerCommand.class, CheckConfigCommand.class,
       ConfigCommand.class, VariantsCommand.class, ExplainCommand.class, StatusCommand.class,
       MembersCommand.class, LeaderCommand.class, LimitsCommand.class,
-      SnapshotCommand.class, BackupCommand.class, RestoreCommand.class, KeysCommand.class,
-      LogCommand.class, StorageCommand.class, AutoComplete.GenerateCompletion.class},
+      SnapshotCommand.class, VerifyCommand.class, BackupCommand.class, RestoreCommand.class,
+      KeysCommand.class, LogCommand.class, StorageCommand.class,
+      AutoComplete.GenerateCompletion.class},
     footer = {"", "Add --help to a command for its options and an example.",
       "Exit codes: 0 success, 1 failure or a violation found, 2 wrong usage or configuration.",
       "", "Example: synod server --config examples/cluster/n1.properties",

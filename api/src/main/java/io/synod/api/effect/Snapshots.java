@@ -1,6 +1,7 @@
 package io.synod.api.effect;
 
 import io.synod.api.model.InstanceId;
+import io.synod.api.storage.ContentHash;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.api.storage.SnapshotInfo;
 import java.io.IOException;
@@ -64,6 +65,23 @@ public interface Snapshots {
    */
   default void restoreReceived(Reader reader) {
     restoreLatest(reader);
+  }
+
+  /**
+   * Computes the SHA-256 hash of the content, and calls one of the two functions: with its
+   * hexadecimal digits, or with what the content has thrown. Several may run at a time, also beside
+   * a snapshot. Does not release the content. The default is for environments without threads: it
+   * does all this before it returns.
+   */
+  default void hash(SnapshotContent content, Consumer<String> then, Consumer<Throwable> failed) {
+    String hash;
+    try {
+      hash = ContentHash.of(content);
+    } catch (IOException | RuntimeException e) {
+      failed.accept(e);
+      return;
+    }
+    then.accept(hash);
   }
 
   /** Receives the result of writing a snapshot; one of its methods is called, once. */

@@ -85,4 +85,29 @@ public sealed interface ReplicationMessage extends Message {
    * answers with its own.
    */
   record LogFormat(int version, boolean asks) implements ReplicationMessage {}
+
+  /** Asks a replica for the hash that an entry of that instance has made it compute. */
+  record RequestStateHash(InstanceId instance) implements ReplicationMessage {}
+
+  /**
+   * The answer to {@link RequestStateHash}.
+   *
+   * @param version of the application, if there is a hash; otherwise empty
+   * @param text the hash, or why there is none; otherwise empty
+   */
+  record StateHash(InstanceId instance, HashStatus status, String version, String text)
+      implements ReplicationMessage {
+    /** How far the sender is. Later releases may add kinds. */
+    @MayGrow
+    public enum HashStatus {
+      /** It has not applied the instance yet. */
+      BEHIND,
+      /** It is computing the hash. */
+      HASHING,
+      /** It has the hash. */
+      DONE,
+      /** It will never have this hash. */
+      NONE
+    }
+  }
 }

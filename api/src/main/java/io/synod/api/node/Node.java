@@ -6,6 +6,7 @@ import io.synod.api.replication.Limits;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
+import io.synod.api.replication.StateComparison;
 import io.synod.api.storage.SnapshotInfo;
 import java.io.InputStream;
 import java.util.concurrent.CompletionStage;
@@ -67,6 +68,16 @@ public interface Node extends AutoCloseable {
    */
   default CompletionStage<InputStream> backup() {
     throw missing("backup");
+  }
+
+  /**
+   * Compares the states of all replicas at one new position of the log; see
+   * {@code StateMachine.logicalState}. Commands go on meanwhile. A replica that does not answer or
+   * reach that position within the request time-out is reported as missing. The stage fails if no
+   * quorum answers, if this node keeps no state, or while a member runs an earlier release.
+   */
+  default CompletionStage<StateComparison> verify() {
+    throw missing("verify");
   }
 
   /**

@@ -53,6 +53,7 @@ import io.synod.replication.LogDigests;
 import io.synod.replication.LogFormatUpgrade;
 import io.synod.replication.Replica;
 import io.synod.replication.SnapshotPolicy;
+import io.synod.replication.StateVerifier;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;
@@ -73,6 +74,7 @@ public final class NodeCore implements MessageHandler {
   private final ProtocolStack layers;
   private final NodeContext context;
   private final Replica replica;
+  private final StateVerifier verifier;
   private final LogDigests digests = new LogDigests();
   private final StoreChecks store;
   private final FollowerVoteCounter votes;
@@ -110,6 +112,7 @@ public final class NodeCore implements MessageHandler {
     this.replica = new Replica(
         context, layers.broadcast(), layers.machine(), this::logMillis,
         layers.configurations()::learners);
+    this.verifier = replica.verifier(layers.machine(), layers.snapshots());
     this.formats = new LogFormatUpgrade(context, layers.configurations()::eras,
         layers.broadcast(), replica::format, LogFormatUpgrade.SUPPORTED);
     this.time = new LogTime(context, layers, replica::timeMillis);
@@ -143,6 +146,7 @@ public final class NodeCore implements MessageHandler {
     this.report = new StatusReport(layers, replica, policy, diagnosis);
     this.durablePrefix = new DurablePrefix(context, layers, tracker);
     this.check = new MessageCheck(layers, replica::format);
+    diagnosis.concerns().warning(verifier::warning, "the states are equal again", 0);
     layers.broadcast().timeFrom(time);
     layers.broadcast().limitUndecided(
         () -> Math.min(layers.register().room(), durablePrefix.passives().room()));
@@ -218,6 +222,7 @@ public final class NodeCore implements MessageHandler {
     layers.broadcast().start(snapshot);
     events.dispatch();
     replica.start();
+    verifier.start();
     if (ahead) {
       // The node crashed after it received a snapshot and before the checkpoint. Without a new
       // checkpoint, there would be a gap in the journal before the next decisions.
@@ -296,6 +301,10 @@ public final class NodeCore implements MessageHandler {
       time.onRequest(from, m);
     } else if (message instanceof ReplicationMessage.TimeReply m) {
       time.onReply(from, m);
+    } else if (message instanceof ReplicationMessage.RequestStateHash m) {
+      verifier.onRequest(from, m);
+    } else if (message instanceof ReplicationMessage.StateHash m) {
+      verifier.onAnswer(from, m);
     } else if (message instanceof Forward m) {
       replica.onForward(from, check.valid(from, m), disks.isFull());
     } else if (message instanceof ReplicationMessage m) {
@@ -455,6 +464,11 @@ public final class NodeCore implements MessageHandler {
   /** The limits that all replicas apply. */
   public LimitsUpdate limits() {
     return replica.limits();
+  }
+
+  /** Compares the states of the replicas. */
+  public StateVerifier verifier() {
+    return verifier;
   }
 
   /** The data for a plan of a change. */

@@ -26,6 +26,7 @@ import java.nio.ByteBuffer;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.LongConsumer;
 
 /**
  * Applies decided values to the state machine, and keeps the rest of the replicated state:
@@ -56,6 +57,7 @@ final class Applier implements StateMachine.Context {
   private long limitsSet;
   private int format = 1;
   private TokenFloor tokens = TokenFloor.NONE;
+  private LongConsumer verifier = request -> {};
   /** The position of the entry that is being applied, in its instance. */
   private int index;
   /** The state machine has not returned yet. */
@@ -115,6 +117,11 @@ final class Applier implements StateMachine.Context {
     tokens = tokens.next(wallMillis, applied);
     kind = LogKind.NUMBERED;
     old = null;
+  }
+
+  /** Calls {@code listener} at each entry that asks for a hash of the state, with its number. */
+  void onVerify(LongConsumer listener) {
+    verifier = listener;
   }
 
   /** Stops a node whose release cannot read the entries that may follow. */
@@ -204,6 +211,7 @@ final class Applier implements StateMachine.Context {
       case LogEntry.KEEP_ALIVE -> keepAlive(bytes.getLong());
       case LogEntry.NOTE -> note(bytes);
       case LogEntry.LIMITS -> setLimits(bytes);
+      case LogEntry.VERIFY -> verifier.accept(bytes.getLong());
       case LogEntry.FORMAT -> raiseFormat(bytes.getInt());
       case LogEntry.SKIP -> checkSkipped(LogEntry.skip(bytes));
       default -> throw Invariant.broken("entry of kind %s in instance %s", type, instance);

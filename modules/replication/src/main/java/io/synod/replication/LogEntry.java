@@ -17,6 +17,7 @@ import java.util.Optional;
  * format      version (4 bytes)
  * too large   session, sequence, answered, the largest command that the leader accepts
  * note        the bytes of the state machine
+ * verify      a random number, by which the node that has asked recognizes the entry
  * </pre>
  *
  * <p>The client has received all results below {@code answered}.
@@ -30,6 +31,7 @@ public final class LogEntry {
   public static final byte FORMAT = 5;
   public static final byte TOO_LARGE = 6;
   static final byte NOTE = 11;
+  static final byte VERIFY = 10;
 
   private static final int SEQUENCE_AT = 1 + Long.BYTES;
   private static final int COMMAND_HEADER = 1 + 3 * Long.BYTES;
@@ -116,6 +118,11 @@ public final class LogEntry {
   /** The position after the first field. */
   static LogPosition skip(ByteBuffer entry) {
     return new LogPosition(InstanceId.of(entry.getLong()), entry.getInt());
+  }
+
+  /** Makes each replica hash its state at this position; see {@link StateVerifier}. */
+  static byte[] verify(long request) {
+    return ByteBuffer.allocate(1 + Long.BYTES).put(VERIFY).putLong(request).array();
   }
 
   static byte[] keepAlive(long session) {

@@ -1,6 +1,7 @@
 package io.synod.replication;
 
 import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.effect.Snapshots;
 import io.synod.api.message.ReplicationMessage;
 import io.synod.api.message.ReplicationMessage.Forward;
 import io.synod.api.message.ReplicationMessage.ForwardRefused;
@@ -344,6 +345,12 @@ public final class Replica implements ReplicatedStateMachine {
   /** How many commands the state machine has applied since the start. */
   public long commands() {
     return applier.commands();
+  }
+
+  /** Creates the comparison of the state of {@code machine} with those of the other replicas. */
+  public StateVerifier verifier(StateMachine machine, Snapshots snapshots) {
+    return new StateVerifier(context, applier, forwarder, members,
+        new OwnHashes(context.log(), machine, applier, snapshots));
   }
 
   /** The state becomes that of a new cluster, whose fencing tokens exceed all earlier ones. */

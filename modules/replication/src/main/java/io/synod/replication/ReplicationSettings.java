@@ -26,6 +26,12 @@ public final class ReplicationSettings {
       "a snapshot is taken when the last one is this old and commands were applied since; 0s:"
           + " never for this reason");
 
+  /** The time between two comparisons of the states. */
+  public static final Setting<Duration> VERIFY_EVERY = Setting.duration(
+      "synod.verify.every", Duration.ZERO, Duration.ZERO, Duration.ofDays(30),
+      "the leader has the replicas compare their states this often, as 'synod verify' does; 0s:"
+          + " never");
+
   /** The largest command. */
   public static final Setting<Long> MAX_COMMAND = Setting.bytes(
       "synod.replication.max-command", MB, 1, 8L * MB,
@@ -124,6 +130,6 @@ public final class ReplicationSettings {
     return List.of(
         SNAPSHOT_EVERY_BYTES, SNAPSHOT_EVERY, MAX_COMMAND, MAX_WAITING, MAX_WAITING_BYTES,
         SESSION_TIMEOUT, MAX_RESULT, MAX_KEPT_RESULTS, MAX_DATA, SKIP, REQUEST_TIMEOUT,
-        NEW_INCARNATION);
+        NEW_INCARNATION, VERIFY_EVERY);
   }
 }

@@ -12,6 +12,7 @@ import io.synod.api.replication.Limits;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
+import io.synod.api.replication.StateComparison;
 import io.synod.api.storage.SnapshotInfo;
 import io.synod.node.NodeCore;
 import io.synod.runtime.config.NodeConfig;
@@ -170,6 +171,11 @@ final class NodeHandle implements Node {
     if (!begun) {
       timers.after(RETRY_NANOS, () -> backup(query)); // another snapshot is being written
     }
+  }
+
+  @Override
+  public CompletionStage<StateComparison> verify() {
+    return ask(query -> core.verifier().verify(query::answer, query::refuse));
   }
 
   @Override

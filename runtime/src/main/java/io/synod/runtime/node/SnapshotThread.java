@@ -44,6 +44,7 @@ final class SnapshotThread implements Snapshots {
   private final DiskSpace space;
   private final Watchdog watchdog;
   private final ExecutorService thread;
+  private final HashThreads hashes;
   /** Loop thread only. */
   private Optional<SnapshotInfo> newest;
   /** Loop thread only; null if none was written yet. */
@@ -62,6 +63,7 @@ final class SnapshotThread implements Snapshots {
     this.store = store;
     this.watchdog = watchdog;
     this.poster = poster;
+    this.hashes = new HashThreads(name + "-state-hash", poster);
     this.newest = store.newest();
     this.thread = Executors.newSingleThreadExecutor(task -> {
       Thread background = new Thread(task, name + "-snapshots");
@@ -87,6 +89,11 @@ final class SnapshotThread implements Snapshots {
             name + "-snapshot-writer", store, thread, space, watchdog, poster),
         last, content, this::becameNewest, then);
     writing.start();
+  }
+
+  @Override
+  public void hash(SnapshotContent content, Consumer<String> then, Consumer<Throwable> failed) {
+    hashes.hash(content, then, failed);
   }
 
   @Override
@@ -217,6 +224,7 @@ final class SnapshotThread implements Snapshots {
    * @return false if the store is still busy after the time limit, so that it must not be closed
    */
   boolean close() {
+    hashes.close();
     if (writing != null) {
       writing.abandon();
     }

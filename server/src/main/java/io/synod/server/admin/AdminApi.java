@@ -42,6 +42,7 @@ final class AdminApi {
     routes.get("/live", r -> live());
     routes.get("/ready", r -> ready());
     routes.post("/snapshot", r -> snapshot());
+    routes.post("/verify", r -> VerifyApi.verify(node));
     routes.stream("/backup", node::backup);
     routes.get("/members", members::list).postWithBody("/members", members::change);
     routes.post("/members/cancel", members::cancel);

@@ -1,11 +1,13 @@
 package io.synod.server.kv;
 
 import io.synod.api.replication.Limits;
+import io.synod.api.replication.LogicalState;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -54,6 +56,12 @@ public final class KeyValueMachine implements StateMachine {
   @Override
   public SnapshotContent snapshot() {
     return new KeyValueSnapshot(store, once);
+  }
+
+  @Override
+  public Optional<LogicalState> logicalState(Context context) {
+    return Optional.of(new LogicalState(LogicalContent.VERSION,
+        new LogicalContent(new KeyValueSnapshot(store, once), context.timeMillis())));
   }
 
   @Override

@@ -41,6 +41,22 @@ final class KeyValueSnapshot implements SnapshotContent {
     changes = store.changes() == null ? null : store.changes().copy();
   }
 
+  ShardedMap.View<KeyValueStore.Entry> entries() {
+    return entries;
+  }
+
+  ShardedMap.View<IdempotencyTable.Client> clients() {
+    return clients;
+  }
+
+  LeaseTable leases() {
+    return leases;
+  }
+
+  ChangeCounts changes() {
+    return changes;
+  }
+
   @Override
   public void writeTo(OutputStream stream) throws IOException {
     DataOutputStream out = new DataOutputStream(new BufferedOutputStream(stream, BUFFER));
@@ -78,7 +94,7 @@ final class KeyValueSnapshot implements SnapshotContent {
     }
   }
 
-  private static void writeClient(DataOutputStream out, IdempotencyTable.Client client)
+  static void writeClient(DataOutputStream out, IdempotencyTable.Client client)
       throws IOException {
     out.writeLong(client.until());
     out.writeInt(client.sequences().length);
@@ -88,7 +104,7 @@ final class KeyValueSnapshot implements SnapshotContent {
     }
   }
 
-  private static void writeBytes(DataOutputStream out, byte[] bytes) throws IOException {
+  static void writeBytes(DataOutputStream out, byte[] bytes) throws IOException {
     out.writeInt(bytes.length);
     out.write(bytes);
   }

@@ -65,4 +65,9 @@ public abstract class ForwardingSnapshots implements Snapshots {
   public void restoreReceived(Reader reader) {
     inner.restoreReceived(reader);
   }
+
+  @Override
+  public void hash(SnapshotContent content, Consumer<String> then, Consumer<Throwable> failed) {
+    inner.hash(content, then, failed);
+  }
 }

@@ -1,0 +1,56 @@
+package io.synod.server.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.synod.server.admin.AdminConnection;
+import io.synod.server.cli.CommandFailedException;
+import io.synod.server.cli.ExitCodes;
+import io.synod.server.cli.Table;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code synod verify}: compares the states of the replicas. */
+@Command(name = "verify", sortOptions = false, mixinStandardHelpOptions = true,
+    description = {"Checks that all replicas have the same data.",
+      "Each replica computes a hash of its data at the same position of the log, while the service",
+      "goes on. Exits with 1 if the hashes differ, or if a replica gave none."},
+    footer = {"", "Example: synod verify --server 127.0.0.1:8371"})
+public final class VerifyCommand implements Callable<Integer> {
+  /** Above the time after which the node gives up. */
+  private static final Duration TIMEOUT = Duration.ofHours(1);
+
+  @Spec
+  private CommandSpec spec;
+
+  @Mixin
+  private AdminConnection admin;
+
+  @Option(names = "--json", description = "prints one JSON object as the last line")
+  private boolean json;
+
+  @Override
+  public Integer call() {
+    JsonNode result = admin.client().postWhileAlive("/verify", TIMEOUT);
+    PrintWriter out = spec.commandLine().getOut();
+    if (json) {
+      out.println(result);
+    } else {
+      Table table = new Table("node", "version", "hash");
+      result.path("replicas").forEach(replica -> table.row(replica.path("node").asText(),
+          replica.path("version").asText("-"), replica.path("hash").asText("-")));
+      table.print(out);
+    }
+    if (!result.path("verdict").asText().equals("equal")) {
+      throw CommandFailedException.failed(result.path("summary").asText());
+    } else if (!json) {
+      out.println("All replicas have the same data at instance " + result.path("instance") + ".");
+    }
+    out.flush();
+    return ExitCodes.DONE;
+  }
+}
