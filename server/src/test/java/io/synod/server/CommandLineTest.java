@@ -266,7 +266,9 @@ class CommandLineTest {
       Path backup = directory.resolve("backup.gz");
       assertThat(run("backup", "--server", address, backup.toString())).as("not a backup")
           .isEqualTo(1);
-      try (InputStream in = new GZIPInputStream(Files.newInputStream(backup))) {
+      assertThat(backup).doesNotExist();
+      try (InputStream in =
+          new GZIPInputStream(Files.newInputStream(directory.resolve("backup.gz.part")))) {
         assertThat(in.readAllBytes()).hasSize(FakeNode.BACKUP_LENGTH);
       }
       admin.close();

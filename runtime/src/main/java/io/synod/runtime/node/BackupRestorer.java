@@ -12,6 +12,7 @@ import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.node.SurvivorState;
+import io.synod.replication.UserCode;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.Variant;
@@ -31,7 +32,9 @@ import java.util.stream.Stream;
 
 /**
  * Creates the store of the first member of a new cluster from a backup ({@code Node.backup}). The
- * member serves the data alone, until others are added and copy it.
+ * member serves the data alone, until others are added and copy it. Its fencing tokens are above
+ * those of the old cluster if the clock of this machine is right; see
+ * {@link StateMachine.Context#tokenFloor}.
  */
 public final class BackupRestorer {
   private BackupRestorer() {}
@@ -43,7 +46,9 @@ public final class BackupRestorer {
    *
    * @param config the new node, which must be the only member of a cluster with a new name
    * @param machine a new state machine of the kind that the backup was made of
+   * @param backup compressed with gzip or not; read to its end
    * @return what was restored
+   * @throws StorageException also if the backup is damaged or incomplete
    * @throws InvalidConfigurationException if the configuration is not that of such a node
    */
   public static BackupHeader restore(NodeConfig config, StateMachine machine, InputStream backup)
@@ -54,12 +59,13 @@ public final class BackupRestorer {
   static BackupHeader restore(NodeAssembly assembly, StateMachine machine, InputStream backup)
       throws InvalidConfigurationException, StorageException {
     NodeConfig config = assembly.config();
-    BackupHeader header = BackupHeader.read(backup);
+    BackupReader reader = BackupReader.open(backup);
+    BackupHeader header = reader.header();
     refuse(config, header);
     Path unfinished = NewStore.unfinished(config.data());
     boolean done = false;
     try {
-      write(assembly.with(at(config, unfinished)), machine, new BackupSnapshot(header, backup));
+      write(assembly.with(at(config, unfinished)), machine, reader);
       NewStore.finish(unfinished, config.data());
       done = true;
       return header;
@@ -99,28 +105,27 @@ public final class BackupRestorer {
     }
   }
 
-  private static NodeConfig at(NodeConfig config, Path data) {
+  /** The same configuration with another data directory. */
+  static NodeConfig at(NodeConfig config, Path data) {
     return new NodeConfig(config.node(), config.cluster(), config.members(),
         config.initialConfiguration(), config.listen(), data, config.variant(), config.settings(),
         config.modules(), config.quorums(), config.passives(), config.values(), config.warnings());
   }
 
-  private static void write(NodeAssembly assembly, StateMachine machine, SnapshotStore backup)
+  private static void write(NodeAssembly assembly, StateMachine machine, BackupReader backup)
       throws StorageException {
     NodeConfig config = assembly.config();
-    ReadOnlyEnvironment environment = new ReadOnlyEnvironment(machine, storage -> backup);
+    ReadOnlyEnvironment environment = new ReadOnlyEnvironment(
+        machine, storage -> new BackupSnapshot(backup.header(), backup.content()));
     AssembledNode assembled = null;
     try {
       assembled = assembly.compose(environment);
       Storage storage = assembled.storage();
       storage.journal().replay((position, bytes) -> {});
       SurvivorState state = new SurvivorState(assembled.layers());
-      InstanceId last = state.replay().last();
+      InstanceId last = replay(state, backup);
       Configuration alone = alone(config, storage);
       NewStore.write(storage, config, last, state.snapshot(alone), state.checkpoint(alone));
-    } catch (UncheckedIOException e) {
-      throw new StorageException("the backup is damaged or incomplete: "
-          + e.getCause().getMessage(), e);
     } finally {
       environment.close();
       if (assembled != null) {
@@ -128,6 +133,26 @@ public final class BackupRestorer {
         assembled.storage().close();
       }
     }
+  }
+
+  private static InstanceId replay(SurvivorState state, BackupReader backup)
+      throws StorageException {
+    InstanceId last;
+    try {
+      last = state.replay().last();
+    } catch (UncheckedIOException e) {
+      throw BackupReader.unreadable(e.getCause());
+    } catch (RuntimeException e) {
+      backup.readToEnd(); // if it is damaged, that is the cause
+      if (e.getCause() instanceof IOException cause) {
+        throw new StorageException("the backup is damaged or incomplete, or it is of another state"
+            + " machine: " + UserCode.threw("restore()", cause), e);
+      }
+      throw e;
+    }
+    backup.readToEnd();
+    backup.close();
+    return last;
   }
 
   private static Configuration alone(NodeConfig config, Storage storage) {

@@ -18,6 +18,7 @@ import io.synod.node.SurvivorState;
 import io.synod.quorum.MajorityPlugin;
 import io.synod.reconfig.master.MasterSettings;
 import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.store.ScratchCopy;
 import io.synod.runtime.wiring.AssembledNode;
 import io.synod.runtime.wiring.NodeAssembly;
 import java.nio.ByteBuffer;
@@ -29,8 +30,8 @@ import java.util.Optional;
 /**
  * Makes a new cluster of one member from the store of a node that survived when the majority of
  * its cluster was lost. Also shows what the store holds. The node must not be running. The old
- * store is only read; the new one gets a new directory. All methods block; not for use by several
- * threads at once.
+ * store is only read, through a temporary copy; the new one gets a new directory. All methods
+ * block; not for use by several threads at once.
  *
  * <p>The new cluster has another name. So if a member of the old cluster comes back, both sides
  * refuse the connection: it can neither vote nor send its data. What the other members had decided
@@ -38,16 +39,18 @@ import java.util.Optional;
  */
 public final class NewClusterFounder implements AutoCloseable {
   private final NodeConfig config;
+  private final ScratchCopy copy;
   private final ReadOnlyEnvironment environment;
   private final AssembledNode assembled;
   private final SurvivorState survivorState;
   private final MessageCodec codec = new KryoCodec();
   private final SurvivorState.Found found;
 
-  private NewClusterFounder(NodeConfig config, ReadOnlyEnvironment environment,
+  private NewClusterFounder(NodeConfig config, ScratchCopy copy, ReadOnlyEnvironment environment,
       AssembledNode assembled)
       throws StorageException {
     this.config = config;
+    this.copy = copy;
     this.environment = environment;
     this.assembled = assembled;
     this.survivorState = new SurvivorState(assembled.layers());
@@ -74,13 +77,20 @@ public final class NewClusterFounder implements AutoCloseable {
     if (!Files.isDirectory(config.data())) {
       throw new StorageException("there is no store in " + config.data());
     }
+    ScratchCopy copy = ScratchCopy.of(storage, config.data());
     ReadOnlyEnvironment environment = new ReadOnlyEnvironment(machine, Storage::snapshots);
     AssembledNode assembled = null;
     try {
-      assembled = NodeAssembly.of(config).compose(environment);
-      return new NewClusterFounder(config, environment, assembled);
-    } catch (StorageException | RuntimeException | Error e) {
-      close(environment, assembled);
+      assembled = NodeAssembly.of(BackupRestorer.at(config, copy.directory())).compose(environment);
+      if (assembled.storage().fresh()) {
+        throw new StorageException("there is no store in " + config.data());
+      }
+      return new NewClusterFounder(config, copy, environment, assembled);
+    } catch (StorageException e) {
+      close(copy, environment, assembled);
+      throw copy.aboutOriginal(e);
+    } catch (RuntimeException | Error e) {
+      close(copy, environment, assembled);
       throw e;
     }
   }
@@ -170,14 +180,16 @@ public final class NewClusterFounder implements AutoCloseable {
 
   @Override
   public void close() {
-    close(environment, assembled);
+    close(copy, environment, assembled);
   }
 
-  private static void close(ReadOnlyEnvironment environment, AssembledNode assembled) {
+  private static void close(
+      ScratchCopy copy, ReadOnlyEnvironment environment, AssembledNode assembled) {
     environment.close();
     if (assembled != null) {
       assembled.transport().close();
       assembled.storage().close();
     }
+    copy.close();
   }
 }

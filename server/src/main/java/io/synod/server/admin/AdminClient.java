@@ -6,11 +6,10 @@ import io.synod.security.Keys;
 import io.synod.server.ServerSettings;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.IoErrors;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.net.ConnectException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.URI;
@@ -18,14 +17,18 @@ import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The command line's client for the admin port. All methods block unless they say otherwise. They
@@ -34,6 +37,11 @@ import java.util.concurrent.TimeoutException;
 public final class AdminClient {
   private static final int OK = 200;
   private static final Duration CONNECT = Duration.ofSeconds(5);
+  /** A node that says nothing for this time is taken to be frozen. */
+  private static final Duration SILENCE = Duration.ofMinutes(1);
+  /** The time that a living node gets to write the snapshot that it will send. */
+  private static final Duration PREPARATION = Duration.ofHours(1);
+  private static final int PROBES_PER_SILENCE = 12;
 
   /** The variable that also gives the token to a node ({@link ServerSettings#ADMIN_TOKEN}). */
   private static final String TOKEN = "SYNOD_ADMIN_TOKEN";
@@ -91,28 +99,49 @@ public final class AdminClient {
     return answer(postLater(path, json, timeLimit), timeLimit);
   }
 
+  /** As {@link #post(String, Duration)} for long work: fails early if the node is frozen. */
+  public JsonNode postWhileAlive(String path, Duration timeLimit) {
+    return whileAlive(postLater(path, new byte[0], timeLimit), SILENCE);
+  }
+
   /**
    * Sends a POST request without a body, and copies the answer. There is no limit for the time as
    * long as bytes arrive. Returns their number.
    */
   public long download(String path, OutputStream to) throws IOException {
-    HttpRequest request = request(path).header("Content-Type", "application/json")
+    return download(path, to, SILENCE);
+  }
+
+  long download(String path, OutputStream to, Duration silence) throws IOException {
+    HttpRequest request = request(path, PREPARATION).header("Content-Type", "application/json")
         .POST(HttpRequest.BodyPublishers.noBody()).build();
+    HttpResponse<Flow.Publisher<List<ByteBuffer>>> response =
+        whileAlive(http.sendAsync(request, HttpResponse.BodyHandlers.ofPublisher()), silence);
     try {
-      HttpResponse<InputStream> response =
-          http.send(request, HttpResponse.BodyHandlers.ofInputStream());
-      try (InputStream body = response.body()) {
-        if (response.statusCode() != OK) {
-          throw refusal(PlainJson.MAPPER.readTree(body));
-        }
-        return body.transferTo(to);
+      if (response.statusCode() != OK) {
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        Download.copy(response.body(), body, silence);
+        throw refusal(PlainJson.MAPPER.readTree(body.toByteArray()));
       }
-    } catch (ConnectException e) {
-      throw failure(e);
+      return Download.copy(response.body(), to, silence);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw CommandFailedException.failed("interrupted while waiting for " + server, e);
     }
+  }
+
+  /** Waits for an answer as long as the node says that it lives. */
+  private <T> T whileAlive(CompletableFuture<T> answer, Duration silence) {
+    AtomicLong heard = new AtomicLong(System.nanoTime());
+    while (System.nanoTime() - heard.get() < silence.toNanos()) {
+      Optional<T> arrived = within(answer, silence.dividedBy(PROBES_PER_SILENCE));
+      if (arrived.isPresent()) {
+        return arrived.get();
+      }
+      send(request("/live", silence).GET()).thenRun(() -> heard.set(System.nanoTime()));
+    }
+    answer.cancel(true);
+    throw failure(new IOException("no sign of life for " + silence.toSeconds() + " s"));
   }
 
   /** Sends a POST request with JSON and does not block; {@link #within} waits for the answer. */
@@ -122,7 +151,7 @@ public final class AdminClient {
   }
 
   /** The answer, if it arrives in this time. Fails like {@link #post(String, Duration)}. */
-  public Optional<JsonNode> within(CompletableFuture<JsonNode> answer, Duration time) {
+  public <T> Optional<T> within(CompletableFuture<T> answer, Duration time) {
     try {
       return Optional.of(answer.get(time.toNanos(), TimeUnit.NANOSECONDS));
     } catch (TimeoutException e) {

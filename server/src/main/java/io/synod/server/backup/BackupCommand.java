@@ -1,6 +1,5 @@
 package io.synod.server.backup;
 
-import io.synod.api.storage.StorageException;
 import io.synod.runtime.node.BackupHeader;
 import io.synod.server.admin.AdminConnection;
 import io.synod.server.cli.CommandFailedException;
@@ -23,7 +22,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -62,12 +60,13 @@ public final class BackupCommand implements Callable<Integer> {
     Path part = file.resolveSibling(file.getFileName() + ".part");
     try {
       copy(part);
+      BackupHeader header = checked(part);
       Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
-      report();
+      report(header);
       return ExitCodes.DONE;
     } catch (IOException e) {
-      throw CommandFailedException.failed("the backup is not complete: " + IoErrors.reason(e)
-          + "; what has arrived is in " + part, e);
+      throw CommandFailedException.failed("the backup from " + admin.server() + " is not complete: "
+          + IoErrors.reason(e) + "; what has arrived is in " + part, e);
     }
   }
 
@@ -90,19 +89,21 @@ public final class BackupCommand implements Callable<Integer> {
     }
   }
 
-  private void report() throws IOException {
+  /** Only a file that can be restored gets the name. */
+  private static BackupHeader checked(Path part) throws IOException {
+    try (InputStream in = Files.newInputStream(part)) {
+      return BackupHeader.check(in);
+    }
+  }
+
+  private void report(BackupHeader header) throws IOException {
     long bytes = Files.size(file);
-    try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
-      BackupHeader header = BackupHeader.read(in);
-      if (json) {
-        new JsonLine().put("instance", header.last().number()).put("bytes", bytes)
-            .put("cluster", header.cluster()).print(spec.commandLine().getOut());
-      } else {
-        new Table("cluster", "up to instance", "bytes", "file")
-            .row(header.cluster(), header.last(), bytes, file).print(spec.commandLine().getOut());
-      }
-    } catch (StorageException e) {
-      throw CommandFailedException.failed(admin.server() + " sent no backup: " + e.getMessage(), e);
+    if (json) {
+      new JsonLine().put("instance", header.last().number()).put("bytes", bytes)
+          .put("cluster", header.cluster()).print(spec.commandLine().getOut());
+    } else {
+      new Table("cluster", "up to instance", "bytes", "file")
+          .row(header.cluster(), header.last(), bytes, file).print(spec.commandLine().getOut());
     }
   }
 

@@ -19,7 +19,6 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.zip.GZIPInputStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -45,7 +44,8 @@ public final class RestoreCommand implements Callable<Integer> {
       description = "overrides a key of the file; may be repeated")
   private Map<String, String> overrides = new LinkedHashMap<>();
 
-  @Parameters(paramLabel = "BACKUP", description = "a file that 'synod backup' has written")
+  @Parameters(paramLabel = "BACKUP",
+      description = "a file that 'synod backup' has written, or the answer of POST /backup")
   private Path backup;
 
   @Option(names = "--json", description = "prints one JSON object as the last line")
@@ -55,7 +55,11 @@ public final class RestoreCommand implements Callable<Integer> {
   public Integer call() {
     NodeConfig node = ConfigurationLoader.required(config, overrides);
     ConfigurationLoader.warn(node.warnings(), spec.commandLine().getErr());
-    try (InputStream in = new GZIPInputStream(Files.newInputStream(backup), 64 << 10)) {
+    if (Files.isDirectory(backup)) {
+      throw CommandFailedException.usage(
+          "cannot read the backup " + backup + ": it is a directory");
+    }
+    try (InputStream in = Files.newInputStream(backup)) {
       report(node, BackupRestorer.restore(node, new KeyValueMachine(), in));
       return ExitCodes.DONE;
     } catch (InvalidConfigurationException e) {
@@ -77,6 +81,8 @@ public final class RestoreCommand implements Callable<Integer> {
     }
     out.println("Cluster '" + node.cluster() + "' has the data of '" + header.cluster()
         + "' up to instance " + header.last() + ", in " + node.data() + ".");
+    out.println("New fencing tokens are above those of the old cluster, if the clock of this"
+        + " machine is right.");
     out.println("Start " + node.node() + ", then the other nodes with the same synod.cluster and"
         + " synod.members, and add them with 'synod members add'.");
     out.flush();

@@ -1,0 +1,129 @@
+package io.synod.runtime.store;
+
+import io.synod.api.plugin.Plugins;
+import io.synod.api.storage.StorageException;
+import io.synod.security.SafeLog;
+import io.synod.storage.file.DirectoryLock;
+import io.synod.storage.file.IdentityFile;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A temporary copy of the store of a stopped node. A storage repairs and prepares files when it
+ * opens them, so a command that must change nothing opens the copy. All methods block.
+ */
+public final class ScratchCopy implements AutoCloseable {
+  private static final SafeLog LOG = SafeLog.of(ScratchCopy.class);
+  private static final String LOCK = "lock";
+
+  private final Path original;
+  private Optional<DirectoryLock> lock = Optional.empty();
+  private Optional<Path> copy = Optional.empty();
+
+  private ScratchCopy(Path original) {
+    this.original = original;
+  }
+
+  /** Copies the files of that storage. Refuses the store of a running node. */
+  public static ScratchCopy of(Plugins.StoragePlugin storage, Path directory)
+      throws StorageException {
+    Staging.refuseUnfinished(directory);
+    ScratchCopy scratch = new ScratchCopy(directory);
+    try {
+      scratch.fill(storage);
+      return scratch;
+    } catch (IOException e) {
+      scratch.close();
+      throw e instanceof StorageException known ? known : new StorageException(
+          "cannot make a temporary copy of " + directory + " (" + e + ")", e);
+    }
+  }
+
+  private void fill(Plugins.StoragePlugin storage) throws IOException {
+    Path lockFile = original.resolve(LOCK);
+    if (IdentityFile.owner(original).isPresent() && Files.isWritable(lockFile)) {
+      lock = Optional.of(DirectoryLock.take(original.toRealPath()));
+    }
+    // Reading the locked file would release the lock.
+    List<Path> entries = FileTrees.list(original).stream()
+        .filter(entry -> StoreOwners.mayBelongTo(storage, entry.getFileName().toString()))
+        .filter(entry -> lock.isEmpty() || !entry.equals(lockFile)).toList();
+    long bytes = 0;
+    for (Path entry : entries) {
+      bytes += sizeIfUnused(entry);
+    }
+    copy = Optional.of(Files.createTempDirectory(placeFor(bytes), "synod-copy").toRealPath());
+    for (Path entry : entries) {
+      FileTrees.copy(entry, directory().resolve(entry.getFileName().toString()));
+    }
+  }
+
+  /** The storage of a plugin may lock any of its files. */
+  private long sizeIfUnused(Path entry) throws IOException {
+    if (Files.isDirectory(entry)) {
+      long bytes = 0;
+      for (Path inner : FileTrees.list(entry)) {
+        bytes += sizeIfUnused(inner);
+      }
+      return bytes;
+    }
+    try (FileChannel file = FileChannel.open(entry)) {
+      if (file.tryLock(0, Long.MAX_VALUE, true) == null) {
+        throw inUse(null);
+      }
+      return file.size();
+    } catch (OverlappingFileLockException e) {
+      throw inUse(e);
+    }
+  }
+
+  private StorageException inUse(Exception cause) {
+    return new StorageException(
+        "directory " + original + " is in use by a running node: stop that node", cause);
+  }
+
+  /** The directory for temporary files is often small. */
+  private Path placeFor(long bytes) throws IOException {
+    List<Path> places = Stream.of(Path.of(System.getProperty("java.io.tmpdir")),
+        original.toRealPath().getParent()).filter(Objects::nonNull).toList();
+    for (Path place : places) {
+      if (Files.isWritable(place) && place.toFile().getUsableSpace() > bytes) {
+        return place;
+      }
+    }
+    throw new StorageException("a temporary copy of " + original + " needs " + bytes + " bytes in"
+        + " one of " + places + ": make space, or name another directory with the Java option"
+        + " -Djava.io.tmpdir");
+  }
+
+  /** Where the copy is. */
+  public Path directory() {
+    return copy.orElseThrow();
+  }
+
+  /** The same failure with the names of the original files, which the operator knows. */
+  public StorageException aboutOriginal(StorageException failure) {
+    return new StorageException(
+        failure.getMessage().replace(directory().toString(), original.toString()), failure);
+  }
+
+  /** Deletes the copy. */
+  @Override
+  public void close() {
+    lock.ifPresent(DirectoryLock::close);
+    try {
+      if (copy.isPresent()) {
+        FileTrees.delete(copy.get());
+      }
+    } catch (IOException e) {
+      LOG.warn("could not delete the temporary copy {}", directory(), e);
+    }
+  }
+}
