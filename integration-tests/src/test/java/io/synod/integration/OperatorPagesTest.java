@@ -53,6 +53,7 @@ class OperatorPagesTest extends PageTest {
   void limitsChangeAndABackupIsRestored() {
     startClusterWithData("");
     shell.run(Section.LIMITS.commands());
+    assertThat(shell.run(Section.VERIFY.commands())).contains("All replicas have the same data");
     shell.run(Section.BACKUP.commands());
     assertDataAt(5);
   }

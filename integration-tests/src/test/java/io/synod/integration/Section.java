@@ -27,6 +27,7 @@ enum Section {
   MOVE_CLUSTER("docs/operations.md", "### Move the whole cluster"),
   LIMITS("docs/operations.md", "## Change limits"),
   BACKUP("docs/operations.md", "## Backup"),
+  VERIFY("docs/operations.md", "## Compare the states"),
   LOST_DISK("docs/operations.md", "## Lost disk"),
   SKIP_COMMAND("docs/operations.md", "## A command that no replica can apply"),
   LOST_MAJORITY("docs/operations.md", "## Lost majority"),

@@ -133,4 +133,27 @@ class NodeListenerTest {
     awaitCall("slow led");
     assertThat(calls.stream().filter(call -> call.startsWith("slow led"))).hasSize(1);
   }
+
+  @Test
+  void aRemovedListenerLosesTheLeadershipAndMayBeAddedAgain() throws Exception {
+    startAll();
+    transferTo("n2");
+    Recorder part = new Recorder("part");
+    highest.set(0);
+    nodes.get("n2").addListener(part);
+    awaitCall("part leads");
+
+    nodes.get("n2").removeListener(part);
+    awaitCall("part led");
+    calls.clear();
+    highest.set(0);
+    nodes.get("n2").addListener(part);
+    awaitCall("part leads");
+    nodes.get("n2").removeListener(part);
+    nodes.get("n2").addListener(part);
+
+    awaitCall("part is late");
+    assertThat(calls).filteredOn(call -> call.matches("part (leads|led|is late)"))
+        .containsExactly("part leads", "part led", "part is late");
+  }
 }

@@ -263,6 +263,12 @@ class CommandLineTest {
       assertThat(out.toString()).contains(" 127.0.0.1:7371");
       assertThat(run("snapshot", "--server", address, "--json")).isZero();
       assertThat(lastLine().path("bytes").asLong()).isEqualTo(123);
+      assertThat(run("verify", "--server", address, "--json")).isEqualTo(1);
+      assertThat(lastLine().path("differing")).hasToString("[\"n3\"]");
+      assertThat(lastLine().at("/replicas/3/problem").asText()).isEqualTo("it did not answer");
+      assertThat(run("verify", "--server", address)).isEqualTo(1);
+      assertThat(out.toString()).containsPattern("n3 +1 +bb");
+      assertThat(err.toString()).contains("differ at instance 5");
       Path backup = directory.resolve("backup.gz");
       assertThat(run("backup", "--server", address, backup.toString())).as("not a backup")
           .isEqualTo(1);

@@ -16,6 +16,7 @@ import io.synod.api.replication.Limits;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
+import io.synod.api.replication.StateComparison;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotInfo;
 import io.synod.runtime.node.ProcessResources;
@@ -28,8 +29,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
@@ -218,6 +222,16 @@ public final class FakeNode implements Node {
   @Override
   public CompletionStage<InputStream> backup() {
     return CompletableFuture.completedFuture(new ByteArrayInputStream(new byte[BACKUP_LENGTH]));
+  }
+
+  /** One replica of four differs, and one is down. */
+  @Override
+  public CompletionStage<StateComparison> verify() {
+    SortedMap<NodeId, StateComparison.Hash> hashes = new TreeMap<>();
+    Map.of("n1", "aa", "n2", "aa", "n3", "bb").forEach(
+        (node, hash) -> hashes.put(NodeId.of(node), new StateComparison.Hash("1", hash)));
+    return CompletableFuture.completedFuture(new StateComparison(
+        InstanceId.of(5), hashes, new TreeMap<>(Map.of(NodeId.of("n4"), "it did not answer"))));
   }
 
   @Override

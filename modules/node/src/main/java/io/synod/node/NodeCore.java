@@ -291,24 +291,10 @@ public final class NodeCore implements MessageHandler {
       }
     } else if (message instanceof BroadcastMessage m) {
       onBroadcast(from, m);
-    } else if (message instanceof ReplicationMessage.LogFormat m) {
-      formats.onMessage(from, m);
-      plugins.formatKnown(from);
-      settings.onFormat(from, m.version());
     } else if (message instanceof StoreCheckMessage.SettingsMessage m) {
       settings.onMessage(from, m);
-    } else if (message instanceof ReplicationMessage.RequestTime m) {
-      time.onRequest(from, m);
-    } else if (message instanceof ReplicationMessage.TimeReply m) {
-      time.onReply(from, m);
-    } else if (message instanceof ReplicationMessage.RequestStateHash m) {
-      verifier.onRequest(from, m);
-    } else if (message instanceof ReplicationMessage.StateHash m) {
-      verifier.onAnswer(from, m);
-    } else if (message instanceof Forward m) {
-      replica.onForward(from, check.valid(from, m), disks.isFull());
     } else if (message instanceof ReplicationMessage m) {
-      replica.onMessage(from, m);
+      onReplication(from, m);
     } else if (message instanceof ElectionMessage m) {
       layers.election().onMessage(from, m);
     } else if (message instanceof StoreCheckMessage m) {
@@ -353,6 +339,26 @@ public final class NodeCore implements MessageHandler {
       reconfiguration.onProgress();
       durablePrefix.onProgress();
       store.heard(from);
+    }
+  }
+
+  private void onReplication(NodeId from, ReplicationMessage message) {
+    if (message instanceof ReplicationMessage.LogFormat m) {
+      formats.onMessage(from, m);
+      plugins.formatKnown(from);
+      settings.onFormat(from, m.version());
+    } else if (message instanceof ReplicationMessage.RequestTime m) {
+      time.onRequest(from, m);
+    } else if (message instanceof ReplicationMessage.TimeReply m) {
+      time.onReply(from, m);
+    } else if (message instanceof ReplicationMessage.RequestStateHash m) {
+      verifier.onRequest(from, m);
+    } else if (message instanceof ReplicationMessage.StateHash m) {
+      verifier.onAnswer(from, m);
+    } else if (message instanceof Forward m) {
+      replica.onForward(from, check.valid(from, m), disks.isFull());
+    } else {
+      replica.onMessage(from, message);
     }
   }
 

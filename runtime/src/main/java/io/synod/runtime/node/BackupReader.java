@@ -26,8 +26,8 @@ final class BackupReader {
     InputStream plain = uncompressed(backup);
     int version = BackupHeader.readVersion(plain);
     BackupHeader header = BackupHeader.readRest(plain);
-    return new BackupReader(header,
-        version == BackupHeader.WITHOUT_FRAMES ? plain : BackupFrames.unpack(header.bytes(), plain));
+    return new BackupReader(header, version == BackupHeader.WITHOUT_FRAMES
+        ? plain : BackupFrames.unpack(header.bytes(), plain));
   }
 
   private static InputStream uncompressed(InputStream backup) throws StorageException {

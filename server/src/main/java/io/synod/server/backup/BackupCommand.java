@@ -35,7 +35,8 @@ import picocli.CommandLine.Spec;
     description = {"Copies all data of a running cluster to a file.",
       "The backup contains every write that was acknowledged before the command started. The file",
       "is compressed, and only its owner can read it. 'synod restore' creates a new cluster from"
-      + " it."},
+      + " it.",
+      "The command fails if the node does not answer for a minute."},
     footer = {"", "Example: synod backup --server 127.0.0.1:8371 monday.gz"})
 public final class BackupCommand implements Callable<Integer> {
   private static final int SHOWN_EACH = 16 << 20;

@@ -3,6 +3,8 @@ package io.synod.server.kv;
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.Limits;
 import io.synod.api.replication.StateMachine;
+import io.synod.api.storage.ContentHash;
+import io.synod.api.storage.SnapshotContent;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -15,6 +17,7 @@ final class Machine {
   long time = 1_000_000;
   Limits limits = Limits.DEFAULT;
   int logFormat = 2;
+  long tokenFloor;
   private long instance;
   private long applied;
 
@@ -103,6 +106,14 @@ final class Machine {
     return out.toByteArray();
   }
 
+  String hash() throws IOException {
+    return ContentHash.of(view());
+  }
+
+  SnapshotContent view() {
+    return machine.logicalState(context(time)).orElseThrow().content();
+  }
+
   private StateMachine.Context context(long millis) {
     return new StateMachine.Context() {
       @Override
@@ -123,6 +134,11 @@ final class Machine {
       @Override
       public int logFormat() {
         return logFormat;
+      }
+
+      @Override
+      public long tokenFloor() {
+        return tokenFloor;
       }
     };
   }
