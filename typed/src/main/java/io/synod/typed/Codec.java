@@ -10,27 +10,24 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Encodes the registered records of one application. The first two bytes of a command, query or
  * snapshot are the version of the application that it needs. For one thread at a time.
  *
  * <p>The encoding itself has a version, too. This is version 1. Bytes of a later one begin with the
- * application version 0, which does not exist, and then have their version in one byte.
+ * application version 0, which does not exist, and then have their version in one byte; see
+ * {@link SnapshotFormat}.
  *
  * <p>Decoding gives the same result at all replicas, also at those with another release of the
  * application: a replica that does not know a record or field refuses the bytes, and one that knows
  * it refuses them until the version is active.
  */
 final class Codec {
-  /** The version of this encoding. */
-  static final int FORMAT = 1;
-
   private static final int VERSION_BYTES = 2;
   private static final int MAX_REQUEST_DEPTH = 100;
   /** A state and a result contain what commands contained, inside other records. */
@@ -55,6 +52,7 @@ final class Codec {
     }
   };
   private final Map<Class<?>, ValueCodec> results = new HashMap<>();
+  private final ValueCodecs values;
 
   /** Refuses classes by name, which Kryo would load before it finds that they have no number. */
   private static final class NumbersOnly extends DefaultClassResolver {
@@ -75,8 +73,7 @@ final class Codec {
 
   /** Throws an {@link IllegalArgumentException} that names each type which is not possible. */
   Codec(Types<?> types) {
-    List<Class<?>> numbered = new ArrayList<>(types.numbers().values());
-    ValueCodecs values = new ValueCodecs(numbered);
+    values = new ValueCodecs(types.numbers());
     kryo.setReferences(false);
     for (int number = 0; number < FIRST_SCALAR; number++) {
       kryo.getClassResolver().unregister(number);
@@ -94,21 +91,35 @@ final class Codec {
       Serializer<?> serializer =
           type.isEnum() ? new EnumSerializer(type) : new RecordSerializer(type, values);
       kryo.register(type, serializer, FIRST_OF_APPLICATION + number);
-      addResult(type, types.state(), values);
+      resultOf(type, types.state()).ifPresent(result -> addResult(type, result));
     });
   }
 
-  private void addResult(Class<?> type, Class<?> state, ValueCodecs values) {
+  ValueCodecs values() {
+    return values;
+  }
+
+  /** For encoders and decoders of a whole state. */
+  Kryo forState() {
+    kryo.setMaxDepth(MAX_DEPTH);
+    return kryo;
+  }
+
+  /** The type that a command or query returns; empty for other types. */
+  static Optional<Type> resultOf(Class<?> type, Class<?> state) {
     Class<?> kind = Command.class.isAssignableFrom(type) ? Command.class : Query.class;
     if (!kind.isAssignableFrom(type)) {
-      return;
+      return Optional.empty();
     }
     Class<?> needed = ValueCodecs.raw(argument(type, kind, 0));
     if (!needed.isAssignableFrom(state)) {
       throw new IllegalArgumentException(
           type.getName() + " needs the state " + needed.getName() + ", not " + state.getName());
     }
-    Type result = argument(type, kind, 1);
+    return Optional.of(argument(type, kind, 1));
+  }
+
+  private void addResult(Class<?> type, Type result) {
     try {
       results.put(type, result == Void.class ? null : values.of(result));
     } catch (IllegalArgumentException e) {
@@ -146,6 +157,11 @@ final class Codec {
   /** The version of the application that these bytes need. */
   static int version(byte[] bytes) {
     return bytes.length < VERSION_BYTES ? 0 : (bytes[0] & 0xff) << 8 | bytes[1] & 0xff;
+  }
+
+  /** Bytes that every release refuses, with the same reason as these if they are malformed. */
+  static byte[] withoutContent(byte[] bytes) {
+    return Arrays.copyOf(bytes, Math.min(VERSION_BYTES, bytes.length));
   }
 
   /** The version of the encoding that these bytes claim to have. */

@@ -3,9 +3,13 @@ package io.synod.typed;
 import com.esotericsoftware.kryo.kryo5.Kryo;
 import com.esotericsoftware.kryo.kryo5.KryoException;
 import com.esotericsoftware.kryo.kryo5.io.Input;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.Map;
+import java.util.function.Supplier;
 
 /** Reads what {@link Encoder} wrote. Allocates at most a small multiple of the input's size. */
-final class Decoder extends Input {
+class Decoder extends Input {
   private final Kryo kryo;
   private int version = 1;
 
@@ -22,6 +26,47 @@ final class Decoder extends Input {
     }
     return value;
   }
+
+  String text() {
+    return new String(block(), StandardCharsets.UTF_8);
+  }
+
+  byte[] array() {
+    return block();
+  }
+
+  /** {@code fields} reads the content of the record, and creates it. */
+  Object record(Supplier<Object> fields) {
+    return fields.get();
+  }
+
+  /** The constructor of a record has got this value for a field. */
+  void created(Object record, RecordField field, Object given) {}
+
+  @SuppressWarnings("unchecked") // it is new and empty
+  Object collection(Container kind, ValueCodec element) {
+    Collection<Object> elements = (Collection<Object>) kind.create();
+    int count = size();
+    for (int left = count; left > 0; left--) {
+      elements.add(element.read(this));
+    }
+    filled(count, elements.size());
+    return elements;
+  }
+
+  @SuppressWarnings("unchecked") // as above
+  Object map(Container kind, ValueCodec key, ValueCodec value) {
+    Map<Object, Object> map = (Map<Object, Object>) kind.create();
+    int count = size();
+    for (int left = count; left > 0; left--) {
+      map.put(key.read(this), value.read(this));
+    }
+    filled(count, map.size());
+    return map;
+  }
+
+  /** A collection or map has this size after so many elements were added. */
+  void filled(int elements, int size) {}
 
   byte[] block() {
     return readBytes(size());

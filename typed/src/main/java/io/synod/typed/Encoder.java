@@ -2,9 +2,17 @@ package io.synod.typed;
 
 import com.esotericsoftware.kryo.kryo5.Kryo;
 import com.esotericsoftware.kryo.kryo5.io.Output;
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
 
-/** The bytes of one object, and the highest version of the application that it needs. */
-final class Encoder extends Output {
+/**
+ * The bytes of one object, and the highest version of the application that it needs. This class
+ * writes only the content, in version 1 of the encoding.
+ */
+class Encoder extends Output {
   private static final int FIRST_BYTES = 256;
 
   private final Kryo kryo;
@@ -16,20 +24,91 @@ final class Encoder extends Output {
   }
 
   /** Writes an object of a registered type with its number. */
-  void object(Object value) {
+  final void object(Object value) {
     kryo.writeClassAndObject(this, value);
   }
 
-  void block(byte[] bytes) {
+  final void block(byte[] bytes) {
     writeVarInt(bytes.length, true);
     writeBytes(bytes);
   }
 
-  void uses(int since) {
+  void text(String text) {
+    block(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Also keeps half of a surrogate pair, which UTF-8 lacks; returns whether there is one. */
+  final boolean wholeText(String text) {
+    boolean broken = false;
+    for (int i = 0; i < text.length() && !broken; i += Character.charCount(text.codePointAt(i))) {
+      broken = Character.isSurrogate(text.charAt(i)) && text.codePointAt(i) == text.charAt(i);
+    }
+    writeBoolean(broken);
+    if (broken) {
+      writeVarInt(text.length(), true);
+      text.chars().forEach(one -> writeChar((char) one));
+    } else {
+      block(text.getBytes(StandardCharsets.UTF_8));
+    }
+    return broken;
+  }
+
+  void array(byte[] bytes) {
+    block(bytes);
+  }
+
+  /** {@code fields} writes the content of the record. */
+  void record(Object record, Runnable fields) {
+    fields.run();
+  }
+
+  /** The value of a field. */
+  Object valueOf(RecordField field, Object record) {
+    return field.answer(record);
+  }
+
+  void field(RecordField field, Object value) {
+    uses(field.since());
+    field.codec().write(this, value);
+  }
+
+  /** Whether a field at the end of a record is left out if it is empty. */
+  boolean omitsEmpty(RecordField field) {
+    return true;
+  }
+
+  void collection(Collection<?> elements, Container declared, ValueCodec element) {
+    requireNaturalOrder(elements instanceof SortedSet<?> set ? set.comparator() : null);
+    writeVarInt(elements.size(), true);
+    elements.forEach(one -> element.write(this, one));
+  }
+
+  void map(Map<?, ?> map, Container declared, ValueCodec key, ValueCodec value) {
+    requireNaturalOrder(map instanceof SortedMap<?, ?> sorted ? sorted.comparator() : null);
+    writeVarInt(map.size(), true);
+    map.forEach((k, v) -> {
+      key.write(this, k);
+      value.write(this, v);
+    });
+  }
+
+  final void requireNaturalOrder(Object comparator) {
+    if (comparator != null) {
+      throw refusal("has a comparator, which a snapshot cannot contain: use the natural order of"
+          + " its elements");
+    }
+  }
+
+  /** Says what is wrong with the collection that is being written. */
+  IllegalArgumentException refusal(String what) {
+    return new IllegalArgumentException("a collection " + what);
+  }
+
+  final void uses(int since) {
     version = Math.max(version, since);
   }
 
-  int version() {
+  final int version() {
     return version;
   }
 }

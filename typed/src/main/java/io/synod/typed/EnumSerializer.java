@@ -5,6 +5,7 @@ import com.esotericsoftware.kryo.kryo5.KryoException;
 import com.esotericsoftware.kryo.kryo5.Serializer;
 import com.esotericsoftware.kryo.kryo5.io.Input;
 import com.esotericsoftware.kryo.kryo5.io.Output;
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,13 +18,20 @@ final class EnumSerializer extends Serializer<Object> {
   EnumSerializer(Class<?> type) {
     super(false, true);
     constants = type.getEnumConstants();
+    constants(type).forEach(constant -> since.add(RecordSerializer.since(constant)));
+  }
+
+  /** The declarations of the constants, in order. */
+  static List<Field> constants(Class<?> type) {
+    List<Field> fields = new ArrayList<>();
     try {
-      for (Object constant : constants) {
-        since.add(RecordSerializer.since(type.getField(((Enum<?>) constant).name())));
+      for (Object constant : type.getEnumConstants()) {
+        fields.add(type.getField(((Enum<?>) constant).name()));
       }
     } catch (NoSuchFieldException e) {
       throw new IllegalStateException(type + " has no field for a constant", e);
     }
+    return fields;
   }
 
   @Override

@@ -8,9 +8,9 @@ import com.esotericsoftware.kryo.kryo5.io.Output;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -20,11 +20,9 @@ import java.util.List;
 final class RecordSerializer extends Serializer<Object> {
   private final Constructor<?> constructor;
   private final int since;
-  private final List<Field> fields = new ArrayList<>();
+  private final List<RecordField> fields = new ArrayList<>();
   /** The number of fields of the first version, which are always written. */
   private int first;
-
-  private record Field(String name, Method accessor, ValueCodec codec, int since) {}
 
   /** Throws an {@link IllegalArgumentException} that names the field whose type is not possible. */
   RecordSerializer(Class<?> type, ValueCodecs codecs) {
@@ -34,12 +32,12 @@ final class RecordSerializer extends Serializer<Object> {
     int last = 1;
     for (int i = 0; i < components.length; i++) {
       types[i] = components[i].getType();
-      Field field = field(type, components[i], codecs);
-      if (field.since < last) {
-        throw new IllegalArgumentException(type.getSimpleName() + "." + field.name
-            + " stands after a field of a later version: new fields come last");
+      RecordField field = RecordField.of(components[i], codecs);
+      if (field.since() < last) {
+        throw new IllegalArgumentException(
+            field.name() + " stands after a field of a later version: new fields come last");
       }
-      last = field.since;
+      last = field.since();
       first += last == 1 ? 1 : 0;
       fields.add(field);
     }
@@ -52,23 +50,6 @@ final class RecordSerializer extends Serializer<Object> {
     constructor.setAccessible(true);
   }
 
-  private static Field field(Class<?> type, RecordComponent component, ValueCodecs codecs) {
-    String name = type.getSimpleName() + "." + component.getName();
-    ValueCodec codec;
-    try {
-      codec = codecs.of(component.getGenericType());
-    } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(name + ": " + e.getMessage(), e);
-    }
-    int since = since(component);
-    if (since > 1 && codec.empty() == null) {
-      throw new IllegalArgumentException(
-          name + " is new and would have no value in older records: make it an Optional");
-    }
-    component.getAccessor().setAccessible(true);
-    return new Field(component.getName(), component.getAccessor(), codec, since);
-  }
-
   /** The version that added a type, field or constant. */
   static int since(AnnotatedElement element) {
     Since since = element.getAnnotation(Since.class);
@@ -78,54 +59,54 @@ final class RecordSerializer extends Serializer<Object> {
   @Override
   public void write(Kryo kryo, Output output, Object value) {
     Encoder out = (Encoder) output;
-    Object[] values = fields.stream().map(field -> get(field, value)).toArray();
+    out.record(value, () -> writeFields(out, value));
+  }
+
+  private void writeFields(Encoder out, Object record) {
+    Object[] values = new Object[fields.size()];
+    Arrays.setAll(values, i -> out.valueOf(fields.get(i), record));
     int count = values.length;
-    while (count > first && fields.get(count - 1).codec.isEmpty(values[count - 1])) {
+    while (count > first && out.omitsEmpty(fields.get(count - 1))
+        && fields.get(count - 1).codec().isEmpty(values[count - 1])) {
       count--;
     }
     out.uses(since);
     out.writeVarInt(count, true);
     for (int i = 0; i < count; i++) {
-      out.uses(fields.get(i).since);
-      fields.get(i).codec.write(out, values[i]);
-    }
-  }
-
-  private Object get(Field field, Object object) {
-    try {
-      Object value = field.accessor.invoke(object);
-      if (value == null) {
-        throw new IllegalArgumentException(object.getClass().getSimpleName() + "." + field.name
-            + " is null: make it an Optional");
-      }
-      return value;
-    } catch (IllegalAccessException | InvocationTargetException e) {
-      throw new IllegalArgumentException("cannot read " + field.name + " of " + object, e);
+      out.field(fields.get(i), values[i]);
     }
   }
 
   @Override
   public Object read(Kryo kryo, Input input, Class<?> type) {
     Decoder in = (Decoder) input;
+    return in.record(() -> readFields(in, type));
+  }
+
+  private Object readFields(Decoder in, Class<?> type) {
     int count = in.readVarInt(true);
     if (count < first || count > fields.size()) {
-      throw new KryoException(type + " with " + count + " fields");
+      throw new KryoException(type.getSimpleName() + " with " + count + " fields, where this"
+          + " release has " + fields.stream().map(RecordField::name).toList());
     }
     in.uses(since);
     Object[] values = new Object[fields.size()];
     for (int i = 0; i < values.length; i++) {
-      Field field = fields.get(i);
+      RecordField field = fields.get(i);
       if (i < count) {
-        in.uses(field.since);
-        values[i] = field.codec.read(in);
+        in.uses(field.since());
+        values[i] = field.codec().read(in);
       } else {
-        values[i] = field.codec.empty().get();
+        values[i] = field.codec().empty().get();
       }
     }
-    return create(values);
+    Object record = create(values);
+    for (int i = 0; i < count; i++) {
+      in.created(record, fields.get(i), values[i]);
+    }
+    return record;
   }
 
-  /** The constructor may check its arguments; it then refuses the same bytes at every replica. */
   private Object create(Object[] values) {
     try {
       return constructor.newInstance(values);
@@ -133,7 +114,7 @@ final class RecordSerializer extends Serializer<Object> {
       if (e.getCause() instanceof Error error) {
         throw error;
       }
-      throw new KryoException("refused by its constructor", e.getCause());
+      throw new RefusedByConstructorException(constructor.getDeclaringClass(), e.getCause());
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("cannot call " + constructor, e);
     }

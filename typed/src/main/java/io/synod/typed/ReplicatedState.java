@@ -1,5 +1,6 @@
 package io.synod.typed;
 
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -22,13 +23,40 @@ record ReplicatedState(
     return new Context(number, timeMillis, version);
   }
 
-  /** Activates the highest version that all replicas have announced, if it is later. */
+  /**
+   * The rule until a leader has written an {@link Agreement}, as in the releases up to a8a64b76:
+   * the announcement alone says who the replicas are.
+   */
   ReplicatedState announced(Announcement announcement) {
     SortedMap<String, Integer> all = new TreeMap<>(announced);
     all.put(announcement.replica(), announcement.version());
     all.keySet().retainAll(announcement.replicas());
-    int common = announcement.replicas().stream()
-        .mapToInt(replica -> all.getOrDefault(replica, 1)).min().orElse(1);
-    return new ReplicatedState(number, Math.max(version, common), all, state);
+    ReplicatedState next = new ReplicatedState(number, version, all, state);
+    return new ReplicatedState(
+        number, Math.max(version, next.common(announcement.replicas())), all, state);
+  }
+
+  /** A replica runs that version. */
+  ReplicatedState runs(String replica, int release) {
+    SortedMap<String, Integer> all = new TreeMap<>(announced);
+    all.put(replica, release);
+    return new ReplicatedState(number, version, all, state);
+  }
+
+  /** The highest version that all these replicas have announced. */
+  int common(List<String> replicas) {
+    return replicas.stream().mapToInt(this::announcedBy).min().orElse(1);
+  }
+
+  int announcedBy(String replica) {
+    return announced.getOrDefault(replica, 1);
+  }
+
+  /** Activates that version, if it is later. What was announced up to it is no longer needed. */
+  ReplicatedState activated(int wanted) {
+    int active = Math.max(version, wanted);
+    SortedMap<String, Integer> later = new TreeMap<>(announced);
+    later.values().removeIf(release -> release <= active);
+    return new ReplicatedState(number, active, later, state);
   }
 }

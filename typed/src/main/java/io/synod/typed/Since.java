@@ -8,7 +8,8 @@ import java.lang.annotation.Target;
 /**
  * The version of the application that added a record, a field of a record or an enum constant. What
  * has no annotation belongs to version 1. New fields and constants come last. In older commands and
- * snapshots a new field is 0, false or empty.
+ * snapshots a new field is 0, false or empty. A node refuses to run if something new lacks this
+ * annotation; see {@link Layout}.
  *
  * <p>All replicas reject commands that contain something newer than the active version, also the
  * replicas that could apply them. {@link TypedClient#announceVersion} activates a version.

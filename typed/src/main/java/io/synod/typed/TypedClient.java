@@ -1,19 +1,14 @@
 package io.synod.typed;
 
 import io.synod.api.model.InstanceId;
-import io.synod.api.model.Member;
 import io.synod.api.node.Node;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.typed.CommandFailedException.Effect;
 import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -125,33 +120,16 @@ public final class TypedClient<S> {
   }
 
   /**
-   * Tells all replicas that {@code node} runs this version of the application. When all replicas
-   * have done so, the version becomes active. Call this after each start of a node, once there is a
-   * version 2; the node does not have to know a leader.
+   * Tells all replicas that {@code node} runs this version of the application. When all members
+   * that keep the state have done so, or the others have been removed, the version becomes active.
+   * Call this after each start of a node, once there is a version 2. The node does not have to know
+   * a leader, or to be a member yet: the announcement waits for both.
    *
    * @param node the node of this process
    * @return completes with the version that is then active; fails if the node is closed before
    */
   public CompletionStage<Integer> announceVersion(Node node) {
-    return node.status().thenCompose(status -> {
-      List<String> replicas = status.configuration().members().stream()
-          .filter(member -> member.role().learns()).map(Member::id).map(id -> id.name()).toList();
-      return announce(
-          node, new Announcement(status.node().name(), types.version(), replicas));
-    });
-  }
-
-  /** Only nodes may submit it, so {@code submitter} may be the wrong way. */
-  private CompletionStage<Integer> announce(Node node, Announcement announcement) {
-    return node.submit(types.encode(announcement)).thenCompose(outcome -> {
-      if (outcome instanceof Outcome.Rejected rejected
-          && rejected.reason() == Outcome.Rejected.Reason.UNAVAILABLE) {
-        Executor later = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
-        return CompletableFuture.supplyAsync(() -> announcement, later)
-            .thenCompose(again -> announce(node, again));
-      }
-      return CompletableFuture.completedStage((Integer) value(announcement, outcome));
-    });
+    return new Announcer(types, node).start();
   }
 
   @SuppressWarnings("unchecked") // the codec uses the result type of the command

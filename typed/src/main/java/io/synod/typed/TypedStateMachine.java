@@ -1,13 +1,17 @@
 package io.synod.typed;
 
-import io.synod.api.model.Release;
+import com.esotericsoftware.kryo.kryo5.KryoException;
+import io.synod.api.model.NodeId;
 import io.synod.api.replication.CommandRejectedException;
+import io.synod.api.replication.LogicalState;
 import io.synod.api.replication.OlderReleaseException;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
@@ -15,15 +19,25 @@ import java.util.TreeMap;
  * Replicates one record as the state of an application; see {@link Types}. All replicas reject
  * commands that are malformed, unknown, or newer than the active version.
  *
+ * <p>The leader writes its {@link Layout} into the log. From then on a replica stops if its own
+ * layout does not fit, or if a constructor refuses a command that the log contains.
+ *
  * <p>A snapshot is encoded on the event loop of the node, which answers no request meanwhile. This
- * takes about 0.2 s for a million small entries. For a larger state implement
+ * takes about 0.2 s for a million small entries. Another thread then restores a copy of the state
+ * from it, and the snapshot fails unless the copy is equal. For a larger state implement
  * {@link StateMachine} yourself.
  *
  * @param <S> the state
  */
 public final class TypedStateMachine<S> implements StateMachine {
   private final Types<S> types;
+  private final Layout layout;
+  private final SnapshotFormat snapshots;
   private ReplicatedState now;
+  /** Empty until the log takes notes. If it has the layout of this release, then that object. */
+  private Optional<Agreement> agreement = Optional.empty();
+  /** The node has said that a member may read only format 1 of snapshots. Not replicated. */
+  private boolean besideOlderSynod;
 
   /**
    * Begins with {@code initial}, which must be equal at all replicas. The state machine uses a
@@ -33,20 +47,31 @@ public final class TypedStateMachine<S> implements StateMachine {
    */
   public TypedStateMachine(Types<S> types, S initial) {
     this.types = types;
+    this.layout = Layout.of(types);
+    this.snapshots = new SnapshotFormat(types);
     byte[] copy = types.encode(new ReplicatedState(0, 1, new TreeMap<>(), initial));
     this.now = types.decode(ReplicatedState.class, copy, 1);
   }
 
+  /**
+   * Another release may have other checks in its constructors. So only this node decides whether
+   * the command is malformed, and {@link #apply} never has to guess what the other replicas do.
+   */
+  @Override
+  public byte[] admit(byte[] command) {
+    try {
+      types.decode(Object.class, command, types.version());
+      return command;
+    } catch (IllegalArgumentException e) {
+      return Codec.withoutContent(command);
+    }
+  }
+
   @Override
   public byte[] apply(Context context, ByteBuffer command) {
-    Object decoded;
-    try {
-      decoded = types.decode(Object.class, bytes(command), now.version());
-    } catch (IllegalArgumentException e) {
-      throw new CommandRejectedException("the command was not applied: " + e.getMessage());
-    }
+    Object decoded = decode(bytes(command));
     if (decoded instanceof Announcement announcement) {
-      now = supported(now.announced(announcement));
+      announce(announcement);
       return result(announcement, now.version());
     } else if (!(decoded instanceof Command<?, ?>)) {
       throw new CommandRejectedException("the command was not applied: it is of no command type");
@@ -58,10 +83,85 @@ public final class TypedStateMachine<S> implements StateMachine {
     return result(decoded, result);
   }
 
-  /** A replica with an older release cannot follow the others after a new version is active. */
-  private ReplicatedState supported(ReplicatedState next) {
-    requireSupported(next.version());
-    return next;
+  private Object decode(byte[] command) {
+    try {
+      return types.decode(Object.class, command, now.version());
+    } catch (IllegalArgumentException e) {
+      // With an agreement, all nodes admit their commands, and read fields alike.
+      if (agreement.isPresent() && e.getCause() instanceof RefusedByConstructorException refused) {
+        throw (OlderReleaseException) new OlderReleaseException("another release of the"
+            + " application has accepted this command, but here " + refused.getMessage()
+            + ". Start this node with a release that accepts it; a new check belongs into apply(),"
+            + " from a new version on").initCause(refused);
+      }
+      throw new CommandRejectedException("the command was not applied: " + e.getMessage());
+    }
+  }
+
+  private void announce(Announcement announcement) {
+    if (agreement.isEmpty()) {
+      advance(now.announced(announcement), agreement);
+    } else {
+      ReplicatedState next = now.runs(announcement.replica(), announcement.version());
+      advance(next.activated(Math.min(
+          ready(next, agreement.get()), next.common(announcement.replicas()))), agreement);
+    }
+  }
+
+  /** The highest version that all replicas have announced, and whose layout the log has. */
+  private static int ready(ReplicatedState state, Agreement agreed) {
+    return Math.min(state.common(agreed.replicas()), agreed.layout().version());
+  }
+
+  @Override
+  public Optional<byte[]> note(Cluster cluster) {
+    besideOlderSynod = !cluster.takesNotes();
+    if (besideOlderSynod) {
+      return Optional.empty();
+    } else if (now.announcedBy(cluster.self().name()) > types.version()) {
+      return Optional.of(new Note.Downgrade(cluster.self().name(), types.version()).encode());
+    } else if (!cluster.leads()) {
+      return Optional.empty();
+    }
+    Agreement own = new Agreement(layout, cluster.replicas().stream().map(NodeId::name).toList());
+    return agreement.equals(Optional.of(own)) && ready(now, own) <= now.version()
+        ? Optional.empty() : Optional.of(new Note.OfLeader(now.number(), own).encode());
+  }
+
+  @Override
+  public void applyNote(ByteBuffer bytes) {
+    Note note = Note.decode(bytes(bytes));
+    if (note instanceof Note.Downgrade downgrade) {
+      now = now.runs(downgrade.replica(), downgrade.version());
+    } else if (note instanceof Note.OfLeader leader) {
+      Agreement next = agreement.map(before -> before.next(leader.agreement(), now.version()))
+          .orElse(leader.agreement());
+      advance(now.activated(ready(now, next)), Optional.of(next));
+      if (now.number() < leader.number()) {
+        throw new IllegalStateException("this replica has applied " + now.number() + " commands"
+            + " where the leader has applied " + leader.number() + ", so its state is wrong. If"
+            + " this release rejects commands that an earlier one accepted, start the node with the"
+            + " earlier one. Otherwise replace its data as after the loss of a disk");
+      }
+    }
+  }
+
+  private void advance(ReplicatedState state, Optional<Agreement> agreed) {
+    requireFit(state.version(), agreed);
+    now = state;
+    agreement = agreed.map(
+        known -> known.layout().equals(layout) ? new Agreement(layout, known.replicas()) : known);
+  }
+
+  /** Stops a replica that would read the data of the active version in another way. */
+  private void requireFit(int active, Optional<Agreement> agreed) {
+    requireSupported(active);
+    List<String> conflicts =
+        agreed.map(known -> layout.conflicts(known.layout(), active)).orElse(List.of());
+    if (!conflicts.isEmpty()) {
+      throw new OlderReleaseException("this release does not fit version " + active
+          + " of the application in the cluster: " + String.join("; ", conflicts));
+    }
   }
 
   private void requireSupported(int version) {
@@ -85,7 +185,11 @@ public final class TypedStateMachine<S> implements StateMachine {
 
   @Override
   public byte[] query(Context context, ByteBuffer query) {
-    Query<?, ?> decoded = types.decode(Query.class, bytes(query), now.version());
+    byte[] bytes = bytes(query);
+    if (Codec.isAnnouncement(bytes)) {
+      return new byte[0]; // announceVersion() only waits until this replica has caught up
+    }
+    Query<?, ?> decoded = types.decode(Query.class, bytes, now.version());
     Object answer = query(decoded).answer(state(), now.context(context.timeMillis()));
     return result(decoded, answer);
   }
@@ -96,30 +200,40 @@ public final class TypedStateMachine<S> implements StateMachine {
         : OptionalLong.empty();
   }
 
+  /** Writes format 1, which release a8a64b76 reads, as long as that loses nothing. */
   @Override
   public SnapshotContent snapshot() {
-    byte[] content = types.encode(now);
-    if (Codec.version(content) > now.version()) {
-      throw new IllegalStateException("the state contains something that version "
-          + Codec.version(content) + " of the application has added, but version " + now.version()
-          + " is active: commands must check Context.version() before they use it");
+    SnapshotFormat.Encoded whole = snapshots.encode(now, agreement);
+    if (besideOlderSynod && agreement.isEmpty() && whole.beyondContent().isPresent()) {
+      throw new IllegalStateException(whole.beyondContent().get() + ", which a snapshot can keep"
+          + " only from log format 3 on: upgrade Synod on all members");
     }
-    return out -> out.write(content);
+    byte[] content = agreement.isEmpty() && whole.beyondContent().isEmpty()
+        ? types.encode(now) : whole.bytes();
+    return out -> {
+      snapshots.requireRestorable(whole);
+      out.write(content);
+    };
+  }
+
+  @Override
+  public Optional<LogicalState> logicalState(Context context) {
+    SnapshotFormat.Encoded whole = snapshots.encode(now, Optional.empty());
+    return Optional.of(new LogicalState(
+        types.version() + " (typed " + CanonicalEncoder.FORM + ")",
+        out -> out.write(snapshots.canonical(whole))));
   }
 
   @Override
   public void restore(InputStream snapshot) throws IOException {
     byte[] content = snapshot.readAllBytes();
-    // Only a snapshot can stop a replica in this way: any client can claim a format in a command.
-    if (Codec.format(content) > Codec.FORMAT) {
-      throw new IOException(
-          Release.current().cannotRead("the typed state", Codec.format(content), Codec.FORMAT));
-    }
     try {
-      requireSupported(Codec.version(content));
-      now = supported(types.decode(ReplicatedState.class, content, types.version()));
+      SnapshotFormat.Head head = snapshots.head(content);
+      requireFit(head.version(), head.agreement());
+      advance(snapshots.decode(content), head.agreement());
     } catch (RuntimeException e) {
-      throw new IOException("cannot read the snapshot: " + e.getMessage(), e);
+      throw new IOException("cannot read the snapshot: " + e.getMessage()
+          + (e.getCause() instanceof KryoException cause ? ": " + cause.getMessage() : ""), e);
     }
   }
 

@@ -9,11 +9,14 @@ import java.util.function.Supplier;
 /**
  * Writes and reads the values of one declared type.
  *
+ * @param name the type in a {@link Layout}: equal for types that are read alike. It has the
+ *     numbers of the possible records and enums in braces
  * @param empty creates the value of a field that older bytes do not contain; null if the type has
  *     no such value
  */
 record ValueCodec(
-    BiConsumer<Encoder, Object> writer, Function<Decoder, Object> reader, Supplier<Object> empty) {
+    String name, BiConsumer<Encoder, Object> writer, Function<Decoder, Object> reader,
+    Supplier<Object> empty) {
   void write(Encoder out, Object value) {
     if (value == null) {
       throw new IllegalArgumentException("a collection contains null");

@@ -8,7 +8,6 @@ import java.lang.reflect.TypeVariable;
 import java.lang.reflect.WildcardType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -31,7 +30,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Finds the codec of a declared type. */
 final class ValueCodecs {
@@ -39,37 +38,36 @@ final class ValueCodecs {
   private static final int MAX_SCALE = 1000;
 
   /** The collections whose order is the same at every replica. */
-  private static final Map<Class<?>, Supplier<Collection<Object>>> COLLECTIONS = Map.ofEntries(
-      Map.entry(Collection.class, ArrayList::new), Map.entry(List.class, ArrayList::new),
-      Map.entry(ArrayList.class, ArrayList::new), Map.entry(Set.class, LinkedHashSet::new),
-      Map.entry(LinkedHashSet.class, LinkedHashSet::new), Map.entry(SortedSet.class, TreeSet::new),
-      Map.entry(NavigableSet.class, TreeSet::new), Map.entry(TreeSet.class, TreeSet::new),
-      Map.entry(Queue.class, ArrayDeque::new),
-      Map.entry(Deque.class, ArrayDeque::new),
-      Map.entry(ArrayDeque.class, ArrayDeque::new));
+  private static final Map<Class<?>, Container> COLLECTIONS = Map.ofEntries(
+      Map.entry(Collection.class, Container.LIST), Map.entry(List.class, Container.LIST),
+      Map.entry(ArrayList.class, Container.LIST), Map.entry(Set.class, Container.SET),
+      Map.entry(LinkedHashSet.class, Container.SET),
+      Map.entry(SortedSet.class, Container.SORTED_SET),
+      Map.entry(NavigableSet.class, Container.SORTED_SET),
+      Map.entry(TreeSet.class, Container.SORTED_SET), Map.entry(Queue.class, Container.DEQUE),
+      Map.entry(Deque.class, Container.DEQUE), Map.entry(ArrayDeque.class, Container.DEQUE));
 
-  private static final Map<Class<?>, Supplier<Map<Object, Object>>> MAPS = Map.of(
-      Map.class, LinkedHashMap::new, LinkedHashMap.class, LinkedHashMap::new,
-      SortedMap.class, TreeMap::new, NavigableMap.class, TreeMap::new,
-      TreeMap.class, TreeMap::new);
+  private static final Map<Class<?>, Container> MAPS = Map.of(
+      Map.class, Container.MAP, LinkedHashMap.class, Container.MAP,
+      SortedMap.class, Container.SORTED_MAP, NavigableMap.class, Container.SORTED_MAP,
+      TreeMap.class, Container.SORTED_MAP);
 
   private final Map<Class<?>, ValueCodec> scalars = new LinkedHashMap<>();
-  private final Collection<Class<?>> numbered;
+  private final SortedMap<Integer, Class<?>> numbered;
 
   /** For fields whose records and enums are {@code numbered}. */
-  ValueCodecs(Collection<Class<?>> numbered) {
+  ValueCodecs(SortedMap<Integer, Class<?>> numbered) {
     this.numbered = numbered;
     scalar(Integer.class, 0, (out, v) -> out.writeVarInt(v, false), in -> in.readVarInt(false));
     scalar(Long.class, 0L, (out, v) -> out.writeVarLong(v, false), in -> in.readVarLong(false));
-    scalar(String.class, "", (out, v) -> out.block(v.getBytes(StandardCharsets.UTF_8)),
-        in -> new String(in.block(), StandardCharsets.UTF_8));
+    scalar(String.class, "", Encoder::text, Decoder::text);
     scalar(Boolean.class, false, Encoder::writeBoolean, Decoder::readBoolean);
     scalar(Double.class, 0.0, Encoder::writeDouble, Decoder::readDouble);
     scalar(Float.class, 0f, Encoder::writeFloat, Decoder::readFloat);
     scalar(Byte.class, (byte) 0, Encoder::writeByte, Decoder::readByte);
     scalar(Short.class, (short) 0, (out, v) -> out.writeShort(v), Decoder::readShort);
     scalar(Character.class, '\0', Encoder::writeChar, Decoder::readChar);
-    scalar(byte[].class, new byte[0], Encoder::block, Decoder::block);
+    scalar(byte[].class, new byte[0], Encoder::array, Decoder::array);
     scalar(BigDecimal.class, BigDecimal.ZERO, ValueCodecs::writeDecimal, ValueCodecs::readDecimal);
     scalar(Duration.class, Duration.ZERO, (out, v) -> writeTime(out, v.getSeconds(), v.getNano()),
         in -> Duration.ofSeconds(in.readVarLong(false), in.readVarInt(true)));
@@ -100,19 +98,27 @@ final class ValueCodecs {
       return map(of(argument(type, 0)), of(argument(type, 1)), MAPS.get(raw));
     }
     boolean open = raw.isInterface() || raw == Object.class;
-    if (open ? numbered.stream().noneMatch(raw::isAssignableFrom) : !numbered.contains(raw)) {
+    List<String> numbers = numbered.entrySet().stream()
+        .filter(one -> open ? raw.isAssignableFrom(one.getValue()) : raw == one.getValue())
+        .map(one -> one.getKey().toString()).toList();
+    if (numbers.isEmpty()) {
       throw new IllegalArgumentException(Map.class.isAssignableFrom(raw)
           || Collection.class.isAssignableFrom(raw)
           ? raw.getSimpleName() + " has no order that is equal at all replicas, or is unknown: use"
               + " TreeMap, TreeSet, ArrayList or ArrayDeque"
           : raw.getName() + " has no number: add it to Types, or use a type that Types lists");
     }
-    return numbered(raw);
+    if (raw == Object.class) {
+      return numbered("Object", raw);
+    }
+    return numbered(scalars.keySet().stream().filter(raw::isAssignableFrom)
+        .map(one -> one.getSimpleName() + "|").collect(Collectors.joining())
+        + "{" + String.join(",", numbers) + "}", raw);
   }
 
   /** An object with the number of its class, because it may be one of several. */
-  private static ValueCodec numbered(Class<?> declared) {
-    return new ValueCodec(Encoder::object, in -> {
+  private static ValueCodec numbered(String name, Class<?> declared) {
+    return new ValueCodec(name, Encoder::object, in -> {
       Object value = in.object();
       if (!declared.isInstance(value)) {
         throw new KryoException(value.getClass() + " is no " + declared);
@@ -122,52 +128,23 @@ final class ValueCodecs {
   }
 
   private static ValueCodec optional(ValueCodec element) {
-    return new ValueCodec((out, value) -> {
+    return new ValueCodec("Optional<" + element.name() + ">", (out, value) -> {
       Optional<?> optional = (Optional<?>) value;
       out.writeBoolean(optional.isPresent());
       optional.ifPresent(present -> element.write(out, present));
     }, in -> in.readBoolean() ? Optional.of(element.read(in)) : Optional.empty(), Optional::empty);
   }
 
-  private static ValueCodec collection(
-      ValueCodec element, Supplier<Collection<Object>> factory) {
-    return new ValueCodec((out, value) -> {
-      Collection<?> elements = (Collection<?>) value;
-      requireNaturalOrder(value instanceof SortedSet<?> set ? set.comparator() : null);
-      out.writeVarInt(elements.size(), true);
-      elements.forEach(one -> element.write(out, one));
-    }, in -> {
-      Collection<Object> elements = factory.get();
-      for (int left = in.size(); left > 0; left--) {
-        elements.add(element.read(in));
-      }
-      return elements;
-    }, factory::get);
+  private static ValueCodec collection(ValueCodec element, Container declared) {
+    return new ValueCodec(declared.behaviour() + "<" + element.name() + ">",
+        (out, value) -> out.collection((Collection<?>) value, declared, element),
+        in -> in.collection(declared, element), declared::create);
   }
 
-  private static ValueCodec map(
-      ValueCodec key, ValueCodec value, Supplier<Map<Object, Object>> factory) {
-    return new ValueCodec((out, map) -> {
-      requireNaturalOrder(map instanceof SortedMap<?, ?> sorted ? sorted.comparator() : null);
-      out.writeVarInt(((Map<?, ?>) map).size(), true);
-      ((Map<?, ?>) map).forEach((k, v) -> {
-        key.write(out, k);
-        value.write(out, v);
-      });
-    }, in -> {
-      Map<Object, Object> map = factory.get();
-      for (int left = in.size(); left > 0; left--) {
-        map.put(key.read(in), value.read(in));
-      }
-      return map;
-    }, factory::get);
-  }
-
-  private static void requireNaturalOrder(Object comparator) {
-    if (comparator != null) {
-      throw new IllegalArgumentException("a collection has a comparator, which a snapshot cannot"
-          + " contain: use the natural order of its elements");
-    }
+  private static ValueCodec map(ValueCodec key, ValueCodec value, Container declared) {
+    return new ValueCodec(declared.behaviour() + "<" + key.name() + "," + value.name() + ">",
+        (out, map) -> out.map((Map<?, ?>) map, declared, key, value),
+        in -> in.map(declared, key, value), declared::create);
   }
 
   private static void writeTime(Encoder out, long seconds, int nanos) {
@@ -195,7 +172,8 @@ final class ValueCodecs {
 
   private <T> void scalar(
       Class<T> type, T empty, BiConsumer<Encoder, T> writer, Function<Decoder, T> reader) {
-    scalars.put(type, new ValueCodec((out, value) -> writer.accept(out, type.cast(value)),
+    scalars.put(type, new ValueCodec(type.getSimpleName(),
+        (out, value) -> writer.accept(out, type.cast(value)),
         reader::apply, empty == null ? null : () -> empty));
   }
 

@@ -1,0 +1,63 @@
+package io.synod.typed;
+
+import com.esotericsoftware.kryo.kryo5.Kryo;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Writes the same bytes for equal values: the entries of sets and maps in the order of their bytes.
+ * Nothing reads them back.
+ */
+final class CanonicalEncoder extends Encoder {
+  /** Rises when the bytes for a value change. */
+  static final int FORM = 1;
+
+  CanonicalEncoder(Kryo kryo) {
+    super(kryo);
+  }
+
+  @Override
+  void text(String text) {
+    wholeText(text);
+  }
+
+  @Override
+  Object valueOf(RecordField field, Object record) {
+    return field.held(record);
+  }
+
+  @Override
+  void collection(Collection<?> elements, Container declared, ValueCodec element) {
+    if (elements instanceof Set<?>) {
+      sorted(elements, one -> element.write(this, one));
+    } else {
+      super.collection(elements, declared, element);
+    }
+  }
+
+  @Override
+  void map(Map<?, ?> map, Container declared, ValueCodec key, ValueCodec value) {
+    sorted(map.entrySet(), entry -> {
+      key.write(this, entry.getKey());
+      value.write(this, entry.getValue());
+    });
+  }
+
+  private <T> void sorted(Collection<T> entries, Consumer<T> writer) {
+    writeVarInt(entries.size(), true);
+    int start = position();
+    List<byte[]> each = new ArrayList<>(entries.size());
+    for (T entry : entries) {
+      writer.accept(entry);
+      each.add(Arrays.copyOfRange(getBuffer(), start, position()));
+      setPosition(start);
+    }
+    each.sort(Arrays::compare);
+    each.forEach(this::writeBytes);
+  }
+}

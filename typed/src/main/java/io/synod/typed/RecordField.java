@@ -1,0 +1,59 @@
+package io.synod.typed;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+
+/**
+ * A field of a record.
+ *
+ * @param name with the name of the record, for messages
+ * @param storage null if the module of the record hides it
+ */
+record RecordField(String name, Method accessor, Field storage, ValueCodec codec, int since) {
+  /** Throws an {@link IllegalArgumentException} that names a field whose type is not possible. */
+  static RecordField of(RecordComponent component, ValueCodecs codecs) {
+    Class<?> type = component.getDeclaringRecord();
+    String name = type.getSimpleName() + "." + component.getName();
+    ValueCodec codec;
+    Field storage;
+    try {
+      codec = codecs.of(component.getGenericType());
+      storage = type.getDeclaredField(component.getName());
+    } catch (IllegalArgumentException | NoSuchFieldException e) {
+      throw new IllegalArgumentException(name + ": " + e.getMessage(), e);
+    }
+    int since = RecordSerializer.since(component);
+    if (since > 1 && codec.empty() == null) {
+      throw new IllegalArgumentException(
+          name + " is new and would have no value in older records: make it an Optional");
+    }
+    component.getAccessor().setAccessible(true);
+    return new RecordField(
+        name, component.getAccessor(), storage.trySetAccessible() ? storage : null, codec, since);
+  }
+
+  /** What the accessor returns. */
+  Object answer(Object record) {
+    try {
+      Object value = accessor.invoke(record);
+      if (value == null) {
+        throw new IllegalArgumentException(name + " is null: make it an Optional");
+      }
+      return value;
+    } catch (IllegalAccessException | InvocationTargetException e) {
+      throw new IllegalArgumentException("cannot read " + name, e);
+    }
+  }
+
+  /** What the record holds; an accessor may return a copy of it. */
+  Object held(Object record) {
+    try {
+      Object value = storage == null ? null : storage.get(record);
+      return value == null ? answer(record) : value;
+    } catch (IllegalAccessException e) {
+      throw new IllegalArgumentException("cannot read " + name, e);
+    }
+  }
+}

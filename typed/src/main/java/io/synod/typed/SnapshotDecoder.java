@@ -1,0 +1,69 @@
+package io.synod.typed;
+
+import com.esotericsoftware.kryo.kryo5.Kryo;
+import com.esotericsoftware.kryo.kryo5.KryoException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+
+/** Reads what {@link SnapshotEncoder} wrote. */
+class SnapshotDecoder extends Decoder {
+  private final Container[] containers = Container.values();
+  private final List<Object> objects = new ArrayList<>();
+
+  SnapshotDecoder(Kryo kryo, byte[] bytes) {
+    super(kryo, bytes);
+  }
+
+  private Object tagged(IntFunction<Object> content) {
+    int tag = readByte();
+    if (tag == SnapshotEncoder.REFERENCE) {
+      return shared(objects.get(readVarInt(true)));
+    }
+    Object value = content.apply(tag);
+    objects.add(value);
+    return value;
+  }
+
+  /** An earlier object appears again. */
+  Object shared(Object value) {
+    return value;
+  }
+
+  @Override
+  final String text() {
+    if (!readBoolean()) {
+      return super.text();
+    }
+    return new String(readChars(size()));
+  }
+
+  @Override
+  final byte[] array() {
+    return (byte[]) tagged(tag -> block());
+  }
+
+  @Override
+  final Object record(Supplier<Object> fields) {
+    return tagged(tag -> fields.get());
+  }
+
+  @Override
+  final Object collection(Container declared, ValueCodec element) {
+    return tagged(tag -> super.collection(container(tag), element));
+  }
+
+  @Override
+  final Object map(Container declared, ValueCodec key, ValueCodec value) {
+    return tagged(tag -> super.map(container(tag), key, value));
+  }
+
+  private Container container(int tag) {
+    int position = tag - SnapshotEncoder.CONTAINER;
+    if (position < 0 || position >= containers.length) {
+      throw new KryoException("a collection of the kind " + tag);
+    }
+    return containers[position];
+  }
+}

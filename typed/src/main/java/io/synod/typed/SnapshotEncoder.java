@@ -1,0 +1,136 @@
+package io.synod.typed;
+
+import com.esotericsoftware.kryo.kryo5.Kryo;
+import java.util.Collection;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+
+/**
+ * Writes version 2 of the encoding, which keeps what commands can notice besides the content: the
+ * kind of each collection, and which parts of the state are one object.
+ *
+ * <p>A tag precedes each record, array, collection and map. These objects are numbered as they end.
+ * An object that can change, or that contains one, is written once, and later as its number.
+ */
+final class SnapshotEncoder extends Encoder {
+  static final int REFERENCE = 0;
+  /** A record or an array. */
+  static final int PLAIN = 1;
+  /** Plus the position of a {@link Container}. */
+  static final int CONTAINER = 2;
+
+  private final int active;
+  private final Wrappers wrappers = new Wrappers();
+  private final Map<Object, Written> written = new IdentityHashMap<>();
+  private int objects;
+  private long mutables;
+  private String where = "the state";
+  private Optional<String> beyondContent = Optional.empty();
+
+  private record Written(int number, String where) {}
+
+  /** {@code active} is the active version of the application. */
+  SnapshotEncoder(Kryo kryo, int active) {
+    super(kryo);
+    this.active = active;
+  }
+
+  /** The first thing that version 1 of the encoding would lose. */
+  Optional<String> beyondContent() {
+    return beyondContent;
+  }
+
+  private void found(String what) {
+    beyondContent = Optional.of(where + " " + what);
+  }
+
+  private void tagged(Object value, int tag, boolean mutable, Runnable content) {
+    Written before = written.get(value);
+    if (before != null) {
+      if (beyondContent.isEmpty()) {
+        found("shares a " + value.getClass().getSimpleName() + " with " + before.where());
+      }
+      writeByte(REFERENCE);
+      writeVarInt(before.number(), true);
+      mutables++;
+      return;
+    }
+    long mutablesBefore = mutables;
+    writeByte(tag);
+    content.run();
+    mutables += mutable ? 1 : 0;
+    if (mutables > mutablesBefore) {
+      written.put(value, new Written(objects, where));
+    }
+    objects++;
+  }
+
+  @Override
+  void text(String text) {
+    if (wholeText(text) && beyondContent.isEmpty()) {
+      found("has a string with half of a surrogate pair");
+    }
+  }
+
+  @Override
+  void array(byte[] bytes) {
+    tagged(bytes, PLAIN, bytes.length > 0, () -> block(bytes));
+  }
+
+  @Override
+  void record(Object record, Runnable fields) {
+    tagged(record, PLAIN, false, fields);
+  }
+
+  @Override
+  Object valueOf(RecordField field, Object record) {
+    return field.held(record);
+  }
+
+  @Override
+  void field(RecordField field, Object value) {
+    String outer = where;
+    where = field.name();
+    super.field(field, value);
+    where = outer;
+  }
+
+  /** Even an empty collection has a kind, and can be shared. */
+  @Override
+  boolean omitsEmpty(RecordField field) {
+    return field.since() > active;
+  }
+
+  @Override
+  void collection(Collection<?> elements, Container declared, ValueCodec element) {
+    Collection<?> real = (Collection<?>) wrappers.unwrap(elements);
+    requireNaturalOrder(real instanceof PriorityQueue<?> queue ? queue.comparator() : null);
+    container(real, declared, () -> super.collection(real, declared, element));
+  }
+
+  @Override
+  void map(Map<?, ?> map, Container declared, ValueCodec key, ValueCodec value) {
+    Map<?, ?> real = (Map<?, ?>) wrappers.unwrap(map);
+    container(real, declared, () -> super.map(real, declared, key, value));
+  }
+
+  /** An immutable collection becomes a modifiable one of its own, as in a command. */
+  private void container(Object value, Container declared, Runnable content) {
+    boolean immutable = Wrappers.isImmutable(value);
+    Container kind = immutable ? Container.ofImmutable(value, declared)
+        : Container.of(value).orElseThrow(() -> refusal("has the class "
+            + value.getClass().getName() + ", which a snapshot cannot restore: copy it into an"
+            + " ArrayList, ArrayDeque, LinkedHashSet, TreeSet, LinkedHashMap or TreeMap"));
+    if (!immutable && !kind.behavesLike(declared) && beyondContent.isEmpty()) {
+      found("has a " + kind.behaviour() + " in the place of a " + declared.behaviour());
+    }
+    tagged(value, CONTAINER + kind.ordinal(), !immutable, content);
+  }
+
+  @Override
+  IllegalArgumentException refusal(String what) {
+    return new IllegalArgumentException("a collection in " + where + " " + what);
+  }
+}

@@ -1,0 +1,105 @@
+package io.synod.typed;
+
+import com.esotericsoftware.kryo.kryo5.Kryo;
+import io.synod.api.model.Release;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.BiFunction;
+
+/**
+ * The bytes of a snapshot. Format 1 is a {@link ReplicatedState}, encoded like a command. Format 2
+ * has 0, 0, 2, the active version, the {@link Agreement} if there is one, and then the state as
+ * {@link SnapshotEncoder} writes it.
+ */
+final class SnapshotFormat {
+  private static final int FORMAT = 2;
+  private static final int HEADER = 3;
+
+  private final Types<?> types;
+
+  /**
+   * A state in format 2.
+   *
+   * @param beyondContent the first thing that format 1 would lose
+   */
+  record Encoded(byte[] bytes, Optional<String> beyondContent) {}
+
+  /** What can be read without the records of the application. */
+  record Head(int version, Optional<Agreement> agreement) {}
+
+  SnapshotFormat(Types<?> types) {
+    this.types = types;
+  }
+
+  Encoded encode(ReplicatedState state, Optional<Agreement> agreement) {
+    return types.use(codec -> {
+      SnapshotEncoder out = new SnapshotEncoder(codec.forState(), state.version());
+      out.writeBytes(new byte[] {0, 0, FORMAT});
+      out.writeVarInt(state.version(), true);
+      out.writeBoolean(agreement.isPresent());
+      agreement.ifPresent(known -> known.writeTo(out));
+      out.object(state);
+      if (out.version() > state.version()) {
+        throw new IllegalStateException("the state contains something that version "
+            + out.version() + " of the application has added, but version " + state.version()
+            + " is active: commands must check Context.version() before they use it");
+      }
+      return new Encoded(out.toBytes(), out.beyondContent());
+    });
+  }
+
+  /** In format 1 the version is only the highest one that the content needs. */
+  Head head(byte[] snapshot) throws IOException {
+    int format = Codec.format(snapshot);
+    // Only a snapshot can stop a replica in this way: any client can claim a format in a command.
+    if (format > FORMAT) {
+      throw new IOException(Release.current().cannotRead("the typed state", format, FORMAT));
+    }
+    return format < FORMAT ? new Head(Codec.version(snapshot), Optional.empty())
+        : types.use(codec -> head(new Decoder(codec.forState(), snapshot)));
+  }
+
+  private static Head head(Decoder in) {
+    in.setPosition(HEADER);
+    return new Head(in.readVarInt(true),
+        in.readBoolean() ? Optional.of(Agreement.readFrom(in)) : Optional.empty());
+  }
+
+  ReplicatedState decode(byte[] snapshot) {
+    return Codec.format(snapshot) < FORMAT
+        ? types.decode(ReplicatedState.class, snapshot, types.version())
+        : decode(snapshot, SnapshotDecoder::new);
+  }
+
+  private ReplicatedState decode(byte[] snapshot, BiFunction<Kryo, byte[], Decoder> decoder) {
+    return types.use(codec -> {
+      Decoder in = decoder.apply(codec.forState(), snapshot);
+      head(in);
+      ReplicatedState state = (ReplicatedState) in.object();
+      if (!in.isAtEnd()) {
+        throw new IllegalArgumentException("more bytes follow the state");
+      }
+      return state;
+    });
+  }
+
+  /** Restores a copy of the state, and throws if that fails or gives another state. */
+  void requireRestorable(Encoded state) throws IOException {
+    try {
+      decode(state.bytes(), TrialDecoder::new);
+    } catch (RuntimeException e) {
+      throw new IOException("the state could not be restored from this snapshot: "
+          + e.getMessage(), e);
+    }
+  }
+
+  /** The same bytes for equal states. */
+  byte[] canonical(Encoded state) {
+    ReplicatedState copy = decode(state.bytes());
+    return types.use(codec -> {
+      Encoder out = new CanonicalEncoder(codec.forState());
+      out.object(copy);
+      return out.toBytes();
+    });
+  }
+}

@@ -1,0 +1,80 @@
+package io.synod.typed;
+
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.StringJoiner;
+
+/**
+ * The part of a {@link Layout} that describes one record or enum. Types are named as in
+ * {@link ValueCodec#name}.
+ *
+ * @param kind {@code record} or {@code enum}, or the roles of a record, such as {@code command}
+ * @param result the type that a command or query returns; otherwise empty
+ */
+record TypeLayout(
+    int number, String kind, String name, String result, int since, List<Part> parts) {
+  /** A field, or a constant, whose type is empty. */
+  record Part(String name, String type, int since) {}
+
+  static TypeLayout of(int number, Class<?> type, Class<?> state, ValueCodecs values) {
+    List<Part> parts = new ArrayList<>();
+    if (type.isEnum()) {
+      EnumSerializer.constants(type).forEach(constant -> parts.add(
+          new Part(name(constant, constant.getName()), "", since(constant))));
+    } else {
+      for (RecordComponent field : type.getRecordComponents()) {
+        parts.add(new Part(
+            name(field, field.getName()), values.of(field.getGenericType()).name(), since(field)));
+      }
+    }
+    String result = Codec.resultOf(type, state)
+        .map(known -> known == Void.class ? "Void" : values.of(known).name()).orElse("");
+    return new TypeLayout(
+        number, kind(type, state), type.getSimpleName(), result, since(type), List.copyOf(parts));
+  }
+
+  private static int since(AnnotatedElement element) {
+    return Math.max(1, RecordSerializer.since(element));
+  }
+
+  private static String name(AnnotatedElement element, String present) {
+    Optional<String> first =
+        Optional.ofNullable(element.getAnnotation(Renamed.class)).map(Renamed::from);
+    if (first.filter(name -> !name.matches("\\p{javaJavaIdentifierPart}+")).isPresent()) {
+      throw new IllegalArgumentException(
+          present + " is renamed from '" + first.get() + "', which is no name in Java");
+    }
+    return first.orElse(present);
+  }
+
+  private static String kind(Class<?> type, Class<?> state) {
+    StringJoiner roles = new StringJoiner("+").setEmptyValue("record");
+    if (type.isEnum()) {
+      roles.add("enum");
+    }
+    if (type == state) {
+      roles.add("state");
+    }
+    if (Command.class.isAssignableFrom(type)) {
+      roles.add("command");
+    }
+    if (Query.class.isAssignableFrom(type)) {
+      roles.add("query");
+    }
+    return roles.toString();
+  }
+
+  /** The field or constant at that position, if {@code version} has it. */
+  Optional<Part> part(int position, int version) {
+    return position >= 0 && position < parts.size() && parts.get(position).since() <= version
+        ? Optional.of(parts.get(position)) : Optional.empty();
+  }
+
+  /** The position of the field or constant with that name; -1 if there is none. */
+  int position(String part) {
+    return parts.stream().map(Part::name).toList().indexOf(part);
+  }
+}
