@@ -4,6 +4,9 @@ import io.synod.api.message.ClientMessage;
 import io.synod.api.transport.ClientReceiver.ClientLink;
 import io.synod.api.transport.PeerAddress;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -16,24 +19,28 @@ final class ClientCore {
   private final ClientLimits limits;
   private final RandomGenerator random;
   private final Completions completions;
+  private final NodeList nodes;
+  private final Failures failures;
   private final Connection connection;
   private final CommandWindow commands;
   private final ReadTable reads;
+  private final Streak commandsRefused = new Streak();
+  private final Streak readsRefused = new Streak();
   private long nonce;
   private boolean asked;
   private long askedAt;
-  /** When a part of an answer arrived last, or the connection was made. */
-  private long partAt;
   private boolean closing;
 
   ClientCore(
       List<PeerAddress> nodes, Connector connector, ClientLimits limits, RandomGenerator random,
-      Completions completions) {
+      Completions completions, Consumer<String> log) {
     this.limits = limits;
     this.random = random;
     this.completions = completions;
-    this.connection = new Connection(nodes, random.nextInt(nodes.size()), connector, limits,
-        new Backoff(limits.backoffMin(), limits.backoffMax(), random));
+    this.nodes = new NodeList(nodes, random);
+    this.failures = new Failures(limits.longest(), log);
+    this.connection = new Connection(this.nodes, connector, limits,
+        new Backoff(limits.backoffMin(), limits.backoffMax(), random), failures);
     this.commands = new CommandWindow(completions, limits.batchBytes());
     this.reads = new ReadTable(completions);
     newNonce();
@@ -74,43 +81,94 @@ final class ClientCore {
       return;
     }
     connection.opened(link, now);
-    partAt = now;
+    commandsRefused.end();
+    readsRefused.end();
     sendAllAgain(false);
   }
 
   /** A connection attempt failed, or the connection was lost. */
-  void disconnected(long attempt, long now) {
+  void disconnected(long attempt, String reason, long now) {
     if (connection.isCurrent(attempt)) {
-      moveOn(now);
+      moveOn(reason, now);
     }
   }
 
   void message(long attempt, ClientMessage message, long now) {
-    if (!connection.isCurrent(attempt)) {
+    if (!isOpen(attempt)) {
       return;
     }
-    connection.heard(now);
+    connection.watch().heard(now);
     if (message instanceof ClientMessage.Result result) {
       connection.succeeded();
+      commandsRefused.end();
       commands.answered(result, now);
     } else if (message instanceof ClientMessage.QueryResult result) {
       connection.succeeded();
+      readsRefused.end();
       reads.answered(result, now);
     } else if (message instanceof ClientMessage.SessionOpened opened) {
       sessionOpened(opened);
+    } else if (answersPing(message)) {
+      pingAnswered(message, now);
     } else if (message instanceof ClientMessage.Refusal refusal) {
       refused(refusal, now);
-    } else if (!(message instanceof ClientMessage.Pong)) {
-      // Only an incompatible or faulty node sends messages that belong to clients.
-      moveOn(now);
+    } else if (message instanceof ClientMessage.Members members) {
+      learn(members, now);
+    } else {
+      moveOn("the node sent a " + message.getClass().getSimpleName()
+          + ", which only clients send", now);
     }
   }
 
-  /** While a large answer arrives, the node is neither silent nor slow. */
+  private boolean isOpen(long attempt) {
+    return connection.isCurrent(attempt) && connection.isOpen();
+  }
+
+  /** A part of a large answer has arrived. */
   void part(long attempt, long now) {
-    if (connection.isCurrent(attempt)) {
-      connection.heard(now);
-      partAt = now;
+    if (isOpen(attempt)) {
+      connection.watch().part(now);
+    }
+  }
+
+  /** Bytes have arrived or left. */
+  void alive(long attempt, long now) {
+    if (isOpen(attempt)) {
+      connection.watch().alive(now);
+    }
+  }
+
+  /** An overloaded node refuses pings, too; no request has the number 0. */
+  private static boolean answersPing(ClientMessage message) {
+    return message instanceof ClientMessage.Pong || message instanceof ClientMessage.Working
+        || message instanceof ClientMessage.Stalled
+        || message instanceof ClientMessage.Refusal refusal && refusal.about() == 0
+            && refusal.session() == 0 && refusal.kind() == ClientMessage.Refusal.Kind.OVERLOADED;
+  }
+
+  private void pingAnswered(ClientMessage answer, long now) {
+    OptionalLong owed = owedSince();
+    Optional<String> leave = connection.watch().answered(answer, owed, commands::sentBytes, now);
+    if (leave.isPresent()) {
+      if (owed.isPresent()) {
+        connection.waitLonger();
+      }
+      moveOn(leave.get(), now);
+    } else if (answer instanceof ClientMessage.Stalled stalled) {
+      failures.add(nodes.current(), stalled.reason(), now);
+    } else if (owed.isEmpty()) {
+      nodes.works();
+    }
+  }
+
+  private void learn(ClientMessage.Members members, long now) {
+    if (!limits.learnMembers()) {
+      return;
+    }
+    try {
+      nodes.learn(members.era(), members.addresses().stream().map(PeerAddress::parse).toList());
+    } catch (IllegalArgumentException e) {
+      failures.add(nodes.current(), "its members are ignored: " + e.getMessage(), now);
     }
   }
 
@@ -130,7 +188,7 @@ final class ClientCore {
         // The node also refuses the commands after an overloaded one, because they would leave a
         // gap.
         if (!ofSession || !connection.isHeld()) {
-          moveOn(now);
+          moveOn(refusal.reason(), now);
         }
       }
       case OVERLOADED -> overloaded(refusal, ofSession, now);
@@ -144,9 +202,19 @@ final class ClientCore {
     }
   }
 
+  /** Overload usually ends soon. A node that goes on refusing may have a full disk or heap. */
   private void overloaded(ClientMessage.Refusal refusal, boolean ofSession, long now) {
+    Streak refused = ofSession || refusal.about() == nonce ? commandsRefused : readsRefused;
+    if (refused.again(now) >= limits.attempt() && nodes.hasOthers()) {
+      moveOn(refusal.reason(), now);
+      return;
+    }
+    failures.add(nodes.current(), refusal.reason(), now);
     connection.hold(now);
     if (ofSession) {
+      if (commands.sentBytes() > limits.batchBytes()) {
+        connection.drain(commands.session(), now); // the later ones may still be on their way
+      }
       commands.rewind(true);
     } else if (refusal.about() == nonce) {
       asked = false;
@@ -159,14 +227,14 @@ final class ClientCore {
     if (ofSession) {
       commands.invalid(refusal.about(), refusal.reason(), now);
     } else if (refusal.about() == nonce) {
-      moveOn(now);
+      moveOn(refusal.reason(), now);
     } else {
       reads.invalid(refusal.about(), refusal.reason());
     }
   }
 
-  private void moveOn(long now) {
-    connection.moveOn(now);
+  private void moveOn(String reason, long now) {
+    connection.moveOn(reason, now);
     sendAllAgain(true);
   }
 
@@ -178,12 +246,10 @@ final class ClientCore {
 
   /** Handles time-outs, then sends what may be sent and completes the stages of callers. */
   void endOfTurn(long now) {
-    commands.timeOut(now);
-    reads.timeOut(now);
-    if (connection.onTime(commands.session(), now)) {
+    commands.timeOut(now, failures);
+    reads.timeOut(now, failures);
+    if (connection.onTime(commands.session(), owedSince(), now)) {
       sendAllAgain(true);
-    } else if (connection.isOpen() && awaitingReplySince(now) + limits.attempt() - now <= 0) {
-      moveOn(now);
     }
     if (connection.isReady()) {
       send(now);
@@ -201,27 +267,23 @@ final class ClientCore {
     reads.send(connection, now);
   }
 
-  /**
-   * The time since which the connected node has owed an answer and has sent no part of one;
-   * {@code now} if it owes none.
-   */
-  private long awaitingReplySince(long now) {
-    long since = asked ? askedAt : now;
+  /** The time since which the connected node has owed an answer, if it owes one. */
+  private OptionalLong owedSince() {
+    OptionalLong since = asked ? OptionalLong.of(askedAt) : OptionalLong.empty();
     if (commands.awaitsAnswer()) {
-      since = NanoTime.earlier(since, commands.waitingSince());
+      since = earlier(since, commands.waitingSince());
     }
-    if (reads.awaitsAnswer()) {
-      since = NanoTime.earlier(since, reads.waitingSince());
-    }
-    return NanoTime.later(since, partAt);
+    return reads.awaitsAnswer() ? earlier(since, reads.waitingSince()) : since;
+  }
+
+  private static OptionalLong earlier(OptionalLong one, long other) {
+    return OptionalLong.of(NanoTime.earlier(one.orElse(other), other));
   }
 
   /** The time at which {@link #endOfTurn} must be called again even if no event arrives. */
   long nextTime(long now) {
-    long next = connection.nextTime(now + limits.ping());
-    next = commands.nextTimeout(reads.nextTimeout(next));
-    return connection.isOpen() ? NanoTime.earlier(next, awaitingReplySince(now) + limits.attempt())
-        : next;
+    long next = connection.nextTime(owedSince(), now + limits.ping());
+    return commands.nextTimeout(reads.nextTimeout(next));
   }
 
   /** Accepts nothing new from now on; outstanding commands and reads continue. */

@@ -6,6 +6,7 @@ import io.synod.api.transport.ClientTransport;
 import io.synod.api.transport.PeerAddress;
 import io.synod.callbacks.Watchdog;
 import io.synod.security.SafeLog;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -148,11 +149,22 @@ final class ClientLoop implements Connector {
   public void connect(PeerAddress node, long attempt) {
     transport.connect(node, new Listening(attempt)).whenComplete(
         (link, failure) -> {
-          boolean taken = offer(new Connected(attempt, link));
+          boolean taken = offer(
+              link == null ? new Lost(attempt, reason(failure)) : new Connected(attempt, link));
           if (!taken && link != null) {
             link.close();
           }
         });
+  }
+
+  private static String reason(Throwable failure) {
+    Throwable cause = failure instanceof CompletionException && failure.getCause() != null
+        ? failure.getCause() : failure;
+    return cause.getMessage() == null ? cause.toString() : cause.getMessage();
+  }
+
+  void warn(String line) {
+    LOG.warn("[{}] {}", thread.getName(), line);
   }
 
   /** Passes on the events of one connection, with the number of its attempt. */
@@ -179,8 +191,18 @@ final class ClientLoop implements Connector {
     }
 
     @Override
+    public void onAlive() {
+      offer(new ClientEvent() {
+        @Override
+        void deliver(ClientCore core, long now) {
+          core.alive(attempt, now);
+        }
+      });
+    }
+
+    @Override
     public void onClosed() {
-      offer(new Connected(attempt, null));
+      offer(new Lost(attempt, "the connection was closed"));
     }
   }
 
@@ -199,9 +221,22 @@ final class ClientLoop implements Connector {
     }
   }
 
-  /**
-   * A connection attempt succeeded, or, with {@code null}, it failed or the connection was lost.
-   */
+  /** A connection attempt failed, or the connection was lost. */
+  private static final class Lost extends ClientEvent {
+    private final long attempt;
+    private final String reason;
+
+    Lost(long attempt, String reason) {
+      this.attempt = attempt;
+      this.reason = reason;
+    }
+
+    @Override
+    void deliver(ClientCore core, long now) {
+      core.disconnected(attempt, reason, now);
+    }
+  }
+
   private static final class Connected extends ClientEvent {
     private final long attempt;
     private final ClientLink link;
@@ -213,11 +248,7 @@ final class ClientLoop implements Connector {
 
     @Override
     void deliver(ClientCore core, long now) {
-      if (link == null) {
-        core.disconnected(attempt, now);
-      } else {
-        core.connected(attempt, link, now);
-      }
+      core.connected(attempt, link, now);
     }
   }
 }

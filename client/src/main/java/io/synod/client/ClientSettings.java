@@ -12,7 +12,8 @@ public final class ClientSettings {
 
   /** Time-out of one node. */
   public static final Setting<Duration> ATTEMPT_TIMEOUT = duration("attempt-timeout", 1_000,
-      "time without an answer from a node after which the client tries another node");
+      "time without an answer after which the client tries another node, unless the request or"
+          + " its answer is still on its way, or the node is working on it");
 
   /** Time-out of a connection attempt. */
   public static final Setting<Duration> CONNECT_TIMEOUT = duration("connect-timeout", 2_000,
@@ -42,6 +43,12 @@ public final class ClientSettings {
   /** @deprecated Use {@link #BACKOFF_MAX}. */
   @Deprecated
   public static final Setting<Duration> BACKOFF_MOST = BACKOFF_MAX;
+
+  /** Whether the client also uses the addresses that nodes tell it. */
+  public static final Setting<Boolean> LEARN_MEMBERS = Setting.flag(
+      "synod.client.learn-members", true,
+      "also connects to the members that nodes name; switch it off if the client cannot reach"
+          + " their addresses, as behind NAT or a tunnel");
 
   /** Time-out of closing. */
   public static final Setting<Duration> CLOSE_TIMEOUT = duration("close-timeout", 5_000,
@@ -78,7 +85,7 @@ public final class ClientSettings {
   /** All settings of this class, in the order of the documentation. */
   public static List<Setting<?>> all() {
     return List.of(REQUEST_TIMEOUT, ATTEMPT_TIMEOUT, CONNECT_TIMEOUT, PING_INTERVAL,
-        SILENCE_TIMEOUT, BACKOFF_MIN, BACKOFF_MAX, CLOSE_TIMEOUT, OUTSTANDING,
+        SILENCE_TIMEOUT, BACKOFF_MIN, BACKOFF_MAX, LEARN_MEMBERS, CLOSE_TIMEOUT, OUTSTANDING,
         OUTSTANDING_BYTES, WHEN_FULL, COMMAND_BYTES, BATCH_BYTES);
   }
 

@@ -5,6 +5,7 @@ import io.synod.api.replication.Outcome;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /**
  * The commands of one session. Those that were sent at least once have a sequence number, which
@@ -78,6 +79,11 @@ final class CommandWindow {
 
   boolean awaitsAnswer() {
     return next > head;
+  }
+
+  /** The size of the unanswered commands that were sent on the current connection. */
+  long sentBytes() {
+    return LongStream.range(head, next).map(sequence -> at(sequence).command().length).sum();
   }
 
   /** After a new connection or a refusal, everything unanswered must be sent again. */
@@ -253,17 +259,18 @@ final class CommandWindow {
   }
 
   /** Tells callers about time-outs. Commands that were sent continue in the background. */
-  void timeOut(long now) {
+  void timeOut(long now, Failures failures) {
     timedOut = Math.max(timedOut, head);
     while (timedOut < end && at(timedOut).deadline() - now <= 0) {
-      tell(at(timedOut), new Outcome.Indeterminate("no answer within the request timeout"));
+      tell(at(timedOut), new Outcome.Indeterminate(
+          failures.explain("no answer within the request timeout", now)));
       timedOut++;
     }
     while (!waiting.isEmpty() && waiting.peek().deadline() - now <= 0) {
       PendingCommand command = waiting.poll();
       waitingBytes -= command.command().length;
       drop(command, new Outcome.Rejected(Outcome.Rejected.Reason.UNAVAILABLE,
-          "no node accepted it within the request timeout"));
+          failures.explain("no node accepted it within the request timeout", now)));
     }
   }
 

@@ -2,42 +2,39 @@ package io.synod.client;
 
 import io.synod.api.message.ClientMessage;
 import io.synod.api.transport.ClientReceiver.ClientLink;
-import io.synod.api.transport.PeerAddress;
-import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 
 /**
- * The client's only connection, and the list of nodes that it tries in turn. Every attempt has a
+ * The client's only connection, which it makes to one node after the other. Every attempt has a
  * number; events of an earlier attempt have no effect.
  */
 final class Connection implements MessageSender {
-  private enum Phase { IDLE, CONNECTING, OPEN, PAUSING }
+  /** A connection that is {@code DRAINING} or {@code HELD} is open, but sends only pings. */
+  private enum Phase { IDLE, CONNECTING, OPEN, DRAINING, HELD, PAUSING }
 
-  private final List<PeerAddress> nodes;
+  private final NodeList nodes;
   private final Connector connector;
   private final ClientLimits limits;
   private final Backoff backoff;
+  private final Failures failures;
+  private final Patience patience;
   private Phase phase = Phase.IDLE;
   private ClientLink link;
-  private int at;
+  private NodeWatch watch;
   private long attempt;
   private long phaseEnds;
-  private long lastHeard;
-  private long nextPing;
-  private long heldUntil;
-  private boolean held;
+  private long drainingSince;
 
   Connection(
-      List<PeerAddress> nodes, int first, Connector connector, ClientLimits limits,
-      Backoff backoff) {
+      NodeList nodes, Connector connector, ClientLimits limits, Backoff backoff,
+      Failures failures) {
     this.nodes = nodes;
-    this.at = first;
     this.connector = connector;
     this.limits = limits;
     this.backoff = backoff;
-  }
-
-  PeerAddress node() {
-    return nodes.get(at);
+    this.failures = failures;
+    this.patience = new Patience(limits);
   }
 
   boolean isCurrent(long attempt) {
@@ -45,93 +42,136 @@ final class Connection implements MessageSender {
   }
 
   boolean isOpen() {
-    return phase == Phase.OPEN;
+    return link != null;
   }
 
   /** Whether messages can be sent now. */
   boolean isReady() {
-    return phase == Phase.OPEN && !held;
+    return phase == Phase.OPEN;
   }
 
   /** Whether the connection is open, but paused because the node was overloaded. */
   boolean isHeld() {
-    return phase == Phase.OPEN && held;
+    return isOpen() && !isReady();
+  }
+
+  /** Only while the connection is open. */
+  NodeWatch watch() {
+    return watch;
   }
 
   void connect(long now) {
     attempt++;
     phase = Phase.CONNECTING;
     phaseEnds = now + limits.connect();
-    connector.connect(node(), attempt);
+    connector.connect(nodes.current(), attempt);
   }
 
   void opened(ClientLink link, long now) {
     this.link = link;
     phase = Phase.OPEN;
-    held = false;
-    lastHeard = now;
-    nextPing = now + limits.ping();
+    watch = new NodeWatch(limits, patience, now);
+    ping(ClientMessage.Ping.GREETING, now);
   }
 
   /** Leaves this node. The next one is tried after a pause. */
-  void moveOn(long now) {
+  void moveOn(String reason, long now) {
     drop();
-    at = (at + 1) % nodes.size();
+    failures.add(nodes.current(), reason, now);
+    if (nodes.next()) {
+      failures.allFailed(now);
+    }
     phase = Phase.PAUSING;
     phaseEnds = now + backoff.next();
   }
 
+  /** The next node gets more time than this one has had. */
+  void waitLonger() {
+    patience.raise();
+  }
+
   /** Keeps the connection, but sends nothing for a while. */
   void hold(long now) {
-    if (!held) {
-      held = true;
-      heldUntil = now + backoff.next();
+    if (phase == Phase.OPEN) {
+      phase = Phase.HELD;
+      phaseEnds = now + backoff.next();
     }
   }
 
-  void heard(long now) {
-    lastHeard = now;
+  /** As {@link #hold}, and at least until the node has received all that was sent. */
+  void drain(long session, long now) {
+    if (phase != Phase.DRAINING) {
+      hold(now);
+      phase = Phase.DRAINING;
+      drainingSince = now;
+      ping(session, now);
+    }
   }
 
   void succeeded() {
     backoff.succeeded();
+    patience.reset();
+    nodes.works();
   }
 
   @Override
   public void send(ClientMessage message) {
+    watch.sent(message);
     link.send(message);
   }
 
-  /** Reconnects, pings and changes the node as time passes; true if the connection was closed. */
-  boolean onTime(long session, long now) {
+  private void ping(long session, long now) {
+    watch.pinged(now);
+    link.send(new ClientMessage.Ping(session));
+  }
+
+  /**
+   * Reconnects, pings and changes the node as time passes; true if the connection was closed.
+   *
+   * @param owed the time since which the node has owed the answer to a request, if it owes one
+   */
+  boolean onTime(long session, OptionalLong owed, long now) {
     if (phase == Phase.PAUSING && phaseEnds - now <= 0) {
       connect(now);
-    } else if (phase == Phase.CONNECTING && phaseEnds - now <= 0
-        || phase == Phase.OPEN && lastHeard + limits.silence() - now <= 0) {
-      moveOn(now);
+    } else if (phase == Phase.CONNECTING && phaseEnds - now <= 0) {
+      moveOn("no connection within " + ClientSettings.CONNECT_TIMEOUT.key() + " = "
+          + TimeUnit.NANOSECONDS.toMillis(limits.connect()) + "ms", now);
       return true;
-    } else if (phase == Phase.OPEN) {
-      whileOpen(session, now);
+    } else if (isOpen() && watch.deadAt(orPing(owed)) - now <= 0) {
+      if (owed.isPresent()) {
+        waitLonger();
+      }
+      moveOn("the node is silent", now);
+      return true;
+    } else if (isOpen()) {
+      whileOpen(session, owed, now);
     }
     return false;
   }
 
-  private void whileOpen(long session, long now) {
-    if (held && heldUntil - now <= 0) {
-      held = false;
+  private OptionalLong orPing(OptionalLong owed) {
+    return owed.isEmpty() && phase == Phase.DRAINING ? OptionalLong.of(drainingSince) : owed;
+  }
+
+  private void whileOpen(long session, OptionalLong owed, long now) {
+    if (phase == Phase.DRAINING && watch.hasPassed(drainingSince)) {
+      phase = Phase.HELD;
     }
-    if (nextPing - now <= 0) {
-      nextPing = now + limits.ping();
-      link.send(new ClientMessage.Ping(session));
+    if (phase == Phase.HELD && phaseEnds - now <= 0) {
+      phase = Phase.OPEN;
+    }
+    if (watch.nextPing(orPing(owed)) - now <= 0) {
+      ping(session, now);
     }
   }
 
-  long nextTime(long otherwise) {
-    if (phase == Phase.OPEN) {
-      long soon = NanoTime.earlier(nextPing, lastHeard + limits.silence());
-      return NanoTime.earlier(otherwise, held ? NanoTime.earlier(soon, heldUntil) : soon);
-    }
-    return phase == Phase.IDLE ? otherwise : NanoTime.earlier(otherwise, phaseEnds);
+  long nextTime(OptionalLong owed, long otherwise) {
+    long next = switch (phase) {
+      case CONNECTING, HELD, PAUSING -> NanoTime.earlier(otherwise, phaseEnds);
+      case IDLE, OPEN, DRAINING -> otherwise;
+    };
+    return !isOpen() ? next : NanoTime.earlier(next,
+        NanoTime.earlier(watch.nextPing(orPing(owed)), watch.deadAt(orPing(owed))));
   }
 
   void close() {
@@ -141,7 +181,6 @@ final class Connection implements MessageSender {
 
   private void drop() {
     attempt++;
-    held = false;
     if (link != null) {
       link.close();
       link = null;

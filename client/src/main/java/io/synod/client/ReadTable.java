@@ -86,7 +86,7 @@ final class ReadTable {
     return oldest().waitingSince();
   }
 
-  void timeOut(long now) {
+  void timeOut(long now, Failures failures) {
     Iterator<PendingRead> each = reads.values().iterator();
     while (each.hasNext()) {
       PendingRead read = each.next();
@@ -94,7 +94,8 @@ final class ReadTable {
         return;
       }
       each.remove();
-      end(read, new ReadOutcome.Unavailable("no answer within the request timeout"));
+      end(read, new ReadOutcome.Unavailable(
+          failures.explain("no answer within the request timeout", now)));
     }
   }
 

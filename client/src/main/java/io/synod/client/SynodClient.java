@@ -13,10 +13,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A client for programs outside the cluster. It connects to any node that it can reach. Commands
- * take effect at most once, in the order in which one thread submits them, also across retries,
- * lost connections and changes of leader. Any thread may call all methods, and many requests may be
- * outstanding.
+ * A client for programs outside the cluster. It connects to any node that it can reach, and
+ * learns the others. Commands take effect at most once, in the order in which one thread
+ * submits them, also across retries, lost connections and changes of leader. Any thread may call
+ * all methods, and many requests may be outstanding.
  *
  * <p>Stages always complete normally. The outcome says what happened:
  * <ul>
@@ -147,7 +147,7 @@ public final class SynodClient implements AutoCloseable {
         new CallbackExecutor("a client of cluster '" + from.cluster() + "'",
             "synod-client-" + from.cluster(), Optional.of(from.executor()));
     ClientCore core = new ClientCore(List.copyOf(from.nodes()), loop, ClientLimits.of(settings),
-        from.random(), new Completions(callbacks, limit));
+        from.random(), new Completions(callbacks, limit), loop::warn);
     loop.start(core, () -> {
       callbacks.close();
       if (own) {

@@ -27,7 +27,10 @@ public final class SynodClientBuilder {
     this.cluster = cluster;
   }
 
-  /** Adds a node, as {@code host:port}. The client connects to one of its nodes at a time. */
+  /**
+   * Adds a node, as {@code host:port}. The client connects to one node at a time: to one of these,
+   * or to a member that one of them has named ({@link ClientSettings#LEARN_MEMBERS}).
+   */
   public SynodClientBuilder node(String hostPort) {
     nodes.add(PeerAddress.parse(hostPort));
     return this;

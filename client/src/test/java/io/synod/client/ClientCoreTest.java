@@ -31,7 +31,7 @@ class ClientCoreTest {
   @Test
   void opensASessionBeforeTheFirstCommandAndNumbersCommandsFromOne() {
     ClientHarness.Link link = harness.accept();
-    assertThat(link.heard).isEmpty();
+    assertThat(link.heard).containsExactly(new ClientMessage.Ping(ClientMessage.Ping.GREETING));
     harness.submit("x");
     harness.turn();
     assertThat(link.all(Submit.class)).isEmpty();
@@ -289,7 +289,7 @@ class ClientCoreTest {
   void pingsKeepAnIdleConnectionAndDetectALostOne() {
     ClientHarness.Link link = harness.accept();
     harness.pass(Duration.ofMillis(1_500));
-    link.only(ClientMessage.Ping.class);
+    assertThat(link.all(ClientMessage.Ping.class)).as("the greeting and one more").hasSize(2);
     link.say(new ClientMessage.Pong());
     harness.pass(Duration.ofMillis(3_800));
     assertThat(link.closed).isFalse();

@@ -28,8 +28,9 @@ final class ClientHarness {
       new CallbackExecutor("a test", "test", Optional.of(Runnable::run));
 
   final List<PeerAddress> asked = new ArrayList<>();
+  final List<String> log = new ArrayList<>();
   final List<Link> links = new ArrayList<>();
-  final InFlightLimit limit = new InFlightLimit(100, 1_000);
+  final InFlightLimit limit = new InFlightLimit(100, 10_000_000);
   final ClientCore core;
   long now = 1_000;
   private long attempt;
@@ -42,7 +43,7 @@ final class ClientHarness {
     List<PeerAddress> nodes =
         List.of(new PeerAddress("a", 1), new PeerAddress("b", 2), new PeerAddress("c", 3));
     core = new ClientCore(nodes, this::connect, ClientLimits.of(settings), new Random(1),
-        new Completions(AT_ONCE, limit));
+        new Completions(AT_ONCE, limit), log::add);
     core.start(now);
   }
 
@@ -61,7 +62,11 @@ final class ClientHarness {
   }
 
   void refuseConnection() {
-    core.disconnected(attempt, now);
+    refuseConnection("refused");
+  }
+
+  void refuseConnection(String reason) {
+    core.disconnected(attempt, reason, now);
     turn();
   }
 
@@ -124,6 +129,7 @@ final class ClientHarness {
     final List<ClientMessage> heard = new ArrayList<>();
     final long attempt;
     boolean closed;
+    private int pongs;
 
     Link(long attempt) {
       this.attempt = attempt;
@@ -149,8 +155,26 @@ final class ClientHarness {
       turn();
     }
 
+    /** Time passes, in which only heartbeats arrive. */
+    void lives(Duration time) {
+      answersPings(null, time);
+    }
+
+    /** Time passes, in which heartbeats arrive, and each ping gets this answer. */
+    void answersPings(ClientMessage answer, Duration time) {
+      long until = now + time.toNanos();
+      while (now < until && !closed) {
+        core.alive(attempt, now);
+        while (answer != null && pongs < all(ClientMessage.Ping.class).size()) {
+          pongs++;
+          say(answer);
+        }
+        pass(Duration.ofMillis(10));
+      }
+    }
+
     void lose() {
-      core.disconnected(attempt, now);
+      core.disconnected(attempt, "lost", now);
       turn();
     }
 

@@ -56,7 +56,7 @@ final class ModelCluster {
 
   void connect(PeerAddress node, long attempt) {
     if (happens(5)) {
-      after(3, () -> core.disconnected(attempt, clock.now));
+      after(3, () -> core.disconnected(attempt, "model", clock.now));
     } else {
       after(3, () -> core.connected(attempt, new Link(attempt), clock.now));
     }
@@ -130,7 +130,7 @@ final class ModelCluster {
 
     private void lose() {
       gone = true;
-      after(20, () -> core.disconnected(attempt, clock.now));
+      after(20, () -> core.disconnected(attempt, "model", clock.now));
     }
 
     private void inOrder(Runnable action) {

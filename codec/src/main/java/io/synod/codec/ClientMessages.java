@@ -1,5 +1,6 @@
 package io.synod.codec;
 
+import io.synod.api.message.ClientMessage.Members;
 import io.synod.api.message.ClientMessage.OpenSession;
 import io.synod.api.message.ClientMessage.Ping;
 import io.synod.api.message.ClientMessage.Pong;
@@ -8,7 +9,10 @@ import io.synod.api.message.ClientMessage.QueryResult;
 import io.synod.api.message.ClientMessage.Refusal;
 import io.synod.api.message.ClientMessage.Result;
 import io.synod.api.message.ClientMessage.SessionOpened;
+import io.synod.api.message.ClientMessage.Stalled;
 import io.synod.api.message.ClientMessage.Submit;
+import io.synod.api.message.ClientMessage.Working;
+import java.util.stream.Stream;
 
 /** Reads and writes the messages between clients and nodes. */
 final class ClientMessages {
@@ -18,6 +22,7 @@ final class ClientMessages {
     sessions(registry);
     commands(registry);
     queries(registry);
+    nodes(registry);
     registry.add(WireIds.REFUSAL, Refusal.class,
         (out, m) -> {
           WireEnums.REFUSALS.write(out, m.kind());
@@ -40,6 +45,20 @@ final class ClientMessages {
     registry.add(WireIds.PING, Ping.class,
         (out, m) -> out.any(m.session()), in -> new Ping(in.any()));
     registry.add(WireIds.PONG, Pong.class, (out, m) -> { }, in -> new Pong());
+  }
+
+  private static void nodes(TypeRegistry registry) {
+    registry.add(WireIds.MEMBERS, Members.class,
+        (out, m) -> {
+          out.era(m.era());
+          out.count(m.addresses().size());
+          m.addresses().forEach(out::text);
+        },
+        in -> new Members(in.era(), Stream.generate(in::text).limit(in.elements(1)).toList()));
+    registry.add(WireIds.WORKING, Working.class,
+        (out, m) -> out.writeBoolean(m.query()), in -> new Working(in.flag()));
+    registry.add(WireIds.STALLED, Stalled.class,
+        (out, m) -> out.text(m.reason()), in -> new Stalled(in.text()));
   }
 
   private static void commands(TypeRegistry registry) {

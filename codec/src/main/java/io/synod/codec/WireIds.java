@@ -75,6 +75,9 @@ final class WireIds {
   static final int REFUSAL = 78;
   static final int PING = 79;
   static final int PONG = 80;
+  static final int MEMBERS = 81;
+  static final int WORKING = 82;
+  static final int STALLED = 83;
 
   // The journal: 96 to 119.
   static final int EPOCH_STARTED = 96;

@@ -223,7 +223,10 @@ final class Samples {
         new Query(4, ReadMode.LEASE, InstanceId.NONE, new byte[] {2}),
         new QueryResult(1, AT, new byte[] {8}),
         new Refusal(Refusal.Kind.OVERLOADED, 44, 2, "64 MB of commands are waiting: try later"),
-        new Refusal(Refusal.Kind.INVALID, -1, -2, "über 1 MB"), new Ping(44), new Pong());
+        new Refusal(Refusal.Kind.INVALID, -1, -2, "über 1 MB"), new Ping(44), new Pong(),
+        new ClientMessage.Members(new Era(3), List.of("a:1", "[::1]:7371")),
+        new ClientMessage.Working(true), new ClientMessage.Working(false),
+        new ClientMessage.Stalled("no leader is known"));
   }
 
   static List<DurableRecord> records() {

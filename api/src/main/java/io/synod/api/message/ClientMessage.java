@@ -1,6 +1,7 @@
 package io.synod.api.message;
 
 import io.synod.api.MayGrow;
+import io.synod.api.model.Era;
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
@@ -13,6 +14,7 @@ import java.util.Optional;
  * client --- OpenSession ---&gt; node --- SessionOpened ---&gt;
  * client --- Submit --------&gt; node --- Result | Refusal --&gt;
  * client --- Query ---------&gt; node --- QueryResult | Refusal --&gt;
+ * client --- Ping ----------&gt; node --- Pong | Working | Stalled | Refusal --&gt;
  * </pre>
  *
  * <p>Later releases may add kinds.
@@ -147,9 +149,46 @@ public sealed interface ClientMessage {
     }
   }
 
-  /** Keeps a connection and its session alive. */
-  record Ping(long session) implements ClientMessage {}
+  /** Keeps a connection and its session alive. Each ping gets exactly one answer. */
+  record Ping(long session) implements ClientMessage {
+    /**
+     * In place of a session: the client reads {@link Members}, {@link Working} and {@link Stalled}.
+     * A node sends these only after such a ping. Nodes that do not know them answer it as usual.
+     */
+    public static final long GREETING = -1;
+  }
 
   /** The answer to a ping. */
   record Pong() implements ClientMessage {}
+
+  /**
+   * The answer to a ping if another node would probably not answer requests sooner.
+   *
+   * @param query whether the state machine is busy with a query of this client
+   */
+  record Working(boolean query) implements ClientMessage {}
+
+  /** The answer to a ping if this node has a problem that others may not have. */
+  record Stalled(String reason) implements ClientMessage {
+    @Override
+    public long size() {
+      return BASE_SIZE + reason.length();
+    }
+  }
+
+  /**
+   * The nodes that serve clients in {@code era}, each as {@code host:port}. Sent after the
+   * greeting, and after each change.
+   */
+  record Members(Era era, List<String> addresses) implements ClientMessage {
+    /** Copies the list. */
+    public Members {
+      addresses = List.copyOf(addresses);
+    }
+
+    @Override
+    public long size() {
+      return BASE_SIZE + addresses.stream().mapToLong(String::length).sum();
+    }
+  }
 }

@@ -20,7 +20,8 @@ public enum ReadMode {
   LEASE,
   /**
    * Answers from the local state, which is at least as new as a given index. The answer says which
-   * index it shows.
+   * index it shows. A node that knows that it is not a member, or is an auxiliary, answers
+   * {@code Unavailable}.
    */
   STALE;
 

@@ -57,6 +57,9 @@ public interface ReplicatedStateMachine {
       return true;
     }
 
+    /** The state machine is asked now; {@link #accept} follows when it has answered. */
+    default void starts() {}
+
     /** The result of the read; called once. */
     void accept(ReadOutcome outcome);
   }

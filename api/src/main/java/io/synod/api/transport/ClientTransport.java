@@ -25,6 +25,13 @@ public interface ClientTransport extends AutoCloseable {
     /** A part of a large answer has arrived. Called a few times a second until it is complete. */
     default void onPart() {}
 
+    /**
+     * The connection lives: bytes of the node have arrived, such as a heartbeat, or bytes that had
+     * to wait have left. Called at most a few times a second. Without these calls, a client gives
+     * up a request that needs longer than its time-outs to reach the node.
+     */
+    default void onAlive() {}
+
     /** The connection is closed; no more messages will follow. */
     void onClosed();
   }

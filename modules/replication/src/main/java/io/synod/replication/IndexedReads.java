@@ -36,6 +36,7 @@ final class IndexedReads {
 
   private void answer(WaitingRead read) {
     if (read.then().hasRoom()) {
+      read.then().starts();
       read.then().accept(queryExecutor.ask(read.query()));
     } else {
       if (blocked.isEmpty()) {

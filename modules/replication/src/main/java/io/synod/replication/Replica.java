@@ -19,6 +19,7 @@ import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.Outcome.Rejected.Reason;
 import io.synod.api.replication.ReadMode;
+import io.synod.api.replication.ReadOutcome;
 import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
@@ -197,7 +198,13 @@ public final class Replica implements ReplicatedStateMachine {
   @Override
   public void read(
       ReadMode mode, InstanceId minIndex, byte[] query, Reader then) {
-    readService.read(mode, minIndex, query, deadline(), then);
+    if (mode == ReadMode.STALE && !members.get().contains(context.self())) {
+      then.accept(new ReadOutcome.Unavailable(context.self() + " receives no commands, so its"
+          + " state may be of any age: it is an auxiliary, or not a member. Read at one of "
+          + members.get()));
+    } else {
+      readService.read(mode, minIndex, query, deadline(), then);
+    }
   }
 
   /** Entries of another node for the log. A node whose disk is full refuses commands. */

@@ -7,6 +7,7 @@ import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -42,12 +43,11 @@ public final class RespClient implements AutoCloseable {
     this.out = new BufferedOutputStream(socket.getOutputStream());
   }
 
-  /** Connects; {@code millis} limits this, and each later silence of the server. */
+  /** Connects; {@code millis} limits this for each address, and each later silence. */
   static RespClient open(PeerAddress server, Optional<SSLContext> tls, int millis)
       throws IOException {
-    Socket socket = new Socket();
+    Socket socket = connect(server, millis);
     try {
-      socket.connect(new InetSocketAddress(server.host(), server.port()), millis);
       socket.setSoTimeout(millis);
       socket.setTcpNoDelay(true);
       if (tls.isEmpty()) {
@@ -61,6 +61,23 @@ public final class RespClient implements AutoCloseable {
     } catch (IOException e) {
       socket.close();
       throw e;
+    }
+  }
+
+  /** A name may have several addresses, and the server need not listen on all of them. */
+  private static Socket connect(PeerAddress server, int millis) throws IOException {
+    InetAddress[] addresses = InetAddress.getAllByName(server.host());
+    for (int i = 0; ; i++) {
+      Socket socket = new Socket();
+      try {
+        socket.connect(new InetSocketAddress(addresses[i], server.port()), millis);
+        return socket;
+      } catch (IOException e) {
+        socket.close();
+        if (i == addresses.length - 1) {
+          throw e;
+        }
+      }
     }
   }
 

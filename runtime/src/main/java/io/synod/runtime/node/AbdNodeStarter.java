@@ -174,6 +174,8 @@ public final class AbdNodeStarter {
   private static final class NoClients implements ClientReceiver {
     @Override
     public void onClientMessage(ClientLink client, ClientMessage message) {
+      client.send(new ClientMessage.Refusal(ClientMessage.Refusal.Kind.UNAVAILABLE, 0, 0,
+          "this node keeps registers (synod.variant = abd) and serves no clients of a log"));
       client.close();
     }
 

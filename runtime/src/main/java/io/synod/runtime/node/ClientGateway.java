@@ -58,6 +58,7 @@ final class ClientGateway implements ClientReceiver {
   private final EventLoop loop;
   private final ReplicatedStateMachine machine;
   private final Limits limits;
+  private final ClientGuide guide;
   private final Map<ClientLink, ConnectedClient> clients = new ConcurrentHashMap<>();
   private final List<ConnectedClient> receivers = new ArrayList<>();
   /** The number of reads and new sessions that wait for an answer. */
@@ -67,26 +68,45 @@ final class ClientGateway implements ClientReceiver {
    */
   private long unsent;
   private long countedNanos;
+  private ClientMessage.Members toldMembers;
 
-  ClientGateway(NodeId self, EventLoop loop, ReplicatedStateMachine machine, Limits limits) {
+  ClientGateway(
+      NodeId self, EventLoop loop, ReplicatedStateMachine machine, Limits limits,
+      ClientGuide guide) {
     this.self = self;
     this.loop = loop;
     this.machine = machine;
     this.limits = limits;
+    this.guide = guide;
   }
 
   @Override
   public void onClientMessage(ClientLink client, ClientMessage message) {
     ConnectedClient from = clients.computeIfAbsent(client, ConnectedClient::new);
+    if (message instanceof ClientMessage.Ping ping) {
+      Optional<ClientMessage> busy = from.pings().arrived(ping, System.nanoTime());
+      if (busy.isPresent()) {
+        client.send(busy.get());
+        return;
+      }
+    }
     int weight = MessageSizes.of(message);
     long before = from.requested().getAndAdd(weight);
     boolean fits = before == 0 || before + weight <= limits.requestsOfOne();
     if (!fits || !loop.offer(new Arrived(this, from, message, weight), limits.bytes)) {
-      from.requested().addAndGet(-weight);
+      taken(from, message, weight);
       client.send(refusal(message, Kind.OVERLOADED, fits ? "too many bytes of requests wait at "
           + self
           : "this client has sent more than " + limits.requestsOfOne() + " bytes that wait at "
               + self));
+    }
+  }
+
+  /** The message no longer waits for the loop. */
+  private static void taken(ConnectedClient from, ClientMessage message, int weight) {
+    from.requested().addAndGet(-weight);
+    if (message instanceof ClientMessage.Ping) {
+      from.pings().taken();
     }
   }
 
@@ -97,6 +117,7 @@ final class ClientGateway implements ClientReceiver {
 
   @Override
   public void onClientClosed(ClientLink link) {
+    Optional.ofNullable(clients.get(link)).ifPresent(ConnectedClient::disconnected);
     loop.post(() -> {
       ConnectedClient gone = clients.remove(link);
       if (gone != null) {
@@ -120,6 +141,12 @@ final class ClientGateway implements ClientReceiver {
 
   /** Sends the replies of a turn. Called on the loop at the end of the turn. */
   void sendReplies() {
+    ClientMessage.Members members = guide.members();
+    if (!members.equals(toldMembers)) {
+      toldMembers = members;
+      clients.values().stream().filter(client -> client.pings().hasGreeted())
+          .forEach(client -> reply(client, members));
+    }
     for (int i = 0; i < receivers.size(); i++) {
       receivers.get(i).sendReplies();
     }
@@ -131,7 +158,7 @@ final class ClientGateway implements ClientReceiver {
       implements LoopTask {
     @Override
     public void run() {
-      client.requested().addAndGet(-weight);
+      taken(client, message, weight);
       if (client.isOpen()) {
         gateway.handle(client, message);
       }
@@ -144,7 +171,14 @@ final class ClientGateway implements ClientReceiver {
   }
 
   private void handle(ConnectedClient client, ClientMessage message) {
-    if (message instanceof ClientMessage.Submit submit) {
+    if (message instanceof ClientMessage.Ping ping
+        && ping.session() == ClientMessage.Ping.GREETING) {
+      reply(client, guide.members());
+    }
+    Optional<String> outside = guide.refusal();
+    if (outside.isPresent()) {
+      reply(client, refusal(message, Kind.UNAVAILABLE, outside.get()));
+    } else if (message instanceof ClientMessage.Submit submit) {
       submit(client, submit);
     } else if (message instanceof ClientMessage.Query query) {
       read(client, query);
@@ -154,7 +188,7 @@ final class ClientGateway implements ClientReceiver {
       if (ping.session() > 0) {
         machine.keepAlive(ping.session());
       }
-      reply(client, new ClientMessage.Pong());
+      reply(client, client.pings().hasGreeted() ? guide.state() : new ClientMessage.Pong());
     } else {
       LOG.warn("[{}] a client sent a {}, which only nodes send; the node closes its"
           + " connection", self,
@@ -248,7 +282,13 @@ final class ClientGateway implements ClientReceiver {
 
     @Override
     public boolean hasRoom() {
-      return client.isOpen() && client.unsent() < limits.answersOfOne() && isBelow(limits.bytes);
+      return client.isOpen() && !client.isDisconnected()
+          && client.unsent() < limits.answersOfOne() && isBelow(limits.bytes);
+    }
+
+    @Override
+    public void starts() {
+      client.pings().inQuery(true);
     }
 
     @Override

@@ -18,6 +18,8 @@ final class ConnectedClient {
   private final Map<Long, SessionListener> sessions = new LinkedHashMap<>();
   private final AtomicLong requested = new AtomicLong();
   private final List<ClientMessage> replies = new ArrayList<>();
+  private final ClientPings pings = new ClientPings();
+  private volatile boolean gone;
   private long replyBytes;
   private boolean open = true;
   private long sentBytes;
@@ -41,6 +43,20 @@ final class ConnectedClient {
   /** Bytes of its requests that wait for the loop or for an answer. May be used on any thread. */
   AtomicLong requested() {
     return requested;
+  }
+
+  /** May be used on any thread. */
+  ClientPings pings() {
+    return pings;
+  }
+
+  /** The connection is closed, which a busy loop learns much later. May be called on any thread. */
+  void disconnected() {
+    gone = true;
+  }
+
+  boolean isDisconnected() {
+    return gone;
   }
 
   boolean isOpen() {
@@ -69,6 +85,7 @@ final class ConnectedClient {
       link.send(replies.get(i));
     }
     replies.clear();
+    pings.inQuery(false);
     sentBytes += replyBytes;
     replyBytes = 0;
   }

@@ -143,7 +143,8 @@ public final class NodeStarter {
     ClientGateway clients = new ClientGateway(self, loop, core.machine(),
         new ClientGateway.Limits(
             queueBytes / 2, requestBytes, config.get(ReplicationSettings.MAX_WAITING), capacity,
-            environment.machine()::isForMembers, notifier::isMember));
+            environment.machine()::isForMembers, notifier::isMember),
+        new ClientGuide(self, assembled.layers().configurations(), core::status));
     StartupTask startupTask = new StartupTask(config, assembled, core, environment.output(),
         new StartupTask.Receivers(measurements.measured(inbox), clients));
     environment.output().measure(measurements);

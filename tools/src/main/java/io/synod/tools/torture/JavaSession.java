@@ -26,7 +26,9 @@ final class JavaSession implements Session {
 
   JavaSession(String cluster, List<PeerAddress> nodes, ReadMode readMode, Duration timeLimit) {
     this.client = SynodClient.builder(cluster).nodes(nodes)
-        .settings(Settings.DEFAULTS.with(ClientSettings.REQUEST_TIMEOUT, timeLimit)).build();
+        .settings(Settings.DEFAULTS.with(ClientSettings.REQUEST_TIMEOUT, timeLimit)
+            .with(ClientSettings.LEARN_MEMBERS, false)) // a test chooses the nodes that it asks
+        .build();
     this.readMode = readMode;
   }
 

@@ -56,7 +56,9 @@ final class MachineWorkload implements Workload {
 
   private static SynodClient client(List<PeerAddress> nodes) {
     return SynodClient.builder(TortureCluster.NAME).nodes(nodes)
-        .settings(Settings.DEFAULTS.with(ClientSettings.REQUEST_TIMEOUT, ANSWER)).build();
+        .settings(Settings.DEFAULTS.with(ClientSettings.REQUEST_TIMEOUT, ANSWER)
+            .with(ClientSettings.LEARN_MEMBERS, false)) // a test chooses the nodes that it asks
+        .build();
   }
 
   @Override

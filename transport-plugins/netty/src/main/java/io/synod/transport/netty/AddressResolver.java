@@ -21,8 +21,19 @@ final class AddressResolver implements AutoCloseable {
   private static final int IDLE_SECONDS = 10;
 
   private final ThreadPoolExecutor executor;
+  private final Names names;
+
+  /** The name service; blocks. */
+  interface Names {
+    InetAddress[] addressesOf(String host) throws UnknownHostException;
+  }
 
   AddressResolver(String threadName) {
+    this(threadName, InetAddress::getAllByName);
+  }
+
+  AddressResolver(String threadName, Names names) {
+    this.names = names;
     executor = new ThreadPoolExecutor(
         1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
         task -> thread(task, threadName));
@@ -54,13 +65,13 @@ final class AddressResolver implements AutoCloseable {
     }
   }
 
-  private static void lookUp(
+  private void lookUp(
       PeerAddress address, int attempt, EventExecutor loop,
       BiConsumer<InetSocketAddress, Throwable> then) {
     InetSocketAddress found = null;
     Throwable failure = null;
     try {
-      InetAddress[] all = InetAddress.getAllByName(address.host());
+      InetAddress[] all = names.addressesOf(address.host());
       found = new InetSocketAddress(all[Math.floorMod(attempt, all.length)], address.port());
     } catch (UnknownHostException e) {
       failure = e;

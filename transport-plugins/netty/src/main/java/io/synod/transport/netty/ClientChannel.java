@@ -28,6 +28,8 @@ final class ClientChannel implements ClientLink, Runnable {
    */
   private static final int TURN = 2048;
   private static final long CHUNK = 256 * 1024;
+  /** A slow link takes this many bytes several times a second, which shows that it lives. */
+  private static final int PIECE = 32 * 1024;
   /**
    * The most bytes that are encoded before the operating system accepts them. The other messages
    * wait unencoded, which needs less memory.
@@ -51,6 +53,8 @@ final class ClientChannel implements ClientLink, Runnable {
   private volatile long takenNanos;
   /** Used only by the event loop. */
   private long encoded;
+  private boolean flushing;
+  private Runnable moved = () -> { };
 
   /**
    * Creates one side of a connection.
@@ -68,6 +72,14 @@ final class ClientChannel implements ClientLink, Runnable {
     this.maxFrame = Math.min(limits.maxFrame(), theirMaxFrame);
     this.refused = refused;
     this.log = log;
+  }
+
+  /**
+   * Sets who is told when bytes leave that had to wait, which shows that the other side reads.
+   * Event loop only.
+   */
+  void onMoved(Runnable listener) {
+    moved = listener;
   }
 
   @Override
@@ -157,18 +169,22 @@ final class ClientChannel implements ClientLink, Runnable {
       add(batch, message);
       taken += message.size();
     }
-    if (batch.size() > 0) {
-      long written = taken;
-      encoded += written;
-      batch.writeTo(channel).addListener(done -> {
-        encoded -= written;
-        takenNanos = System.nanoTime();
-        waiting.addAndGet(-written);
-        scheduleIfQueued();
-      });
-    } else {
-      waiting.addAndGet(-taken);
+    encoded += batch.size();
+    waiting.addAndGet(batch.size() - taken);
+    batch.writeInPieces(channel, PIECE, this::accepted);
+    flushing = true;
+    channel.flush();
+    flushing = false;
+  }
+
+  private void accepted(int bytes) {
+    encoded -= bytes;
+    takenNanos = System.nanoTime();
+    waiting.addAndGet(-bytes);
+    if (!flushing && channel.isActive()) {
+      moved.run();
     }
+    scheduleIfQueued();
   }
 
   /**

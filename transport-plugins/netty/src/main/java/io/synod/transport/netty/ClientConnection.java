@@ -28,6 +28,7 @@ final class ClientConnection implements OutboundConnection.Caller {
   private MessageCodec codec;
   private boolean welcome;
   private long partNanos = System.nanoTime();
+  private long aliveNanos = partNanos;
   private String fault = "the connection was closed during the handshake. A node does this if it"
       + " has too many connections, or if it runs " + OldHandshake.RELEASE
       + ", which cannot talk to " + Release.current();
@@ -62,8 +63,10 @@ final class ClientConnection implements OutboundConnection.Caller {
   public void welcomed(ChannelHandlerContext ctx, Handshake.Answer answer) {
     welcome = true;
     codec = connector.loops().codecOf(ctx.channel().eventLoop());
-    made.complete(new ClientChannel(
-        ctx.channel(), codec, connector.limits(), answer.maxFrame(), log, listener::onMessage));
+    ClientChannel link = new ClientChannel(
+        ctx.channel(), codec, connector.limits(), answer.maxFrame(), log, listener::onMessage);
+    link.onMoved(this::alive);
+    made.complete(link);
   }
 
   @Override
@@ -76,6 +79,14 @@ final class ClientConnection implements OutboundConnection.Caller {
     if (bytes >= LARGE && System.nanoTime() - partNanos >= PART_NANOS) {
       partNanos = System.nanoTime();
       listener.onPart();
+    }
+    alive();
+  }
+
+  private void alive() {
+    if (welcome && System.nanoTime() - aliveNanos >= PART_NANOS) {
+      aliveNanos = System.nanoTime();
+      listener.onAlive();
     }
   }
 

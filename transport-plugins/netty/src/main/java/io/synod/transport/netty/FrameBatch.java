@@ -7,6 +7,7 @@ import io.netty.channel.ChannelFuture;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntConsumer;
 
 /**
  * Frames for one receiver. Small ones are copied together into chunks, large ones are slices of
@@ -55,6 +56,22 @@ final class FrameBatch {
       channel.write(buffers.get(i), channel.voidPromise());
     }
     return channel.writeAndFlush(buffers.get(last));
+  }
+
+  /**
+   * Writes all frames in pieces, without a flush. {@code taken} gets the size of each piece when
+   * the operating system has accepted it, or when the connection is closed.
+   */
+  void writeInPieces(Channel channel, int pieceBytes, IntConsumer taken) {
+    for (ByteBuf buffer : buffers) {
+      for (int left = buffer.readableBytes(); left > 0; left -= pieceBytes) {
+        int length = Math.min(pieceBytes, left);
+        ByteBuf piece = length == buffer.writerIndex() ? buffer.retain()
+            : buffer.readRetainedSlice(length).asReadOnly();
+        channel.write(piece).addListener(done -> taken.accept(length));
+      }
+    }
+    release();
   }
 
   void release() {

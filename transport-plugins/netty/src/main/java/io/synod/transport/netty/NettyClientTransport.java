@@ -10,10 +10,11 @@ import io.synod.api.transport.TransportException;
 import io.synod.security.Keys;
 import io.synod.security.SafeLog;
 import java.net.ConnectException;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
@@ -30,12 +31,18 @@ final class NettyClientTransport implements ClientTransport {
   private final EventLoops loops;
   private final AddressResolver resolver;
   private final NettyConnector connector;
-  private final AtomicInteger attempts = new AtomicInteger();
+  /** Counted for each name, so that all its addresses get their turn. */
+  private final Map<PeerAddress, Integer> attempts = new ConcurrentHashMap<>();
 
   NettyClientTransport(String cluster, Supplier<MessageCodec> codecs, Settings settings) {
+    this(cluster, codecs, settings, new AddressResolver(THREAD + "-names"));
+  }
+
+  NettyClientTransport(
+      String cluster, Supplier<MessageCodec> codecs, Settings settings, AddressResolver resolver) {
     this.cluster = cluster;
     this.loops = new EventLoops(THREAD, 1, codecs);
-    this.resolver = new AddressResolver(THREAD + "-names");
+    this.resolver = resolver;
     this.connector =
         new NettyConnector(loops, resolver, NettyLimits.of(settings), Keys.of(settings));
   }
@@ -49,7 +56,7 @@ final class NettyClientTransport implements ClientTransport {
         Handshake.MIN_VERSION, Handshake.MAX_VERSION, true, 0, connector.limits().maxFrame(),
         cluster, "");
     try {
-      connector.dial(node, attempts.getAndIncrement(), loop,
+      connector.dial(node, attempts.merge(node, 1, Integer::sum) - 1, loop,
           new OutboundConnection(connector.limits(), hello, call), call::connected);
     } catch (RejectedExecutionException e) {
       made.completeExceptionally(new TransportException(

@@ -23,7 +23,9 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -103,6 +105,59 @@ class NettyClientTransportTest extends ClientTransportContract {
           out.write(new byte[10_000]);
           return parts.get() >= 2;
         });
+      }
+    }
+  }
+
+  @Test
+  void eachNameGetsAllItsAddressesInTurn() throws Exception {
+    InetAddress[] both = {InetAddress.getByName("127.0.0.1"), InetAddress.getByName("127.0.0.2")};
+    List<String> reached = new ArrayList<>();
+    try (ClientTransport client = new NettyClientTransport(
+        "c", KryoCodec::new, Settings.DEFAULTS, new AddressResolver("names", host -> both))) {
+      for (String name : List.of("one", "two", "one", "two")) {
+        client.connect(new PeerAddress(name, node().address().port()), new Listener())
+            .handle((link, failure) -> link != null && reached.add(name)).toCompletableFuture()
+            .get(TransportNode.TIMEOUT_SECONDS, TimeUnit.SECONDS);
+      }
+    }
+    assertThat(reached).containsExactly("one", "two");
+  }
+
+  @Test
+  void bytesThatLeaveOrArriveShowThatTheNodeLives() throws Exception {
+    AtomicInteger signs = new AtomicInteger();
+    ClientTransport.Listener listener = new ClientTransport.Listener() {
+      @Override
+      public void onMessage(ClientMessage message) {}
+
+      @Override
+      public void onAlive() {
+        signs.incrementAndGet();
+      }
+
+      @Override
+      public void onClosed() {}
+    };
+    try (ServerSocket slow = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        ClientTransport client = withFrames(64 << 20)) {
+      CompletionStage<ClientLink> made =
+          client.connect(new PeerAddress("127.0.0.1", slow.getLocalPort()), listener);
+      try (Socket socket = slow.accept()) {
+        OutputStream out = socket.getOutputStream();
+        out.write(RawPeer.bytes(new Handshake.Answer(1, 5, 64 << 20, "slow", "").frame()));
+        ClientLink link = made.toCompletableFuture().get();
+        await().until(() -> {
+          out.write(new byte[Integer.BYTES]); // a heartbeat
+          return signs.get() >= 2;
+        });
+        int before = signs.get();
+        link.send(new Submit(1, 1, 0, List.of(new byte[40 << 20])));
+        await().until(() -> {
+          socket.getInputStream().skipNBytes(1 << 20);
+          return signs.get() >= before + 3;
+        });
+        assertThat(link.waiting()).isBetween(1L, 39L << 20);
       }
     }
   }
