@@ -9,7 +9,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Runs callbacks of the user in batches, on the user's executor or on a thread of its own. The
@@ -25,10 +24,9 @@ public final class CallbackExecutor implements AutoCloseable {
 
   private final String owner;
   private final String threadName;
-  private final Optional<Executor> users;
+  private final Optional<UsersExecutor> users;
   private final Watchdog watchdog;
   private final AtomicInteger blocked = new AtomicInteger();
-  private final AtomicLong refusals = new AtomicLong();
   /** Its own thread and its queue; null before the first use. Guarded by this. */
   private ThreadPoolExecutor own;
   private boolean closed;
@@ -56,8 +54,9 @@ public final class CallbackExecutor implements AutoCloseable {
   CallbackExecutor(String owner, String threads, Optional<Executor> users, Watchdog watchdog) {
     this.owner = owner;
     this.threadName = threads + "-callbacks";
-    this.users = users;
+    this.users = users.map(executor -> new UsersExecutor(owner, executor, this::executeHere));
     this.watchdog = watchdog;
+    this.users.ifPresent(executor -> watchdog.alsoCheck(executor::check));
   }
 
   /** The watchdog of the callbacks. The caller can add other work to it. */
@@ -90,27 +89,9 @@ public final class CallbackExecutor implements AutoCloseable {
 
   private void execute(Run run) {
     if (users.isPresent()) {
-      try {
-        users.get().execute(run);
-        return;
-      } catch (Throwable e) { // the user's executor may throw anything
-        if (run.hasStarted()) {
-          return;
-        }
-        noteRefusal(e);
-      }
-    }
-    executeHere(run);
-  }
-
-  /** Logs the 1st, 2nd, 4th, 8th, … refusal, because an executor may refuse for a long time. */
-  private void noteRefusal(Throwable thrown) {
-    if (Long.bitCount(refusals.incrementAndGet()) == 1) {
-      LOG.warn("the executor that was given to {} did not accept callbacks, {} times so far ({});"
-          + " another thread runs them. Shut the executor down only after the node or client is"
-          + " closed",
-          owner,
-          refusals.get(), thrown.toString());
+      users.get().execute(run);
+    } else {
+      executeHere(run);
     }
   }
 
@@ -168,7 +149,7 @@ public final class CallbackExecutor implements AutoCloseable {
   }
 
   /** A batch, or the rest of one, on one thread. */
-  private final class Run implements Runnable, Watchdog.Work {
+  private final class Run implements UsersExecutor.Task, Watchdog.Work {
     private static final int NOT_STARTED = -1;
     private static final int TAKEN_OVER = -2;
 
@@ -185,7 +166,8 @@ public final class CallbackExecutor implements AutoCloseable {
       this.first = first;
     }
 
-    boolean hasStarted() {
+    @Override
+    public boolean hasStarted() {
       return at.get() != NOT_STARTED;
     }
 

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /**
  * Detects code that does not return: its thread checks the progress of each piece of work once a
@@ -18,6 +19,7 @@ public final class Watchdog implements AutoCloseable {
 
   private final Map<Work, Seen> works = new ConcurrentHashMap<>();
   private final long lookNanos;
+  private volatile BooleanSupplier other = () -> false;
   private volatile boolean closed;
 
   /** Work that one thread does in steps. All methods may be called on any thread. */
@@ -77,10 +79,18 @@ public final class Watchdog implements AutoCloseable {
     works.remove(work);
   }
 
+  /** Sets a further check, which returns whether it must go on after {@link #close}. */
+  void alsoCheck(BooleanSupplier check) {
+    other = check;
+  }
+
   private void run() {
-    while (!closed || works.keySet().stream().anyMatch(work -> work.thread() != null)) {
+    boolean goesOn = true;
+    while (goesOn) {
       pause();
       works.forEach(this::check);
+      goesOn = other.getAsBoolean() || !closed
+          || works.keySet().stream().anyMatch(work -> work.thread() != null);
     }
   }
 

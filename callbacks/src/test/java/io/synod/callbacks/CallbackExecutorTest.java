@@ -158,6 +158,55 @@ class CallbackExecutorTest {
   }
 
   @Test
+  void droppedCallbacksRunOnTheExecutorWhenItWorksAgain() {
+    ExecutorService pool = Executors.newSingleThreadExecutor(task -> new Thread(task, "user"));
+    List<Runnable> dropped = new CopyOnWriteArrayList<>(); // hides them from the garbage collector
+    callbacks = on(Optional.of(task -> {
+      if (dropped.size() < 4) {
+        dropped.add(task);
+      } else {
+        pool.execute(task);
+      }
+    }));
+    batch(() -> done.add("a on " + Thread.currentThread().getName()));
+    batch(() -> done.add("b on " + Thread.currentThread().getName()));
+    awaitDone("a on user", "b on user");
+    dropped.forEach(Runnable::run);
+    assertThat(done).hasSize(2);
+    pool.shutdown();
+  }
+
+  @Test
+  void callbacksThatShutdownNowRemovesStillRun() {
+    ExecutorService pool = Executors.newSingleThreadExecutor();
+    callbacks = on(Optional.of(pool));
+    pool.execute(() -> awaitQuietly(new CountDownLatch(1)));
+    batch(() -> done.add("a"));
+    List<Runnable> removed = pool.shutdownNow();
+    awaitDone("a");
+    assertThat(removed).isNotEmpty();
+  }
+
+  @Test
+  void callbacksRunIfTheExecutorForgetsAllTasks() {
+    callbacks = on(Optional.of(task -> {}));
+    batch(() -> done.add("a"));
+    System.gc();
+    awaitDone("a");
+  }
+
+  @Test
+  void aSlowExecutorKeepsItsCallbacks() {
+    List<Runnable> queue = new CopyOnWriteArrayList<>();
+    callbacks = on(Optional.of(queue::add));
+    batch(() -> done.add("a"));
+    await().until(() -> queue.size() > 4);
+    assertThat(done).isEmpty();
+    queue.forEach(Runnable::run);
+    assertThat(done).containsExactly("a");
+  }
+
+  @Test
   void callbacksAfterCloseAreStillRun() {
     batch(() -> done.add("a"));
     callbacks.close();

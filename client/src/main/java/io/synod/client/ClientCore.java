@@ -83,6 +83,7 @@ final class ClientCore {
     connection.opened(link, now);
     commandsRefused.end();
     readsRefused.end();
+    commands.leaveIdleSession();
     sendAllAgain(false);
   }
 
@@ -194,7 +195,7 @@ final class ClientCore {
       case OVERLOADED -> overloaded(refusal, ofSession, now);
       case SESSION_EXPIRED -> {
         if (ofSession) {
-          commands.expired();
+          commands.expired(refusal.notAppliedFrom().orElse(Long.MAX_VALUE));
         }
       }
       case INVALID -> invalid(refusal, ofSession, now);

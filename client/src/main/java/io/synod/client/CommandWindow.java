@@ -217,8 +217,6 @@ final class CommandWindow {
       PendingCommand command = at(s);
       if (unknown) {
         drop(command, new Outcome.Indeterminate("sent after a command whose outcome is unknown"));
-      } else if (command.settled()) {
-        completions.free(command.command().length);
       } else {
         startAnew(command);
       }
@@ -227,22 +225,40 @@ final class CommandWindow {
     forgetSession();
   }
 
+  /** Sends a command that was not applied in the next session, if its caller still waits. */
   private void startAnew(PendingCommand command) {
+    if (command.settled()) {
+      completions.free(command.command().length);
+      return;
+    }
     command.forgetSends();
     waiting.addFirst(command);
     waitingBytes += command.command().length;
   }
 
-  /** The nodes no longer know the session. */
-  void expired() {
-    for (long s = head; s < end; s++) {
-      if (at(s).answered()) {
-        completions.free(at(s).command().length);
-      } else {
-        drop(at(s), new Outcome.Indeterminate("the session expired before an answer came"));
-      }
+  /**
+   * The nodes no longer know the session. The commands from {@code notAppliedFrom} on can be sent
+   * again in another session; the outcome of the others is unknown.
+   */
+  void expired(long notAppliedFrom) {
+    long unknownBelow = Math.max(head, Math.min(end, notAppliedFrom));
+    for (long s = head; s < unknownBelow; s++) {
+      drop(at(s), new Outcome.Indeterminate("the session expired before an answer came"));
+    }
+    for (long s = end - 1; s >= unknownBelow; s--) {
+      startAnew(at(s));
     }
     forgetSession();
+  }
+
+  /**
+   * Called for a new connection. The session may have expired without one, and this node may not
+   * know its last command, so that the outcome of the next one would be unknown.
+   */
+  void leaveIdleSession() {
+    if (head == end) {
+      forgetSession();
+    }
   }
 
   private void forgetSession() {

@@ -6,6 +6,7 @@ import io.synod.api.message.ClientMessage;
 import io.synod.api.message.ClientMessage.OpenSession;
 import io.synod.api.message.ClientMessage.Query;
 import io.synod.api.message.ClientMessage.QueryResult;
+import io.synod.api.message.ClientMessage.Refusal;
 import io.synod.api.message.ClientMessage.Refusal.Kind;
 import io.synod.api.message.ClientMessage.SessionOpened;
 import io.synod.api.message.ClientMessage.Submit;
@@ -190,6 +191,28 @@ class ClientCoreTest {
     link.say(new SessionOpened(asked.get(1).nonce(), 78));
     assertThat(link.all(Submit.class).get(1).session()).isEqualTo(78);
     assertThat(link.submitted()).containsExactly("1:a", "2:b", "1:c");
+  }
+
+  @Test
+  void commandsThatAnExpiredSessionHasNotAppliedAreSentInANewOne() {
+    ClientHarness.Link link = harness.withSession(stages, "a", "b", "c");
+    link.say(Refusal.expiredBefore(ClientHarness.SESSION, 2));
+    assertThat(stages.get(0).join()).isInstanceOf(Outcome.Indeterminate.class);
+    link.say(new SessionOpened(link.all(OpenSession.class).get(1).nonce(), 78));
+    assertThat(link.submitted()).containsExactly("1:a", "2:b", "3:c", "1:b", "2:c");
+    assertThat(stages.subList(1, 3)).noneMatch(CompletableFuture::isDone);
+  }
+
+  @Test
+  void anIdleSessionIsNotUsedOnANewConnection() {
+    ClientHarness.Link first = harness.withSession(stages, "a");
+    first.applied(1, "A");
+    first.lose();
+    harness.submit("b");
+    harness.pass(SHORT);
+    ClientHarness.Link second = harness.accept();
+    second.say(new SessionOpened(second.only(OpenSession.class).nonce(), 78));
+    assertThat(second.submitted()).containsExactly("1:b");
   }
 
   @Test

@@ -188,7 +188,10 @@ final class ModelCluster {
   private List<ClientMessage> apply(Submit submit) {
     long session = submit.session();
     if (nextSequence.containsKey(session) && random.nextInt(1_000) == 0 && faulty) {
-      nextSequence.remove(session);
+      long next = nextSequence.remove(session);
+      if (random.nextBoolean()) {
+        return List.of(Refusal.expiredBefore(session, next));
+      }
     }
     List<ClientMessage> answers = new ArrayList<>();
     long sequence = submit.sequence();

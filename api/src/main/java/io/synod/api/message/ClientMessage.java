@@ -7,6 +7,7 @@ import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Messages between a client and the node that it is connected to.
@@ -132,6 +133,21 @@ public sealed interface ClientMessage {
       return BASE_SIZE + reason.length();
     }
 
+    /**
+     * Says that the session has expired, and that no copy of command {@code sequence} or of a later
+     * one has taken effect or ever will. {@code about} is the negated sequence.
+     */
+    public static Refusal expiredBefore(long session, long sequence) {
+      return new Refusal(Kind.SESSION_EXPIRED, session, -sequence,
+          "the session has expired before command " + sequence);
+    }
+
+    /** The sequence of {@link #expiredBefore}; empty for all other refusals. */
+    public OptionalLong notAppliedFrom() {
+      return kind == Kind.SESSION_EXPIRED && -about > 0 ? OptionalLong.of(-about)
+          : OptionalLong.empty();
+    }
+
     /** What the client may conclude. Later releases may add kinds. */
     @MayGrow
     public enum Kind {
@@ -139,7 +155,10 @@ public sealed interface ClientMessage {
       UNAVAILABLE,
       /** Not accepted: too many requests are waiting. */
       OVERLOADED,
-      /** The session is unknown or expired: the result of every unanswered command is unknown. */
+      /**
+       * The session is unknown or expired: the result of every unanswered command is unknown,
+       * except from {@link Refusal#notAppliedFrom} on.
+       */
       SESSION_EXPIRED,
       /**
        * No node can accept or answer the request: it is too large, or the state machine's query

@@ -18,14 +18,15 @@ public interface ReplicatedStateMachine {
 
   /**
    * Opens a session for a client; {@code then} receives its number, or -1 if that is not possible
-   * now.
+   * now. {@code then} is called exactly once, also if several calls have the same nonce.
    */
   void openSession(long nonce, LongConsumer then);
 
   /**
    * Submits commands of a client's session, starting with {@code sequence}. The commands of a
    * session take effect in the order of their sequence numbers, each once. The client has received
-   * all results below {@code answered}. The listener is called for each command.
+   * all results below {@code answered}. The listener is called for each command. The session is
+   * kept open until {@link #detach}.
    */
   void submit(
       long session, long sequence, long answered, List<byte[]> commands, SessionListener then);
@@ -77,5 +78,14 @@ public interface ReplicatedStateMachine {
 
     /** The session is unknown or expired. */
     void expired();
+
+    /**
+     * The session has expired, and no copy of command {@code sequence} or of a later one has taken
+     * effect or ever will. These commands may be sent again in a new session. Called instead of
+     * {@link #expired} if the node knows this.
+     */
+    default void expiredBefore(long sequence) {
+      expired();
+    }
   }
 }

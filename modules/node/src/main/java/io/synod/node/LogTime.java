@@ -456,10 +456,18 @@ final class LogTime implements TotalOrderBroadcast.TimeSource {
     } else if (!clock.running() && (leads || learnsWithoutTime())) {
       ask();
     }
-    if (clock.running()) {
+    if (clock.running() || hasAllEntries() && knowsTime(true, now)) {
       lookForDeadline(now);
     }
     context.timers().after(TICK_NANOS, this::tick);
+  }
+
+  /**
+   * Whether this node leads and could write now. After a restart it must find out the time then,
+   * also if nobody writes: deadlines may have passed.
+   */
+  private boolean hasAllEntries() {
+    return layers.broadcast().leading() && layers.consensus().inFlight() == 0 && !awaitsDelivery();
   }
 
   /** If such a replica had to lead alone, it could only trust its wall clock. */

@@ -99,6 +99,16 @@ class LogTimeTest {
   }
 
   @Test
+  void aLeaderFindsOutTheTimeAlthoughNobodyWrites() {
+    time = leading();
+    time.recover(new DurableRecord.ClockOffset(0));
+    leads();
+    restarted(N2, now());
+    harness.advance(50);
+    assertThat(time.nowMillis()).isEqualTo(now());
+  }
+
+  @Test
   void aClockThatIsSetAfterTheStartDoesNotChangeHowLongTheNodeWasDown() {
     time = of(LayerHarness.members("n1"));
     leads();

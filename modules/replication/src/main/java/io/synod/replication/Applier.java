@@ -37,6 +37,7 @@ final class Applier implements StateMachine.Context {
   private static final int VERSION = 4;
   /** Written while there is no {@link TokenFloor}, so that earlier releases can read it. */
   private static final int WITHOUT_FLOOR = 3;
+  private static final int SPARES_SESSIONS_SINCE = 3;
   private static final int MAX_REASON = 1_000;
   private static final byte[] EMPTY = {};
 
@@ -165,7 +166,7 @@ final class Applier implements StateMachine.Context {
     Invariant.check(at.minus(applied) == 1, "instance %s delivered after %s", at, applied);
     instance = at;
     if (value.kind() == Value.Kind.BATCH && Batch.isWellFormed(value)) {
-      timeMillis = Math.max(timeMillis, Batch.timeMillis(value));
+      advanceTime(Math.max(timeMillis, Batch.timeMillis(value)));
       if (kind != LogKind.NUMBERED) {
         kind = kind.after(value);
       }
@@ -178,6 +179,18 @@ final class Applier implements StateMachine.Context {
       }
     }
     applied = at;
+  }
+
+  private void advanceTime(long to) {
+    if (sparesIdleSessions()) {
+      sessions.rested(to - timeMillis, limits.sessionTimeoutMillis());
+    }
+    timeMillis = to;
+  }
+
+  /** Whether sessions outlast the time in which their owners had no reason to renew them. */
+  boolean sparesIdleSessions() {
+    return format >= SPARES_SESSIONS_SINCE;
   }
 
   LogKind kind() {
@@ -315,8 +328,12 @@ final class Applier implements StateMachine.Context {
    */
   private void setLimits(ByteBuffer entry) {
     if (entry.getLong() == limitsSet) {
+      long timeoutBefore = limits.sessionTimeoutMillis();
       limits = LogEntry.limits(entry);
       limitsSet++;
+      if (sparesIdleSessions() && limits.sessionTimeoutMillis() < timeoutBefore) {
+        sessions.touchAll(timeMillis);
+      }
       sessions.limitResults(instance, limits.keptResultBytes());
     }
   }

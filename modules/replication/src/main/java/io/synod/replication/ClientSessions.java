@@ -29,10 +29,13 @@ final class ClientSessions {
     private final PendingCommands pendingCommands;
     private SessionListener listener;
     private long countedBytes;
+    /** A node that is behind may not know the session yet. */
+    private boolean wasOpen;
 
     Attached(long session, long first, SessionListener listener) {
       this.session = session;
       this.listener = listener;
+      this.wasOpen = table.get(session) != null;
       this.pendingCommands =
           new PendingCommands(() -> session, first, forwarder::offer, retransmissions);
     }
@@ -147,7 +150,8 @@ final class ClientSessions {
     Attached client = attached.get(session);
     if (client != null) {
       forget(client);
-      client.listener.expired();
+      table.notAppliedFrom(session).ifPresentOrElse(
+          client.listener::expiredBefore, client.listener::expired);
     }
   }
 
@@ -164,11 +168,18 @@ final class ClientSessions {
     attached.remove(client.session, client);
   }
 
-  /** An idle session needs at most four log entries in each session timeout. */
-  void keepAlive(long number, long logMillis, long timeoutMillis) {
-    Session session = table.get(number);
-    if (session == null || logMillis - session.lastActive() >= timeoutMillis / 4) {
-      forwarder.offer(LogEntry.keepAlive(number));
+  /**
+   * Keeps the sessions of connected clients open. If one has ended nevertheless, its client is told
+   * before it sends another command.
+   */
+  void keepAlive(KeepAlive entries) {
+    for (Attached client : List.copyOf(attached.values())) {
+      if (table.get(client.session) != null) {
+        client.wasOpen = true;
+        entries.keep(client.session);
+      } else if (client.wasOpen) {
+        expired(client.session);
+      }
     }
   }
 

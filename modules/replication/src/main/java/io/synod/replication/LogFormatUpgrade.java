@@ -25,7 +25,8 @@ public final class LogFormatUpgrade {
    * The latest version that this release can read; each new kind of entry needs the next one.
    * Version 2 added commands of the key-value service (GETDEL and others), and
    * entries for commands that are too large. Version 3 added the messages and records of plugins,
-   * the settings that nodes tell each other, and eras that name their authority.
+   * the settings that nodes tell each other, eras that name their authority, and sessions that
+   * outlast an idle log.
    */
   public static final int SUPPORTED = 3;
 

@@ -8,14 +8,15 @@ import java.util.Optional;
 
 /**
  * The session of the embedding program, with its unfinished commands. It is opened with the first
- * command, and again after it has expired.
+ * command, and again after it has expired. Commands that the expired session has not applied go on
+ * in the new one.
  */
 final class OwnSession {
   static final long NO_SESSION = -1;
 
   private final NodeContext context;
+  private final SessionTable table;
   private final PendingSessions openings;
-  private final LeaderForwarder forwarder;
   private final PendingCommands commands;
   private final int maxCommand;
   private final long requestTimeoutNanos;
@@ -23,15 +24,14 @@ final class OwnSession {
   private final long maxWaitingBytes;
   private long number = NO_SESSION;
   private boolean opening;
-  private long aliveAtMillis;
 
   OwnSession(
-      NodeContext context, PendingSessions openings, LeaderForwarder forwarder,
+      NodeContext context, SessionTable table, PendingSessions openings, LeaderForwarder forwarder,
       PendingCommands.RetransmissionFactory retransmissions) {
     Settings settings = context.settings();
     this.context = context;
+    this.table = table;
     this.openings = openings;
-    this.forwarder = forwarder;
     this.commands = new PendingCommands(() -> number, 1, forwarder::offer, retransmissions);
     this.maxCommand = Math.toIntExact(settings.get(ReplicationSettings.MAX_COMMAND));
     this.requestTimeoutNanos = settings.nanos(ReplicationSettings.REQUEST_TIMEOUT);
@@ -79,7 +79,15 @@ final class OwnSession {
   }
 
   void sendPending() {
-    if (number != NO_SESSION && commands.hasUnsent()) {
+    if (!commands.hasUnsent()) {
+      return;
+    }
+    if (number != NO_SESSION && table.get(number) == null) {
+      expired(number);
+    }
+    if (number == NO_SESSION) {
+      openIfNeeded();
+    } else {
       commands.sendPending();
     }
   }
@@ -89,12 +97,8 @@ final class OwnSession {
     sendPending();
   }
 
-  /** Sends four entries in each session timeout, measured in log time. */
-  void keepAlive(long logMillis, long timeoutMillis) {
-    if (number != NO_SESSION && logMillis - aliveAtMillis > timeoutMillis / 4) {
-      aliveAtMillis = logMillis;
-      forwarder.offer(LogEntry.keepAlive(number));
-    }
+  void keepAlive(KeepAlive entries) {
+    entries.keep(number);
   }
 
   void expireDeadlines(long now) {
@@ -109,13 +113,11 @@ final class OwnSession {
   void expired(long session) {
     if (session == number) {
       number = NO_SESSION;
-      commands.expired();
-      openIfNeeded();
+      commands.expired(table.notAppliedFrom(session).orElse(Long.MAX_VALUE));
     }
   }
 
   int waiting() {
     return commands.size();
   }
-
 }

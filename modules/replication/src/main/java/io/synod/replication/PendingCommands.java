@@ -201,20 +201,24 @@ final class PendingCommands {
   }
 
   /**
-   * The session has expired. The result of numbered commands is unknown; commands without a number
-   * can be sent in a new session.
+   * The session has expired. The result of the commands below {@code notAppliedFrom} is unknown.
+   * The others stay, to be sent in a new session, unless their callers no longer wait.
    */
-  void expired() {
+  void expired(long notAppliedFrom) {
     rewind();
-    retransmission.stop();
-    while (!unsent.isEmpty() && unsent.peek().sequence != 0) {
-      Pending pending = unsent.poll();
-      bytes -= pending.entry.length;
-      if (pending.waiter != null) {
-        pending.waiter.expired(pending.sequence);
+    List<Pending> all = List.copyOf(unsent);
+    drop();
+    last = 0;
+    List<Pending> unknown = new ArrayList<>();
+    for (Pending pending : all) {
+      if (pending.waiter != null && pending.sequence != 0 && pending.sequence < notAppliedFrom) {
+        unknown.add(pending);
+      } else if (pending.waiter != null) {
+        // A copy, because the entry with the old number may still wait in a queue.
+        add(new Pending(0, pending.entry.clone(), pending.deadlineNanos, pending.waiter));
       }
     }
-    last = 0;
+    unknown.forEach(pending -> pending.waiter.expired(pending.sequence));
   }
 
   /** Removes all commands without calling their waiters; returns their number. */

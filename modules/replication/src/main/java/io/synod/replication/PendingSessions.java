@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -21,7 +22,8 @@ final class PendingSessions {
   private final Supplier<InstanceId> applied;
   private final LeaderForwarder forwarder;
   private final Retransmission resend;
-  private final Map<Long, Opening> open = new LinkedHashMap<>();
+  /** By nonce: a client repeats its request, and each request is answered. */
+  private final Map<Long, List<Opening>> open = new LinkedHashMap<>();
 
   private record Opening(long deadlineNanos, LongConsumer then) {}
 
@@ -40,19 +42,22 @@ final class PendingSessions {
   }
 
   void open(long nonce, long deadlineNanos, LongConsumer then) {
-    open.put(nonce, new Opening(deadlineNanos, then));
-    send(nonce);
-    resend.start();
+    List<Opening> requests = open.computeIfAbsent(nonce, first -> new ArrayList<>(1));
+    requests.add(new Opening(deadlineNanos, then));
+    if (requests.size() == 1) {
+      send(nonce);
+      resend.start();
+    }
   }
 
   /** Returns whether the request was waiting here. */
   boolean opened(long nonce, long session) {
-    Opening opening = open.remove(nonce);
-    if (opening != null) {
-      opening.then().accept(session);
+    List<Opening> requests = open.remove(nonce);
+    if (requests != null) {
+      requests.forEach(opening -> opening.then().accept(session));
     }
     endIfEmpty();
-    return opening != null;
+    return requests != null;
   }
 
   boolean isEmpty() {
@@ -71,12 +76,11 @@ final class PendingSessions {
 
   void expireDeadlines(long now) {
     List<Opening> late = new ArrayList<>();
-    open.values().removeIf(opening -> {
-      boolean overdue = opening.deadlineNanos() - now <= 0;
-      if (overdue) {
-        late.add(opening);
-      }
-      return overdue;
+    Predicate<Opening> overdue = opening -> opening.deadlineNanos() - now <= 0;
+    open.values().removeIf(requests -> {
+      requests.stream().filter(overdue).forEach(late::add);
+      requests.removeIf(overdue);
+      return requests.isEmpty();
     });
     endIfEmpty();
     late.forEach(opening -> opening.then().accept(NOT_OPENED));

@@ -63,6 +63,7 @@ public final class Replica implements ReplicatedStateMachine {
   private final WaitingCallers callers;
   private final CommandProgress progress;
   private final Supplier<Collection<NodeId>> members;
+  private final KeepAlive keepAlive;
   private final LimitsUpdate limits;
   private final CommandSkipper skips;
   private final StateMachine machine;
@@ -85,13 +86,14 @@ public final class Replica implements ReplicatedStateMachine {
     SessionTable sessions = new SessionTable();
     this.openings = new PendingSessions(
         context.random(), this::applied, forwarder, this::retransmission);
-    this.own = new OwnSession(context, openings, forwarder, this::retransmission);
+    this.own = new OwnSession(context, sessions, openings, forwarder, this::retransmission);
     this.clients = new ClientSessions(context, sessions, forwarder, this::retransmission);
     this.members = members;
     this.progress = new CommandProgress(context, forwarder);
     this.callers = new WaitingCallers(openings, own, clients, progress);
     this.applier = new Applier(machine, sessions, callers,
         settings.get(ReplicationSettings.SESSION_TIMEOUT).toMillis());
+    this.keepAlive = new KeepAlive(applier, forwarder, now);
     this.limits = new LimitsUpdate(context, broadcast, applier, forwarder);
     this.machine = machine;
     this.notes = new MachineNotes(context, broadcast, machine, applier, forwarder, members);
@@ -118,7 +120,7 @@ public final class Replica implements ReplicatedStateMachine {
     long now = context.clock().nanos();
     watchProgress();
     own.expireDeadlines(now);
-    own.keepAlive(applier.timeMillis(), applier.limits().sessionTimeoutMillis());
+    keepSessionsAlive(now);
     clients.expireDeadlines(now);
     openings.expireDeadlines(now);
     readService.expireDeadlines(now);
@@ -126,8 +128,21 @@ public final class Replica implements ReplicatedStateMachine {
     context.timers().after(TICK_NANOS, this::tick);
   }
 
+  /** A node that applies no log would never see that its entries have had their effect. */
+  private void keepSessionsAlive(long now) {
+    keepAlive.check(now);
+    if (appliesLog()) {
+      own.keepAlive(keepAlive);
+      clients.keepAlive(keepAlive);
+    }
+  }
+
+  private boolean appliesLog() {
+    return members.get().contains(context.self());
+  }
+
   private void watchProgress() {
-    if (members.get().contains(context.self())) {
+    if (appliesLog()) {
       progress.check(callers.isAnyWaiting());
       readService.watchProgress();
     } else {
@@ -191,8 +206,9 @@ public final class Replica implements ReplicatedStateMachine {
 
   @Override
   public void keepAlive(long session) {
-    clients.keepAlive(
-        session, applier.timeMillis(), applier.limits().sessionTimeoutMillis());
+    if (appliesLog()) {
+      keepAlive.keep(session);
+    }
   }
 
   @Override
@@ -258,6 +274,7 @@ public final class Replica implements ReplicatedStateMachine {
     own.sendAgain();
     clients.sendAgain();
     openings.sendAgain();
+    keepAlive.sendAgain();
     readService.askAgain();
     notes.askAgain();
   }

@@ -13,6 +13,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 
 /**
  * All sessions; a part of the replicated state and of snapshots. Their numbers are random, so that
@@ -28,6 +29,10 @@ final class SessionTable {
    */
   static final int MAX_ANSWERS = 1 << 20;
 
+  /** How often the owner of an unused session renews it in each timeout. */
+  static final int RENEWALS = 4;
+  /** How many closed sessions are remembered. */
+  static final int MAX_CLOSED = 1 << 14;
   private static final long SWEEP_MILLIS = 1_000;
   private static final Comparator<Session> BY_ANSWERS =
       Comparator.<Session>comparingInt(Session::kept)
@@ -35,6 +40,11 @@ final class SessionTable {
 
   /** Its order differs after a restore, so nothing in the replicated state may depend on it. */
   private final Map<Long, Session> byNumber = new LinkedHashMap<>();
+  /**
+   * The last command of each session that this node has seen closed. Not a part of the replicated
+   * state: snapshots do not contain it.
+   */
+  private final Map<Long, Long> lastOfClosed = new LinkedHashMap<>();
   private ResultCache answers = new ResultCache();
   /** The last instance in which a session was closed. */
   private InstanceId closed = InstanceId.NONE;
@@ -96,6 +106,36 @@ final class SessionTable {
   private void close(InstanceId instance, Session session) {
     session.close();
     closed = instance;
+    lastOfClosed.put(session.number(), session.last());
+    if (lastOfClosed.size() > MAX_CLOSED) {
+      lastOfClosed.remove(lastOfClosed.keySet().iterator().next());
+    }
+  }
+
+  /**
+   * The first command of a closed session that was never applied; it never will be, nor a later
+   * one. Empty if the session is open, or if this node has not seen its end.
+   */
+  OptionalLong notAppliedFrom(long number) {
+    Long last = lastOfClosed.get(number);
+    return last == null ? OptionalLong.empty() : OptionalLong.of(last + 1);
+  }
+
+  /**
+   * The log had no entry for this time. Owners renew their sessions only when the log advances, so
+   * no more than the time between two renewals counts. In a full table all of it counts, because
+   * nobody can open a session until one has expired.
+   */
+  void rested(long millis, long timeoutMillis) {
+    long spared = millis - timeoutMillis / RENEWALS;
+    if (spared > 0 && byNumber.size() < MAX) {
+      byNumber.values().forEach(session -> session.touch(session.lastActive() + spared));
+    }
+  }
+
+  /** All sessions count as used now. */
+  void touchAll(long now) {
+    byNumber.values().forEach(session -> session.touch(now));
   }
 
   /**

@@ -57,6 +57,11 @@ class ClientSessionsTest {
     public void expired() {
       reported.add(name + "expired");
     }
+
+    @Override
+    public void expiredBefore(long sequence) {
+      reported.add(name + "expired before " + sequence);
+    }
   }
 
   @BeforeEach
@@ -194,12 +199,14 @@ class ClientSessionsTest {
   }
 
   @Test
-  void keepAliveEntriesAreWrittenAtMostFourTimesPerTimeout() {
-    clients.keepAlive(session, 2_499, 10_000);
-    assertThat(broadcast.take()).isEmpty();
-    clients.keepAlive(session, 2_500, 10_000);
-    assertThat(broadcast.take()).containsExactly(LogEntry.keepAlive(session));
-    clients.keepAlive(99, 0, 10_000);
-    assertThat(broadcast.take()).as("unknown: the log shall say so").hasSize(1);
+  void aClientLearnsWhichCommandsItsClosedSessionHasNotApplied() {
+    submit(listener, 1, 1);
+    apply(1);
+    clients.detach(session, listener);
+    table.expire(InstanceId.of(20), 10_000, 1_000);
+    reported();
+    submit(listener, 1, 3);
+    clients.expired(session);
+    assertThat(reported()).containsExactly("expired before 2");
   }
 }

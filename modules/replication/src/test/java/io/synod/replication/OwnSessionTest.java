@@ -4,6 +4,10 @@ import static io.synod.testkit.fake.LayerHarness.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.broadcast.Batch;
+import io.synod.api.model.Era;
+import io.synod.api.model.InstanceId;
+import io.synod.api.model.KnownConfigurations;
+import io.synod.api.model.Value;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Limits;
@@ -11,14 +15,21 @@ import io.synod.api.replication.Outcome;
 import io.synod.testkit.fake.FakeBroadcast;
 import io.synod.testkit.fake.LayerHarness;
 import io.synod.testkit.fake.ListMachine;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The session of the node: opened on demand, limited, and replaced after it has expired. */
 class OwnSessionTest {
+  private static final KnownConfigurations ERAS =
+      new KnownConfigurations(new Era(0), new Era(0), Map.of(new Era(0), LayerHarness.THREE));
+
   private final LayerHarness harness = new LayerHarness();
   private final FakeBroadcast broadcast = new FakeBroadcast();
   private final NodeContext context =
@@ -42,11 +53,6 @@ class OwnSessionTest {
   /** The entries that the node has sent, without those that set the limits. */
   private List<byte[]> sent() {
     return broadcast.take().stream().filter(entry -> entry[0] != LogEntry.LIMITS).toList();
-  }
-
-  private void logTimeIs(long millis) {
-    decide(millis);
-    harness.advance(50);
   }
 
   private void decide(long millis, byte[]... entries) {
@@ -104,16 +110,33 @@ class OwnSessionTest {
   }
 
   @Test
-  void afterAnExpiredSessionUnsentCommandsUseANewOne() {
+  void commandsThatAnExpiredSessionHasNotAppliedUseANewOne() {
     submit("a");
     open(nonce(), 4);
     replica.endOfTurn();
-    broadcast.take();
+    final byte[] first = sent().get(0);
     submit("b");
-    decide(1, LogEntry.keepAlive(3)); // there is no such session
-    assertThat(outcomes).as("not its session").isEmpty();
     decide(2 * Limits.DEFAULT.sessionTimeoutMillis());
-    decide(1, LogEntry.keepAlive(4));
+    decide(1, first);
+    replica.endOfTurn();
+    open(nonce(), 6);
+    replica.endOfTurn();
+    assertThat(sent()).containsExactly(
+        LogEntry.command(6, 1, 1, bytes("a")), LogEntry.command(6, 2, 1, bytes("b")));
+    assertThat(first).as("a late copy").isEqualTo(LogEntry.command(4, 1, 1, bytes("a")));
+    assertThat(outcomes).isEmpty();
+  }
+
+  @Test
+  void aCommandThatASnapshotMayContainIsNotSentInANewSession() throws IOException {
+    submit("a");
+    long nonce = nonce();
+    open(nonce, 4);
+    replica.endOfTurn();
+    install(Batch.encode(0, List.of(LogEntry.open(nonce, 4, InstanceId.NONE), sent().get(0))),
+        Batch.encode(2 * Limits.DEFAULT.sessionTimeoutMillis(), List.of()));
+    submit("b");
+    replica.endOfTurn();
     assertThat(outcomes).containsExactly(Outcome.Indeterminate.class);
     open(nonce(), 6);
     replica.endOfTurn();
@@ -121,14 +144,35 @@ class OwnSessionTest {
   }
 
   @Test
-  void anIdleSessionIsKeptAliveByLogTime() {
+  void ofASessionThatEndsAfterASnapshotOnlyLaterCommandsAreSentAgain() throws IOException {
     submit("a");
-    open(nonce(), 4);
-    long quarter = Limits.DEFAULT.sessionTimeoutMillis() / 4;
-    logTimeIs(quarter);
-    assertThat(sent()).isEmpty();
-    logTimeIs(quarter + 1);
-    logTimeIs(quarter + 2);
-    assertThat(sent()).containsExactly(LogEntry.keepAlive(4));
+    submit("b");
+    long nonce = nonce();
+    open(nonce, 4);
+    replica.endOfTurn();
+    List<byte[]> both = sent();
+    install(Batch.encode(0, List.of(LogEntry.open(nonce, 4, InstanceId.NONE))),
+        Batch.encode(0, List.of(both.get(0))));
+    decide(2 * Limits.DEFAULT.sessionTimeoutMillis());
+    decide(1, both.get(1));
+    replica.endOfTurn();
+    assertThat(outcomes).containsExactly(Outcome.Indeterminate.class);
+    open(nonce(), 6);
+    replica.endOfTurn();
+    assertThat(sent()).containsExactly(LogEntry.command(6, 1, 1, bytes("b")));
+  }
+
+  /** Restores the snapshot of another replica that has applied this log. */
+  private void install(Value... log) throws IOException {
+    Replica other = new Replica(context, new FakeBroadcast(), new ListMachine(), () -> 0, List::of);
+    other.start();
+    LogDigests digests = new LogDigests();
+    for (Value value : log) {
+      digests.add(other.applied().next(), value);
+      other.deliver(other.applied().next(), value);
+    }
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    other.snapshot(ERAS, digests).writeTo(out);
+    replica.restore(new ByteArrayInputStream(out.toByteArray()), other.applied(), new LogDigests());
   }
 }

@@ -178,7 +178,7 @@ class PendingCommandsTest {
     pendingCommands.sendPending();
     room = 0;
     add("d", 1000);
-    pendingCommands.expired();
+    pendingCommands.expired(Long.MAX_VALUE);
     assertThat(take(reported))
         .containsExactly("a expired as 1", "b expired as 2", "c expired as 3");
     assertThat(harness.timers()).isZero();

@@ -3,7 +3,6 @@ package io.synod.runtime.node;
 import io.synod.api.message.ClientMessage;
 import io.synod.api.message.ClientMessage.Refusal.Kind;
 import io.synod.api.model.NodeId;
-import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.api.transport.ClientReceiver;
@@ -185,15 +184,27 @@ final class ClientGateway implements ClientReceiver {
     } else if (message instanceof ClientMessage.OpenSession open) {
       openSession(client, open);
     } else if (message instanceof ClientMessage.Ping ping) {
-      if (ping.session() > 0) {
-        machine.keepAlive(ping.session());
-      }
+      keepOnly(client, ping.session());
       reply(client, client.pings().hasGreeted() ? guide.state() : new ClientMessage.Pong());
     } else {
       LOG.warn("[{}] a client sent a {}, which only nodes send; the node closes its"
           + " connection", self,
           message.getClass().getSimpleName());
       cut(client);
+    }
+  }
+
+  /** Keeps the client's session open, and lets those expire that it has left. */
+  private void keepOnly(ConnectedClient client, long session) {
+    client.sessions().entrySet().removeIf(each -> {
+      boolean left = each.getKey() != session && each.getValue().isComplete();
+      if (left) {
+        machine.detach(each.getKey(), each.getValue());
+      }
+      return left;
+    });
+    if (session > 0) {
+      machine.keepAlive(session);
     }
   }
 
@@ -231,7 +242,8 @@ final class ClientGateway implements ClientReceiver {
       fit++;
     }
     if (fit > 0 || commands.isEmpty()) {
-      SessionReplies replies = new SessionReplies(client, submit.session(), submit.sequence());
+      SessionReplies replies = new SessionReplies(
+          self, submit.session(), submit.sequence(), fit, message -> reply(client, message));
       client.sessions().put(submit.session(), replies);
       machine.submit(submit.session(), submit.sequence(), submit.answered(),
           fit == commands.size() ? commands : commands.subList(0, fit), replies);
@@ -369,38 +381,5 @@ final class ClientGateway implements ClientReceiver {
       about = query.request();
     }
     return new ClientMessage.Refusal(kind, session, about, reason);
-  }
-
-  /** Receives the outcomes of the commands of one message. */
-  private final class SessionReplies implements ReplicatedStateMachine.SessionListener {
-    private final ConnectedClient client;
-    private final long session;
-    private final long first;
-
-    SessionReplies(ConnectedClient client, long session, long first) {
-      this.client = client;
-      this.session = session;
-      this.first = first;
-    }
-
-    @Override
-    public void answered(long sequence, Outcome outcome) {
-      reply(client, new ClientMessage.Result(session, sequence, outcome));
-    }
-
-    @Override
-    public void refused(long sequence, boolean overloaded) {
-      reply(client, overloaded
-          ? new ClientMessage.Refusal(
-              Kind.OVERLOADED, session, sequence, "too many commands wait at " + self)
-          : new ClientMessage.Refusal(
-              Kind.UNAVAILABLE, session, sequence, self + " reaches no leader"));
-    }
-
-    @Override
-    public void expired() {
-      reply(client, new ClientMessage.Refusal(
-          Kind.SESSION_EXPIRED, session, first, "the session is unknown or expired"));
-    }
   }
 }

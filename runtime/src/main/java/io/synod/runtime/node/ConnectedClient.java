@@ -1,7 +1,6 @@
 package io.synod.runtime.node;
 
 import io.synod.api.message.ClientMessage;
-import io.synod.api.replication.ReplicatedStateMachine.SessionListener;
 import io.synod.api.transport.ClientReceiver.ClientLink;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,7 +14,7 @@ final class ConnectedClient {
   private static final long LOOKS_IN_A_ROW_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final ClientLink link;
-  private final Map<Long, SessionListener> sessions = new LinkedHashMap<>();
+  private final Map<Long, SessionReplies> sessions = new LinkedHashMap<>();
   private final AtomicLong requested = new AtomicLong();
   private final List<ClientMessage> replies = new ArrayList<>();
   private final ClientPings pings = new ClientPings();
@@ -36,7 +35,7 @@ final class ConnectedClient {
   }
 
   /** The listeners for the commands of each session. */
-  Map<Long, SessionListener> sessions() {
+  Map<Long, SessionReplies> sessions() {
     return sessions;
   }
 

@@ -168,13 +168,14 @@ class CertificateCheckTest {
   }
 
   @Test
-  void aReaderCannotSendCommands() throws Exception {
+  void nothingOfAReaderReachesTheNodeThatCausesALogEntry() throws Exception {
     BlockingQueue<ClientMessage> answers = new LinkedBlockingQueue<>();
     try (ClientTransport reader = client(authority.user(Role.READ, "bob"))) {
       ClientLink link = connect(reader, answers);
       link.send(new Submit(1, 7, 0, List.of(new byte[1])));
       link.send(new OpenSession(5));
-      assertThat(n1.nextClientEvent().message()).isEqualTo(new OpenSession(5));
+      link.send(new ClientMessage.Ping(9));
+      assertThat(n1.nextClientEvent().message()).isEqualTo(new ClientMessage.Ping(0));
       assertThat(answers.poll(TransportNode.TIMEOUT_SECONDS, TimeUnit.SECONDS))
           .isInstanceOfSatisfying(Refusal.class,
               refusal -> assertThat(refusal.reason()).contains("read"));

@@ -138,6 +138,11 @@ public final class DeadlinesKept extends Oracle {
     logMillis = millis;
   }
 
+  /** Whether the log's time is still before a deadline. */
+  public boolean awaitsDeadline() {
+    return !deadlines.isEmpty();
+  }
+
   @Override
   public void ended(List<ReplicaState> replicas) {
     if (!deadlines.isEmpty()) {

@@ -154,7 +154,7 @@ final class AbdSimulationRun {
     }
     return new SimulationReport(
         variant.name(), options.seed, nodes.size(), faults.on(), faults.counts(),
-        simulator.violations(), simulator.now() / 1e9, (System.nanoTime() - began) / 1e9,
+        simulator.violations(), simulator.seconds(), (System.nanoTime() - began) / 1e9,
         clients.stream().mapToLong(SimulatedAbdClient::operations).sum(), faults.crashes(),
         faults.partitions(), 0, 0, simulator.events(), simulator.traceHash(), faults.injected());
   }
@@ -169,6 +169,10 @@ final class AbdSimulationRun {
   private void heal() {
     faults.heal();
     network.heal();
+    if (faults.on().contains(FaultKind.IDLE)) {
+      faults.happened(FaultKind.IDLE);
+      IdlePeriod.pass(simulator, nodes, simulator.stream("idle periods"), 0);
+    }
     clients.forEach(SimulatedAbdClient::finish);
     long deadline = simulator.now() + MAX;
     while (simulator.violations().isEmpty() && !answered()) {

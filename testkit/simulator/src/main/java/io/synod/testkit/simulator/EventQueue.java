@@ -32,6 +32,13 @@ final class EventQueue {
     put(hole, time, sequence, event);
   }
 
+  /** Moves all events by this time, which keeps their order. */
+  void postpone(long nanos) {
+    for (int i = 0; i < size; i++) {
+      times[i] = Math.addExact(times[i], nanos);
+    }
+  }
+
   /** The time of the next event. The queue must not be empty. */
   long nextTime() {
     return times[0];

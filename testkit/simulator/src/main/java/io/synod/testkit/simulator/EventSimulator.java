@@ -21,6 +21,7 @@ final class EventSimulator {
   private final List<Violation> violations = new ArrayList<>();
   private WorldObserver observer = new WorldObserver() {};
   private long now;
+  private long skipped;
   private long events;
   private boolean clocksBeyondBound;
   private boolean dataLost;
@@ -51,6 +52,20 @@ final class EventSimulator {
   /** Virtual nanoseconds since the start of the run. */
   long now() {
     return now;
+  }
+
+  /** The seconds that were simulated, without those that were skipped. */
+  double seconds() {
+    return (now - skipped) / 1e9;
+  }
+
+  /** Lets this time pass without any event: all that wait are postponed. */
+  void skip(long nanos) {
+    if (violations.isEmpty()) {
+      queue.postpone(nanos);
+      now += nanos;
+      skipped += nanos;
+    }
   }
 
   /** Runs {@code event} after a delay. */

@@ -143,7 +143,12 @@ public enum FaultKind {
    * A node is started with another register or source of configurations, which must be refused; or
    * it runs for some time with another election, a shorter lease or other quorums in its file.
    */
-  OTHER_SETTINGS;
+  OTHER_SETTINGS,
+  /**
+   * After the other faults nobody writes for minutes, hours or days; all nodes may be down
+   * meanwhile. Half of these runs have sessions that expire within seconds.
+   */
+  IDLE;
 
   /** The kinds that happen after the others have ended; a run has at most one of them. */
   static Set<FaultKind> lasting() {

@@ -74,6 +74,7 @@ final class FaultScheduler implements NodeWatcher {
       boolean wanted = kind == FaultKind.LEASE_CUT ? cutsLeases(context.simulator())
           : kind == FaultKind.FAILING_SNAPSHOT || kind == FaultKind.CLOCK_SET
               || kind == FaultKind.BROKEN_COMMAND || kind == FaultKind.OTHER_SETTINGS
+              || kind == FaultKind.IDLE
               ? context.simulator().stream(kind.label()).nextBoolean()
           : ofPassives ? passives.nextBoolean() && hasPassives : context.random().nextBoolean();
       if (wanted && allowed.contains(kind)) {
@@ -98,6 +99,11 @@ final class FaultScheduler implements NodeWatcher {
   /** Drawn separately, because settings depend on it. */
   static boolean cutsLeases(EventSimulator simulator) {
     return simulator.stream("cuts leases").nextBoolean();
+  }
+
+  /** Whether the seed enables {@link FaultKind#IDLE}, on which settings depend. */
+  static boolean rests(EventSimulator simulator) {
+    return simulator.stream(FaultKind.IDLE.label()).nextBoolean();
   }
 
   Set<FaultKind> on() {

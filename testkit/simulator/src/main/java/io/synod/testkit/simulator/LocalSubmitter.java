@@ -20,6 +20,7 @@ final class LocalSubmitter {
   private long sequence;
   private long open;
   private long acknowledged;
+  private long unknown;
   private boolean stopping;
 
   LocalSubmitter(Workload workload, EventSimulator simulator, SimulatedNode node) {
@@ -46,6 +47,11 @@ final class LocalSubmitter {
   /** How many of its commands were applied and answered. */
   long acknowledged() {
     return acknowledged;
+  }
+
+  /** How many of its commands have ended with an unknown outcome. */
+  long unknown() {
+    return unknown;
   }
 
   private void act() {
@@ -108,6 +114,8 @@ final class LocalSubmitter {
           command, applied.instance(), CheckedStateMachine.count(applied.result()));
     } else if (outcome instanceof Outcome.Rejected) {
       observer.rejected(command);
+    } else if (outcome instanceof Outcome.Indeterminate) {
+      unknown++;
     }
   }
 }

@@ -53,6 +53,12 @@ final class SeededSettings {
     return drawn;
   }
 
+  /** With half of the seeds, a session expires while its node is cut off for a moment. */
+  static Variant forIdleTime(Variant variant, SeededRandom random) {
+    return random.nextBoolean() ? variant : unlessGiven(variant,
+        ReplicationSettings.SESSION_TIMEOUT, Duration.ofMillis(1_000 + random.nextInt(1_500)));
+  }
+
   /** With half of the seeds, all learners count votes. */
   static Variant forLearners(Variant variant, SeededRandom random) {
     return random.nextBoolean() || variant.settings().has(VoteDelivery.LEARN)

@@ -15,8 +15,9 @@ import java.util.function.Consumer;
 
 /**
  * A client. It opens a session through any node, keeps a few commands pending, and continues with
- * another node if it gets no answer. Retries send the same command. If a session expires, its
- * unanswered commands stay open, and the client opens a new session.
+ * another node if it gets no answer. Retries send the same command. If a session expires, the
+ * client opens a new one. There it repeats the commands that a node says were not applied; the
+ * other unanswered ones stay open.
  */
 final class SimulatedClient {
   private static final long TIMEOUT = 400 * EventSimulator.MILLI;
@@ -35,6 +36,9 @@ final class SimulatedClient {
   private long session = -1;
   private long origin;
   private long sequence;
+  /** The commands of this origin up to this one belong to earlier sessions. */
+  private long earlier;
+  private long expiredSessions;
   private int target;
   private long heard;
   private long openReads;
@@ -70,6 +74,10 @@ final class SimulatedClient {
   /** Whether all its requests are answered. */
   boolean satisfied() {
     return stopping && session >= 0 && unanswered.isEmpty() && openReads == 0;
+  }
+
+  long expiredSessions() {
+    return expiredSessions;
   }
 
   String waitingFor() {
@@ -110,10 +118,16 @@ final class SimulatedClient {
   }
 
   private void openSession() {
+    sequence = 0;
+    origin = nonce + 1;
+    openSessionAfter(0);
+  }
+
+  /** The origin stays, so that the oracles see a command that takes effect in both sessions. */
+  private void openSessionAfter(long last) {
     session = -1;
     nonce++;
-    sequence = 0;
-    origin = nonce;
+    earlier = last;
     ask();
   }
 
@@ -152,8 +166,8 @@ final class SimulatedClient {
     }
     long own = session;
     long nonceThen = nonce;
-    long first = commands.get(0).command.sequence();
-    long answered = unanswered.peek().command.sequence();
+    long first = commands.get(0).command.sequence() - earlier;
+    long answered = unanswered.peek().command.sequence() - earlier;
     List<byte[]> bytes = commands.stream().map(open -> open.bytes).toList();
     toNode(node, machine ->
         machine.submit(own, first, answered, bytes, new Answers(nonceThen)));
@@ -183,8 +197,24 @@ final class SimulatedClient {
     public void expired() {
       fromNode(() -> {
         if (own == nonce) {
+          expiredSessions++;
           unanswered.clear();
           openSession();
+        }
+      });
+    }
+
+    @Override
+    public void expiredBefore(long number) {
+      if (simulator.dataLost()) {
+        expired(); // the client may have answers that this log lacks
+        return;
+      }
+      fromNode(() -> {
+        if (own == nonce) {
+          expiredSessions++;
+          unanswered.removeIf(open -> open.command.sequence() < earlier + number);
+          openSessionAfter(earlier + number - 1);
         }
       });
     }
@@ -195,7 +225,7 @@ final class SimulatedClient {
       return;
     }
     for (Open open : unanswered) {
-      if (open.command.sequence() == number && !open.answered) {
+      if (open.command.sequence() == earlier + number && !open.answered) {
         open.answered = true;
         heard = simulator.now();
         open.recorded.answered(CheckedStateMachine.answer(outcome.result()));

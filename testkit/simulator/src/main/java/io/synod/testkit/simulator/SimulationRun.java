@@ -38,6 +38,7 @@ final class SimulationRun {
   private final NodeProcess.Factory processes;
   private final BallotHistory ledger;
   private final OldCopyRejected copies;
+  private final DeadlinesKept deadlines;
   private final Observer observer;
   private final List<SimulatedNode> nodes = new ArrayList<>();
   private final NetworkFaults networkFaults;
@@ -70,6 +71,9 @@ final class SimulationRun {
     FaultCounts counts = new FaultCounts();
     this.networkFaults = new NetworkFaults(size, counts);
     this.copies = new OldCopyRejected(findings, findings::loseData);
+    this.deadlines = new DeadlinesKept(
+        findings, simulator::now, variant.settings().get(LeaseSettings.DRIFT),
+        variant.mayLeadAlone());
     this.observer = new Observers(observers(variant.quorums(initial)));
     this.application = options.application.apply(17 + simulator.stream("commands").nextInt(200));
     this.machines = MachineObservers.oracles(findings, application.model());
@@ -127,6 +131,9 @@ final class SimulationRun {
         of.faults.contains(FaultKind.LEASE_CUT) && FaultScheduler.cutsLeases(simulator);
     Variant wanted = cuts
         ? SeededSettings.forLeases(of.variant, simulator.stream("settings of leases")) : of.variant;
+    if (of.faults.contains(FaultKind.IDLE) && FaultScheduler.rests(simulator)) {
+      wanted = SeededSettings.forIdleTime(wanted, simulator.stream("settings of sessions"));
+    }
     if (of.changesVariant) {
       wanted = wanted.with(MasterSettings.SERVERS, "simulated:1");
     }
@@ -166,9 +173,7 @@ final class SimulationRun {
       all.add(new AuxiliaryStaysSmall(findings, eras, simulator::now));
     }
     all.addAll(Oracles.all(findings, ledger, initialQuorums));
-    all.add(new DeadlinesKept(
-        findings, simulator::now, variant.settings().get(LeaseSettings.DRIFT),
-        variant.mayLeadAlone()));
+    all.add(deadlines);
     all.addAll(options.observers);
     return all;
   }
@@ -234,7 +239,7 @@ final class SimulationRun {
     double wall = (System.nanoTime() - began) / 1e9;
     return new SimulationReport(
         variant.name(), options.seed, nodes.size(), faults.on(), faults.counts(),
-        simulator.violations(), simulator.now() / 1e9, wall, workload.commands(), faults.crashes(),
+        simulator.violations(), simulator.seconds(), wall, workload.commands(), faults.crashes(),
         faults.partitions(), ledger.ballots(), reconfigurer.changes(), simulator.events(),
         simulator.traceHash(), faults.injected(), findings.exemptions());
   }
@@ -248,6 +253,10 @@ final class SimulationRun {
         .map(kind -> new LastingFaultPhase(parts, kind, options.reconfigure));
     lasting.filter(LastingFaultPhase::beginsAtOnce).ifPresent(LastingFaultPhase::run);
     boolean converged = converges();
+    if (converged && faults.on().contains(FaultKind.IDLE)) {
+      new IdlePhase(parts, deadlines).run();
+      converged = converges();
+    }
     if (converged && lasting.filter(phase -> !phase.beginsAtOnce()).isPresent()) {
       lasting.get().run();
       converged = converges();

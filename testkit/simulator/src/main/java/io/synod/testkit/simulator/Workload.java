@@ -62,6 +62,11 @@ final class Workload {
     return submitters.stream().mapToLong(LocalSubmitter::acknowledged).sum();
   }
 
+  /** How often a client has been told that its session has expired. */
+  long expiredSessions() {
+    return clients.stream().mapToLong(SimulatedClient::expiredSessions).sum();
+  }
+
   /** Makes a client read at that node under the lease. */
   void leaseRead(int node) {
     if (!clients.isEmpty()) {

@@ -99,12 +99,9 @@ final class InboundConnection extends FrameReader {
         : inboundConnections.roleOf(certificate.get());
     if (role.isEmpty()) {
       end(ctx, certificate.orElseThrow().refusal());
-      return;
-    }
-    boolean reader = role.get() == Role.READ;
-    if (reader && message instanceof ClientMessage.Submit submit) {
-      submit.refusal("the role of this user is " + Role.READ.label() + ", which allows no commands")
-          .ifPresent(client::send);
+    } else if (role.get() == Role.READ) {
+      ReaderRequests.take(message, client::send,
+          allowed -> inboundConnections.clients().onClientMessage(client, allowed));
     } else {
       inboundConnections.clients().onClientMessage(client, message);
     }

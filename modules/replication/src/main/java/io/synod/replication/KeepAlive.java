@@ -1,0 +1,69 @@
+package io.synod.replication;
+
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Writes the entries that keep a session open while its owner is connected to this node and sends
+ * no commands: at most four in each session timeout, unless one is lost.
+ */
+final class KeepAlive {
+  /** An entry that has not been applied after this part of the timeout is sent again. */
+  private static final int RESEND_PART = 16;
+
+  private final Applier applier;
+  private final LeaderForwarder forwarder;
+  private final LongSupplier estimatedMillis;
+  private final Set<Long> sent = new TreeSet<>();
+  private long clearedNanos;
+
+  /** {@code estimatedMillis} estimates the current log time. */
+  KeepAlive(Applier applier, LeaderForwarder forwarder, LongSupplier estimatedMillis) {
+    this.applier = applier;
+    this.forwarder = forwarder;
+    this.estimatedMillis = estimatedMillis;
+  }
+
+  /** The owner of that session is connected. An unknown session causes no entry. */
+  void keep(long number) {
+    Session session = applier.sessions().get(number);
+    if (session != null && isDue(session) && !sent.contains(number)
+        && forwarder.offer(LogEntry.keepAlive(number))) {
+      sent.add(number);
+    }
+  }
+
+  /**
+   * Sessions become due together, at fixed steps of the log time. Otherwise each renewal would
+   * advance the time to where the next one is due, and an idle log would never come to rest.
+   */
+  private boolean isDue(Session session) {
+    long step = timeoutMillis() / (2 * SessionTable.RENEWALS);
+    return nowMillis() / step - session.lastActive() / step >= 2;
+  }
+
+  /** An idle log can stay idle only if its format lets sessions outlast idle time. */
+  private long nowMillis() {
+    return applier.sparesIdleSessions() ? applier.timeMillis() : estimatedMillis.getAsLong();
+  }
+
+  private long timeoutMillis() {
+    return applier.limits().sessionTimeoutMillis();
+  }
+
+  /** Called regularly. */
+  void check(long nowNanos) {
+    long resend = TimeUnit.MILLISECONDS.toNanos(timeoutMillis()) / RESEND_PART;
+    if (sent.isEmpty() || nowNanos - clearedNanos >= resend) {
+      clearedNanos = nowNanos;
+      sent.clear();
+    }
+  }
+
+  /** The entries that were sent may be lost. */
+  void sendAgain() {
+    sent.clear();
+  }
+}
