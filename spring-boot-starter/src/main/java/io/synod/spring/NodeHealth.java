@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
 
-/** Up if the node runs, knows a leader, and sees no problem that stops the service. */
+/** Up if the node runs and reports no problem, like {@code /ready} of a server. */
 final class NodeHealth extends AbstractHealthIndicator {
   private static final long MAX_SECONDS = 5;
 
@@ -20,7 +20,7 @@ final class NodeHealth extends AbstractHealthIndicator {
   @Override
   protected void doHealthCheck(Health.Builder health) throws Exception {
     NodeStatus status = node.status().toCompletableFuture().get(MAX_SECONDS, TimeUnit.SECONDS);
-    health.status(status.leader().isPresent() && status.problem().isEmpty() ? "UP" : "DOWN")
+    health.status(status.problem().isEmpty() ? "UP" : "DOWN")
         .withDetail("node", status.node().name())
         .withDetail("leader", status.leader().map(leader -> leader.name()).orElse("none"))
         .withDetail("applied", status.applied().number());

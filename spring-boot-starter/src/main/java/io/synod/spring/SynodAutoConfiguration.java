@@ -12,9 +12,12 @@ import io.synod.security.SafeLog;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.ApplicationAvailabilityBean;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.LivenessState;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
@@ -32,7 +35,8 @@ import org.springframework.context.annotation.Configuration;
  *
  * <p>If the node fails, the application becomes not live, so that its environment restarts it.
  */
-@AutoConfiguration(afterName = "org.springframework.boot.micrometer.metrics.autoconfigure"
+@AutoConfiguration(before = ApplicationAvailabilityAutoConfiguration.class,
+    afterName = "org.springframework.boot.micrometer.metrics.autoconfigure"
     + ".CompositeMeterRegistryAutoConfiguration")
 @ConditionalOnBean(StateMachine.class)
 public class SynodAutoConfiguration {
@@ -54,6 +58,13 @@ public class SynodAutoConfiguration {
       return null;
     });
     return node;
+  }
+
+  /** Makes the application ready only while its node is. */
+  @Bean
+  @ConditionalOnMissingBean(ApplicationAvailability.class)
+  ApplicationAvailabilityBean applicationAvailability(ObjectProvider<Node> nodes) {
+    return new NodeReadiness(nodes);
   }
 
   @Configuration(proxyBeanMethods = false)

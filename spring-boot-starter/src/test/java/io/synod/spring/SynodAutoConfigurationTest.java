@@ -20,7 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.LivenessState;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -92,6 +94,9 @@ class SynodAutoConfigurationTest {
       assertThat(submit(node, (byte) 7)).isInstanceOf(Outcome.Applied.class);
 
       Health health = application.getBean("synodHealthIndicator", HealthIndicator.class).health();
+      assertThat(readiness(application)).isEqualTo(ReadinessState.ACCEPTING_TRAFFIC);
+      AvailabilityChangeEvent.publish(application, ReadinessState.REFUSING_TRAFFIC);
+      assertThat(readiness(application)).as("its own").isEqualTo(ReadinessState.REFUSING_TRAFFIC);
       assertThat(health.getStatus()).isEqualTo(Status.UP);
       assertThat(health.getDetails()).containsEntry("node", "n1").containsEntry("leader", "n1");
       MeterRegistry metrics = application.getBean(MeterRegistry.class);
@@ -104,6 +109,18 @@ class SynodAutoConfigurationTest {
       });
     }
     assertThat(node.stopped().toCompletableFuture()).succeedsWithin(Duration.ofMinutes(1));
+  }
+
+  private static ReadinessState readiness(ConfigurableApplicationContext application) {
+    return application.getBean(ApplicationAvailability.class).getReadinessState();
+  }
+
+  @Test
+  void anApplicationIsNotReadyWhileItsNodeHasAProblem() {
+    try (ConfigurableApplicationContext application =
+        start(Application.class, "synod.members[1]=n2@127.0.0.1:2")) {
+      assertThat(readiness(application)).isEqualTo(ReadinessState.REFUSING_TRAFFIC);
+    }
   }
 
   @Test

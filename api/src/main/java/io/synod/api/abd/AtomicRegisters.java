@@ -34,7 +34,7 @@ public interface AtomicRegisters {
    * @throws IllegalArgumentException in the stage, for a name that is empty or too long, or a
    *     value that is too large
    * @throws IllegalStateException in the stage, if the writes that wait for a quorum have too many
-   *     bytes; nothing was written
+   *     bytes, or the heap or the disk of this node is almost full; nothing was written
    */
   CompletionStage<Void> write(String name, byte[] value);
 }

@@ -27,6 +27,22 @@ public interface Snapshots {
   }
 
   /**
+   * How many bytes of decided values the node may keep in memory now. It takes a snapshot before
+   * the log has this size. The answer may change from call to call; the default has no limit.
+   */
+  default long logMemory() {
+    return Long.MAX_VALUE;
+  }
+
+  /**
+   * How many bytes of decided values since the last snapshot the disk has space for now, so that
+   * the next snapshot still fits; 0 if it is short of space already. The default has no limit.
+   */
+  default long logDiskSpace() {
+    return Long.MAX_VALUE;
+  }
+
+  /**
    * Writes a new snapshot, makes it durable, and then makes it the newest. One at a time. Does not
    * release the content.
    */

@@ -54,6 +54,7 @@ public final class AbdReplica implements MessageHandler {
   private final long maxValue;
   private final List<Runnable> waiting = new ArrayList<>();
   private final Map<String, Tag> unannounced = new TreeMap<>();
+  private JournalSpace space = JournalSpace.UNLIMITED;
   private long epoch;
   private boolean started;
   private long highest;
@@ -74,6 +75,11 @@ public final class AbdReplica implements MessageHandler {
     this.counting = !completion.equals("off");
     this.announcing = completion.equals("announced");
     this.maxValue = context.settings().get(AbdSettings.MAX_VALUE);
+  }
+
+  /** Sets the space for the journal. Set once, before the start. */
+  public void disk(JournalSpace own) {
+    space = own;
   }
 
   /** Replays one record; called before {@link #start}, in the order of the journal. */
@@ -156,7 +162,7 @@ public final class AbdReplica implements MessageHandler {
         }
       }
     }
-    registerCopies.rewriteIfGrown(epoch);
+    registerCopies.rewriteIfGrown(epoch, space);
   }
 
   /**

@@ -86,9 +86,13 @@ final class RegisterCopies {
     }
   }
 
-  /** Writes all copies to the journal again when most of the journal is outdated. */
-  void rewriteIfGrown(long epoch) {
-    if (rewriting || journaled < Math.max(checkpointBytes, 2 * live)) {
+  /**
+   * Writes all copies to the journal again when most of the journal is outdated, or the disk has
+   * no space for more of it.
+   */
+  void rewriteIfGrown(long epoch, JournalSpace space) {
+    boolean grown = journaled >= Math.max(checkpointBytes, 2 * live);
+    if (rewriting || !grown && !space.isShort(journaled - live, live)) {
       return;
     }
     rewriting = true;

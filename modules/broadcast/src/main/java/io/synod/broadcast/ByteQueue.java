@@ -56,6 +56,18 @@ final class ByteQueue {
     }
   }
 
+  /** Gives up free arrays while all arrays together are larger than this. */
+  void shrinkTo(long bytes) {
+    while (!free.isEmpty() && allocated() > bytes) {
+      free.pop();
+    }
+  }
+
+  /** The size of all arrays, also of the free ones. */
+  long allocated() {
+    return (long) CHUNK * (chunks.size() + free.size());
+  }
+
   /** Reads from this offset on. The queue must not change while the reader is used. */
   Reader read(long offset) {
     return new Reader(offset);

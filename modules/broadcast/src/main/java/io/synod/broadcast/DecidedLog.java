@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * The decided values in memory, without gaps. Values that a snapshot contains are removed when the
- * total size exceeds {@code retainBytes}.
+ * total size exceeds {@code retainBytes}. Others are removed only by {@link #shrinkTo}.
  *
  * <p>The values are stored as bytes in arrays that are reused. As separate objects, values
  * that stay until the next snapshot would cost the garbage collector more than everything else: it
@@ -104,8 +104,24 @@ final class DecidedLog {
     }
   }
 
+  /** The total size of the values. */
+  long size() {
+    return bytes.end() - bytes.start();
+  }
+
+  /**
+   * Removes the oldest values above that total size, also if no snapshot contains them yet. The
+   * journal still has them, and they can still be taken for delivery. The newest value stays.
+   */
+  void shrinkTo(long maxBytes) {
+    while (size() > maxBytes && first < last) {
+      removeFirst();
+    }
+    bytes.shrinkTo(maxBytes);
+  }
+
   private void trim() {
-    while (first <= snapshot && bytes.end() - bytes.start() > retainBytes && first <= last) {
+    while (first <= snapshot && size() > retainBytes && first <= last) {
       removeFirst();
     }
   }

@@ -110,9 +110,32 @@ final class Learner {
     }
   }
 
+  /**
+   * Called between two records of the replay. A journal may be larger than the memory for the log.
+   * Then its values are delivered as they are read, and not all together at the start.
+   */
+  void deliverIfAbove(long maxBytes, InstanceId snapshot) {
+    if (log.size() <= maxBytes / 2 || !continues(snapshot)) { // undelivered values count twice
+      return;
+    }
+    if (snapshot.before(decided())) {
+      delivered = InstanceId.max(delivered, snapshot);
+      deliverable = decided();
+      deliver();
+      log.shrinkTo(maxBytes);
+    } else {
+      log.install(decided());
+    }
+  }
+
+  /** Whether the log has all values that are neither in that snapshot nor delivered. */
+  private boolean continues(InstanceId snapshot) {
+    return !InstanceId.max(snapshot, delivered).next().before(log.retained());
+  }
+
   void start(InstanceId snapshot) {
     Invariant.check(
-        !snapshot.next().before(log.retained()),
+        continues(snapshot),
         "the journal begins at instance %s but the newest snapshot ends at %s",
         log.retained(), snapshot);
     if (decided().before(snapshot)) {
@@ -121,7 +144,7 @@ final class Learner {
     } else {
       log.snapshotAt(snapshot);
     }
-    delivered = snapshot;
+    delivered = InstanceId.max(delivered, snapshot);
     marked = decided();
     deliverable = decided();
     deliver();

@@ -29,6 +29,7 @@ import io.synod.api.plugin.Settings;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.register.LocalAcceptor;
 import io.synod.api.storage.DurableRecord;
+import io.synod.api.storage.SnapshotInfo;
 import io.synod.retransmission.VoteDelivery;
 import java.time.Duration;
 import java.util.Optional;
@@ -50,6 +51,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
   private final RoundBasedConsensus consensus;
   private final LocalAcceptor acceptor;
   private final ConfigurationSource configurations;
+  private final Snapshots snapshots;
   private final ProgressTracker tracker;
   private final LogDuty duty;
   private final ProposalQueue queue;
@@ -74,6 +76,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
     this.consensus = consensus;
     this.acceptor = acceptor;
     this.configurations = configurations;
+    this.snapshots = snapshots;
     this.awaitedUntil = context.clock().nanos();
     this.tracker = new ProgressTracker(context, configurations);
     this.duty = new LogDuty(context, configurations);
@@ -107,6 +110,8 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
       learnedIn = Ballot.max(learnedIn, checkpoint.highestDecidedBallot());
     }
     learner.recover(record);
+    learner.deliverIfAbove(
+        snapshots.logMemory(), snapshots.newest().map(SnapshotInfo::last).orElse(InstanceId.NONE));
   }
 
   @Override
@@ -425,6 +430,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
       }
     }
     learner.endOfTurn();
+    learner.log().shrinkTo(snapshots.logMemory());
   }
 
   /** If no caller waits for the decision, the next proposal will probably report it soon. */

@@ -42,4 +42,13 @@ class ByteQueueTest {
   private byte[] part(int from, int to) {
     return Arrays.copyOfRange(all, from, to);
   }
+
+  @Test
+  void freeArraysAreGivenUpWhenMemoryIsShort() {
+    ByteQueue queue = new ByteQueue();
+    queue.append(new byte[10 * ByteQueue.CHUNK]);
+    queue.removeBefore(8L * ByteQueue.CHUNK);
+    queue.shrinkTo(3L * ByteQueue.CHUNK);
+    assertThat(queue.allocated()).isEqualTo(3L * ByteQueue.CHUNK);
+  }
 }

@@ -69,6 +69,31 @@ class LearnerTest {
   }
 
   @Test
+  void aJournalThatDoesNotFitIntoMemoryIsDeliveredOnceWhileItIsRead() {
+    delivered = new Delivered(at(4));
+    long limit = 3L * value(1).size();
+    Learner learner = learner(Settings.DEFAULTS);
+    for (int i = 1; i <= 9; i++) {
+      learner.recover(new Learned(at(i), values(i)));
+      learner.deliverIfAbove(limit, at(4));
+      assertThat(learner.log().size()).isLessThanOrEqualTo(limit);
+    }
+    assertThat(delivered.values()).isNotEmpty();
+    learner.start(at(4));
+    assertThat(delivered.values()).isEqualTo(values(5, 6, 7, 8, 9));
+  }
+
+  @Test
+  void aLongJournalWithoutItsSnapshotIsNotDelivered() {
+    Learner learner = learner(Settings.DEFAULTS);
+    learner.recover(checkpoint(4));
+    learner.recover(new Learned(at(5), values(5, 6)));
+    learner.deliverIfAbove(0, at(2));
+    assertThat(delivered.values()).isEmpty();
+    assertThatThrownBy(() -> learner.start(at(2))).isInstanceOf(Invariant.Broken.class);
+  }
+
+  @Test
   void votesBelowALearnedRecordAreDecided() {
     acceptor.votes(MINE, 1, value(1));
     acceptor.votes(MINE, 2, value(9));

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Determines why this node has no vote or the service makes no progress, as far as this node can
@@ -32,6 +33,7 @@ final class Diagnosis {
   private final StoreChecks store;
   private final ConnectedPeers peers;
   private final MemberView members;
+  private final MemberDisks disks;
   private final StallCauses causes;
   private final Backlog backlog;
   private final Risks risks;
@@ -45,16 +47,17 @@ final class Diagnosis {
 
   Diagnosis(
       ProtocolStack layers, Replica replica, StoreChecks store, ConnectedPeers peers,
-      MemberView members, StallCauses causes) {
+      MemberView members, MemberDisks disks, StallCauses causes) {
     this.context = layers.context();
     this.layers = layers;
     this.replica = replica;
     this.store = store;
     this.peers = peers;
     this.members = members;
+    this.disks = disks;
     this.causes = causes;
     this.risks = new Risks(members, () -> !layers.configurations().decidedByLog());
-    this.backlog = new Backlog(layers);
+    this.backlog = new Backlog(layers, peers::hears);
     this.log = new FindingLog(context);
     this.workedAt = context.clock().nanos();
   }
@@ -66,7 +69,7 @@ final class Diagnosis {
   /** Logs new and lasting findings; called every second. */
   void check() {
     causes.check();
-    backlog.check(leader().filter(id -> !id.equals(context.self()) && peers.hears(id)));
+    backlog.check(leader());
     lastOutage = knownProblem().filter(Finding::isOutage);
     if (mayWork()) {
       workedAt = context.clock().nanos();
@@ -104,12 +107,12 @@ final class Diagnosis {
   boolean isLocal() {
     Configuration active = members.active();
     return find().filter(found -> switch (found.kind()) {
-      case NOT_A_MEMBER, REMOVED, NO_VOTE, BEHIND -> true;
+      case NOT_A_MEMBER, REMOVED, NO_VOTE, BEHIND, NO_SPACE -> true;
       case NEW_CLUSTER -> !layers.broadcast().decided().equals(InstanceId.NONE);
       case NO_LEADER, NO_QUORUM -> !members.hasQuorum(active)
           && members.isQuorum(active, status -> status.votes() && !status.isVoting());
       case NO_PROGRESS -> causes.othersGoOn();
-      case LOGS_DIFFER, CONTRIBUTED, WARNING -> false;
+      case LOGS_DIFFER, CLUSTER_FULL, CONTRIBUTED, WARNING -> false;
     }).isPresent();
   }
 
@@ -140,7 +143,7 @@ final class Diagnosis {
   }
 
   private Optional<Finding> find() {
-    Optional<Finding> known = knownProblem();
+    Optional<Finding> known = knownProblem().or(disks::problem);
     long commands = replica.commandsStalledNanos();
     long stalled = Math.max(commands, replica.readsStalledNanos());
     if (stalled < Finding.GRACE_NANOS || members.active().isAuxiliary(context.self())) {
@@ -173,20 +176,40 @@ final class Diagnosis {
   /** A rolling restart stops the next member when this one is ready, so this one must vote. */
   private Optional<Finding> catchingUp() {
     Configuration active = members.active();
-    return leader().filter(id -> !id.equals(context.self()) && !active.isAuxiliary(context.self()))
+    return leader().filter(id -> !active.isAuxiliary(context.self()))
         .flatMap(backlog::behind).map(text -> new Finding(Kind.BEHIND, text))
         .or(this::restartUnconfirmed)
-        .or(() -> !Suspension.of(active, context.self()) ? Optional.empty()
-            : Optional.of(new Finding(Kind.NO_VOTE, context.self() + " has lost its vote, because"
-                + " it did not answer. The leader gives it back when this node has caught up")));
+        .or(this::suspended)
+        .or(this::votePending);
+  }
+
+  /** Also if that is only decided: the node is about to lose its vote. */
+  private Optional<Finding> suspended() {
+    Optional<Configuration> decided =
+        layers.configurations().known(layers.configurations().eras().latestDecided());
+    return Stream.concat(Stream.of(members.active()), decided.stream())
+        .filter(era -> Suspension.of(era, context.self())).findAny()
+        .map(era -> new Finding(Kind.NO_VOTE, context.self() + " has lost its vote, because it did"
+            + " not answer. The leader gives it back when this node has caught up"));
+  }
+
+  /** Until the era that names a new store is active, a new leader needs the former store. */
+  private Optional<Finding> votePending() {
+    Configuration active = members.active();
+    boolean former = active.acceptors().contains(context.self())
+        && !active.votes(context.self(), context.incarnation(), store.admission().isAdmitted());
+    return layers.acceptor().currentBallot()
+        .filter(ballot -> former && layers.configurations().active().compareTo(ballot.era()) < 0)
+        .map(ballot -> new Finding(Kind.NO_VOTE, "the new store of " + context.self() + " has its"
+            + " vote when era " + ballot.era() + " is active. If this lasts, 'synod members list'"
+            + " says what the change waits for"));
   }
 
   private Optional<Finding> restartUnconfirmed() {
-    Set<NodeId> awaited = store.awaitedAfterRestart();
-    boolean votes = members.active().member(context.self())
-        .filter(self -> self.role() == Role.ACCEPTOR).isPresent();
-    return !votes || awaited.isEmpty() ? Optional.empty()
-        : Optional.of(new Finding(Kind.NO_VOTE, context.self() + hasRestarted(awaited)));
+    return members.active().member(context.self())
+        .filter(self -> self.role() != Role.LEARNER && !store.mayAnswer())
+        .map(self -> new Finding(
+            Kind.NO_VOTE, self.id() + hasRestarted(store.awaitedAfterRestart()).stripTrailing()));
   }
 
   private String hasRestarted(Set<NodeId> awaited) {

@@ -24,6 +24,9 @@ record Finding(Kind kind, String text, String over, long graceNanos) {
     NO_LEADER("there is a leader again"),
     NO_QUORUM("a quorum answers again"),
     NO_PROGRESS("the service makes progress again"),
+    /** The heap or the disk of this node is full. */
+    NO_SPACE("this node has space for commands again"),
+    CLUSTER_FULL("the members have space for commands again"),
     /** A problem from {@link Concerns}. */
     CONTRIBUTED(""),
     WARNING("");

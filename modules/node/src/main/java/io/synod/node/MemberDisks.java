@@ -30,6 +30,8 @@ public final class MemberDisks {
   private final ConnectedPeers peers;
   private Supplier<DiskState> disk = () -> DiskState.GOOD;
   private Consumer<Optional<String>> refusal = why -> {};
+  private Supplier<Optional<String>> heap = Optional::empty;
+  private Optional<String> clusterFull = Optional.empty();
   private DiskState state = DiskState.GOOD;
   private long changedAt;
 
@@ -50,6 +52,23 @@ public final class MemberDisks {
   public void own(Supplier<DiskState> ownDisk, Consumer<Optional<String>> refused) {
     disk = ownDisk;
     refusal = refused;
+  }
+
+  /** Set once, before the start: says why this node has no memory for commands, if it has none. */
+  public void ownHeap(Supplier<Optional<String>> full) {
+    heap = full;
+  }
+
+  /** Why this node rejects commands for lack of space. */
+  Optional<Finding> problem() {
+    Optional<String> own = !isFull() ? heap.get() : Optional.of("the disk of " + context.self()
+        + " is almost full; free some space there, or enlarge the file system");
+    return clusterFull.map(why -> rejecting(Finding.Kind.CLUSTER_FULL, why))
+        .or(() -> own.map(why -> rejecting(Finding.Kind.NO_SPACE, why)));
+  }
+
+  private static Finding rejecting(Finding.Kind kind, String why) {
+    return new Finding(kind, "this node rejects writes, and still serves reads: " + why);
   }
 
   /** Whether the disk of this node is almost full. */
@@ -81,7 +100,7 @@ public final class MemberDisks {
     TreeSet<NodeId> without = new TreeSet<>(active.acceptors());
     without.removeIf(id -> of(id) != DiskState.FULL);
     if (without.isEmpty()) {
-      refusal.accept(Optional.empty());
+      refuse(Optional.empty());
       return;
     }
     TreeSet<NodeId> others = new TreeSet<>(active.acceptors());
@@ -91,8 +110,13 @@ public final class MemberDisks {
       transferToOneOf(others, active);
     }
     boolean refuses = !enough || layers.election().leader().filter(without::contains).isPresent();
-    refusal.accept(refuses ? Optional.of("the disks of these members are almost full: " + without
+    refuse(refuses ? Optional.of("the disks of these members are almost full: " + without
         + "; free some space there") : Optional.empty());
+  }
+
+  private void refuse(Optional<String> why) {
+    clusterFull = why;
+    refusal.accept(why);
   }
 
   /**

@@ -39,7 +39,6 @@ import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.register.PassiveAcceptors;
 import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.api.storage.DurableRecord;
-import io.synod.api.storage.SnapshotInfo;
 import io.synod.api.transport.PeerAddress;
 import io.synod.reconfig.change.ActiveConfiguration;
 import io.synod.reconfig.change.AutomaticReconfigurer;
@@ -131,7 +130,7 @@ public final class NodeCore implements MessageHandler {
     this.settings = new SettingsAgreement(layers, election, formats, store, peers);
     this.members = new MemberView(layers, tracker, store, peers, disks, settings);
     this.stallCauses = new StallCauses(layers, members, replica::applied);
-    this.diagnosis = new Diagnosis(layers, replica, store, peers, members, stallCauses);
+    this.diagnosis = new Diagnosis(layers, replica, store, peers, members, disks, stallCauses);
     this.reconfigurationClient =
         new ReconfigurationClient(context, layers, tracker, diagnosis::problem);
     this.automaticReconfigurer =
@@ -168,6 +167,7 @@ public final class NodeCore implements MessageHandler {
 
   void onBroadcastEvent(BroadcastEvent event) {
     if (event instanceof Delivered e) {
+      state.restoreOnce();
       policy.applied(e.value().size());
       digests.add(e.instance(), e.value());
       replica.deliver(e.instance(), e.value());
@@ -202,6 +202,7 @@ public final class NodeCore implements MessageHandler {
   /** Replays one record of the journal, in order. */
   public void recover(DurableRecord record) {
     state.recover(record);
+    events.dispatch(); // a long log is applied as it is read
   }
 
   /** All records are replayed: restores the newest snapshot, then takes part. */
@@ -209,11 +210,7 @@ public final class NodeCore implements MessageHandler {
     settings.checkStore();
     plugins.start(context, peer -> formats.peerReads(peer, PluginHost.SINCE_FORMAT),
         policy::applied);
-    Snapshots snapshots = layers.snapshots();
-    InstanceId snapshot = snapshots.newest().map(SnapshotInfo::last).orElse(InstanceId.NONE);
-    if (snapshots.newest().isPresent()) {
-      snapshots.restoreLatest(content -> state.restore(content, snapshot));
-    }
+    InstanceId snapshot = state.replayed();
     long epoch = state.nextEpoch();
     tracker.start();
     store.members(layers.configurations().activeConfiguration());

@@ -7,12 +7,14 @@ import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.register.LocalAcceptor;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.SnapshotContent;
+import io.synod.api.storage.SnapshotInfo;
 import io.synod.reconfig.change.ActiveConfiguration;
 import io.synod.replication.LogDigests;
 import io.synod.replication.Replica;
 import io.synod.replication.SnapshotPolicy;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Optional;
 
 /**
  * What a node keeps across a restart: collects it from the layers for a snapshot and its
@@ -30,6 +32,9 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
   private final PluginHost plugins;
   private final SettingsAgreement settings;
   private long epoch;
+  private boolean restored;
+  /** Those of the snapshot from which the node has started. */
+  private Optional<KnownConfigurations> firstEras = Optional.empty();
 
   NodeState(
       ProtocolStack layers, Replica replica, LogDigests digests, StoreChecks store, LogTime time,
@@ -61,6 +66,26 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
     layers.broadcast().recover(record);
   }
 
+  /** Restores the newest snapshot, if there is one, before the first value is applied. */
+  void restoreOnce() {
+    if (!restored) {
+      restored = true;
+      layers.snapshots().newest().ifPresent(newest -> layers.snapshots()
+          .restoreLatest(content -> firstEras = Optional.of(read(content, newest.last()))));
+    }
+  }
+
+  /** All records are replayed. Returns the last instance of the snapshot that was restored. */
+  InstanceId replayed() {
+    restoreOnce();
+    firstEras.ifPresent(tracker::restored);
+    return saved();
+  }
+
+  private InstanceId saved() {
+    return layers.snapshots().newest().map(SnapshotInfo::last).orElse(InstanceId.NONE);
+  }
+
   /** Counts this start, and returns its number. */
   long nextEpoch() {
     epoch++;
@@ -74,11 +99,21 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
 
   /** Replaces the state by the content of the snapshot up to {@code last}. */
   void restore(InputStream snapshot, InstanceId last) throws IOException {
-    tracker.restored(replica.restore(snapshot, last, digests));
+    tracker.restored(read(snapshot, last));
+  }
+
+  private KnownConfigurations read(InputStream snapshot, InstanceId last) throws IOException {
+    KnownConfigurations eras = replica.restore(snapshot, last, digests);
     if (snapshot.read() >= 0) {
       context.log().warn("restore() of the state machine did not read the whole snapshot, so a"
           + " part of the state may be missing: compare it with snapshot()");
     }
+    return eras;
+  }
+
+  @Override
+  public boolean hasGap() {
+    return saved().next().before(layers.broadcast().firstIndex());
   }
 
   @Override

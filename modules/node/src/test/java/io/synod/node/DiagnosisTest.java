@@ -6,6 +6,7 @@ import static io.synod.testkit.fake.LayerHarness.N3;
 import static io.synod.testkit.fake.LayerHarness.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.api.membership.DiskState;
 import io.synod.api.message.BroadcastMessage;
 import io.synod.api.message.Message;
 import io.synod.api.message.RegisterMessage;
@@ -274,5 +275,50 @@ class DiagnosisTest {
     leader.core().concerns().problem(() -> Optional.of("the key is taken"), "the key is free");
 
     assertThat(leader.problem()).hasValue("the key is taken");
+  }
+
+  private void fillDisk(Node node, DiskState state) {
+    node.core().disks().own(() -> state, why -> {});
+  }
+
+  @Test
+  void aNodeWhoseDiskIsFullIsNotReadyWhileTheOthersAre() {
+    fillDisk(follower, DiskState.FULL);
+    run(1000);
+    assertThat(follower.problem().orElseThrow())
+        .contains("rejects writes", "the disk of " + follower.status().node(), "free some space");
+    assertThat(follower.status().localProblem()).isTrue();
+    assertThat(third.problem()).isEmpty();
+    fillDisk(follower, DiskState.GOOD);
+    run(100);
+    assertThat(follower.problem()).isEmpty();
+  }
+
+  @Test
+  void noNodeIsReadyWhileTooManyDisksAreFull() {
+    fillDisk(follower, DiskState.FULL);
+    fillDisk(third, DiskState.FULL);
+    run(1000);
+    assertThat(leader.problem().orElseThrow())
+        .contains("rejects writes", follower.status().node().name(), third.status().node().name());
+    assertThat(leader.status().localProblem()).isFalse();
+  }
+
+  @Test
+  void aNodeWhoseHeapIsFullIsNotReady() {
+    follower.core().disks().ownHeap(() -> Optional.of("the heap is full"));
+    assertThat(follower.problem().orElseThrow()).contains("rejects writes", "the heap is full");
+  }
+
+  @Test
+  void aNodeThatIsElectedWhileItIsBehindIsNotReady() {
+    lost = (from, message) -> message instanceof BroadcastMessage.Decisions;
+    deaf = Optional.of(follower);
+    submit(leader);
+    run(1000);
+    leader.core().prefer(follower.status().node());
+    run(6000);
+    assertThat(follower.status().leader()).hasValue(follower.status().node());
+    assertThat(follower.problem().orElseThrow()).contains("this node catches up");
   }
 }

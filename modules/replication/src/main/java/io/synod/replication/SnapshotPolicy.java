@@ -14,11 +14,13 @@ import java.util.concurrent.TimeUnit;
  * Decides when a snapshot is taken, and runs it. First it persists a checkpoint of everything that
  * is not in the snapshot. Once the snapshot is complete, all records before the checkpoint may be
  * deleted. If user code fails, the log is kept, and another snapshot is tried later, after growing
- * delays.
+ * delays. A node that is short of heap or disk space takes a snapshot earlier than its settings say.
  */
 public final class SnapshotPolicy {
   private static final long FIRST_PAUSE_SECONDS = 5;
   private static final long MAX_PAUSE_SECONDS = 600;
+  /** Looking at the free space costs nothing, and writes may wait for the snapshot. */
+  private static final long MAX_PAUSE_FOR_SPACE_SECONDS = 20;
   /** A snapshot that takes longer is shown in the status. */
   private static final long LONG_SECONDS = 20;
   /**
@@ -29,6 +31,8 @@ public final class SnapshotPolicy {
   private static final int PART = 4;
   /** A peer must copy the snapshot and the log after it before the next snapshot replaces both. */
   private static final int PART_IF_COPIED = 2;
+  private static final long LEAST_GAIN = 1L << 20;
+  private static final int LEAST_GAIN_PART = 16;
 
   private final NodeContext context;
   private final Snapshots snapshots;
@@ -40,6 +44,8 @@ public final class SnapshotPolicy {
   private long takenNanos;
   private long checkpoints;
   private boolean running;
+  /** The disk was short at the start, perhaps because of records that a crash has left over. */
+  private boolean startedShort;
   /**
    * The number of failed attempts since the last snapshot, the reason of the last failure, and the
    * time of the next attempt.
@@ -54,6 +60,11 @@ public final class SnapshotPolicy {
     boolean quiet();
 
     public InstanceId applied();
+
+    /** Whether values after the newest snapshot have left the memory: peers cannot get them. */
+    default boolean hasGap() {
+      return false;
+    }
 
     /** Persists how far the log is decided, and returns a checkpoint of the current state. */
     DurableRecord.Checkpoint checkpoint();
@@ -73,6 +84,7 @@ public final class SnapshotPolicy {
     this.everyBytes = context.settings().get(ReplicationSettings.SNAPSHOT_EVERY_BYTES);
     this.everyNanos = context.settings().nanos(ReplicationSettings.SNAPSHOT_EVERY);
     this.takenNanos = context.clock().nanos();
+    this.startedShort = snapshots.logDiskSpace() == 0 && snapshots.refusalReason(0).isEmpty();
   }
 
   /** The journal has grown by a value of the log, or by a record of a plugin. */
@@ -94,9 +106,24 @@ public final class SnapshotPolicy {
     long now = context.clock().nanos();
     boolean old = everyNanos > 0 && bytes > 0 && now - takenNanos >= everyNanos;
     boolean mayTry = failures == 0 || now - retryNanos >= 0;
-    if ((hasGrown() || old) && !running && mayTry && snapshotSource.quiet()) {
+    if (!running && mayTry && (hasGrown() || old || isShortOfSpace()) && snapshotSource.quiet()) {
       compact();
     }
+  }
+
+  /**
+   * Whether the heap or the disk cannot hold more log, so that nothing may delay the next snapshot.
+   * A quarter of the memory is left for what is decided while it is written.
+   */
+  public boolean isShortOfSpace() {
+    long onDisk = Math.max(snapshots.logDiskSpace(), leastGain(newestLength()));
+    return bytes >= Math.min(snapshots.logMemory() / 4 * 3, onDisk) || startedShort
+        || snapshotSource.hasGap();
+  }
+
+  /** The bytes that must be freed to be worth writing a state of that size to a disk again. */
+  public static long leastGain(long stateBytes) {
+    return Math.max(LEAST_GAIN, stateBytes / LEAST_GAIN_PART);
   }
 
   private boolean hasGrown() {
@@ -115,7 +142,7 @@ public final class SnapshotPolicy {
     InstanceId last = snapshotSource.applied();
     Optional<String> refusalReason = snapshots.refusalReason(newestLength());
     if (refusalReason.isPresent()) {
-      failed(last, refusalReason.get(), null, then);
+      failed(last, refusalReason.get(), null, MAX_PAUSE_FOR_SPACE_SECONDS, then);
       return true;
     }
     SnapshotContent content;
@@ -124,7 +151,7 @@ public final class SnapshotPolicy {
     } catch (Invariant.Broken e) {
       throw e;
     } catch (Throwable e) { // user code may throw anything
-      failed(last, UserCode.threw("snapshot()", e), e, then);
+      failed(last, UserCode.threw("snapshot()", e), e, MAX_PAUSE_SECONDS, then);
       return true;
     }
     running = true;
@@ -135,9 +162,9 @@ public final class SnapshotPolicy {
   }
 
   /** {@code cause} is null if user code did not cause the failure. */
-  private void failed(InstanceId last, String why, Throwable cause, Snapshots.Writing then) {
-    long pause = Math.min(
-        MAX_PAUSE_SECONDS, FIRST_PAUSE_SECONDS << Math.min(failures, Integer.SIZE));
+  private void failed(
+      InstanceId last, String why, Throwable cause, long maxPause, Snapshots.Writing then) {
+    long pause = Math.min(maxPause, FIRST_PAUSE_SECONDS << Math.min(failures, Integer.SIZE));
     failures++;
     failure = why;
     retryNanos = context.clock().nanos() + TimeUnit.SECONDS.toNanos(pause);
@@ -198,7 +225,7 @@ public final class SnapshotPolicy {
       release();
       running = false;
       bytes += bytesBefore;
-      SnapshotPolicy.this.failed(last, why, cause, then);
+      SnapshotPolicy.this.failed(last, why, cause, MAX_PAUSE_SECONDS, then);
     }
 
     private void release() {
@@ -230,6 +257,7 @@ public final class SnapshotPolicy {
   }
 
   private long checkpoint() {
+    startedShort = false;
     context.effects().persist(snapshotSource.checkpoint());
     snapshotSource.checkpointed();
     return ++checkpoints;

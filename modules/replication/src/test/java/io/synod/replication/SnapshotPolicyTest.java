@@ -325,4 +325,40 @@ class SnapshotPolicyTest {
     harness.advance(20_000);
     assertThat(policy.problem()).isPresent();
   }
+
+  @Test
+  void aSnapshotIsTakenBeforeTheLogFillsItsMemory() {
+    SnapshotPolicy policy = policy(Settings.DEFAULTS);
+    policy.applied(3000);
+    policy.endOfTurn();
+    assertThat(snapshots.writing()).isFalse();
+    snapshots.logSpace(4000, Long.MAX_VALUE);
+    policy.endOfTurn();
+    assertThat(snapshots.writing()).as("without any further command").isTrue();
+  }
+
+  @Test
+  void aShortDiskCausesASnapshotIfThatFreesSomething() {
+    SnapshotPolicy policy = policy(Settings.DEFAULTS);
+    snapshots.logSpace(Long.MAX_VALUE, 0);
+    policy.applied(1000);
+    policy.endOfTurn();
+    assertThat(snapshots.writing()).isFalse();
+    policy.applied(1 << 20);
+    policy.endOfTurn();
+    assertThat(snapshots.writing()).isTrue();
+  }
+
+  @Test
+  void aNodeThatStartsOnAShortDiskDropsItsOldRecordsOnce() {
+    snapshots.logSpace(Long.MAX_VALUE, 0);
+    SnapshotPolicy policy = policy(Settings.DEFAULTS);
+    policy.endOfTurn();
+    snapshots.written();
+    for (int i = 0; i < 3; i++) {
+      harness.forced();
+      policy.endOfTurn();
+    }
+    assertThat(harness.dropped()).isEqualTo(1);
+  }
 }

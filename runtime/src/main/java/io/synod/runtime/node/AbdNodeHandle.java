@@ -43,6 +43,11 @@ final class AbdNodeHandle implements AbdNode {
   public CompletionStage<Void> write(String name, byte[] value) {
     Objects.requireNonNull(name, "name");
     Objects.requireNonNull(value, "value");
+    Optional<String> full = requests.lackOfSpace(value.length);
+    if (full.isPresent()) {
+      return CompletableFuture.failedStage(
+          new IllegalStateException("nothing was written: " + full.get()));
+    }
     long all = writing.addAndGet(value.length);
     if (all > requests.queueBytes() && all > value.length) {
       writing.addAndGet(-value.length);

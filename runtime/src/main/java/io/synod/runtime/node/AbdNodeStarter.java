@@ -93,12 +93,12 @@ public final class AbdNodeStarter {
       throws StorageException, TransportException {
     ProcessOutput output = new ProcessOutput(self, storage, transport, loop::post);
     AbdReplica registers = new AbdReplica(context(storage, output.effects()), quorums());
-    long queueBytes = HeapShare.of(config.settings(), RuntimeSettings.QUEUE_BYTES);
+    long queueBytes = HeapShare.limited(config).get(RuntimeSettings.QUEUE_BYTES);
+    DiskSpace space = DiskSpace.of(self, storage, config.data());
+    registers.disk(space::isShortForRewrite);
     RequestContext requests = new RequestContext(
         loop, null, completions, callbacks,
-        new RequestContext.Limits(
-            queueBytes / 2, queueBytes,
-            new Capacity(self, DiskSpace.of(self, storage, config.data()))),
+        new RequestContext.Limits(queueBytes / 2, queueBytes, new Capacity(self, space)),
         Measurements.NONE, Optional::empty);
     Shutdown shutdown = new Shutdown(self, loop, completions, new Shutdown.Resources(
         transport::close, storage.journal(), storage::close, requests.waiting()::giveUpAll,

@@ -14,8 +14,12 @@ record Capacity(NodeId self, DiskSpace disk, HeapWatch heap) {
 
   /** The reason why a command of that size is not accepted now. May be called on any thread. */
   Optional<String> refusal(long bytes) {
+    return fullHeap().or(() -> disk.refusal(bytes));
+  }
+
+  /** The reason why the heap has no space for any command. May be called on any thread. */
+  Optional<String> fullHeap() {
     return heap.isFull() ? Optional.of("the heap of " + self + " is almost full; start it with more"
-        + " memory (-Xmx). If its status reports that snapshots fail, correct that first")
-        : disk.refusal(bytes);
+        + " memory (-Xmx)") : Optional.empty();
   }
 }

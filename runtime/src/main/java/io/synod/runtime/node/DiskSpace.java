@@ -2,6 +2,7 @@ package io.synod.runtime.node;
 
 import io.synod.api.model.NodeId;
 import io.synod.api.storage.Storage;
+import io.synod.replication.SnapshotPolicy;
 import io.synod.security.SafeLog;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +23,8 @@ final class DiskSpace {
   private static final SafeLog LOG = SafeLog.of(DiskSpace.class);
   private static final long RESERVE = 16L << 20;
   private static final int PART = 8;
+  /** The log, as much again in the next snapshot, and what is decided while that is written. */
+  private static final int COPIES_OF_LOG = 3;
   private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   private final NodeId self;
@@ -100,7 +103,9 @@ final class DiskSpace {
     if (!isFull() && refusedByCluster.isPresent()) {
       return refusedByCluster;
     }
-    if (full || left - reserve < acceptedBefore + accepted.get() + bytes) {
+    // One command always fits: otherwise a disk could refuse writes for ever without being full.
+    long unwritten = acceptedBefore + accepted.get();
+    if (full || unwritten > 0 && left - reserve < unwritten + bytes) {
       return Optional.of("the disk of " + self + " is almost full; free some space there");
     }
     accepted.addAndGet(bytes);
@@ -114,13 +119,36 @@ final class DiskSpace {
     refusedByCluster = why;
   }
 
+  /** How long the log may become before a snapshot replaces it and the one of this size. */
+  long forLog(long snapshotBytes) {
+    return isFull() ? 0 : Math.max(0, (left - reserve - snapshotBytes) / COPIES_OF_LOG);
+  }
+
+  /** Whether registers should rewrite their journal now: space is short, and the copy fits. */
+  boolean isShortForRewrite(long outdatedBytes, long liveBytes) {
+    return outdatedBytes >= Math.max(forLog(liveBytes), SnapshotPolicy.leastGain(liveBytes))
+        && left - liveBytes >= 2 * growth;
+  }
+
   /**
    * The reason why a snapshot of this size must not be written, because the journal would have no
    * space.
    */
   Optional<String> refusalReason(long bytes) {
+    return refusalUnlessLeft(bytes, growth);
+  }
+
+  /**
+   * The same for the next piece of a snapshot that is being written. Its checkpoint has just made
+   * the journal allocate, so less must be left: giving up now would only lose that space.
+   */
+  Optional<String> refusalOfPiece(long bytes) {
+    return refusalUnlessLeft(bytes, growth / 4);
+  }
+
+  private Optional<String> refusalUnlessLeft(long bytes, long least) {
     long now = free.getAsLong();
-    return now - bytes >= growth ? Optional.empty() : Optional.of("the disk of " + self + " has "
+    return now - bytes >= least ? Optional.empty() : Optional.of("the disk of " + self + " has "
         + now + " bytes free, which is too little for a snapshot; free some space there");
   }
 }

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  */
 public final class HeapWatch {
   private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-  private static final long LEAST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
+  private static final long LEAST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final int PAUSE_PER_COLLECTION = 20;
   /** The part of the heap that may fill with garbage between two collections. */
   private static final double GARBAGE = 0.05;
@@ -37,10 +37,8 @@ public final class HeapWatch {
    * @param part the part of a pool that objects in use may fill, from 0 to 1
    */
   public HeapWatch(double part) {
-    this(part, () -> ManagementFactory.getMemoryPoolMXBeans().stream()
-        .filter(pool -> pool.getType() == MemoryType.HEAP && pool.isUsageThresholdSupported())
-        .map(MemoryPoolMXBean::getUsage)
-        .toList(), HeapWatch::collect);
+    this(part, () -> oldPools().stream().map(MemoryPoolMXBean::getUsage).toList(),
+        HeapWatch::collect);
   }
 
   /** {@code collector} returns whether it has collected garbage. */
@@ -48,6 +46,12 @@ public final class HeapWatch {
     this.part = part;
     this.usage = usage;
     this.collector = collector;
+  }
+
+  static List<MemoryPoolMXBean> oldPools() {
+    return ManagementFactory.getMemoryPoolMXBeans().stream()
+        .filter(pool -> pool.getType() == MemoryType.HEAP && pool.isUsageThresholdSupported())
+        .toList();
   }
 
   /** The JVM ignores the request if it was started with {@code -XX:+DisableExplicitGC}. */
@@ -76,7 +80,7 @@ public final class HeapWatch {
   boolean look(long now) {
     if (!isAbove(part)) {
       full = false;
-    } else if (isAbove(part + GARBAGE) && (!full || now - nextCollection >= 0)) {
+    } else if (full ? now - nextCollection >= 0 : isAbove(part + GARBAGE)) {
       long start = System.nanoTime();
       full = collector.getAsBoolean() && isAbove(part);
       long pause = PAUSE_PER_COLLECTION * (System.nanoTime() - start);

@@ -109,7 +109,7 @@ public final class NodeStarter {
 
   private Node launch(AssembledNode assembled, NodeCore core)
       throws StorageException, TransportException {
-    long queueBytes = HeapShare.of(config.settings(), RuntimeSettings.QUEUE_BYTES);
+    long queueBytes = HeapShare.limited(config).get(RuntimeSettings.QUEUE_BYTES);
     long requestBytes = config.get(ReplicationSettings.MAX_COMMAND);
     DiskSpace space = environment.space();
     Capacity capacity = new Capacity(self, space);
@@ -128,6 +128,7 @@ public final class NodeStarter {
     core.disks().own(() -> space.isFull() ? DiskState.FULL
         : environment.output().isDiskSlow() ? DiskState.SLOW : DiskState.GOOD,
         space::refusedByCluster);
+    core.disks().ownHeap(capacity::fullHeap);
     core.requireEqual(config.equalAtAllNodes());
     core.settings(OwnSettings.of(config));
     core.limits().refusalReason(limits -> FrameLimit.validationError(config, limits));

@@ -57,8 +57,13 @@ final class RequestContext {
           Outcome.Rejected.Reason.OVERLOADED, "the callbacks of earlier requests have not run yet;"
               + " make them faster or submit less"));
     }
-    return limits.capacity.refusal(bytes)
+    return lackOfSpace(bytes)
         .map(full -> new Outcome.Rejected(Outcome.Rejected.Reason.OVERLOADED, full));
+  }
+
+  /** Why the heap or the disk cannot take that many bytes now. May be called on any thread. */
+  Optional<String> lackOfSpace(int bytes) {
+    return limits.capacity.refusal(bytes);
   }
 
   /** Why a query of that size cannot be accepted now. May be called on any thread. */

@@ -42,6 +42,7 @@ final class SnapshotThread implements Snapshots {
   private final SnapshotStore store;
   private final Consumer<LoopTask> poster;
   private final DiskSpace space;
+  private final LogMemory memory = new LogMemory(HeapWatch.oldPools());
   private final Watchdog watchdog;
   private final ExecutorService thread;
   private final HashThreads hashes;
@@ -80,6 +81,16 @@ final class SnapshotThread implements Snapshots {
   @Override
   public Optional<String> refusalReason(long bytes) {
     return space.refusalReason(bytes);
+  }
+
+  @Override
+  public long logMemory() {
+    return memory.bytes();
+  }
+
+  @Override
+  public long logDiskSpace() {
+    return space.forLog(newest.map(SnapshotInfo::length).orElse(0L));
   }
 
   @Override

@@ -196,7 +196,7 @@ final class SnapshotWriter extends OutputStream implements Runnable, Watchdog.Wo
 
   private void handOver() throws IOException {
     int length = filled;
-    refusalReason = node.space.refusalReason(length);
+    refusalReason = node.space.refusalOfPiece(length);
     if (refusalReason.isPresent()) {
       broken = new IOException(refusalReason.get());
       throw broken;

@@ -11,6 +11,7 @@ import io.synod.api.storage.StorageException;
 import io.synod.api.transport.Transport;
 import io.synod.codec.KryoCodec;
 import io.synod.node.LayerPlugins;
+import io.synod.runtime.config.HeapShare;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.store.Stores;
 import io.synod.runtime.wiring.SlotModule.InUse;
@@ -55,7 +56,7 @@ final class NodeModule extends AbstractModule {
   @Provides
   @Singleton
   Storage storage(@InUse Plugins.StoragePlugin plugin) throws StorageException {
-    opened = new Stores(plugin, config.cluster(), config.node(), config.settings())
+    opened = new Stores(plugin, config.cluster(), config.node(), HeapShare.limited(config))
         .open(config.data());
     return opened;
   }
@@ -66,7 +67,7 @@ final class NodeModule extends AbstractModule {
     Plugins.LocalEndpoint endpoint = new Plugins.LocalEndpoint(
         config.cluster(), config.node(), storage.identity().incarnation(), config.listen());
     return plugin.node(
-        endpoint, KryoCodec::new, config.settings(), NodeLog.of(config.node(), line -> {}));
+        endpoint, KryoCodec::new, HeapShare.limited(config), NodeLog.of(config.node(), line -> {}));
   }
 
   /** The opened store, which must be closed if the rest of the node cannot be created. */

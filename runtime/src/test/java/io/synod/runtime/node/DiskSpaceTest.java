@@ -62,4 +62,26 @@ class DiskSpaceTest {
     assertThat(space.refusalReason(34 * MB)).isEmpty();
     assertThat(space.refusalReason(35 * MB)).isPresent();
   }
+
+  @Test
+  void aDiskThatIsNotFullTakesAtLeastOneCommand() {
+    DiskSpace space = new DiskSpace(N1, 1000 * MB, 16 * MB, () -> 32 * MB + 1);
+    assertThat(space.refusal(MB)).isEmpty();
+  }
+
+  @Test
+  void theLogLeavesRoomForTheNextSnapshot() {
+    DiskSpace space = new DiskSpace(N1, 1000 * MB, 16 * MB, () -> 92 * MB);
+    assertThat(space.forLog(0)).isEqualTo(20 * MB);
+    assertThat(space.forLog(30 * MB)).isEqualTo(10 * MB);
+    assertThat(space.forLog(70 * MB)).isZero();
+  }
+
+  @Test
+  void registersAreRewrittenWhenSpaceIsShortAndTheCopyFits() {
+    DiskSpace space = new DiskSpace(N1, 1000 * MB, 16 * MB, () -> 92 * MB);
+    assertThat(space.isShortForRewrite(9 * MB, 30 * MB)).isFalse();
+    assertThat(space.isShortForRewrite(10 * MB, 30 * MB)).isTrue();
+    assertThat(space.isShortForRewrite(10 * MB, 70 * MB)).isFalse();
+  }
 }

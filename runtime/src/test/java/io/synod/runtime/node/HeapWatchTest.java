@@ -56,4 +56,14 @@ class HeapWatchTest {
     used = 95;
     assertThat(isFull()).isFalse();
   }
+
+  @Test
+  void aHeapThatIsOnlyJustFullIsCollectedAgain() {
+    live = 82;
+    used = 95;
+    assertThat(isFull()).isTrue();
+    now += 10 * SECOND;
+    live = 50;
+    assertThat(isFull()).isFalse();
+  }
 }

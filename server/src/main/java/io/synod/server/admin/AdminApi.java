@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +21,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -29,9 +31,11 @@ final class AdminApi {
   private static final long STATUS_SECONDS = 5;
 
   private final Node node;
+  private final Supplier<Optional<String>> portProblem;
   private final HttpRoutes routes = new HttpRoutes();
 
-  AdminApi(Node node, ServerMetrics metrics) {
+  AdminApi(Node node, ServerMetrics metrics, Supplier<Optional<String>> portProblem) {
+    this.portProblem = portProblem;
     this.node = node;
     routes.files(AdminApi.class, "dashboard.html", "dashboard.css", "dashboard.js",
         "page.js");
@@ -80,7 +84,7 @@ final class AdminApi {
   }
 
   private CompletionStage<AdminResponse> ready() {
-    return status().thenApply(s -> s.problem()
+    return status().thenApply(s -> s.problem().or(portProblem)
         .map(problem -> AdminResponse.error(HttpResponseStatus.SERVICE_UNAVAILABLE, problem))
         .orElse(AdminResponse.ok(Map.of("ready", true))));
   }
@@ -115,7 +119,7 @@ final class AdminApi {
     fields.put("leader", status.leader().map(Object::toString).orElse(null));
     fields.put("leading", status.leading());
     fields.put("speaking", status.voting());
-    fields.put("problem", status.problem().orElse(null));
+    fields.put("problem", status.problem().or(portProblem).orElse(null));
     fields.put("localProblem", status.localProblem());
     fields.put("warning", status.warning().orElse(null));
     fields.put("ballot", status.promised().toString());

@@ -5,6 +5,7 @@ import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Serves status, metrics, probes, snapshots and members of a node over HTTP. Does not close the
@@ -16,8 +17,14 @@ public final class AdminServer implements AutoCloseable {
 
   /** Serves this node, which reports to the observer of {@code metrics}. */
   public AdminServer(Node node, ServerMetrics metrics, Settings settings) {
+    this(node, metrics, settings, Optional::empty);
+  }
+
+  /** {@code portProblem} says why another port rejects commands that the node would take. */
+  public AdminServer(
+      Node node, ServerMetrics metrics, Settings settings, Supplier<Optional<String>> portProblem) {
     metrics.watch(node);
-    AdminApi api = new AdminApi(node, metrics);
+    AdminApi api = new AdminApi(node, metrics, portProblem);
     this.port = new HttpPort(api.routes(), settings, Optional.of(node));
     this.dashboard = new Dashboard(api, port.events(), metrics.recent());
   }

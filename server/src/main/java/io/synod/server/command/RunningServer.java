@@ -49,7 +49,7 @@ public final class RunningServer implements AutoCloseable {
     this.node = node;
     this.resp = new RespServer(node, config.settings());
     this.admin = new AdminServer(
-        node, metrics, config.settings());
+        node, metrics, config.settings(), resp::problem);
     ready.append(" node=").append(config.node()).append(" replication=").append(config.listen());
   }
 

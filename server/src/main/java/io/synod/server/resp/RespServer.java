@@ -172,6 +172,11 @@ public final class RespServer implements AutoCloseable {
     return memory;
   }
 
+  /** Why this port rejects commands that add data, if it does. May be called on any thread. */
+  public Optional<String> problem() {
+    return service.fullHeap().map(why -> "this node rejects writes that add data: " + why);
+  }
+
   ServiceState service() {
     return service;
   }

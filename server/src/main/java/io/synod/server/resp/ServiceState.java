@@ -91,8 +91,12 @@ final class ServiceState {
     if (noData != null) {
       return Optional.of(noData);
     }
-    return adds && heap.isFull() ? Optional.of("OOM nothing was done: the heap of this node is"
-        + " almost full; delete keys, or start the nodes with more memory (-Xmx)")
-        : Optional.empty();
+    return adds ? fullHeap().map(why -> "OOM nothing was done: " + why) : Optional.empty();
+  }
+
+  /** Why commands that add data are rejected although the node itself would take them. */
+  Optional<String> fullHeap() {
+    return heap.isFull() ? Optional.of("the heap of this node is almost full; delete keys, or start"
+        + " the nodes with more memory (-Xmx)") : Optional.empty();
   }
 }

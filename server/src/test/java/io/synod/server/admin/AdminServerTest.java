@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -120,5 +121,15 @@ class AdminServerTest {
     assertThatThrownBy(() -> client.get("/status", TIMEOUT))
         .hasMessageContaining("127.0.0.1:" + port).hasMessageContaining("synod.admin.listen");
     assertThatThrownBy(() -> AdminClient.of("nonsense")).hasMessageContaining("--server");
+  }
+
+  @Test
+  void aServerWhoseRedisPortRejectsWritesIsNotReady() throws IOException {
+    try (AdminServer full = new AdminServer(node, new DiskUse(directory), new ServerMetrics(),
+        Settings.DEFAULTS, () -> Optional.of("the heap is full"))) {
+      AdminClient asks = AdminClient.of("127.0.0.1:" + full.start(new PeerAddress("127.0.0.1", 0)));
+      assertThatThrownBy(() -> asks.get("/ready", TIMEOUT)).hasMessageContaining("heap is full");
+      assertThat(asks.get("/status", TIMEOUT).path("problem").asText()).contains("heap is full");
+    }
   }
 }

@@ -31,6 +31,9 @@ public final class DirectoryStorage implements Storage {
         throws StorageException;
   }
 
+  private static final int PARTS = 16;
+  private static final long SMALLEST = 1L << 20;
+
   private final StoreIdentity identity;
   private final boolean fresh;
   private final long growth;
@@ -165,6 +168,19 @@ public final class DirectoryStorage implements Storage {
   @Override
   public boolean durable() {
     return true;
+  }
+
+  /**
+   * The size of the pieces in which a journal grows. On a small file system they are smaller than
+   * configured, because two of them are allocated at a time.
+   */
+  public static long fitting(Path directory, long wanted) {
+    try {
+      long part = Files.getFileStore(directory).getTotalSpace() / PARTS;
+      return Math.min(wanted, Math.max(part, SMALLEST));
+    } catch (IOException e) {
+      return wanted;
+    }
   }
 
   @Override

@@ -5,17 +5,12 @@ import io.synod.api.storage.Journal;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Storage in a directory with a journal in segments. */
 final class FileStorage {
   /** The kind that the identity of such a store names. */
   static final String KIND = "file";
-
-  private static final int PARTS = 16;
-  private static final long SMALLEST = 1L << 20;
 
   private FileStorage() {}
 
@@ -30,7 +25,7 @@ final class FileStorage {
 
       @Override
       public long growth(Path real) {
-        return segmentBytes(real, settings.get(FileStoragePlugin.SEGMENT));
+        return DirectoryStorage.fitting(real, settings.get(FileStoragePlugin.SEGMENT));
       }
 
       @Override
@@ -39,18 +34,5 @@ final class FileStorage {
             growth(real), settings.get(FileStoragePlugin.BUFFER));
       }
     });
-  }
-
-  /**
-   * The size of segments. On a small file system they are smaller than configured, because two
-   * segments are always allocated.
-   */
-  private static long segmentBytes(Path directory, long wanted) {
-    try {
-      long part = Files.getFileStore(directory).getTotalSpace() / PARTS;
-      return Math.min(wanted, Math.max(part, SMALLEST));
-    } catch (IOException e) {
-      return wanted;
-    }
   }
 }

@@ -85,14 +85,14 @@ public final class RocksStoragePlugin
       @Override
       public long growth(Path real) {
         // The database writes them to a new file when this size is reached.
-        return settings.get(MEMTABLE);
+        return DirectoryStorage.fitting(real, settings.get(MEMTABLE));
       }
 
       @Override
       public Journal open(Path real, StoreIdentity identity, DurableEndFile end)
           throws StorageException {
         Database database = Database.open(
-            real.resolve(DATABASE), identity, end.durable(), settings.get(MEMTABLE));
+            real.resolve(DATABASE), identity, end.durable(), growth(real));
         return new RocksJournal(real, identity, database, end, settings.get(BUFFER));
       }
     });

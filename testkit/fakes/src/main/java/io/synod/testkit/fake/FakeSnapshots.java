@@ -16,6 +16,8 @@ public final class FakeSnapshots implements Snapshots {
   private Optional<SnapshotInfo> newest = Optional.empty();
   private byte[] content = new byte[0];
   private Optional<String> refusalReason = Optional.empty();
+  private long logMemory = Long.MAX_VALUE;
+  private long logDiskSpace = Long.MAX_VALUE;
   private Runnable writing;
   private Writing then;
 
@@ -40,6 +42,22 @@ public final class FakeSnapshots implements Snapshots {
   @Override
   public Optional<String> refusalReason(long bytes) {
     return refusalReason;
+  }
+
+  /** The heap and the disk have space for this much log from now on. */
+  public void logSpace(long memory, long disk) {
+    logMemory = memory;
+    logDiskSpace = disk;
+  }
+
+  @Override
+  public long logMemory() {
+    return logMemory;
+  }
+
+  @Override
+  public long logDiskSpace() {
+    return logDiskSpace;
   }
 
   public boolean writing() {

@@ -27,6 +27,16 @@ public abstract class ForwardingSnapshots implements Snapshots {
   }
 
   @Override
+  public long logMemory() {
+    return inner.logMemory();
+  }
+
+  @Override
+  public long logDiskSpace() {
+    return inner.logDiskSpace();
+  }
+
+  @Override
   public void write(InstanceId last, SnapshotContent content, Writing done) {
     inner.write(last, content, done);
   }

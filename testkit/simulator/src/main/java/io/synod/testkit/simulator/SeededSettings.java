@@ -1,6 +1,7 @@
 package io.synod.testkit.simulator;
 
 import io.synod.api.plugin.Setting;
+import io.synod.api.plugin.Settings;
 import io.synod.broadcast.BroadcastSettings;
 import io.synod.election.omega.OmegaPlugin;
 import io.synod.quorum.DisklessPlugin;
@@ -57,6 +58,15 @@ final class SeededSettings {
   static Variant forIdleTime(Variant variant, SeededRandom random) {
     return random.nextBoolean() ? variant : unlessGiven(variant,
         ReplicationSettings.SESSION_TIMEOUT, Duration.ofMillis(1_000 + random.nextInt(1_500)));
+  }
+
+  /**
+   * The memory for the log after that start of a node. In runs with frequent snapshots, every
+   * second start has a small heap: the journal does not fit, and the log outgrows its snapshots.
+   */
+  static long logMemory(Settings settings, int start) {
+    long everyBytes = settings.get(ReplicationSettings.SNAPSHOT_EVERY_BYTES);
+    return start % 2 == 0 ? everyBytes / 2 : Long.MAX_VALUE;
   }
 
   /** With half of the seeds, all learners count votes. */

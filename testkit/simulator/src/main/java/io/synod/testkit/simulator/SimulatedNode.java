@@ -206,7 +206,7 @@ final class SimulatedNode implements SimulatedEffects.Outlet {
         (from, message) -> event(() -> take(from, message)));
     SimulatedSnapshots snapshots =
         new SimulatedSnapshots(disk, (delay, turn) -> later(own, delay, turn),
-            this::snapshotCrashPoint);
+            this::snapshotCrashPoint, SeededSettings.logMemory(spec.settings(), starts));
     Configuration initial = spec.initialConfiguration();
     if (file != null) {
       initial = initial.quorum(file.quorum().orElse(initial.quorum()));

@@ -19,6 +19,7 @@ final class SimulatedSnapshots implements Snapshots {
   private final SimulatedDisk disk;
   private final Later later;
   private final Runnable crashPoint;
+  private final long logMemory;
   private ByteArrayOutputStream receiving;
   private InstanceId receivingLast = InstanceId.NONE;
 
@@ -28,7 +29,8 @@ final class SimulatedSnapshots implements Snapshots {
   }
 
   /** {@code crashPoint} is called immediately before and after a snapshot becomes the newest. */
-  SimulatedSnapshots(SimulatedDisk disk, Later later, Runnable crashPoint) {
+  SimulatedSnapshots(SimulatedDisk disk, Later later, Runnable crashPoint, long logMemory) {
+    this.logMemory = logMemory;
     this.disk = disk;
     this.later = later;
     this.crashPoint = crashPoint;
@@ -37,6 +39,11 @@ final class SimulatedSnapshots implements Snapshots {
   @Override
   public Optional<SnapshotInfo> newest() {
     return Optional.ofNullable(disk.snapshot()).map(SnapshotImage::info);
+  }
+
+  @Override
+  public long logMemory() {
+    return logMemory;
   }
 
   @Override

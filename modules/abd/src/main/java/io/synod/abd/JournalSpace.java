@@ -1,0 +1,10 @@
+package io.synod.abd;
+
+/** The disk of a replica. */
+public interface JournalSpace {
+  /** A disk that is never short. */
+  JournalSpace UNLIMITED = (outdatedBytes, liveBytes) -> false;
+
+  /** Whether the live records should be written again now, to free the space of outdated ones. */
+  boolean isShort(long outdatedBytes, long liveBytes);
+}
