@@ -1,6 +1,7 @@
 package io.synod.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.synod.api.model.Ballot;
@@ -13,6 +14,7 @@ import io.synod.api.passive.BlockUpdate;
 import io.synod.api.passive.PassiveAcceptorStore;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.storage.DurableRecord;
+import io.synod.api.storage.StorageException;
 import io.synod.api.transport.PeerAddress;
 import io.synod.codec.KryoCodec;
 import io.synod.runtime.Synod;
@@ -28,8 +30,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.h2.tools.Server;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A step works if its bytes need longer than the time-out, as long as they move. */
@@ -80,6 +85,25 @@ class SlowLinkTest {
       try (InterruptibleProxy link = new InterruptibleProxy(port)) {
         writeAndRead(server.url().replace(":" + port, ":" + link.port()), link, false, Map.of());
       }
+    }
+  }
+
+  @Test
+  @Timeout(value = 5, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void aServerOfH2UntilItsLinkStandsStill() throws Exception {
+    Server server = Server.createTcpServer(
+        "-tcpPort", "0", "-tcpDaemon", "-ifNotExists", "-baseDir", directory.toString()).start();
+    try (InterruptibleProxy link = new InterruptibleProxy(server.getPort())) {
+      URI address = URI.create("jdbc:h2:tcp://127.0.0.1:" + link.port() + "/slow");
+      writeAndRead(address.toString(), link, true, Map.of());
+      link.throttle(0);
+      try (PassiveAcceptorStore store = open(address, "n1", TIMEOUT, Map.of())) {
+        link.throttle(1);
+        assertThatThrownBy(store::own).isInstanceOf(StorageException.class)
+            .hasMessageContaining("synod.jdbc.timeout");
+      }
+    } finally {
+      server.stop();
     }
   }
 

@@ -11,6 +11,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -151,6 +152,8 @@ record AcceptorValue(
         throw new IOException("its checksum is wrong");
       }
       return read(in, codec);
+    } catch (EOFException e) {
+      throw new IOException("it is too short: " + bytes.length + " bytes", e);
     } catch (MessageCodec.MalformedException e) {
       throw new IOException("a record in it cannot be read: " + e.getMessage(), e);
     } catch (IllegalArgumentException e) {

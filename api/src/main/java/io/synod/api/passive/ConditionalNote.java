@@ -10,7 +10,8 @@ import java.util.Optional;
 final class ConditionalNote implements ProcessNote {
   private final ConditionalStore store;
   private final String name;
-  private Optional<String> version = Optional.empty();
+  /** The value that was last read or written. */
+  private Optional<VersionedValue> known = Optional.empty();
 
   ConditionalNote(ConditionalStore store, NodeId process) {
     this.store = store;
@@ -19,19 +20,33 @@ final class ConditionalNote implements ProcessNote {
 
   @Override
   public Optional<byte[]> read() throws StorageException {
-    Optional<VersionedValue> found = store.read(name);
-    version = found.map(VersionedValue::version);
-    return found.map(VersionedValue::bytes);
+    known = store.read(name);
+    return known.map(VersionedValue::bytes);
   }
 
   @Override
   public void write(byte[] note) throws StorageException {
-    version =
-        version.isEmpty() ? store.create(name, note) : store.replace(name, version.get(), note);
+    Optional<VersionedValue> before = known;
+    if (put(note)) {
+      return;
+    }
     // A slow request may be sent twice; then its second attempt finds the value changed.
-    if (version.isEmpty() && read().filter(found -> Arrays.equals(found, note)).isEmpty()) {
+    if (read().filter(found -> Arrays.equals(found, note)).isPresent()) {
+      return;
+    }
+    // A version may change without the value, for example when a ConfigMap gets a label.
+    boolean unchanged = before.isPresent() && known.isPresent()
+        && Arrays.equals(before.get().bytes(), known.get().bytes());
+    if (!unchanged || !put(note)) {
       throw new StorageException("the value " + name + " at " + store.place()
           + " was changed or deleted by somebody else");
     }
+  }
+
+  private boolean put(byte[] note) throws StorageException {
+    Optional<String> version = known.isEmpty() ? store.create(name, note)
+        : store.replace(name, known.get().version(), note);
+    version.ifPresent(next -> known = Optional.of(new VersionedValue(next, note.clone())));
+    return version.isPresent();
   }
 }

@@ -1,6 +1,7 @@
 package io.synod.runtime.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.Member;
@@ -13,6 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PassiveMembersTest {
@@ -65,6 +67,25 @@ class PassiveMembersTest {
     return ((Plugins.Passive) config.passives().get("s3")).voteBytes()
         - new PassiveMembers(config).unusedBytes(new Member(
             NodeId.of("w"), Incarnation.FIRST_STORE, URI.create("s3://bucket/w"), role));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', value = {
+      "etcd://w | synod.etcd.endpoints | e1:2379",
+      "etcd://w | synod.etcd.endpoints | https://e1:2379,https://e2:2379;https://e3:2379",
+      "etcd://w | synod.etcd.endpoints | https://root:secret@e1:2379",
+      "etcd://w | synod.etcd.endpoints | https://e1:237900",
+      "etcd://w | synod.etcd.endpoints | ,",
+      "s3://bucket/w | synod.s3.endpoint | store.example",
+      "kubernetes://default/w | synod.kubernetes.server | ftp://api.example"})
+  void aWrongUrlOfAServiceIsRefusedWithItsKey(String address, String key, String url) {
+    assertThatThrownBy(() -> NodeConfig.resolve(
+        Catalog.discover(getClass().getClassLoader(), List.of()), ConfigurationInputs.of(Map.of(
+            "synod.node", "n1", "synod.data", "/tmp/n1", "synod.variant", "cheap-paxos",
+            "synod.replication.max-command", "512K", key, url,
+            "synod.members", "n1@h1:7371,n2@h2:7371,w@" + address + "=auxiliary"))))
+        .isInstanceOf(InvalidConfigurationException.class).hasMessageContaining(key)
+        .hasMessageNotContaining("secret");
   }
 
   @Test

@@ -153,7 +153,7 @@ final class ConfigurationResolver {
 
   private void checkPassive(Configuration initial, CommandLimit limit, Settings settings) {
     Map<String, Plugin> schemes = catalog.options(Slot.PASSIVE);
-    initial.passive().forEach(member -> PassiveMembers.validationError(member, schemes)
+    initial.passive().forEach(member -> PassiveMembers.validationError(member, schemes, settings)
         .or(() -> limit.validationError(member, settings))
         .ifPresent(error -> wrong(RuntimeSettings.MEMBERS, error)));
   }

@@ -37,7 +37,7 @@ public final class PassiveMembers {
 
   /** The reason why this node may not open a member, with its id; empty if it may. */
   public Optional<String> refused(Member member) {
-    return validationError(member, schemes)
+    return validationError(member, schemes, settings)
         .or(() -> limit.validationError(member, settings)).or(() -> {
       String place = place(member);
       return allowed.stream().anyMatch(entry -> covers(entry, place)) ? Optional.empty()
@@ -79,7 +79,8 @@ public final class PassiveMembers {
    *
    * @param schemes the plugins by the schemes that they serve
    */
-  static Optional<String> validationError(Member member, Map<String, Plugin> schemes) {
+  static Optional<String> validationError(
+      Member member, Map<String, Plugin> schemes, Settings settings) {
     String scheme = member.acceptor().getScheme();
     if (!(schemes.get(scheme) instanceof Plugins.Passive plugin)) {
       return Optional.of("no plugin for passive acceptors has the scheme '" + scheme + "' of"
@@ -88,6 +89,7 @@ public final class PassiveMembers {
           + OptionalArtifacts.hint(scheme, schemes.keySet()));
     }
     return plugin.validationError(member.acceptor())
+        .or(() -> plugin.validate(settings).stream().reduce((one, next) -> one + "; " + next))
         .map(error -> member.id() + " at " + member.displayAddress() + ": " + error);
   }
 }

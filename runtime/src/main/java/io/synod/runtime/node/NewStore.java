@@ -15,8 +15,8 @@ import io.synod.node.NodeSettings;
 import io.synod.quorum.MajorityPlugin;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.store.Journals;
+import io.synod.storage.file.OsDisk;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -52,7 +52,8 @@ final class NewStore {
   /** The directory to write to. Refuses to replace anything. */
   static Path unfinished(Path directory) throws StorageException {
     if (Files.exists(directory)) {
-      throw new StorageException(directory + " exists: the new store needs a directory of its own");
+      throw new StorageException(directory + " exists: the new store needs a directory of its own."
+          + " If it is the root of a volume, name a new directory in it");
     }
     Path unfinished = directory.resolveSibling(directory.getFileName() + ".unfinished");
     if (Files.exists(unfinished)) {
@@ -65,9 +66,7 @@ final class NewStore {
   static void finish(Path unfinished, Path directory) throws StorageException {
     try {
       Files.move(unfinished, directory, StandardCopyOption.ATOMIC_MOVE);
-      try (FileChannel names = FileChannel.open(directory.toAbsolutePath().getParent())) {
-        names.force(true);
-      }
+      new OsDisk().forceDirectory(directory.toAbsolutePath().getParent());
     } catch (IOException e) {
       throw new StorageException("could not rename " + unfinished + " to " + directory, e);
     }

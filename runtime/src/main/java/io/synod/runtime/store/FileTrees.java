@@ -1,5 +1,7 @@
 package io.synod.runtime.store;
 
+import io.synod.storage.file.OsDisk;
+import io.synod.storage.file.VolumeEntries;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,18 +19,20 @@ final class FileTrees {
 
   private FileTrees() {}
 
-  /** The entries of a directory, sorted. */
+  /** The entries of a directory, sorted; without those of the system, such as lost+found. */
   static List<Path> list(Path directory) throws IOException {
     try (Stream<Path> entries = Files.list(directory)) {
-      return entries.sorted().toList();
+      return entries.filter(entry -> !VolumeEntries.contains(entry)).sorted().toList();
     }
   }
 
   /** Deletes a file or a whole directory, if it exists. Does not follow links. */
   static void delete(Path path) throws IOException {
     if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-      for (Path entry : list(path)) {
-        delete(entry);
+      try (Stream<Path> entries = Files.list(path)) {
+        for (Path entry : entries.toList()) {
+          delete(entry);
+        }
       }
     }
     Files.deleteIfExists(path);
@@ -77,8 +81,6 @@ final class FileTrees {
 
   /** Makes the names in a directory durable. */
   static void force(Path directory) throws IOException {
-    try (FileChannel names = FileChannel.open(directory)) {
-      names.force(true);
-    }
+    new OsDisk().forceDirectory(directory);
   }
 }

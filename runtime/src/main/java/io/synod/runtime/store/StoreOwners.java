@@ -4,6 +4,7 @@ import io.synod.api.plugin.Plugins;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StoreIdentity;
 import io.synod.storage.file.IdentityFile;
+import io.synod.storage.file.VolumeEntries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ public record StoreOwners(List<Plugins.StoragePlugin> storages) {
   /** Whether the entry of this name in the directory of a store may be a part of the store. */
   public static boolean mayBelongTo(Plugins.StoragePlugin storage, String name) {
     return storage.ownFiles().map(own -> own.test(name))
-        .orElse(!List.of("lost+found", Staging.REPLACED).contains(name));
+        .orElse(!VolumeEntries.contains(name) && !name.equals(Staging.REPLACED));
   }
 
   /**

@@ -24,7 +24,7 @@ import java.util.TreeMap;
 
 /**
  * The files of a disk in a directory. Files of other processes are opened again for each reading,
- * because a network file system asks its server only on opening whether its cached copy is stale.
+ * because a network file system asks its server on opening for the current file and its length.
  */
 final class DirectoryBlocks implements DiskBlocks {
   private static final String AREA = "area-";

@@ -9,7 +9,7 @@ import io.synod.api.storage.StorageException;
 import io.synod.api.transport.MessageCodec;
 import io.synod.security.Keys;
 import io.synod.security.SecuritySettings;
-import io.synod.storage.file.OsDisk;
+import io.synod.storage.file.SharedDisk;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -78,7 +78,7 @@ public final class DiskPlugin implements Plugins.Passive {
     } else {
       Path directory = Path.of(where.path());
       blocks = TimeoutDiskBlocks.open(directory.toString(), timeout,
-          () -> DirectoryBlocks.open(new OsDisk(), directory, use));
+          () -> DirectoryBlocks.open(new SharedDisk(), directory, use));
     }
     return DiskStore.open(blocks, use, codec);
   }

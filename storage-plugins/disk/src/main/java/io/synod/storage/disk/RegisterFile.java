@@ -19,7 +19,7 @@ import java.util.zip.CRC32C;
  * A file with one record that all processes overwrite: which process holds the lease, which process
  * wants it, or which run of a process is the latest. The file also contains the times (write,
  * lease) that it was written under; a process that is configured with other times is refused. It is
- * opened again for each reading, because a network file system asks its server only then.
+ * opened again for each reading, because a network file system asks for its length then.
  */
 final class RegisterFile {
   private static final long MAGIC = 0x53594C45_41534531L;

@@ -7,6 +7,7 @@ import io.synod.api.storage.StoreIdentity;
 import io.synod.storage.file.Disk;
 import io.synod.storage.file.DiskFile;
 import io.synod.storage.file.IdentityFile;
+import io.synod.storage.file.VolumeEntries;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.DirectoryStream;
@@ -58,7 +59,7 @@ final class SharedIdentity {
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(root)) {
       for (Path entry : entries) {
         String name = entry.getFileName().toString();
-        if (!name.equals(FILE) && !name.startsWith(FILE + '-') && !name.equals("lost+found")) {
+        if (!name.equals(FILE) && !name.startsWith(FILE + '-') && !VolumeEntries.contains(name)) {
           return "'" + name + "'";
         }
       }

@@ -8,7 +8,7 @@ import io.synod.api.storage.StorageException;
 import io.synod.api.transport.MessageCodec;
 import io.synod.passive.sharedstorage.LockTimings;
 import io.synod.retransmission.ClockDrift;
-import io.synod.storage.file.OsDisk;
+import io.synod.storage.file.SharedDisk;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -66,6 +66,6 @@ public final class SharedStoragePlugin implements Plugins.Passive {
     }
     return SharedStorageProcess.open(
         new SharedStorageProcess.Terms(where, times, settings.get(DiskPlugin.TIMEOUT)),
-        deadline -> SharedStorageFiles.open(new OsDisk(), deadline, where, use, codec), use);
+        deadline -> SharedStorageFiles.open(new SharedDisk(), deadline, where, use, codec), use);
   }
 }

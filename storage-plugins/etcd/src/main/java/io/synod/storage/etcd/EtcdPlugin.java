@@ -2,12 +2,15 @@ package io.synod.storage.etcd;
 
 import io.synod.api.passive.ConditionalStore;
 import io.synod.api.passive.ConditionalStorePlugin;
+import io.synod.api.passive.ServiceUrl;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
+import io.synod.api.storage.StorageException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Passive acceptors that are keys in etcd. */
 public final class EtcdPlugin extends ConditionalStorePlugin {
@@ -36,6 +39,21 @@ public final class EtcdPlugin extends ConditionalStorePlugin {
   }
 
   @Override
+  public List<String> validate(Settings settings) {
+    List<String> endpoints = endpoints(settings);
+    if (endpoints.isEmpty()) {
+      return List.of(ENDPOINTS.key() + " is empty: name the members, such as https://e1:2379");
+    }
+    return endpoints.stream()
+        .flatMap(url -> ServiceUrl.validationError(ENDPOINTS.key(), url).stream()).toList();
+  }
+
+  static List<String> endpoints(Settings settings) {
+    return Stream.of(settings.get(ENDPOINTS).split(",")).map(String::strip)
+        .filter(url -> !url.isEmpty()).toList();
+  }
+
+  @Override
   public Optional<String> validationError(URI address) {
     return address.toString().matches("etcd://[A-Za-z0-9_.-]+(/[A-Za-z0-9_.-]+)*")
         ? Optional.empty()
@@ -48,7 +66,11 @@ public final class EtcdPlugin extends ConditionalStorePlugin {
   }
 
   @Override
-  protected ConditionalStore connect(URI address, Settings settings) {
+  protected ConditionalStore connect(URI address, Settings settings) throws StorageException {
+    List<String> errors = validate(settings);
+    if (!errors.isEmpty()) {
+      throw new StorageException(String.join("; ", errors));
+    }
     return new EtcdStore(address, settings);
   }
 }

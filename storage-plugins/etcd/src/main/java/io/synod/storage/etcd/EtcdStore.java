@@ -1,45 +1,46 @@
 package io.synod.storage.etcd;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.synod.api.passive.ConditionalStore;
-import io.synod.api.passive.TimedRequest;
 import io.synod.api.plugin.Settings;
 import io.synod.api.storage.StorageException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 
-/** Keys below one name, over the JSON interface of etcd; a version is the revision of a change. */
+/** Keys below one name; a version is the revision of a change. */
 final class EtcdStore implements ConditionalStore {
   /** By default a server accepts requests of 1.5 MiB. */
   static final long MAX_BYTES = 1L << 20;
-  private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final HttpClient http;
   private final URI address;
-  private final Settings settings;
-  private final String[] endpoints;
-  /** The endpoint that answered last. */
+  private final List<EtcdMember> members;
+  /** The member that answered last. */
   private int current;
-  private String token = "";
 
+  /** Uses the trust store and the key store of the JVM. The settings must be valid. */
   EtcdStore(URI address, Settings settings) {
+    this(address, settings, HttpClient.newBuilder());
+  }
+
+  EtcdStore(URI address, Settings settings, HttpClient.Builder client) {
+    HttpClient http = client.connectTimeout(settings.get(EtcdPlugin.TIMEOUT)).build();
+    AtomicBoolean certificateRefused = new AtomicBoolean();
     this.address = address;
-    this.settings = settings;
-    this.endpoints = settings.get(EtcdPlugin.ENDPOINTS).strip().split("\\s*,\\s*");
-    this.http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
-        .connectTimeout(settings.get(EtcdPlugin.TIMEOUT)).build();
+    this.members = EtcdPlugin.endpoints(settings).stream()
+        .map(endpoint -> new EtcdMember(http, endpoint, settings, certificateRefused)).toList();
   }
 
   @Override
   public String place() {
-    return address + " in " + String.join(",", endpoints);
+    return address + " in "
+        + members.stream().map(EtcdMember::endpoint).collect(Collectors.joining(","));
   }
 
   @Override
@@ -54,14 +55,7 @@ final class EtcdStore implements ConditionalStore {
 
   @Override
   public Optional<VersionedValue> read(String name) throws StorageException {
-    JsonNode found =
-        ask("kv/range", JSON.createObjectNode().put("key", key(name))).path("kvs").path(0);
-    try {
-      return found.isMissingNode() ? Optional.empty() : Optional.of(new VersionedValue(
-          found.path("mod_revision").asText(), found.path("value").binaryValue()));
-    } catch (IOException e) {
-      throw new StorageException("etcd sent a value that is not Base64", e);
-    }
+    return ask((api, token) -> api.get(token, key(name)));
   }
 
   /** A missing key has the revision 0. */
@@ -73,49 +67,34 @@ final class EtcdStore implements ConditionalStore {
   @Override
   public Optional<String> replace(String name, String version, byte[] value)
       throws StorageException {
-    ObjectNode change = JSON.createObjectNode();
-    change.putArray("compare").addObject().put("key", key(name)).put("target", "MOD")
-        .put("mod_revision", version);
-    change.putArray("success").addObject().putObject("request_put")
-        .put("key", key(name)).put("value", value);
-    JsonNode answer = ask("kv/txn", change);
-    return answer.path("succeeded").asBoolean()
-        ? Optional.of(answer.path("header").path("revision").asText()) : Optional.empty();
+    if (!version.matches("[0-9]{1,18}")) {
+      throw new StorageException(place() + " has named a revision that is not a number");
+    }
+    return ask((api, token) -> api.putIf(token, key(name), Long.parseLong(version), value));
   }
 
-  /** Asks one endpoint after the other, until one answers. */
-  private JsonNode ask(String method, ObjectNode request) throws StorageException {
-    IOException failure = null;
-    for (int i = 0; i < endpoints.length; i++) {
+  /** Asks one member after the other, until one answers. */
+  private <T> T ask(EtcdMember.Request<T> request) throws StorageException {
+    // Sorted, because the log has equal failures in a row only once.
+    Map<String, IOException> failures = new TreeMap<>();
+    IOException last = null;
+    for (int i = 0; i < members.size(); i++) {
+      EtcdMember member = members.get(current);
       try {
-        if (token.isEmpty() && !settings.get(EtcdPlugin.USER).isEmpty()) {
-          token = post("auth/authenticate", JSON.createObjectNode()
-              .put("name", settings.get(EtcdPlugin.USER))
-              .put("password", settings.get(EtcdPlugin.PASSWORD))).path("token").asText();
-        }
-        return post(method, request);
+        return member.ask(request);
       } catch (IOException e) {
-        failure = e;
-        current = (current + 1) % endpoints.length;
+        last = e;
+        failures.put(member.endpoint(), e);
+        current = (current + 1) % members.size();
       }
     }
-    throw new StorageException("no usable answer from " + place() + ": " + failure, failure);
+    throw new StorageException("no usable answer from " + address + failures.entrySet().stream()
+        .map(failure -> " in " + failure.getKey() + ": " + reason(failure.getValue()))
+        .collect(Collectors.joining(";")), last);
   }
 
-  private JsonNode post(String method, ObjectNode body) throws IOException {
-    HttpRequest.Builder request = HttpRequest.newBuilder(
-            URI.create(endpoints[current] + "/v3/" + method))
-        .POST(HttpRequest.BodyPublishers.ofByteArray(JSON.writeValueAsBytes(body)));
-    if (!token.isEmpty()) {
-      request.header("Authorization", token);
-    }
-    HttpResponse<byte[]> answer =
-        TimedRequest.sendUntilSilent(http, request.build(), settings.get(EtcdPlugin.TIMEOUT));
-    if (answer.statusCode() != 200) {
-      throw new IOException("status " + answer.statusCode() + ": "
-          + new String(answer.body(), StandardCharsets.UTF_8).strip());
-    }
-    return JSON.readTree(answer.body());
+  private static String reason(IOException failure) {
+    return failure instanceof EtcdApi.Refusal ? failure.getMessage() : failure.toString();
   }
 
   @Override

@@ -47,6 +47,9 @@ public interface Disk {
   /** Deletes the file if it exists. */
   void delete(Path path) throws IOException;
 
-  /** Makes creations, renames and deletions in the directory durable. */
+  /**
+   * Makes creations, renames and deletions in the directory durable. Does nothing on a system that
+   * cannot open directories.
+   */
   void forceDirectory(Path directory) throws IOException;
 }

@@ -74,7 +74,12 @@ public final class DurableEndFile implements Closeable {
     refuseMissing(path);
     try {
       DiskFile file = disk.map(path);
-      return new DurableEndFile(file, identity, newestSlot(file, path, Frames.salt(identity)));
+      try {
+        return new DurableEndFile(file, identity, newestSlot(file, path, Frames.salt(identity)));
+      } catch (IOException e) {
+        file.close();
+        throw e;
+      }
     } catch (StorageException e) {
       throw e;
     } catch (IOException e) {

@@ -5,6 +5,7 @@ import io.synod.api.storage.SnapshotInfo;
 import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
+import io.synod.security.SafeLog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -15,6 +16,8 @@ import java.util.TreeMap;
 
 /** Snapshots as files; the newest is the one of the highest instance. */
 final class FileSnapshotStore implements SnapshotStore {
+  private static final SafeLog LOG = SafeLog.of(FileSnapshotStore.class);
+
   private final Disk disk;
   private final StoreFiles files;
   private final StoreIdentity identity;
@@ -83,7 +86,13 @@ final class FileSnapshotStore implements SnapshotStore {
     TreeMap<Long, Path> snapshots = files.snapshots();
     snapshots.pollLastEntry();
     for (Map.Entry<Long, Path> older : snapshots.headMap(last.number()).entrySet()) {
-      delete(older.getKey(), older.getValue());
+      try {
+        delete(older.getKey(), older.getValue());
+      } catch (StorageException e) {
+        // On Windows a backup or a virus scanner that reads the file may prevent it.
+        LOG.warn("{} is no longer needed but cannot be deleted; the node tries again after the"
+            + " next snapshot: {}", older.getValue(), String.valueOf(e.getCause()));
+      }
     }
   }
 

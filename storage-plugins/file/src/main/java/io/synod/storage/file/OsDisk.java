@@ -5,19 +5,16 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
-import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
-import java.util.Optional;
 import java.util.Set;
 
 /** The files of the operating system. */
 public final class OsDisk implements Disk {
-  private static final Optional<OpenOption> DIRECT = directOption();
-
   private final FileAttribute<?>[] ofNewFiles;
 
   /** New files get the usual permissions, so that processes of several users can share them. */
@@ -47,6 +44,11 @@ public final class OsDisk implements Disk {
 
   @Override
   public DiskFile map(Path path) throws IOException {
+    if (!isPosix(path)) {
+      // Java ends a mapping only when it collects garbage. Until then Windows would not let anybody
+      // delete the file or rename its directory.
+      return update(path);
+    }
     FileChannel channel = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
     try {
       return new MappedFile(channel);
@@ -57,14 +59,10 @@ public final class OsDisk implements Disk {
 
   @Override
   public DiskFile direct(Path path) throws IOException {
-    if (DIRECT.isEmpty()) {
-      return update(path);
-    }
     DiskFile file;
     try {
-      file = new ChannelFile(FileChannel.open(
-          path, StandardOpenOption.READ, StandardOpenOption.WRITE, DIRECT.get()));
-    } catch (IOException | UnsupportedOperationException e) {
+      file = ChannelFile.direct(path, StandardOpenOption.WRITE);
+    } catch (IOException e) {
       return update(path); // not every file system allows direct access
     }
     try {
@@ -73,16 +71,6 @@ public final class OsDisk implements Disk {
     } catch (IOException e) {
       file.close();
       return update(path); // the file system has larger blocks
-    }
-  }
-
-  /** The option belongs to the module {@code jdk.unsupported}, which a runtime need not have. */
-  private static Optional<OpenOption> directOption() {
-    try {
-      return Optional.of((OpenOption)
-          Class.forName("com.sun.nio.file.ExtendedOpenOption").getField("DIRECT").get(null));
-    } catch (ReflectiveOperationException e) {
-      return Optional.empty();
     }
   }
 
@@ -96,6 +84,12 @@ public final class OsDisk implements Disk {
   @Override
   public void move(Path from, Path to) throws IOException {
     Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    if (!isPosix(to) && Files.isRegularFile(to)) {
+      // The nearest that Windows has to a force of the directory.
+      try (DiskFile renamed = update(to)) {
+        renamed.force(true);
+      }
+    }
   }
 
   @Override
@@ -105,9 +99,28 @@ public final class OsDisk implements Disk {
 
   @Override
   public void forceDirectory(Path directory) throws IOException {
-    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+    FileChannel channel;
+    try {
+      channel = FileChannel.open(directory, StandardOpenOption.READ);
+    } catch (IOException e) {
+      if (opensNoDirectories(directory, e)) {
+        return;
+      }
+      throw e;
+    }
+    try (channel) {
       channel.force(true);
     }
+  }
+
+  /** Windows denies access to every directory, whatever its permissions. */
+  private static boolean opensNoDirectories(Path directory, IOException refusal) {
+    return (refusal instanceof AccessDeniedException || !isPosix(directory))
+        && Files.isDirectory(directory) && Files.isReadable(directory);
+  }
+
+  private static boolean isPosix(Path path) {
+    return path.getFileSystem().supportedFileAttributeViews().contains("posix");
   }
 
   /** Writes to memory of the operating system, which needs no system call. */
@@ -136,48 +149,6 @@ public final class OsDisk implements Disk {
         throw e.getCause();
       }
       super.force(metadata);
-    }
-  }
-
-  private record ChannelFile(FileChannel channel) implements DiskFile {
-    @Override
-    public void write(ByteBuffer from, long at) throws IOException {
-      long next = at;
-      while (from.hasRemaining()) {
-        next += channel.write(from, next);
-      }
-    }
-
-    @Override
-    public void read(ByteBuffer into, long at) throws IOException {
-      long next = at;
-      while (into.hasRemaining()) {
-        int count = channel.read(into, next);
-        if (count < 0) {
-          return;
-        }
-        next += count;
-      }
-    }
-
-    @Override
-    public long size() throws IOException {
-      return channel.size();
-    }
-
-    @Override
-    public void truncate(long length) throws IOException {
-      channel.truncate(length);
-    }
-
-    @Override
-    public void force(boolean metadata) throws IOException {
-      channel.force(metadata);
-    }
-
-    @Override
-    public void close() throws IOException {
-      channel.close();
     }
   }
 }

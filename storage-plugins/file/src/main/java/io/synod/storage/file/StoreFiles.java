@@ -69,7 +69,7 @@ record StoreFiles(Path directory) {
   /** Whether the directory is empty, except for what an interrupted creation of a store leaves. */
   boolean unused() throws StorageException {
     List<Path> own = List.of(lock(), newIdentity(), durableEnd());
-    return own.containsAll(list());
+    return list().stream().allMatch(path -> own.contains(path) || VolumeEntries.contains(path));
   }
 
   /** Whether a store uses files of this name. */

@@ -1,6 +1,7 @@
 package io.synod.storage.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
@@ -11,6 +12,7 @@ import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.Storage;
 import io.synod.testkit.contracts.StorageContract;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -28,6 +30,24 @@ class FileStorageTest extends StorageContract {
   @Override
   protected Settings settings() {
     return Settings.DEFAULTS.with(FileStoragePlugin.SEGMENT, 8L << 10);
+  }
+
+  @Test
+  void theRootOfANewVolumeIsEmptyUnlessItHasOtherFiles(@TempDir Path data) throws Exception {
+    Path found = Files.createDirectory(data.resolve("lost+found"));
+    Path letters = Files.createFile(data.resolve("letters.txt"));
+    assertThatThrownBy(() -> Stores.open(new OsDisk(), data)).hasMessageContaining("not empty");
+    Files.delete(letters);
+    try (Storage storage = Stores.open(new OsDisk(), data)) {
+      assertThat(storage.fresh()).isTrue();
+    }
+    assertThat(found).isEmptyDirectory();
+  }
+
+  @Test
+  void forcingAMissingDirectoryFails(@TempDir Path data) {
+    assertThatThrownBy(() -> new OsDisk().forceDirectory(data.resolve("missing")))
+        .isInstanceOf(NoSuchFileException.class);
   }
 
   @Test

@@ -4,19 +4,22 @@ import io.synod.api.passive.TimedRequest;
 import io.synod.api.plugin.Settings;
 import io.synod.api.storage.StorageException;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Properties;
 
-/** A connection to a database. It cannot be used after the first failure. One thread. */
+/** The connection to a database. It cannot be used after the first failure. One thread. */
 final class DatabaseSession implements AutoCloseable {
-  /** Smaller steps are not worth the statements that change the time limits. */
+  /** Smaller steps are not worth a time limit of their own. */
   private static final long SHORT_BYTES = 128 << 10;
 
   private final JdbcAddress address;
   private final Duration timeout;
-  private final Connection connection;
+  private final Properties login;
+  private final LimitedConnection usual;
+  /** For long transactions, where the time limit of a connection cannot change. */
+  private Optional<LimitedConnection> patient = Optional.empty();
   private StorageException failure;
 
   /** The operations of one transaction. */
@@ -24,10 +27,12 @@ final class DatabaseSession implements AutoCloseable {
     T run(Connection connection) throws SQLException, StorageException;
   }
 
-  private DatabaseSession(JdbcAddress address, Duration timeout, Connection connection) {
+  private DatabaseSession(JdbcAddress address, Duration timeout, Properties login)
+      throws SQLException {
     this.address = address;
     this.timeout = timeout;
-    this.connection = connection;
+    this.login = login;
+    this.usual = LimitedConnection.open(address, login, timeout);
   }
 
   /** Logs in. Creates no tables yet, but H2 creates an empty database. May block. */
@@ -35,23 +40,18 @@ final class DatabaseSession implements AutoCloseable {
     Duration timeout = settings.get(JdbcPlugin.TIMEOUT);
     Properties login = address.login(
         settings.get(JdbcPlugin.USER), settings.get(JdbcPlugin.PASSWORD));
-    address.dialect().bound(login, timeout);
     DatabaseSession session;
     try {
-      session = new DatabaseSession(
-          address, timeout, DriverManager.getConnection(address.url(), login));
+      session = new DatabaseSession(address, timeout, login);
     } catch (SQLException e) {
       throw SqlErrorText.of(address, timeout, e);
     }
-    session.begin();
+    session.checkDurability();
     return session;
   }
 
-  private void begin() throws StorageException {
-    String durabilityProblem = transact(false, open -> {
-      dialect().begin(open, timeout);
-      return dialect().durabilityProblem(open);
-    });
+  private void checkDurability() throws StorageException {
+    String durabilityProblem = transact(false, dialect()::durabilityProblem);
     if (!durabilityProblem.isEmpty()) {
       close();
       throw new StorageException("the database " + place() + " " + durabilityProblem);
@@ -74,11 +74,20 @@ final class DatabaseSession implements AutoCloseable {
    * @param durable whether to return only when the changes are durable
    */
   <T> T transact(boolean durable, Work<T> work) throws StorageException {
+    return transact(durable, 0, work);
+  }
+
+  /** A transaction that sends so many bytes; its time limits allow for a slow link. */
+  <T> T transact(boolean durable, long bytes, Work<T> work) throws StorageException {
     if (failure != null) {
       throw new StorageException("the database " + place()
           + " has failed and must be opened again: " + failure.getMessage(), failure);
     }
     try {
+      Duration limit =
+          bytes <= SHORT_BYTES ? timeout : timeout.plus(TimedRequest.sendingTime(bytes));
+      Connection connection = connectionFor(limit);
+      dialect().beginTransaction(connection, limit, address.schema());
       T result = work.run(connection);
       connection.commit();
       if (durable) {
@@ -92,34 +101,28 @@ final class DatabaseSession implements AutoCloseable {
     }
   }
 
-  /** A transaction that sends so many bytes; its time limits allow for a slow link. */
-  <T> T transact(boolean durable, long bytes, Work<T> work) throws StorageException {
-    return transact(durable, bytes <= SHORT_BYTES ? work : open -> {
-      dialect().limit(open, timeout.plus(TimedRequest.sendingTime(bytes)));
-      T result = work.run(open);
-      dialect().limit(open, timeout);
-      return result;
-    });
+  private Connection connectionFor(Duration limit) throws SQLException {
+    if (limit.equals(timeout) || dialect().limitsEachTransaction()) {
+      return usual.connection();
+    }
+    if (patient.filter(open -> open.limit().compareTo(limit) >= 0).isEmpty()) {
+      patient.ifPresent(LimitedConnection::close);
+      // With room to spare, so that growing steps do not each log in again.
+      patient = Optional.of(
+          LimitedConnection.open(address, login, limit.plus(limit.minus(timeout))));
+    }
+    return patient.get().connection();
+  }
+
+  /** For work that has ended its transaction itself, and goes on in another one. */
+  void beginAgain(Connection connection) throws SQLException {
+    dialect().beginTransaction(connection, timeout, address.schema());
   }
 
   /** The database undoes what is not committed. */
   @Override
   public void close() {
-    try {
-      if (!connection.isClosed()) {
-        connection.rollback();
-        connection.close();
-      }
-    } catch (SQLException e) {
-      abandon();
-    }
-  }
-
-  private void abandon() {
-    try {
-      connection.abort(Runnable::run);
-    } catch (SQLException e) {
-      return; // Nothing more can be done to close it.
-    }
+    patient.ifPresent(LimitedConnection::close);
+    usual.close();
   }
 }

@@ -1,11 +1,13 @@
 package io.synod.storage.jdbc;
 
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 
 /** The differences between databases; everything else is standard SQL. */
@@ -13,15 +15,17 @@ enum Dialect {
   /** Commits reach the disk some time later, unless a session waits for that. */
   H2("jdbc:h2:", "VARBINARY(128)", "BLOB") {
     @Override
-    void bound(Properties login, Duration timeout) {
-      // No network time-out is needed: the database is in this process, or its own time-outs for
-      // locks and queries limit the waiting.
+    void configure(Properties login, Duration timeout) {
+      // For a server; H2 ignores setNetworkTimeout. A file with AUTO_SERVER may have one, too.
+      login.setProperty("NETWORK_TIMEOUT", Integer.toString(networkMillis(timeout)));
     }
 
     @Override
-    List<String> session(Duration timeout) {
-      return List.of("SET LOCK_TIMEOUT " + timeout.toMillis(),
-          "SET QUERY_TIMEOUT " + timeout.toMillis());
+    void beginSession(Connection connection, Duration timeout) throws SQLException {
+      connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+      execute(connection, "SET LOCK_TIMEOUT " + timeout.toMillis() + "; SET QUERY_TIMEOUT "
+          + timeout.toMillis());
+      connection.commit();
     }
 
     @Override
@@ -30,10 +34,15 @@ enum Dialect {
     }
   },
 
-  /** A commit is on the disk, unless an administrator has disabled that. */
+  /**
+   * A commit is on the disk, unless an administrator has disabled that. Nothing is kept in the
+   * session: behind a pooler such as PgBouncer, each transaction may run in another session, and
+   * other clients get that session afterwards.
+   */
   POSTGRESQL("jdbc:postgresql:", "BYTEA", "BYTEA") {
     @Override
-    void bound(Properties login, Duration timeout) {
+    void configure(Properties login, Duration timeout) {
+      login.setProperty("prepareThreshold", "0"); // Named statements belong to a session.
       String seconds = Long.toString(timeout.plusMillis(999).toSeconds());
       for (String what : List.of("loginTimeout", "connectTimeout", "socketTimeout")) {
         login.setProperty(what, seconds);
@@ -41,13 +50,29 @@ enum Dialect {
     }
 
     @Override
-    List<String> session(Duration timeout) {
-      return List.of("SET statement_timeout = " + timeout.toMillis(),
-          "SET lock_timeout = " + timeout.toMillis(),
+    boolean limitsEachTransaction() {
+      return true;
+    }
+
+    @Override
+    void beginTransaction(Connection connection, Duration timeout, Optional<String> schema)
+        throws SQLException {
+      connection.setNetworkTimeout(Runnable::run, networkMillis(timeout));
+      String settings = "SET TRANSACTION ISOLATION LEVEL READ COMMITTED"
+          + "; SET LOCAL statement_timeout = " + timeout.toMillis()
+          + "; SET LOCAL lock_timeout = " + timeout.toMillis()
           // Ends the transaction of a proposer that hangs or has disappeared, so that it releases
           // the row.
-          "SET idle_in_transaction_session_timeout = " + timeout.toMillis(),
-          "SET synchronous_commit = on");
+          + "; SET LOCAL idle_in_transaction_session_timeout = " + timeout.toMillis()
+          + "; SET LOCAL synchronous_commit = on"
+          // As SET LOCAL, which takes no parameter.
+          + (schema.isPresent() ? "; SELECT set_config('search_path', ?, true)" : "");
+      try (PreparedStatement statement = connection.prepareStatement(settings)) {
+        if (schema.isPresent()) {
+          statement.setString(1, schema.get());
+        }
+        statement.execute();
+      }
     }
 
     @Override
@@ -88,11 +113,20 @@ enum Dialect {
     return text.replace("{KEY}", keyType).replace("{BYTES}", bytesType);
   }
 
-  /** Limits the duration of the login. */
-  abstract void bound(Properties login, Duration timeout);
+  /** Adds the properties of the driver, among them the time limit of the login. */
+  abstract void configure(Properties login, Duration timeout);
 
-  /** The statements that begin a session. */
-  abstract List<String> session(Duration timeout);
+  /** Prepares a new connection for use. */
+  void beginSession(Connection connection, Duration timeout) throws SQLException {}
+
+  /** Whether {@link #beginTransaction} sets the time limits; otherwise the login has done so. */
+  boolean limitsEachTransaction() {
+    return false;
+  }
+
+  /** Comes before the first statement of each transaction. */
+  void beginTransaction(Connection connection, Duration timeout, Optional<String> schema)
+      throws SQLException {}
 
   /** Returns when what was committed is durable. */
   abstract void force(Connection connection) throws SQLException;
@@ -102,19 +136,8 @@ enum Dialect {
     return "";
   }
 
-  /** Prepares a new connection for use. */
-  void begin(Connection connection, Duration timeout) throws SQLException {
-    connection.setAutoCommit(false);
-    connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
-    limit(connection, timeout);
-    connection.commit();
-  }
-
-  /** Sets the time limits of a connection. Does not end its transaction. */
-  void limit(Connection connection, Duration timeout) throws SQLException {
-    connection.setNetworkTimeout(
-        Runnable::run, (int) timeout.toMillis() + NETWORK_SLACK_MILLIS);
-    execute(connection, String.join("; ", session(timeout)));
+  private static int networkMillis(Duration timeout) {
+    return Math.toIntExact(timeout.toMillis() + NETWORK_SLACK_MILLIS);
   }
 
   private static void execute(Connection connection, String text) throws SQLException {

@@ -1,6 +1,8 @@
 package io.synod.storage.jdbc;
 
 import java.net.URI;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Driver;
 import java.sql.DriverManager;
@@ -17,7 +19,7 @@ import java.util.regex.Pattern;
  * driver can do more than connect: other parameters make H2 execute statements, or make
  * PostgreSQL's driver load classes and write files. Other URLs never reach a driver.
  *
- * @param url for the driver
+ * @param url as the user has written it
  * @param server its {@code host:port}, or the path of a database in a file
  */
 record JdbcAddress(String url, Dialect dialect, String server) {
@@ -35,6 +37,8 @@ record JdbcAddress(String url, Dialect dialect, String server) {
       "(?:user|password|currentSchema|ssl|sslmode|ApplicationName)=" + VALUE);
   private static final Pattern H2_PARAMETER = Pattern.compile(
       "(?i)(?:(?:user|password)=" + VALUE + "|(?:schema|auto_server|ifexists)=\\w+)");
+
+  private static final Pattern CURRENT_SCHEMA = Pattern.compile("(?<=[?&])currentSchema=([^&]*)&?");
 
   private static final String POSTGRESQL_PORT = "5432";
   private static final String H2_PORT = "9092";
@@ -113,6 +117,20 @@ record JdbcAddress(String url, Dialect dialect, String server) {
       }
     }
     return false;
+  }
+
+  /**
+   * The search path of PostgreSQL, if the URL names one. Each transaction sets it: the driver would
+   * send it with the login, which PgBouncer refuses or ignores.
+   */
+  Optional<String> schema() {
+    return CURRENT_SCHEMA.matcher(url).results().reduce((earlier, later) -> later)
+        .map(found -> URLDecoder.decode(found.group(1), StandardCharsets.UTF_8));
+  }
+
+  /** The URL without the {@link #schema}. */
+  String driverUrl() {
+    return CURRENT_SCHEMA.matcher(url).replaceAll("");
   }
 
   /** Whether the URL contains the user. */

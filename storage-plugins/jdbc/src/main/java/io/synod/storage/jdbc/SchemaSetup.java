@@ -80,6 +80,7 @@ final class SchemaSetup {
         }
         // Otherwise another process may have created them at the same time.
       }
+      session.beginAgain(connection);
     }
     Owner owner = readOwner(connection);
     check(owner);

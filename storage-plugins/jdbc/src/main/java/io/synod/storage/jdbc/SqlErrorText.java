@@ -13,6 +13,8 @@ final class SqlErrorText {
   private static final Set<String> AWAY = Set.of("57P01", "57P02", "57P03");
   private static final String NO_SCHEMA = "3F000";
   private static final String H2_IN_USE = "90020";
+  /** H2 does not say whether a time-out has broken the connection. */
+  private static final String H2_BROKEN = "90067";
 
   private SqlErrorText() {}
 
@@ -30,6 +32,9 @@ final class SqlErrorText {
     if (TIME.contains(state) || timedOut(why)) {
       return "did not answer within " + timeout.toMillis() + " ms (" + JdbcPlugin.TIMEOUT.key()
           + "): " + said;
+    } else if (state.equals(H2_BROKEN)) {
+      return "cannot be reached, or did not answer within " + timeout.toMillis() + " ms ("
+          + JdbcPlugin.TIMEOUT.key() + "): " + said;
     } else if (RIGHTS.contains(state)) {
       return "denies permissions that are needed: " + said + "; the user must be allowed to create"
           + " tables in its schema, and to read and write them (H2: to be an administrator)";

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
 import io.synod.api.passive.ConditionalStore;
@@ -19,6 +21,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -53,7 +56,8 @@ class KubernetesStoreTest extends ConditionalStoreContract {
 
   private static boolean isReady(KubernetesServer.Access access) {
     try {
-      return KubernetesStore.connect(URI.create("kubernetes://default/ready"), settings(access))
+      return new KubernetesPlugin()
+          .connect(URI.create("kubernetes://default/ready"), settings(access))
           .create("value", new byte[1]).isPresent();
     } catch (IOException e) {
       return false; // it is starting
@@ -69,7 +73,7 @@ class KubernetesStoreTest extends ConditionalStoreContract {
 
   @Override
   protected ConditionalStore open() throws StorageException {
-    return KubernetesStore.connect(address, settings(server.access()));
+    return new KubernetesPlugin().connect(address, settings(server.access()));
   }
 
   @Test
@@ -91,10 +95,58 @@ class KubernetesStoreTest extends ConditionalStoreContract {
     }
   }
 
+  /** As another client of the cluster sees the ConfigMaps. */
+  private ConfigMaps others() throws StorageException {
+    return new ConfigMaps(
+        address, server.access().url(), settings(server.access()), new Throttle());
+  }
+
+  private String nameOf(String value) {
+    return address.getPath().substring(1) + "-" + value;
+  }
+
+  @Test
+  void anEmptyConfigMapHasNoValueAndKeepsEverythingElseWhenItGetsOne() throws Exception {
+    ObjectNode deployed = others().create((ObjectNode) new ObjectMapper().readTree("""
+        {"metadata": {"name": "%s", "labels": {"app": "orders"}, "annotations": {"a": "b"},
+            "finalizers": ["example.com/keep"]}, "data": {"readme": "text"}}
+        """.formatted(nameOf("value")))).orElseThrow();
+    try (ConditionalStore store = open(); ConditionalStore second = open()) {
+      assertThat(store.read("value")).isEmpty();
+      String first = store.create("value", new byte[] {1}).orElseThrow();
+      assertThat(second.create("value", new byte[] {2})).isEmpty();
+      String next = store.replace("value", first, new byte[] {3}).orElseThrow();
+      assertThat(second.replace("value", next, new byte[] {4})).isPresent();
+      assertThat(store.read("value").orElseThrow().bytes()).containsExactly(4);
+    }
+    ObjectNode now = others().get(nameOf("value")).orElseThrow();
+    for (String part : List.of(
+        "/metadata/labels", "/metadata/annotations", "/metadata/finalizers", "/data")) {
+      assertThat(now.at(part)).as(part).isNotEmpty().isEqualTo(deployed.at(part));
+    }
+  }
+
+  @Test
+  void aLabelThatIsAddedBetweenTwoWritesOfANoteStaysAndDoesNotDisturb() throws Exception {
+    try (PassiveAcceptorStore acceptor = new KubernetesPlugin().open(address,
+        new Plugins.PassiveClient("c", NodeId.of("n1"), NodeId.of("w"), new Incarnation(1)),
+        new KryoCodec(), settings(server.access()))) {
+      acceptor.note().orElseThrow().write(new byte[] {1});
+      ObjectNode labelled = others().get(nameOf("note-n1")).orElseThrow();
+      labelled.withObject("/metadata/labels").put("app", "orders");
+      assertThat(others().update(nameOf("note-n1"), labelled)).isPresent();
+
+      acceptor.note().orElseThrow().write(new byte[] {2});
+      assertThat(acceptor.note().orElseThrow().read().orElseThrow()).containsExactly(2);
+    }
+    assertThat(others().get(nameOf("note-n1")).orElseThrow().at("/metadata/labels/app").asText())
+        .isEqualTo("orders");
+  }
+
   @Test
   void aWrongTokenIsAnErrorThatDoesNotRepeatIt() throws Exception {
     Path token = Files.writeString(directory.resolve("wrong"), "secret");
-    try (ConditionalStore store = KubernetesStore.connect(
+    try (ConditionalStore store = new KubernetesPlugin().connect(
         address, settings(server.access()).with(KubernetesPlugin.TOKEN, token.toString()))) {
       assertThatThrownBy(() -> store.read("value")).isInstanceOf(StorageException.class)
           .hasMessageContaining("Unauthorized").hasMessageNotContaining("secret");
@@ -103,7 +155,7 @@ class KubernetesStoreTest extends ConditionalStoreContract {
 
   @Test
   void aMissingNamespaceIsAnErrorWhenAValueIsCreated() throws Exception {
-    try (ConditionalStore store = KubernetesStore.connect(
+    try (ConditionalStore store = new KubernetesPlugin().connect(
         URI.create("kubernetes://nowhere/store"), settings(server.access()))) {
       assertThatThrownBy(() -> store.create("value", new byte[1]))
           .isInstanceOf(StorageException.class).hasMessageContaining("nowhere");

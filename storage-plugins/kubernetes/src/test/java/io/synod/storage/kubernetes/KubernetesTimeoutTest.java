@@ -25,7 +25,7 @@ class KubernetesTimeoutTest {
   void anAnswerThatStopsInTheMiddleIsAFailure() throws Exception {
     String empty = Files.createFile(directory.resolve("empty")).toString();
     try (StallingServer server = new StallingServer();
-        ConditionalStore store = KubernetesStore.connect(
+        ConditionalStore store = new KubernetesPlugin().connect(
             URI.create("kubernetes://default/orders"), Settings.DEFAULTS
                 .with(KubernetesPlugin.SERVER, server.endpoint())
                 .with(KubernetesPlugin.TOKEN, empty).with(KubernetesPlugin.CA, empty)

@@ -2,6 +2,7 @@ package io.synod.storage.s3;
 
 import io.synod.api.passive.ConditionalStore;
 import io.synod.api.passive.ConditionalStorePlugin;
+import io.synod.api.passive.ServiceUrl;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import io.synod.api.storage.StorageException;
@@ -48,6 +49,13 @@ public final class S3Plugin extends ConditionalStorePlugin {
   @Override
   public List<Setting<?>> settings() {
     return List.of(TIMEOUT, ENDPOINT, REGION);
+  }
+
+  @Override
+  public List<String> validate(Settings settings) {
+    String endpoint = settings.get(ENDPOINT);
+    return endpoint.isEmpty() ? List.of()
+        : ServiceUrl.validationError(ENDPOINT.key(), endpoint).stream().toList();
   }
 
   @Override

@@ -20,6 +20,9 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.regions.providers.AwsProfileRegionProvider;
+import software.amazon.awssdk.regions.providers.AwsRegionProviderChain;
+import software.amazon.awssdk.regions.providers.SystemSettingsRegionProvider;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
@@ -76,12 +79,23 @@ final class S3Store implements ConditionalStore {
         .overrideConfiguration(
             limits -> limits.retryStrategy(retries -> retries.maxAttempts(ATTEMPTS)));
     if (!endpoint.isEmpty()) {
-      builder.endpointOverride(URI.create(endpoint)).forcePathStyle(true).region(Region.US_EAST_1);
+      builder.endpointOverride(URI.create(endpoint)).forcePathStyle(true);
     }
     if (!region.isEmpty()) {
       builder.region(Region.of(region));
+    } else if (!endpoint.isEmpty()) {
+      builder.region(regionOfOtherService());
     }
     return builder.build();
+  }
+
+  /**
+   * Unlike the standard chain, this does not ask the metadata service of EC2: the region of the
+   * machine says nothing about another service. Most services without regions accept us-east-1.
+   */
+  private static Region regionOfOtherService() {
+    return new AwsRegionProviderChain(new SystemSettingsRegionProvider(),
+        new AwsProfileRegionProvider(), () -> Region.US_EAST_1).getRegion();
   }
 
   @Override

@@ -10,8 +10,10 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -43,16 +45,32 @@ public final class EtcdServer implements AutoCloseable {
 
   /** Starts the server; returns when it answers. */
   public static EtcdServer start() throws Exception {
+    return start("", List.of());
+  }
+
+  /**
+   * Starts a server that also listens at {@code url}, for clients with a certificate. It has this
+   * certificate itself, and trusts no other.
+   */
+  public static EtcdServer startWithTls(String url, Path certificate, Path key) throws Exception {
+    return start("," + url, List.of("--cert-file", certificate.toString(), "--key-file",
+        key.toString(), "--trusted-ca-file", certificate.toString(), "--client-cert-auth"));
+  }
+
+  private static EtcdServer start(String moreUrls, List<String> options) throws Exception {
     // It forces each write; in memory this takes no time.
     Path directory = Files.isWritable(MEMORY) ? Files.createTempDirectory(MEMORY, "synod-etcd-")
         : Files.createTempDirectory("synod-etcd-");
     String clients = "http://127.0.0.1:" + freePort();
     String peers = "http://127.0.0.1:" + freePort();
     Path log = directory.resolve("etcd.log");
-    Process process = new ProcessBuilder("etcd", "--data-dir", directory.resolve("data").toString(),
-        "--listen-client-urls", clients, "--advertise-client-urls", clients,
+    List<String> command = new ArrayList<>(List.of("etcd",
+        "--data-dir", directory.resolve("data").toString(),
+        "--listen-client-urls", clients + moreUrls, "--advertise-client-urls", clients,
         "--listen-peer-urls", peers, "--initial-advertise-peer-urls", peers,
-        "--initial-cluster", "default=" + peers)
+        "--initial-cluster", "default=" + peers));
+    command.addAll(options);
+    Process process = new ProcessBuilder(command)
         .redirectErrorStream(true).redirectOutput(log.toFile()).start();
     EtcdServer server = new EtcdServer(directory, process, clients);
     HttpClient http = HttpClient.newHttpClient();

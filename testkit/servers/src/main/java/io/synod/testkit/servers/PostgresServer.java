@@ -125,6 +125,10 @@ public final class PostgresServer implements AutoCloseable {
     }
   }
 
+  int port() {
+    return port;
+  }
+
   /** The database that is there from the start, as the user who may do everything. */
   public String url() {
     return "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=synod";

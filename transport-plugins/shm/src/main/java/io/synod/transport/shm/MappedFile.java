@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Optional;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -25,6 +26,19 @@ final class MappedFile implements AutoCloseable {
   private MappedFile(Path path, MappedByteBuffer bytes) {
     this.path = path;
     this.bytes = bytes;
+  }
+
+  /** Why this JVM does not let Agrona access mapped files; empty if it does. */
+  static Optional<String> accessError() {
+    try {
+      new UnsafeBuffer(new byte[Long.BYTES]).putLong(0, 0);
+      return Optional.empty();
+    } catch (LinkageError e) {
+      return Optional.of("shared memory needs the JVM flag"
+          + " --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED (on the module path: =org.agrona)"
+          + " and the library Agrona: add the flag, or choose the transport netty ("
+          + e.getClass().getSimpleName() + ")");
+    }
   }
 
   /**

@@ -58,6 +58,10 @@ final class ShmTransport implements Transport {
 
   @Override
   public void start(PeerReceiver peers, ClientReceiver clients) throws TransportException {
+    Optional<String> error = MappedFile.accessError();
+    if (error.isPresent()) {
+      throw new TransportException(error.get(), null);
+    }
     if (endpoint.cluster().getBytes(StandardCharsets.UTF_8)
         .length > SharedFileHeader.MAX_NAME_LENGTH) {
       throw new TransportException("the cluster's name is longer than "

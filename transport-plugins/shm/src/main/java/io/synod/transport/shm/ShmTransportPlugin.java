@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The transport {@code shm}: rings in mapped files between nodes, TCP for clients. */
 public final class ShmTransportPlugin implements Plugins.TransportPlugin {
@@ -56,7 +57,8 @@ public final class ShmTransportPlugin implements Plugins.TransportPlugin {
 
   @Override
   public List<String> validate(Settings settings) {
-    return clients.validate(settings);
+    return Stream.concat(MappedFile.accessError().stream(), clients.validate(settings).stream())
+        .toList();
   }
 
   @Override

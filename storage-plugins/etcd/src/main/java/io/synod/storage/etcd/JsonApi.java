@@ -1,0 +1,80 @@
+package io.synod.storage.etcd;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.synod.api.passive.ConditionalStore.VersionedValue;
+import io.synod.api.passive.ServiceUrl;
+import io.synod.api.passive.TimedRequest;
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+
+/** The JSON gateway of a member. */
+record JsonApi(HttpClient http, String endpoint, Duration timeout) implements EtcdApi {
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final int MAX_REASON = 300;
+
+  /** If etcd has users, its gateway refuses every client certificate with a common name. */
+  static final class CertificateRefused extends IOException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  @Override
+  public String authenticate(String user, String password) throws IOException {
+    return post("", "auth/authenticate",
+        JSON.createObjectNode().put("name", user).put("password", password)).path("token").asText();
+  }
+
+  @Override
+  public Optional<VersionedValue> get(String token, byte[] key) throws IOException {
+    JsonNode found =
+        post(token, "kv/range", JSON.createObjectNode().put("key", key)).path("kvs").path(0);
+    byte[] value = found.path("value").binaryValue(); // An empty value is left out.
+    return found.isMissingNode() ? Optional.empty() : Optional.of(new VersionedValue(
+        found.path("mod_revision").asText(), value == null ? new byte[0] : value));
+  }
+
+  @Override
+  public Optional<String> putIf(String token, byte[] key, long revision, byte[] value)
+      throws IOException {
+    ObjectNode change = JSON.createObjectNode();
+    change.putArray("compare").addObject().put("key", key).put("target", "MOD")
+        .put("mod_revision", Long.toString(revision));
+    change.putArray("success").addObject().putObject("request_put")
+        .put("key", key).put("value", value);
+    JsonNode answer = post(token, "kv/txn", change);
+    return answer.path("succeeded").asBoolean()
+        ? Optional.of(answer.path("header").path("revision").asText()) : Optional.empty();
+  }
+
+  private JsonNode post(String token, String method, ObjectNode body) throws IOException {
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(ServiceUrl.resolve(endpoint, "/v3/" + method))
+            .version(HttpClient.Version.HTTP_1_1)
+            .POST(HttpRequest.BodyPublishers.ofByteArray(JSON.writeValueAsBytes(body)));
+    if (!token.isEmpty()) {
+      request.header("Authorization", token);
+    }
+    HttpResponse<byte[]> answer = TimedRequest.sendUntilSilent(http, request.build(), timeout);
+    if (answer.statusCode() != 200) {
+      String reason = new String(answer.body(), StandardCharsets.UTF_8).replaceAll("\\s+", " ");
+      if (answer.statusCode() == 400 && reason.contains("CommonName")) {
+        throw new CertificateRefused();
+      }
+      String text = "status " + answer.statusCode() + ": "
+          + reason.substring(0, Math.min(reason.length(), MAX_REASON)).strip();
+      throw answer.statusCode() / 100 == 4 || reason.contains("auth") ? new Refusal(text)
+          : new IOException(text);
+    }
+    JsonNode result = JSON.readTree(answer.body());
+    if (!result.has("header")) {
+      throw new IOException("the answer is not one of etcd");
+    }
+    return result;
+  }
+}
