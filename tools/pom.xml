@@ -55,6 +55,27 @@
         </executions>
       </plugin>
       <plugin>
+        <!-- The flags for the JVM of ./synod: target/jvm-options.sh. -->
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>jvm-options</id>
+            <phase>package</phase>
+            <goals><goal>copy-resources</goal></goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <overwrite>true</overwrite>
+              <resources>
+                <resource>
+                  <directory>../operations/package/bin</directory>
+                  <includes><include>jvm-options.sh</include></includes>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <!-- The class path of ./synod: target/synod-tools.jar and target/lib. -->
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>

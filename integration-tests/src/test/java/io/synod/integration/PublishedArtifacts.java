@@ -33,10 +33,7 @@ final class PublishedArtifacts {
       <project xmlns="http://maven.apache.org/POM/4.0.0">
         <modelVersion>4.0.0</modelVersion>
         <groupId>com.example</groupId><artifactId>consumer</artifactId><version>1</version>
-        <dependencyManagement><dependencies><dependency>
-          <groupId>io.synod</groupId><artifactId>synod-bom</artifactId><version>%s</version>
-          <type>pom</type><scope>import</scope>
-        </dependency></dependencies></dependencyManagement>
+        <dependencyManagement><dependencies>%s</dependencies></dependencyManagement>
         <dependencies>%s</dependencies>
       </project>
       """;
@@ -74,10 +71,27 @@ final class PublishedArtifacts {
 
   /** The class path of a project that has these dependencies, as Maven resolves it. */
   List<Path> classPath(String... artifacts) throws IOException, InterruptedException {
-    String dependencies = Stream.of(artifacts).map(name -> "<dependency><groupId>io.synod</groupId>"
-        + "<artifactId>" + name + "</artifactId></dependency>").collect(Collectors.joining());
+    return classPath(List.of(), artifacts);
+  }
+
+  /**
+   * The same for a project that also imports other lists of versions.
+   *
+   * @param boms each as {@code group:artifact:version}
+   * @param artifacts each as {@code group:artifact}, or only the name of an artifact of Synod
+   */
+  List<Path> classPath(List<String> boms, String... artifacts)
+      throws IOException, InterruptedException {
+    String imports = Stream.concat(boms.stream(), Stream.of("io.synod:synod-bom:" + version))
+        .map(bom -> bom.replaceAll("(.*):(.*):(.*)", "<dependency><groupId>$1</groupId>"
+            + "<artifactId>$2</artifactId><version>$3</version>"
+            + "<type>pom</type><scope>import</scope></dependency>")).collect(Collectors.joining());
+    String dependencies = Stream.of(artifacts)
+        .map(name -> name.contains(":") ? name : "io.synod:" + name)
+        .map(name -> "<dependency><groupId>" + name.replace(":", "</groupId><artifactId>")
+            + "</artifactId></dependency>").collect(Collectors.joining());
     Path project = Files.createTempDirectory(directory, "consumer");
-    Files.writeString(project.resolve("pom.xml"), PROJECT.formatted(version, dependencies));
+    Files.writeString(project.resolve("pom.xml"), PROJECT.formatted(imports, dependencies));
     Path log = project.resolve("log");
     Process maven = new ProcessBuilder("mvn", "-B", "-ntp", "-Dmaven.repo.local=" + repository,
         resolver + ":build-classpath", "-Dmdep.outputFile=classpath", "-DincludeScope=runtime")

@@ -48,7 +48,7 @@ class PublishedArtifactsTest {
     assertThat(bytes).isLessThanOrEqualTo(MAX_BYTES);
     assertThat(application).extracting(jar -> jar.getFileName().toString())
         .noneMatch(name -> name.matches(
-            "(h2|postgresql|junit|opentest4j|mockito|assertj|commons-beanutils|jackson|rocksdb).*"))
+            "(h2|postgresql|junit|opentest4j|mockito|assertj|commons-|netty-|jackson|rocksdb).*"))
         .filteredOn(name -> name.startsWith("guava-")).singleElement()
         .isEqualTo(guavaOfThisBuild());
   }

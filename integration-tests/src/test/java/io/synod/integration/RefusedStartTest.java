@@ -94,18 +94,18 @@ class RefusedStartTest {
   }
 
   @Test
-  void anyPortInUseIsNamed() {
-    portInUse(0, "synod.listen", 2);
-    portInUse(1, "synod.resp.listen", 2);
-    portInUse(2, "synod.admin.listen", 2);
+  void anyPortInUseIsNamedAndIsNoWrongConfiguration() {
+    portInUse(0, "synod.listen");
+    portInUse(1, "synod.resp.listen");
+    portInUse(2, "synod.admin.listen");
   }
 
-  private static void portInUse(int port, String key, int exit) {
+  private static void portInUse(int port, String key) {
     String taken = HOST + PORTS.get(port);
     Map<String, String> different =
         new TreeMap<>(Map.of("synod.data", directory.resolve("with-" + key).toString()));
     different.put(key, taken);
-    isRefused(second(different), exit, key, taken, "in use");
+    isRefused(second(different), 1, key, taken, "in use");
   }
 
   @Test

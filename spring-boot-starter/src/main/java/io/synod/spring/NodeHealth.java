@@ -2,28 +2,38 @@ package io.synod.spring;
 
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeStatus;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import org.springframework.boot.health.contributor.AbstractHealthIndicator;
-import org.springframework.boot.health.contributor.Health;
+import java.util.concurrent.TimeoutException;
 
-/** Up if the node runs and reports no problem, like {@code /ready} of a server. */
-final class NodeHealth extends AbstractHealthIndicator {
+/** What the health indicator of a node reports, with any version of Spring Boot. */
+record NodeHealth(String status, Map<String, Object> details) {
   private static final long MAX_SECONDS = 5;
 
-  private final Node node;
-
-  NodeHealth(Node node) {
-    super("the node does not answer");
-    this.node = node;
+  /** Up if the node runs and reports no problem, like {@code /ready} of a server. Blocks. */
+  static NodeHealth of(Node node) {
+    try {
+      return of(node.status().toCompletableFuture().get(MAX_SECONDS, TimeUnit.SECONDS));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return down(e);
+    } catch (ExecutionException | TimeoutException | RuntimeException e) {
+      return down(e);
+    }
   }
 
-  @Override
-  protected void doHealthCheck(Health.Builder health) throws Exception {
-    NodeStatus status = node.status().toCompletableFuture().get(MAX_SECONDS, TimeUnit.SECONDS);
-    health.status(status.problem().isEmpty() ? "UP" : "DOWN")
-        .withDetail("node", status.node().name())
-        .withDetail("leader", status.leader().map(leader -> leader.name()).orElse("none"))
-        .withDetail("applied", status.applied().number());
-    status.problem().ifPresent(problem -> health.withDetail("problem", problem));
+  private static NodeHealth of(NodeStatus status) {
+    Map<String, Object> details = new LinkedHashMap<>();
+    details.put("node", status.node().name());
+    details.put("leader", status.leader().map(leader -> leader.name()).orElse("none"));
+    details.put("applied", status.applied().number());
+    status.problem().ifPresent(problem -> details.put("problem", problem));
+    return new NodeHealth(status.problem().isEmpty() ? "UP" : "DOWN", details);
+  }
+
+  private static NodeHealth down(Exception cause) {
+    return new NodeHealth("DOWN", Map.of("error", cause.toString()));
   }
 }

@@ -15,12 +15,12 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.ApplicationAvailabilityBean;
-import org.springframework.boot.availability.AvailabilityChangeEvent;
-import org.springframework.boot.availability.LivenessState;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
+import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -35,9 +35,12 @@ import org.springframework.context.annotation.Configuration;
  *
  * <p>If the node fails, the application becomes not live, so that its environment restarts it.
  */
-@AutoConfiguration(before = ApplicationAvailabilityAutoConfiguration.class,
-    afterName = "org.springframework.boot.micrometer.metrics.autoconfigure"
-    + ".CompositeMeterRegistryAutoConfiguration")
+@AutoConfiguration(before = ApplicationAvailabilityAutoConfiguration.class, afterName = {
+    "org.springframework.boot.micrometer.metrics.autoconfigure"
+        + ".CompositeMeterRegistryAutoConfiguration",
+    // Its name in Spring Boot 3.
+    "org.springframework.boot.actuate.autoconfigure.metrics"
+        + ".CompositeMeterRegistryAutoConfiguration"})
 @ConditionalOnBean(StateMachine.class)
 public class SynodAutoConfiguration {
   /** The node of this application. Blocks until the node has replayed its journal. */
@@ -52,12 +55,13 @@ public class SynodAutoConfiguration {
         SafeLog.of("io.synod.node")::warn).forEach(builder::set);
     bindings.orderedStream().forEach(builder::bindings);
     observers.orderedStream().forEach(builder::observer);
-    Node node = builder.start();
-    node.stopped().exceptionally(failure -> {
-      AvailabilityChangeEvent.publish(application, failure, LivenessState.BROKEN);
-      return null;
-    });
-    return node;
+    return builder.start();
+  }
+
+  @Bean
+  SmartInitializingSingleton synodLiveness(
+      ObjectProvider<Node> nodes, ConfigurableApplicationContext application) {
+    return () -> nodes.forEach(node -> NodeLiveness.watch(node, application));
   }
 
   /** Makes the application ready only while its node is. */
@@ -70,11 +74,27 @@ public class SynodAutoConfiguration {
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(HealthIndicator.class)
   @ConditionalOnEnabledHealthIndicator("synod")
-  static class Health {
+  static class Boot4Health {
     @Bean
     @ConditionalOnMissingBean(name = "synodHealthIndicator")
     HealthIndicator synodHealthIndicator(Node node) {
-      return new NodeHealth(node);
+      return () -> {
+        NodeHealth health = NodeHealth.of(node);
+        return Health.status(health.status()).withDetails(health.details()).build();
+      };
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(name = Boot3HealthIndicator.TYPE)
+  @ConditionalOnExpression(
+      "${management.health.synod.enabled:${management.health.defaults.enabled:true}}")
+  static class Boot3Health {
+    @Bean
+    @ConditionalOnMissingBean(name = "synodHealthIndicator")
+    Boot3HealthIndicator synodHealthIndicator(
+        ObjectProvider<Node> node, ConfigurableApplicationContext application) {
+      return new Boot3HealthIndicator(node::getObject, application.getClassLoader());
     }
   }
 

@@ -13,6 +13,8 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,6 +32,8 @@ import org.springframework.boot.health.contributor.Status;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.context.event.EventListener;
 
 @Tag("realtime")
 class SynodAutoConfigurationTest {
@@ -48,6 +52,25 @@ class SynodAutoConfigurationTest {
   @Configuration(proxyBeanMethods = false)
   @EnableAutoConfiguration
   static class WithoutStateMachine {}
+
+  /** Its node fails before the start has ended. */
+  @Configuration(proxyBeanMethods = false)
+  static class FailsEarly extends Application {
+    private final List<LivenessState> seen = new CopyOnWriteArrayList<>();
+
+    @Bean
+    @Lazy(false)
+    String failure(Node node) {
+      node.submit(new byte[0]);
+      assertThat(node.stopped().toCompletableFuture()).failsWithin(Duration.ofMinutes(1));
+      return "failed";
+    }
+
+    @EventListener
+    void changed(AvailabilityChangeEvent<LivenessState> event) {
+      seen.add(event.getState());
+    }
+  }
 
   /** Answers with the command; fails if it is empty. */
   private static final class Echo implements StateMachine {
@@ -134,6 +157,20 @@ class SynodAutoConfigurationTest {
           .getStatus()).isEqualTo(Status.DOWN);
       await().until(() -> application
           .getBean(ApplicationAvailability.class).getLivenessState() == LivenessState.BROKEN);
+    }
+  }
+
+  @Test
+  void aNodeThatFailsDuringTheStartLeavesItsApplicationBroken() {
+    // With lazy beans, the order of Spring's listeners is the least favourable.
+    try (ConfigurableApplicationContext application =
+        start(FailsEarly.class, "spring.main.lazy-initialization=true")) {
+      List<LivenessState> seen = application.getBean(FailsEarly.class).seen;
+      await().untilAsserted(() -> {
+        assertThat(application.getBean(ApplicationAvailability.class).getLivenessState())
+            .isEqualTo(LivenessState.BROKEN);
+        assertThat(seen).contains(LivenessState.CORRECT).endsWith(LivenessState.BROKEN);
+      });
     }
   }
 

@@ -104,7 +104,7 @@ public final class RunningServer implements AutoCloseable {
     } catch (IllegalArgumentException e) {
       throw CommandFailedException.usage(setting.key() + ": " + e.getMessage(), e);
     } catch (IOException e) {
-      throw CommandFailedException.usage("cannot listen on " + setting.key() + " = " + text + ": "
+      throw CommandFailedException.failed("cannot listen on " + setting.key() + " = " + text + ": "
           + IoErrors.reason(e) + "; choose another port, or stop the process that uses it", e);
     }
   }

@@ -109,7 +109,8 @@ public final class ServerCommand implements Callable<Integer> {
     } catch (InvalidConfigurationException e) {
       throw CommandFailedException.usage(e.getMessage(), e);
     } catch (TransportException e) {
-      throw CommandFailedException.usage(
+      // No wrong configuration: the port may be free, or the address exist, at the next start.
+      throw CommandFailedException.failed(
           RuntimeSettings.LISTEN.key() + ": " + IoErrors.reason(e), e);
     } catch (StorageException e) {
       throw CommandFailedException.failed(e.getMessage(), e);

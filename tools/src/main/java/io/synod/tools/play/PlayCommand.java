@@ -82,7 +82,9 @@ public final class PlayCommand implements Tool {
   private int start(Playground playground, String name) throws InterruptedException {
     try {
       return playground.start(name, port);
-    } catch (IOException | IllegalArgumentException e) {
+    } catch (IOException e) {
+      throw CommandFailedException.failed("--port " + port + ": " + IoErrors.reason(e), e);
+    } catch (IllegalArgumentException e) {
       throw CommandFailedException.usage("--port " + port + ": " + IoErrors.reason(e), e);
     }
   }
