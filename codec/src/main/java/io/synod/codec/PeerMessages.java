@@ -51,6 +51,7 @@ final class PeerMessages {
     admission(registry);
     ReconfigMessages.register(registry);
     AbdMessages.register(registry);
+    LinkMessages.register(registry);
     restart(registry);
     registry.add(WireIds.PLUGIN_MESSAGE, PluginMessage.class,
         (out, m) -> {

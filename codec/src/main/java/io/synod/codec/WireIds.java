@@ -65,6 +65,14 @@ final class WireIds {
   static final int INSPECT_MASTER = 170;
   static final int MASTER_INSPECTED = 171;
 
+  // What is under way: 172 to 179.
+  static final int ARRIVING = 172;
+  static final int RECEIVING = 173;
+  static final int PROBE = 174;
+  static final int ECHO = 175;
+  static final int AWAIT_FORWARDED = 176;
+  static final int FORWARDED_DECIDED = 177;
+
   // Clients: 72 to 93.
   static final int OPEN_SESSION = 72;
   static final int SESSION_OPENED = 73;

@@ -30,6 +30,7 @@ import io.synod.api.message.ElectionMessage.LeaseGranted;
 import io.synod.api.message.ElectionMessage.LeaseReleased;
 import io.synod.api.message.ElectionMessage.Recovered;
 import io.synod.api.message.ElectionMessage.RequestLease;
+import io.synod.api.message.LinkMessage;
 import io.synod.api.message.Message;
 import io.synod.api.message.PluginMessage;
 import io.synod.api.message.ReconfigMessage;
@@ -50,8 +51,10 @@ import io.synod.api.message.RegisterMessage.Promise;
 import io.synod.api.message.RegisterMessage.ReadLeaseGranted;
 import io.synod.api.message.RegisterMessage.RequestReadLease;
 import io.synod.api.message.RegisterMessage.StartBallot;
+import io.synod.api.message.ReplicationMessage.AwaitForwarded;
 import io.synod.api.message.ReplicationMessage.Forward;
 import io.synod.api.message.ReplicationMessage.ForwardRefused;
+import io.synod.api.message.ReplicationMessage.ForwardedDecided;
 import io.synod.api.message.ReplicationMessage.LeaseReadIndex;
 import io.synod.api.message.ReplicationMessage.LogFormat;
 import io.synod.api.message.ReplicationMessage.ReadIndex;
@@ -185,6 +188,8 @@ final class Samples {
         new RequestStateHash(AT), new StateHash(AT, StateHash.HashStatus.DONE, "2", "00ff"),
         new ReadIndex(-5), new LeaseReadIndex(-5), new ReadIndexReply(1L << 50, AT),
         new Skip(AT, 17, Skip.SkipStatus.WANTED), new Skip(AT, 0, Skip.SkipStatus.SKIPPED),
+        new LinkMessage.Arriving(), new LinkMessage.Receiving(), new LinkMessage.Probe(-8),
+        new LinkMessage.Echo(-8), new AwaitForwarded(-8), new ForwardedDecided(-8, AT),
         new RequestTime(-8), new TimeReply(-8, 1L << 41, 1L << 40, -1, Long.MAX_VALUE),
         new BallotStarted(HIGHEST, STORE, AT), new ConfigurationActive(new Era(5), configuration()),
         new RequestReconfiguration(-7, new Era(4), configuration()), news(Optional.empty()),

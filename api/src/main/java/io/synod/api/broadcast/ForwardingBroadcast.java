@@ -177,4 +177,9 @@ public abstract class ForwardingBroadcast implements TotalOrderBroadcast {
   public void readIndexUnderLease(LongConsumer then) {
     inner.readIndexUnderLease(then);
   }
+
+  @Override
+  public void afterAccepted(LongConsumer receiver) {
+    inner.afterAccepted(receiver);
+  }
 }

@@ -143,6 +143,15 @@ public interface TotalOrderBroadcast {
   void readIndexUnderLease(LongConsumer receiver);
 
   /**
+   * Answers with the last decided instance when all messages are decided that {@link #broadcast}
+   * has accepted so far; with -1 if this node does not lead until then. The default does not wait,
+   * so senders repeat their messages after a time-out.
+   */
+  default void afterAccepted(LongConsumer receiver) {
+    receiver.accept(leading() ? decided().number() : -1);
+  }
+
+  /**
    * Callers at other nodes are waiting for decisions. For some time this node therefore sends each
    * decision at once, instead of with the next proposal.
    */

@@ -47,6 +47,11 @@ public interface Effects {
     return PluginServices.UNAVAILABLE;
   }
 
+  /** What is under way; always the same object. A class that wraps effects must forward this. */
+  default Links links() {
+    return Links.UNKNOWN;
+  }
+
   /** @deprecated Use {@link #sendAfterSync}. */
   @Deprecated
   default void send(NodeId to, Message message) {

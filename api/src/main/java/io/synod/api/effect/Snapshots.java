@@ -7,6 +7,7 @@ import io.synod.api.storage.SnapshotInfo;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -53,6 +54,12 @@ public interface Snapshots {
    * to a peer. {@code then} receives null if that snapshot no longer exists.
    */
   void readChunk(InstanceId last, long offset, int maxBytes, Consumer<byte[]> then);
+
+  /**
+   * Peers are copying these snapshots, and no others. {@link #readChunk} still finds them when
+   * newer ones exist, unless the disk needs the space.
+   */
+  default void keep(Set<InstanceId> copied) {}
 
   /** Starts to receive the snapshot up to {@code last}; deletes any other partly received one. */
   void beginReceive(InstanceId last, long length);

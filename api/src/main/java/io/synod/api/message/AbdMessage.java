@@ -48,10 +48,20 @@ public sealed interface AbdMessage extends Message {
    * @param value has no meaning if the tag is {@link Tag#NONE}
    * @param complete the highest tag that, as the replica knows, a write quorum has
    */
-  record ReadAck(long request, Tag tag, byte[] value, Tag complete) implements Answer {}
+  record ReadAck(long request, Tag tag, byte[] value, Tag complete) implements Answer {
+    @Override
+    public long payloadBytes() {
+      return value.length;
+    }
+  }
 
   /** Asks a replica to store this value unless it has one with a higher tag. */
-  record Write(long request, String name, Tag tag, byte[] value) implements Request {}
+  record Write(long request, String name, Tag tag, byte[] value) implements Request {
+    @Override
+    public long payloadBytes() {
+      return value.length;
+    }
+  }
 
   /** The replica has that tag, or a higher one, on disk. */
   record WriteAck(long request) implements Answer {}

@@ -48,6 +48,11 @@ public sealed interface BroadcastMessage extends Message {
     public Decisions {
       values = List.copyOf(values);
     }
+
+    @Override
+    public long payloadBytes() {
+      return Payloads.of(values);
+    }
   }
 
   /**
@@ -67,5 +72,10 @@ public sealed interface BroadcastMessage extends Message {
    * snapshot no longer exists.
    */
   record SnapshotChunk(InstanceId last, long length, long offset, byte[] bytes)
-      implements BroadcastMessage {}
+      implements BroadcastMessage {
+    @Override
+    public long payloadBytes() {
+      return bytes.length;
+    }
+  }
 }

@@ -16,4 +16,9 @@ public record PluginMessage(String plugin, byte[] bytes) implements Message {
           + bytes.length + " bytes, but the limit is " + PluginMessages.MAX_BYTES + ": split it");
     }
   }
+
+  @Override
+  public long payloadBytes() {
+    return bytes.length;
+  }
 }

@@ -68,6 +68,11 @@ public sealed interface RegisterMessage extends Message {
       configurations = Collections.unmodifiableMap(new TreeMap<>(configurations));
       votes = List.copyOf(votes);
     }
+
+    @Override
+    public long payloadBytes() {
+      return Payloads.of(votes, vote -> vote.value().size());
+    }
   }
 
   /**
@@ -84,6 +89,11 @@ public sealed interface RegisterMessage extends Message {
     @Override
     public Ballot ballot() {
       return phase1c.ballot();
+    }
+
+    @Override
+    public long payloadBytes() {
+      return Payloads.of(phase1c.safeValues());
     }
   }
 
@@ -111,6 +121,11 @@ public sealed interface RegisterMessage extends Message {
     /** The last of these instances. */
     public InstanceId last() {
       return first.plus(values.size() - 1L);
+    }
+
+    @Override
+    public long payloadBytes() {
+      return Payloads.of(values);
     }
   }
 

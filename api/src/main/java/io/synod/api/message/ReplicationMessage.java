@@ -18,6 +18,11 @@ public sealed interface ReplicationMessage extends Message {
     public Forward {
       entries = List.copyOf(entries);
     }
+
+    @Override
+    public long payloadBytes() {
+      return Payloads.of(entries, entry -> entry.length);
+    }
   }
 
   /**
@@ -26,6 +31,17 @@ public sealed interface ReplicationMessage extends Message {
    */
   record ForwardRefused(Optional<NodeId> leader, boolean overloaded)
       implements ReplicationMessage {}
+
+  /**
+   * Asks the leader to answer when all entries are decided that it has accepted before. A node that
+   * does not lead gives no answer.
+   *
+   * @param nanos the monotonic clock of the sender
+   */
+  record AwaitForwarded(long nanos) implements ReplicationMessage {}
+
+  /** The answer: an entry that was forwarded before {@code nanos} is up to that index, or lost. */
+  record ForwardedDecided(long nanos, InstanceId index) implements ReplicationMessage {}
 
   /**
    * A message about a command that an operator wants all replicas to skip, because none can apply

@@ -3,6 +3,7 @@ package io.synod.api.plugin;
 import io.synod.api.effect.Clock;
 import io.synod.api.effect.Effects;
 import io.synod.api.effect.Events;
+import io.synod.api.effect.Links;
 import io.synod.api.effect.PluginServices;
 import io.synod.api.effect.Timers;
 import io.synod.api.message.Message;
@@ -53,6 +54,11 @@ public record LayerContext(
     @Override
     public PluginServices plugins() {
       return effects.plugins();
+    }
+
+    @Override
+    public Links links() {
+      return effects.links();
     }
 
     @Override

@@ -9,8 +9,9 @@ import java.util.Optional;
 
 /**
  * Forwards all calls to another transport, also those that later releases add.
- * A decorator extends it and overrides some of them. Messages leave through {@link #send}
- * and through {@link #prepare}: override both to see all, or let {@code prepare} return nothing.
+ * A decorator extends it and overrides some of them. Messages leave through {@link #send},
+ * {@link #sendAhead} and {@link #prepare}: override them to see all, or let {@code prepare} return
+ * nothing.
  */
 public abstract class ForwardingTransport implements Transport {
   /** Receives the calls. */
@@ -44,6 +45,11 @@ public abstract class ForwardingTransport implements Transport {
   @Override
   public void send(NodeId to, Message message) {
     inner.send(to, message);
+  }
+
+  @Override
+  public void sendAhead(NodeId to, Message message) {
+    inner.sendAhead(to, message);
   }
 
   @Override

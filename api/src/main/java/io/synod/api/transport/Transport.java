@@ -129,6 +129,14 @@ public interface Transport extends AutoCloseable {
   void send(NodeId to, Message message);
 
   /**
+   * Sends a small message so that it does not wait behind earlier ones, if this transport can. It
+   * may leave before {@link #flush}. Called only for a peer that reads log format 3.
+   */
+  default void sendAhead(NodeId to, Message message) {
+    send(to, message);
+  }
+
+  /**
    * Gives all messages that were queued since the last call to the network; called once in each
    * turn of the loop.
    */
@@ -169,5 +177,12 @@ public interface Transport extends AutoCloseable {
   interface PeerReceiver {
     /** Must not block: it only puts the message into the queue of the loop. */
     void onMessage(NodeId from, Message message);
+
+    /**
+     * A part of a message has arrived that began at least 20 ms ago. A transport for links that may
+     * be slow calls this at most every 20 ms, so that the peer counts as alive and nothing is sent
+     * twice. Must not block. A decorator must forward it.
+     */
+    default void onBytes(NodeId from) {}
   }
 }

@@ -7,11 +7,13 @@ import io.synod.api.abd.Tag;
 import io.synod.api.effect.MessageHandler;
 import io.synod.api.message.AbdMessage;
 import io.synod.api.message.AbdMessage.ReadAck;
+import io.synod.api.message.LinkMessage;
 import io.synod.api.message.Message;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.storage.DurableRecord;
+import io.synod.retransmission.LinkWatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +49,7 @@ public final class AbdReplica implements MessageHandler {
   private final QuorumSystem quorums;
   private final RegisterCopies registerCopies;
   private final QuorumRequests requests;
+  private final LinkWatch links;
   private final AbdSettingsCheck settings;
   private final Optional<NodeId> writer;
   private final boolean counting;
@@ -67,6 +70,7 @@ public final class AbdReplica implements MessageHandler {
     this.quorums = quorums;
     this.registerCopies = new RegisterCopies(
         context.effects(), context.settings().get(AbdSettings.CHECKPOINT_BYTES));
+    this.links = LinkWatch.of(context);
     this.requests = new QuorumRequests(context, quorums);
     this.settings = new AbdSettingsCheck(context);
     String named = context.settings().get(AbdSettings.WRITER);
@@ -98,6 +102,7 @@ public final class AbdReplica implements MessageHandler {
   /** Starts to take part. Sends the first request when the number of this start is on disk. */
   public void start() {
     settings.start();
+    links.start(context, settings::takesPart);
     epoch++;
     context.effects().persist(new DurableRecord.EpochStarted(epoch));
     context.effects().afterSync(() -> {
@@ -117,12 +122,15 @@ public final class AbdReplica implements MessageHandler {
       return;
     }
     highest = Math.max(highest, sequence);
+    links.heard(from);
     if (message instanceof AbdMessage.Request request) {
       registerCopies.onRequest(from, request);
     } else if (message instanceof AbdMessage.Answer answer) {
       requests.onAnswer(from, answer);
     } else if (message instanceof AbdMessage.Complete complete) {
       complete.tags().forEach(registerCopies::complete);
+    } else if (message instanceof LinkMessage m) {
+      links.onMessage(from, m);
     } else {
       settings.onMessage(from, message);
     }

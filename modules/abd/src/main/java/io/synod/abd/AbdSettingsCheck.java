@@ -28,6 +28,7 @@ final class AbdSettingsCheck {
   private final NodeContext context;
   private final SortedMap<String, String> own = new TreeMap<>();
   private final Set<NodeId> unconfirmed = new TreeSet<>();
+  private final Set<NodeId> comparing = new TreeSet<>();
   private final Map<NodeId, String> warned = new TreeMap<>();
   private final Retransmission resend;
 
@@ -57,10 +58,17 @@ final class AbdSettingsCheck {
 
   void onMessage(NodeId from, Message message) {
     if (message instanceof SettingsEqual) {
+      comparing.add(from);
       unconfirmed.remove(from);
     } else if (message instanceof CompareSettings theirs) {
+      comparing.add(from);
       compare(from, theirs.values());
     }
+  }
+
+  /** Whether that peer compares settings. An earlier release does not, and reads no new message. */
+  boolean takesPart(NodeId peer) {
+    return comparing.contains(peer);
   }
 
   private void compare(NodeId peer, Map<String, String> theirs) {

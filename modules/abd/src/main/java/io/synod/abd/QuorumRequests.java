@@ -10,6 +10,7 @@ import io.synod.api.message.AbdMessage.WriteAck;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
 import io.synod.api.plugin.NodeContext;
+import io.synod.retransmission.AskedPeers;
 import io.synod.retransmission.Retransmission;
 import io.synod.retransmission.RetransmissionSettings;
 import java.util.Map;
@@ -64,23 +65,24 @@ final class QuorumRequests {
 
   private void begin(QuorumRequest<?> phase) {
     open.put(phase.request().request(), phase);
+    AskedPeers asked = new AskedPeers(context.effects().links(), context.clock());
     phase.begin(new Retransmission(
         context.timers(), context.clock(), context.settings().nanos(RetransmissionSettings.RESEND),
-        context.settings().nanos(RetransmissionSettings.RESEND_MAX), () -> send(phase)));
-    send(phase);
+        context.settings().nanos(RetransmissionSettings.RESEND_MAX), () -> send(phase, asked)));
+    send(phase, asked);
   }
 
   /** A value is sent when this node's own copy is on disk; a read request is sent at once. */
-  private void send(QuorumRequest<?> phase) {
+  private void send(QuorumRequest<?> phase, AskedPeers asked) {
     Request request = phase.request();
     for (NodeId replica : quorums.acceptors()) {
       if (phase.hasAnswered(replica)) {
         continue;
       }
       if (request instanceof Write) {
-        context.effects().sendAfterSync(replica, request);
+        asked.ask(replica, () -> context.effects().sendAfterSync(replica, request));
       } else {
-        context.effects().sendNow(replica, request);
+        asked.ask(replica, () -> context.effects().sendNow(replica, request));
       }
     }
   }

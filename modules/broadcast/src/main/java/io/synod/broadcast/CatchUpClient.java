@@ -1,5 +1,6 @@
 package io.synod.broadcast;
 
+import io.synod.api.effect.Links;
 import io.synod.api.effect.Snapshots;
 import io.synod.api.message.BroadcastMessage;
 import io.synod.api.message.BroadcastMessage.Decisions;
@@ -31,6 +32,7 @@ import java.util.function.Supplier;
 final class CatchUpClient {
   private static final long RESEND_NANOS = Duration.ofMillis(100).toNanos();
   private static final long RESEND_MAX_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final long SENDING_NANOS = Duration.ofMillis(500).toNanos();
   /** With another peer the copy of a snapshot starts again, so a short delay must not end it. */
   private static final long CHUNK_TIMEOUT_NANOS = Duration.ofSeconds(2).toNanos();
   private static final long CHUNK_TIMEOUT_MAX_NANOS = Duration.ofMinutes(1).toNanos();
@@ -46,7 +48,8 @@ final class CatchUpClient {
   private Optional<NodeId> asked = Optional.empty();
   /** All peers that were asked since this node fell behind; late answers are accepted too. */
   private final Set<NodeId> mayAnswer = new TreeSet<>();
-  private InstanceId decidedBefore = InstanceId.NONE;
+  /** The decided prefix at the last tick, if this node was behind. */
+  private Optional<InstanceId> stuckAt = Optional.empty();
   private Receiving receiving;
   /** Doubles with each copy that it ends, because the links to all peers may be slow. */
   private long chunkTimeoutNanos = CHUNK_TIMEOUT_NANOS;
@@ -87,7 +90,12 @@ final class CatchUpClient {
     this.decided = decided;
     this.install = install;
     this.resend = new Retransmission(
-        context.timers(), context.clock(), RESEND_NANOS, RESEND_MAX_NANOS, this::silent);
+        context.timers(), context.clock(), RESEND_NANOS, RESEND_MAX_NANOS, this::silent)
+        .unless(sent -> asked.filter(peer -> links().isUnderWay(peer, sent)).isPresent());
+  }
+
+  private Links links() {
+    return context.effects().links();
   }
 
   /**
@@ -111,11 +119,16 @@ final class CatchUpClient {
    * themselves.
    */
   void tick() {
-    boolean stuck = decided.get().equals(decidedBefore);
-    decidedBefore = decided.get();
-    if (stuck && asked.isEmpty() && isBehind()) {
+    boolean stuck = stuckAt.equals(Optional.of(decided.get()));
+    stuckAt = Optional.of(decided.get()).filter(upTo -> isBehind());
+    if (stuck && asked.isEmpty() && peers.keySet().stream().noneMatch(this::isSending)) {
       ask(nextPeer());
     }
+  }
+
+  /** The missing values may be in that message. */
+  private boolean isSending(NodeId peer) {
+    return links().sinceLastBytes(peer).orElse(Long.MAX_VALUE) < SENDING_NANOS;
   }
 
   private boolean isBehind() {

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 
 /**
  * Sends decisions or a snapshot to a peer that is behind. Every node does this, not only the
- * leader. Keeps no state about its peers.
+ * leader.
  */
 final class CatchUpServer {
   private final NodeContext context;
@@ -26,6 +26,7 @@ final class CatchUpServer {
   private final DecidedLog log;
   private final Supplier<Ballot> highestDecidedBallot;
   private final int maxBytes;
+  private final SnapshotCopies copies;
 
   CatchUpServer(
       NodeContext context, Snapshots snapshots, DecidedLog log,
@@ -35,13 +36,29 @@ final class CatchUpServer {
     this.log = log;
     this.highestDecidedBallot = highestDecidedBallot;
     this.maxBytes = maxBytes;
+    this.copies = new SnapshotCopies(context.clock(), snapshots, log);
+  }
+
+  /** A new snapshot contains the log up to that instance. */
+  void snapshotTaken(InstanceId last) {
+    copies.taken(last);
+  }
+
+  void onProgress(NodeId from, InstanceId decided) {
+    copies.reached(from, decided);
+  }
+
+  /** Called once per report interval. */
+  void tick() {
+    copies.check();
   }
 
   void onCatchUp(NodeId from, FetchDecisions request) {
     InstanceId wanted = request.from();
+    copies.reached(from, wanted.plus(-1));
     if (wanted.before(log.retained())) {
-      Optional<SnapshotInfo> newest = snapshots.newest();
-      newest.filter(s -> !s.last().before(wanted)).ifPresent(s -> context.effects().sendNow(
+      Optional<SnapshotInfo> offer = copies.snapshotFor(from);
+      offer.filter(s -> !s.last().before(wanted)).ifPresent(s -> context.effects().sendNow(
           from, new SnapshotOffer(highestDecidedBallot.get(), s.last(), s.length())));
     } else {
       int bytes = Math.min(request.maxBytes(), maxBytes);
@@ -54,9 +71,16 @@ final class CatchUpServer {
 
   void onFetch(NodeId from, FetchSnapshotChunk request) {
     int bytes = Math.min(request.maxBytes(), maxBytes);
-    long length = snapshots.newest().map(SnapshotInfo::length).orElse(0L);
-    snapshots.readChunk(request.last(), request.offset(), bytes, found ->
-        context.effects().sendNow(from, new SnapshotChunk(
-            request.last(), length, request.offset(), found == null ? new byte[0] : found)));
+    Optional<SnapshotInfo> wanted = copies.snapshotFor(from)
+        .filter(snapshot -> snapshot.last().equals(request.last()));
+    wanted.ifPresent(snapshot -> copies.copies(from, snapshot));
+    long length = wanted.map(SnapshotInfo::length).orElse(0L);
+    snapshots.readChunk(request.last(), request.offset(), bytes, found -> {
+      if (found == null) {
+        copies.ended(from);
+      }
+      context.effects().sendNow(from, new SnapshotChunk(
+          request.last(), length, request.offset(), found == null ? new byte[0] : found));
+    });
   }
 }

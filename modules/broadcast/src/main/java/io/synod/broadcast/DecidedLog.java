@@ -83,6 +83,11 @@ final class DecidedLog {
     return found;
   }
 
+  /** The size of the values after the first instance, up to the second; all must be in memory. */
+  long bytesBetween(InstanceId after, InstanceId upTo) {
+    return end(upTo.number()) - (after.number() < first ? bytes.start() : end(after.number()));
+  }
+
   /** A snapshot contains everything up to that instance. */
   void snapshotAt(InstanceId upTo) {
     snapshot = Math.max(snapshot, upTo.number());

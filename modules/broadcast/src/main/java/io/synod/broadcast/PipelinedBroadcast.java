@@ -59,6 +59,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
   private final Learner learner;
   private final PrepareRetry prepareRetry;
   private final LeaderReadIndex leaderReadIndex;
+  private final AcceptedMarks marks;
   private final CatchUpClient catchUp;
   private final CatchUpServer server;
   private Consumer<BroadcastEvent> events = event -> {};
@@ -90,6 +91,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
     this.prepareRetry = new PrepareRetry(context, consensus, learner::decided);
     this.leaderReadIndex = new LeaderReadIndex(
         consensus, learner::decided, VoteDelivery.byAll(settings), event -> events.accept(event));
+    this.marks = new AcceptedMarks(queue, event -> events.accept(event));
     int catchUpBytes = Math.toIntExact(settings.get(BroadcastSettings.CATCH_UP_BYTES));
     this.catchUp =
         new CatchUpClient(context, snapshots, catchUpBytes, learner::decided, learner::install);
@@ -126,6 +128,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
     if (duty.keepsLog()) {
       catchUp.tick();
     }
+    server.tick();
     context.timers().after(context.settings().nanos(BroadcastSettings.PROGRESS), this::tick);
   }
 
@@ -260,7 +263,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
 
   @Override
   public void snapshotTaken(InstanceId last) {
-    learner.log().snapshotAt(last);
+    server.snapshotTaken(last);
   }
 
   @Override
@@ -274,6 +277,14 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
   }
 
   @Override
+  public void afterAccepted(LongConsumer receiver) {
+    marks.add(receiver);
+    if (!leading()) {
+      marks.lost();
+    }
+  }
+
+  @Override
   public void onMessage(NodeId from, BroadcastMessage message) {
     if (message instanceof Decided m) {
       duty.invited();
@@ -281,6 +292,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
     } else if (message instanceof NodeProgress m) {
       tracker.heard(from, m, progress());
       catchUp.onProgress(from, m);
+      server.onProgress(from, m.decided());
     } else if (message instanceof BroadcastMessage.FetchDecisions m) {
       server.onCatchUp(from, m);
     } else if (message instanceof Decisions m) {
@@ -392,6 +404,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
     changing = false;
     proposer.stop();
     leaderReadIndex.lost();
+    marks.lost();
     announceIn = null;
   }
 
@@ -419,6 +432,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
   @Override
   public void endOfTurn() {
     proposer.propose();
+    marks.advance(learner.decided(), consensus.inFlight());
     boolean piggybacked = consensus.flush();
     if (announceIn != null) {
       if (piggybacked) {

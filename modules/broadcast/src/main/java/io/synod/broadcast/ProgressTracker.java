@@ -45,10 +45,12 @@ final class ProgressTracker {
     return Optional.ofNullable(lastReports.get(peer)).map(LastReport::progress);
   }
 
+  /** The next report may wait behind a large message, whose bytes count instead. */
   OptionalLong silence(NodeId peer) {
     LastReport report = lastReports.get(peer);
     return report == null ? OptionalLong.empty()
-        : OptionalLong.of(context.clock().nanos() - report.atNanos());
+        : OptionalLong.of(Math.min(context.clock().nanos() - report.atNanos(),
+            context.effects().links().sinceLastBytes(peer).orElse(Long.MAX_VALUE)));
   }
 
   /** Sends to all other nodes at the end of this turn. */

@@ -19,6 +19,7 @@ final class ProposalQueue {
   private final long windowCount;
   private final long windowBytes;
   private long bytes;
+  private long taken;
   /** The size that all of them would take in one batch. */
   private long batched;
 
@@ -59,6 +60,11 @@ final class ProposalQueue {
     return messages.size();
   }
 
+  /** How many messages were proposed since the start. */
+  long taken() {
+    return taken;
+  }
+
   long bytes() {
     return bytes;
   }
@@ -89,6 +95,7 @@ final class ProposalQueue {
       bytes -= message.length;
       batched -= Batch.sizeOf(message.length);
       batch.add(message);
+      taken++;
     }
     return Batch.encode(timeMillis, batch);
   }

@@ -1,12 +1,15 @@
 package io.synod.node;
 
 import io.synod.api.effect.Effects;
+import io.synod.api.effect.Links;
 import io.synod.api.effect.MessageHandler;
 import io.synod.api.effect.PluginServices;
+import io.synod.api.message.ElectionMessage;
 import io.synod.api.message.Message;
 import io.synod.api.model.NodeId;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.StorageException;
+import io.synod.retransmission.LinkWatch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -34,6 +37,7 @@ public final class DurabilityRule implements Effects {
   private final boolean durable;
   private final Output output;
   private final PluginHost plugins = new PluginHost();
+  private final LinkWatch links = new LinkWatch();
   private final List<DurableRecord> records = new ArrayList<>();
   private final Deque<Waiting> waiting = new ArrayDeque<>();
   private final List<NodeId> receivers = new ArrayList<>();
@@ -55,6 +59,11 @@ public final class DurabilityRule implements Effects {
 
     /** Sends to another node. */
     void send(NodeId to, Message message);
+
+    /** Sends a small message that should not wait behind large ones. */
+    default void sendAhead(NodeId to, Message message) {
+      send(to, message);
+    }
 
     /** The last message of this turn was sent. */
     void flush();
@@ -126,6 +135,11 @@ public final class DurabilityRule implements Effects {
   }
 
   @Override
+  public Links links() {
+    return links;
+  }
+
+  @Override
   public void dropBeforeCheckpoint() {
     drops = true;
   }
@@ -184,7 +198,7 @@ public final class DurabilityRule implements Effects {
     records.clear();
     if (!messages.isEmpty()) {
       for (int i = 0; i < messages.size(); i++) {
-        output.send(receivers.get(i), messages.get(i));
+        leave(receivers.get(i), messages.get(i));
       }
       receivers.clear();
       messages.clear();
@@ -196,6 +210,16 @@ public final class DurabilityRule implements Effects {
       Optional<Runnable> prepared = prepareWaiting();
       announced = waiting.isEmpty() ? announced : persisted;
       output.force(new Sync(persisted, prepared.orElse(() -> {}), !waiting.isEmpty()));
+    }
+  }
+
+  /** A lease on leadership would end while its renewal waits behind a large value. */
+  private void leave(NodeId to, Message message) {
+    links.sent(to, message);
+    if (message instanceof ElectionMessage && links.isSendingTo(to)) {
+      output.sendAhead(to, message);
+    } else {
+      output.send(to, message);
     }
   }
 
@@ -211,7 +235,10 @@ public final class DurabilityRule implements Effects {
       what.add((Message) next.what);
     }
     Optional<Runnable> prepared = to.isEmpty() ? Optional.empty() : output.prepare(to, what);
-    prepared.ifPresent(task -> waiting.clear());
+    if (prepared.isPresent()) {
+      waiting.forEach(next -> links.sent(next.to, (Message) next.what));
+      waiting.clear();
+    }
     return prepared;
   }
 

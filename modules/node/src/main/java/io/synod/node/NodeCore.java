@@ -18,6 +18,7 @@ import io.synod.api.message.BroadcastMessage;
 import io.synod.api.message.BroadcastMessage.FetchDecisions;
 import io.synod.api.message.BroadcastMessage.NodeProgress;
 import io.synod.api.message.ElectionMessage;
+import io.synod.api.message.LinkMessage;
 import io.synod.api.message.Message;
 import io.synod.api.message.PluginMessage;
 import io.synod.api.message.ReconfigMessage;
@@ -53,6 +54,7 @@ import io.synod.replication.LogFormatUpgrade;
 import io.synod.replication.Replica;
 import io.synod.replication.SnapshotPolicy;
 import io.synod.replication.StateVerifier;
+import io.synod.retransmission.LinkWatch;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Map;
@@ -99,6 +101,7 @@ public final class NodeCore implements MessageHandler {
   private final PluginHost plugins;
   private final PreferredLeader preferred;
   private final SettingsAgreement settings;
+  private final LinkWatch links;
 
   /** Connects the layers; nothing else happens before {@link #start}. */
   public NodeCore(ProtocolStack selected) {
@@ -136,6 +139,7 @@ public final class NodeCore implements MessageHandler {
     this.automaticReconfigurer =
         new AutomaticReconfigurer(context, layers, tracker, reconfiguration);
     this.plugins = PluginHost.of(context);
+    this.links = LinkWatch.of(context);
     this.preferred = new PreferredLeader(layers, plugins, peers,
         () -> store.mayLead() && disks.of(context.self()) == DiskState.GOOD,
         () -> reconfiguration.doing().isPresent());
@@ -210,6 +214,8 @@ public final class NodeCore implements MessageHandler {
     settings.checkStore();
     plugins.start(context, peer -> formats.peerReads(peer, PluginHost.SINCE_FORMAT),
         policy::applied);
+    links.start(context, this::readsLinkMessages);
+    replica.awaitsReceiptsOf(this::readsLinkMessages);
     InstanceId snapshot = state.replayed();
     long epoch = state.nextEpoch();
     tracker.start();
@@ -237,6 +243,11 @@ public final class NodeCore implements MessageHandler {
     new MasterWatch(layers, store, members).start(diagnosis.concerns());
     watch();
     events.dispatch();
+  }
+
+  /** Asks nothing, because the answer could wait behind a large message. */
+  private boolean readsLinkMessages(NodeId peer) {
+    return formats.logHas(PeerSettings.FORMAT) || settings.setupOf(peer).isPresent();
   }
 
   private void watch() {
@@ -300,6 +311,8 @@ public final class NodeCore implements MessageHandler {
       onReconfig(from, m);
     } else if (message instanceof PluginMessage m) {
       plugins.onMessage(from, m);
+    } else if (message instanceof LinkMessage m) {
+      links.onMessage(from, m);
     } else if (message instanceof AbdMessage) {
       context.log().info(from + " keeps registers (synod.variant = abd) while this node keeps a"
           + " log: its messages are ignored; give it a cluster of its own");
@@ -317,15 +330,13 @@ public final class NodeCore implements MessageHandler {
         return false;
       }
       layers.election().onHeartbeat(from);
+      links.heard(from);
     }
     return message instanceof StoreCheckMessage
         || !settings.blocks(from, message) && store.accepts(from, message);
   }
 
   private void onBroadcast(NodeId from, BroadcastMessage message) {
-    if (message instanceof BroadcastMessage.FetchSnapshotChunk) {
-      policy.copied();
-    }
     if (message instanceof FetchDecisions m) {
       replica.tellSkipped(from, m.from());
     } else if (message instanceof NodeProgress m) {

@@ -3,8 +3,10 @@ package io.synod.replication;
 import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.effect.Snapshots;
 import io.synod.api.message.ReplicationMessage;
+import io.synod.api.message.ReplicationMessage.AwaitForwarded;
 import io.synod.api.message.ReplicationMessage.Forward;
 import io.synod.api.message.ReplicationMessage.ForwardRefused;
+import io.synod.api.message.ReplicationMessage.ForwardedDecided;
 import io.synod.api.message.ReplicationMessage.LeaseReadIndex;
 import io.synod.api.message.ReplicationMessage.ReadIndex;
 import io.synod.api.message.ReplicationMessage.ReadIndexReply;
@@ -37,6 +39,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -56,6 +59,7 @@ public final class Replica implements ReplicatedStateMachine {
   private final TotalOrderBroadcast broadcast;
   private final Applier applier;
   private final LeaderForwarder forwarder;
+  private final ForwardReceipts receipts;
   private final ReadService readService;
   private final OwnSession own;
   private final ClientSessions clients;
@@ -83,11 +87,12 @@ public final class Replica implements ReplicatedStateMachine {
     this.maxCommand = Math.toIntExact(settings.get(ReplicationSettings.MAX_COMMAND));
     this.requestTimeoutNanos = settings.nanos(ReplicationSettings.REQUEST_TIMEOUT);
     this.forwarder = new LeaderForwarder(context, broadcast);
+    this.receipts = new ForwardReceipts(context, broadcast, forwarder);
     SessionTable sessions = new SessionTable();
     this.openings = new PendingSessions(
         context.random(), this::applied, forwarder, this::retransmission);
-    this.own = new OwnSession(context, sessions, openings, forwarder, this::retransmission);
-    this.clients = new ClientSessions(context, sessions, forwarder, this::retransmission);
+    this.own = new OwnSession(context, sessions, openings, forwarder, this::ofCommands);
+    this.clients = new ClientSessions(context, sessions, forwarder, this::ofCommands);
     this.members = members;
     this.progress = new CommandProgress(context, forwarder);
     this.callers = new WaitingCallers(openings, own, clients, progress);
@@ -107,6 +112,15 @@ public final class Replica implements ReplicatedStateMachine {
   private Retransmission retransmission(Runnable resend) {
     return new Retransmission(
         context.timers(), context.clock(), RESEND_NANOS, RESEND_MAX_NANOS, resend);
+  }
+
+  private Retransmission ofCommands(Runnable resend) {
+    return retransmission(resend).unless(receipts::areUnderWay);
+  }
+
+  /** Sets which nodes can say when the commands that they got are decided. */
+  public void awaitsReceiptsOf(Predicate<NodeId> leaders) {
+    receipts.givenBy(leaders);
   }
 
   /** This node's log is delivered. */
@@ -237,6 +251,10 @@ public final class Replica implements ReplicatedStateMachine {
     }
     if (message instanceof ForwardRefused m) {
       onRefused(m);
+    } else if (message instanceof AwaitForwarded m) {
+      receipts.onQuestion(from, m);
+    } else if (message instanceof ForwardedDecided m) {
+      receipts.onReceipt(m);
     } else if (message instanceof ReadIndex m) {
       readService.onRequest(from, m);
     } else if (message instanceof LeaseReadIndex m) {
@@ -258,15 +276,24 @@ public final class Replica implements ReplicatedStateMachine {
   private void onRefused(ForwardRefused refused) {
     if (!refused.overloaded() && !retrySoon) {
       retrySoon = true;
-      context.timers().after(RETRY_NANOS, () -> {
+      retryWhenLost(context.clock().nanos());
+    }
+  }
+
+  private void retryWhenLost(long refusedNanos) {
+    context.timers().after(RETRY_NANOS, () -> {
+      if (receipts.areUnderWay(refusedNanos)) {
+        retryWhenLost(refusedNanos);
+      } else {
         retrySoon = false;
         sendAgain();
-      });
-    }
+      }
+    });
   }
 
   public void leader(Optional<NodeId> leader) {
     forwarder.leader(leader);
+    receipts.leaderChanged();
     sendAgain();
   }
 

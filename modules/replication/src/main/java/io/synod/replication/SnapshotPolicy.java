@@ -29,8 +29,6 @@ public final class SnapshotPolicy {
    * small compared to it.
    */
   private static final int PART = 4;
-  /** A peer must copy the snapshot and the log after it before the next snapshot replaces both. */
-  private static final int PART_IF_COPIED = 2;
   private static final long LEAST_GAIN = 1L << 20;
   private static final int LEAST_GAIN_PART = 16;
 
@@ -40,7 +38,6 @@ public final class SnapshotPolicy {
   private final long everyBytes;
   private final long everyNanos;
   private long bytes;
-  private int part = PART;
   private long takenNanos;
   private long checkpoints;
   private boolean running;
@@ -97,11 +94,6 @@ public final class SnapshotPolicy {
     return bytes;
   }
 
-  /** A peer is copying the newest snapshot. */
-  public void copied() {
-    part = PART_IF_COPIED;
-  }
-
   public void endOfTurn() {
     long now = context.clock().nanos();
     boolean old = everyNanos > 0 && bytes > 0 && now - takenNanos >= everyNanos;
@@ -127,7 +119,7 @@ public final class SnapshotPolicy {
   }
 
   private boolean hasGrown() {
-    return bytes >= everyBytes && bytes >= newestLength() / part;
+    return bytes >= everyBytes && bytes >= newestLength() / PART;
   }
 
   private long newestLength() {
@@ -211,7 +203,6 @@ public final class SnapshotPolicy {
     public void written(SnapshotInfo info) {
       release();
       failures = 0;
-      part = PART;
       snapshotSource.taken(last);
       context.effects().afterSync(() -> {
         running = false;

@@ -162,26 +162,6 @@ class SnapshotPolicyTest {
   }
 
   @Test
-  void aSnapshotThatAPeerCopiesIsKeptTwiceAsLong() {
-    SnapshotPolicy policy = policy(OFTEN);
-    content = new byte[8000];
-    policy.take(Snapshots.Writing.NOBODY);
-    snapshots.written();
-    policy.copied();
-    for (int bytes : new int[] {4000, 2000}) {
-      harness.forced();
-      lastApplied++;
-      policy.applied(bytes - 1);
-      policy.endOfTurn();
-      assertThat(snapshots.writing()).isFalse();
-      policy.applied(1);
-      policy.endOfTurn();
-      assertThat(snapshots.writing()).isTrue();
-      snapshots.written();
-    }
-  }
-
-  @Test
   void noSnapshotIsTakenWhileDecisionsWait() {
     SnapshotPolicy policy = policy(OFTEN);
     quiet = false;

@@ -2,6 +2,8 @@ package io.synod.retransmission;
 
 import io.synod.api.effect.Clock;
 import io.synod.api.effect.Timers;
+import java.time.Duration;
+import java.util.function.LongPredicate;
 
 /**
  * The retransmission module (Deconstructing Paxos §5, s-send): repeats a request until it is
@@ -11,6 +13,9 @@ import io.synod.api.effect.Timers;
  * <p>Uses one timer; an answer only costs one reading of the clock.
  */
 public final class Retransmission {
+  /** How often a late request is checked while it is under way. */
+  private static final long CHECK_NANOS = Duration.ofMillis(20).toNanos();
+
   private final Timers timers;
   private final Clock clock;
   private final long firstNanos;
@@ -19,6 +24,8 @@ public final class Retransmission {
   private Timers.Timer timer;
   private long delayNanos;
   private long heardNanos;
+  private long sentNanos;
+  private LongPredicate isUnderWay = sent -> false;
 
   /**
    * Calls {@code resend} when there was no answer for {@code firstNanos}, then with growing delays.
@@ -32,11 +39,21 @@ public final class Retransmission {
     this.resend = resend;
   }
 
+  /**
+   * Repeats nothing while {@code underWay} is true for the time of the start, the last answer or
+   * the last repetition, whichever is latest.
+   */
+  public Retransmission unless(LongPredicate underWay) {
+    isUnderWay = underWay;
+    return this;
+  }
+
   /** Starts to wait; no effect if it is waiting already. */
   public void start() {
     if (timer == null) {
       delayNanos = firstNanos;
       heardNanos = clock.nanos();
+      sentNanos = heardNanos;
       timer = timers.after(delayNanos, this::due);
     }
   }
@@ -44,6 +61,7 @@ public final class Retransmission {
   /** An answer has arrived. */
   public void answered() {
     heardNanos = clock.nanos();
+    sentNanos = heardNanos;
     delayNanos = firstNanos;
   }
 
@@ -69,12 +87,15 @@ public final class Retransmission {
 
   private void due() {
     long silent = clock.nanos() - heardNanos;
-    if (silent >= delayNanos) {
+    if (silent < delayNanos) {
+      timer = timers.after(delayNanos - silent, this::due);
+    } else if (isUnderWay.test(sentNanos)) {
+      timer = timers.after(CHECK_NANOS, this::due);
+    } else {
       delayNanos = Math.min(delayNanos * 2, maxNanos);
       timer = timers.after(delayNanos, this::due);
+      sentNanos = clock.nanos();
       resend.run();
-    } else {
-      timer = timers.after(delayNanos - silent, this::due);
     }
   }
 }

@@ -54,6 +54,12 @@ record TwoTransports(Transport first, Transport second) implements Transport {
   }
 
   @Override
+  public void sendAhead(NodeId to, Message message) {
+    first.sendAhead(to, message);
+    second.sendAhead(to, message);
+  }
+
+  @Override
   public void flush() {
     first.flush();
     second.flush();

@@ -1,6 +1,7 @@
 package io.synod.runtime.node;
 
 import io.synod.api.effect.MessageHandler;
+import io.synod.api.message.LinkMessage;
 import io.synod.api.message.Message;
 import io.synod.api.model.NodeId;
 import io.synod.api.storage.StorageException;
@@ -131,9 +132,17 @@ final class EventLoop implements Watchdog.Work {
    * drops it if more than {@code limitBytes} would then wait.
    */
   Transport.PeerReceiver receiver(MessageHandler node, long limitBytes) {
-    return (from, message) -> {
-      if (!offer(new Arrived(node, from, message, MessageSizes.of(message)), limitBytes)) {
-        noteDrop(from);
+    return new Transport.PeerReceiver() {
+      @Override
+      public void onMessage(NodeId from, Message message) {
+        if (!offer(new Arrived(node, from, message, MessageSizes.of(message)), limitBytes)) {
+          noteDrop(from);
+        }
+      }
+
+      @Override
+      public void onBytes(NodeId from) {
+        onMessage(from, new LinkMessage.Arriving());
       }
     };
   }

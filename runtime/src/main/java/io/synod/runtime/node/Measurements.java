@@ -1,7 +1,9 @@
 package io.synod.runtime.node;
 
+import io.synod.api.message.Message;
 import io.synod.api.message.ReplicationMessage.TimeReply;
 import io.synod.api.model.InstanceId;
+import io.synod.api.model.NodeId;
 import io.synod.api.node.NodeObserver;
 import io.synod.api.node.NodeObserver.CommandTimes;
 import io.synod.api.replication.Outcome;
@@ -152,14 +154,22 @@ final class Measurements {
 
   /** Measures round trips by the answers that {@code inbox} receives. */
   Transport.PeerReceiver measured(Transport.PeerReceiver inbox) {
-    return !isOn() ? inbox : (from, message) -> {
-      if (message instanceof TimeReply reply && reply.asked() != 0) {
-        long nanos = System.nanoTime() - reply.asked();
-        if (nanos >= 0 && nanos < MAX_ROUND_TRIP_NANOS) { // otherwise asked before a restart
-          tell(to -> to.roundTrip(from, nanos));
+    return !isOn() ? inbox : new Transport.PeerReceiver() {
+      @Override
+      public void onMessage(NodeId from, Message message) {
+        if (message instanceof TimeReply reply && reply.asked() != 0) {
+          long nanos = System.nanoTime() - reply.asked();
+          if (nanos >= 0 && nanos < MAX_ROUND_TRIP_NANOS) { // otherwise asked before a restart
+            tell(to -> to.roundTrip(from, nanos));
+          }
         }
+        inbox.onMessage(from, message);
       }
-      inbox.onMessage(from, message);
+
+      @Override
+      public void onBytes(NodeId from) {
+        inbox.onBytes(from);
+      }
     };
   }
 }

@@ -98,6 +98,13 @@ final class ProcessOutput implements DurabilityRule.Output {
   }
 
   @Override
+  public void sendAhead(NodeId to, Message message) {
+    if (sendsTo.test(to)) {
+      transport.sendAhead(to, message);
+    }
+  }
+
+  @Override
   public void flush() {
     transport.flush();
   }

@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -40,6 +41,7 @@ final class SnapshotThread implements Snapshots {
 
   private final String name;
   private final SnapshotStore store;
+  private final OlderSnapshots older;
   private final Consumer<LoopTask> poster;
   private final DiskSpace space;
   private final LogMemory memory = new LogMemory(HeapWatch.oldPools());
@@ -62,6 +64,7 @@ final class SnapshotThread implements Snapshots {
     this.space = space;
     this.name = name;
     this.store = store;
+    this.older = new OlderSnapshots(store);
     this.watchdog = watchdog;
     this.poster = poster;
     this.hashes = new HashThreads(name + "-state-hash", poster);
@@ -97,7 +100,7 @@ final class SnapshotThread implements Snapshots {
   public void write(InstanceId last, SnapshotContent content, Writing then) {
     writing = new SnapshotWriter(
         new SnapshotWriter.NodeAccess(
-            name + "-snapshot-writer", store, thread, space, watchdog, poster),
+            name + "-snapshot-writer", store, older, thread, space, watchdog, poster),
         last, content, this::becameNewest, then);
     writing.start();
   }
@@ -114,6 +117,14 @@ final class SnapshotThread implements Snapshots {
       int length = store.read(last, offset, into);
       byte[] bytes = length < 0 ? null : Arrays.copyOf(into.array(), length);
       return () -> then.accept(bytes);
+    });
+  }
+
+  @Override
+  public void keep(Set<InstanceId> copied) {
+    submit(() -> {
+      older.keep(copied);
+      return () -> {};
     });
   }
 
@@ -178,7 +189,7 @@ final class SnapshotThread implements Snapshots {
       throw e;
     }
     submit(() -> {
-      store.deleteOlderThan(last);
+      older.replacedBy(last);
       return () -> {};
     });
   }

@@ -28,8 +28,8 @@ import java.util.function.Consumer;
 final class SnapshotWriter extends OutputStream implements Runnable, Watchdog.Work {
   /** The parts of the node that it uses. */
   record NodeAccess(
-      String threadName, SnapshotStore store, ExecutorService storeThread, DiskSpace space,
-      Watchdog watchdog, Consumer<LoopTask> poster) {}
+      String threadName, SnapshotStore store, OlderSnapshots older, ExecutorService storeThread,
+      DiskSpace space, Watchdog watchdog, Consumer<LoopTask> poster) {}
 
   private static final SafeLog LOG = SafeLog.of(SnapshotWriter.class);
   private static final int PIECE = 256 << 10;
@@ -127,7 +127,7 @@ final class SnapshotWriter extends OutputStream implements Runnable, Watchdog.Wo
     return atStore(() -> {
       SnapshotInfo info = existsIntact() ? node.store.newest().orElseThrow() : sink.commit();
       discard();
-      node.store.deleteOlderThan(last);
+      node.older.replacedBy(last);
       return info;
     });
   }

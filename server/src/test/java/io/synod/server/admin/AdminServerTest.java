@@ -125,7 +125,7 @@ class AdminServerTest {
 
   @Test
   void aServerWhoseRedisPortRejectsWritesIsNotReady() throws IOException {
-    try (AdminServer full = new AdminServer(node, new DiskUse(directory), new ServerMetrics(),
+    try (AdminServer full = new AdminServer(node, new ServerMetrics(),
         Settings.DEFAULTS, () -> Optional.of("the heap is full"))) {
       AdminClient asks = AdminClient.of("127.0.0.1:" + full.start(new PeerAddress("127.0.0.1", 0)));
       assertThatThrownBy(() -> asks.get("/ready", TIMEOUT)).hasMessageContaining("heap is full");

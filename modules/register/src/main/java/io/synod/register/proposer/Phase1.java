@@ -14,7 +14,9 @@ import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
 import io.synod.api.model.Vote;
+import io.synod.api.plugin.NodeContext;
 import io.synod.api.register.Phase1Outcome;
+import io.synod.retransmission.AskedPeers;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -38,6 +40,7 @@ final class Phase1 {
   private final RecoveredProcesses lost;
   private final boolean isNewNumber;
   private final Effects effects;
+  private final AskedPeers asked;
   private final Consumer<RegisterEvent> events;
   private final List<Part> parts = new ArrayList<>();
   private final Set<NodeId> acceptors = new LinkedHashSet<>();
@@ -74,13 +77,14 @@ final class Phase1 {
    * n.
    */
   Phase1(
-      NodeId self, Prepare request, RecoveredProcesses lost, boolean isNewNumber,
-      Effects effects, Consumer<RegisterEvent> events) {
-    this.self = self;
+      Prepare request, RecoveredProcesses lost, boolean isNewNumber,
+      NodeContext context, Consumer<RegisterEvent> events) {
+    this.self = context.self();
     this.request = request;
     this.lost = lost;
     this.isNewNumber = isNewNumber;
-    this.effects = effects;
+    this.effects = context.effects();
+    this.asked = new AskedPeers(effects.links(), context.clock());
     this.events = events;
   }
 
@@ -105,11 +109,17 @@ final class Phase1 {
    * are any.
    */
   boolean called() {
-    boolean any = !left.isEmpty() && !ownFirst();
+    boolean any = !left.isEmpty() && !ownFirst() && !areAnswersUnderWay();
     if (any) {
       left.clear();
     }
     return any;
+  }
+
+  private boolean areAnswersUnderWay() {
+    List<NodeId> awaited =
+        acceptors.stream().filter(id -> !answered(id) && !left.contains(id)).toList();
+    return !awaited.isEmpty() && awaited.stream().allMatch(asked::isUnderWay);
   }
 
   private boolean ownFirst() {
@@ -121,7 +131,7 @@ final class Phase1 {
     boolean ownFirst = ownFirst();
     acceptors.forEach(id -> {
       if (!answered(id) && !left.contains(id) && (!ownFirst || id.equals(self))) {
-        effects.sendNow(id, request);
+        asked.ask(id, () -> effects.sendNow(id, request));
       }
     });
   }

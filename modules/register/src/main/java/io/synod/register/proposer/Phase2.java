@@ -110,7 +110,8 @@ final class Phase2 {
       if (!ballotStart.reserve().contains(id)) {
         boolean needsPrefix = opens && !phase1c.configuration().isAuxiliary(id);
         byIndex[i] = new AcceptorProgress(id, effects, ballotStart.startBallot(), needsPrefix,
-            retransmissions.apply(() -> resendTo(id)));
+            retransmissions.apply(() -> resendTo(id))
+                .unless(sent -> effects.links().isUnderWay(id, sent)));
         acceptors.put(id, byIndex[i]);
       }
     }
@@ -370,13 +371,19 @@ final class Phase2 {
   }
 
   /** Repeats the request if an answer may have been lost; called by the register's timer. */
-  void remind() {
+  void remind(long askedNanos) {
     if (!confirms.isEmpty() && !mustAskConfirm) {
       askConfirm();
     }
-    if (!confirms.isEmpty() && ++unconfirmed == AcceptorProgress.SILENT) {
+    if (!confirms.isEmpty() && !isConfirmUnderWay(askedNanos)
+        && ++unconfirmed == AcceptorProgress.SILENT) {
       onSilent(); // without writes, nothing else would call the acceptors in reserve
     }
+  }
+
+  private boolean isConfirmUnderWay(long askedNanos) {
+    return acceptorsWhere(stream -> stream.confirmed() < confirms.getFirst()).stream()
+        .allMatch(id -> effects.links().isUnderWay(id, askedNanos));
   }
 
   boolean confirming() {

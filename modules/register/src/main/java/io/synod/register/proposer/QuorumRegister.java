@@ -62,6 +62,8 @@ public final class QuorumRegister implements RoundBasedRegister {
 
   /** When they were called. */
   private long calledNanos;
+  /** Since when a confirmation of the ballot is missing. */
+  private long confirmAskedNanos;
   private Consumer<RegisterEvent> events = event -> {};
   private Phase1 reading;
   /** The last ballot of this proposer that this node's own acceptor has promised. */
@@ -97,8 +99,8 @@ public final class QuorumRegister implements RoundBasedRegister {
     Invariant.check(
         ballot.proposer().equals(context.self()), "ballot %s is not of %s", ballot, context.self());
     reading = new Phase1(
-        context.self(), new Prepare(ballot, era, first), lost.known(),
-        !promised.sameLeader(ballot), context.effects(), events);
+        new Prepare(ballot, era, first), lost.known(),
+        !promised.sameLeader(ballot), context, events);
     if (ballot.k() == 0) {
       callsReserve = false;
       reserveBytes = 0;
@@ -214,6 +216,9 @@ public final class QuorumRegister implements RoundBasedRegister {
 
   @Override
   public void confirm(long request) {
+    if (!writing.confirming()) {
+      confirmAskedNanos = context.clock().nanos();
+    }
     reminder.start();
     writing.confirm(request);
   }
@@ -321,7 +326,7 @@ public final class QuorumRegister implements RoundBasedRegister {
       callReserveIf(reading.called());
       reading.ask();
     } else if (writing != null) {
-      writing.remind();
+      writing.remind(confirmAskedNanos);
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.synod.testkit.decorator;
 
 import io.synod.api.effect.Effects;
+import io.synod.api.effect.Links;
 import io.synod.api.effect.PluginServices;
 import io.synod.api.message.Message;
 import io.synod.api.model.NodeId;
@@ -38,6 +39,11 @@ public abstract class ForwardingEffects implements Effects {
   @Override
   public PluginServices plugins() {
     return inner.plugins();
+  }
+
+  @Override
+  public Links links() {
+    return inner.links();
   }
 
   @Override

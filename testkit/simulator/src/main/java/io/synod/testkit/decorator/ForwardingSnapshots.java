@@ -5,6 +5,7 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.api.storage.SnapshotInfo;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Forwards all calls about snapshots. Subclasses override some of them. */
@@ -44,6 +45,11 @@ public abstract class ForwardingSnapshots implements Snapshots {
   @Override
   public void readChunk(InstanceId last, long offset, int maxBytes, Consumer<byte[]> then) {
     inner.readChunk(last, offset, maxBytes, then);
+  }
+
+  @Override
+  public void keep(Set<InstanceId> copied) {
+    inner.keep(copied);
   }
 
   @Override

@@ -24,6 +24,8 @@ import java.util.OptionalLong;
  */
 final class CheckedStateMachine implements StateMachine {
   private static final byte BROKEN = 2;
+  /** Followed by a number of zeros, the zeros, and an ordinary command. */
+  private static final byte PADDED = 3;
   private static final int COMMAND_HEADER = 17;
   private static final int SNAPSHOT_HEADER = 4 * Long.BYTES;
   private static final long SHORTEST_DEADLINE = 100;
@@ -57,6 +59,13 @@ final class CheckedStateMachine implements StateMachine {
     return new byte[] {BROKEN};
   }
 
+  /** The same command with that size in bytes, if it is smaller; the application sees no change. */
+  static byte[] padded(byte[] command, int size) {
+    int zeros = size - command.length - 1 - Integer.BYTES;
+    return zeros < 0 ? command : ByteBuffer.allocate(size).put(PADDED).putInt(zeros)
+        .position(size - command.length).put(command).array();
+  }
+
   /** A query of the machine; null asks only for the count. */
   static byte[] query(byte[] content) {
     return content == null ? new byte[0]
@@ -88,6 +97,10 @@ final class CheckedStateMachine implements StateMachine {
   @Override
   public byte[] apply(Context context, ByteBuffer command) {
     byte kind = command.get();
+    if (kind == PADDED) {
+      int zeros = command.getInt();
+      return apply(context, command.position(command.position() + zeros));
+    }
     if (kind == BROKEN) {
       throw new BrokenCommand();
     }

@@ -76,6 +76,11 @@ final class ClusterBuilder {
           }
 
           @Override
+          public void partArrived(int from, int to) {
+            nodes.get(to).partArrived(ids.get(from));
+          }
+
+          @Override
           public void crash(int node) {
             nodes.get(node).crash();
           }

@@ -148,7 +148,12 @@ public enum FaultKind {
    * After the other faults nobody writes for minutes, hours or days; all nodes may be down
    * meanwhile. Half of these runs have sessions that expire within seconds.
    */
-  IDLE;
+  IDLE,
+  /**
+   * Some links carry only 20 to 250 kB a second for a while. After the other faults, a large
+   * command is sent over links of 250 kB a second.
+   */
+  NARROW_LINKS;
 
   /** The kinds that happen after the others have ended; a run has at most one of them. */
   static Set<FaultKind> lasting() {

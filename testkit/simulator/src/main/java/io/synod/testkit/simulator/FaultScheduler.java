@@ -72,7 +72,8 @@ final class FaultScheduler implements NodeWatcher {
     for (FaultKind kind : EnumSet.complementOf(EnumSet.copyOf(FaultKind.lasting()))) {
       boolean ofPassives = FaultKind.ofPassives().contains(kind);
       boolean wanted = kind == FaultKind.LEASE_CUT ? cutsLeases(context.simulator())
-          : kind == FaultKind.FAILING_SNAPSHOT || kind == FaultKind.CLOCK_SET
+          : kind == FaultKind.NARROW_LINKS
+          || kind == FaultKind.FAILING_SNAPSHOT || kind == FaultKind.CLOCK_SET
               || kind == FaultKind.BROKEN_COMMAND || kind == FaultKind.OTHER_SETTINGS
               || kind == FaultKind.IDLE
               ? context.simulator().stream(kind.label()).nextBoolean()

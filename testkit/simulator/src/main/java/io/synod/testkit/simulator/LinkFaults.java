@@ -9,6 +9,8 @@ final class LinkFaults implements FaultInjector {
   private static final PartitionPattern[] PLAIN = {
     PartitionPattern.HALVES, PartitionPattern.ISOLATED, PartitionPattern.BRIDGE};
   private static final long LASTS = 2 * EventSimulator.SECOND;
+  /** In bytes a second. */
+  private static final long NARROWEST = 20_000;
   /** About the default election time-out. */
   private static final long FLAP = 300 * EventSimulator.MILLI;
 
@@ -32,6 +34,7 @@ final class LinkFaults implements FaultInjector {
   public void start(FaultKind kind) {
     switch (kind) {
       case SLOW_LINKS -> context.every(3 * EventSimulator.SECOND, this::slowLink);
+      case NARROW_LINKS -> context.every(4 * EventSimulator.SECOND, this::narrowLinks);
       case PARTITION -> context.every(4 * EventSimulator.SECOND, this::partition);
       case ONE_WAY -> context.every(4 * EventSimulator.SECOND, this::oneWay);
       case QUORUM_LOSS -> context.every(5 * EventSimulator.SECOND, this::quorumLoss);
@@ -50,6 +53,24 @@ final class LinkFaults implements FaultInjector {
     int to = context.anyIndex();
     network.slow(from, to, random.exponential(50 * EventSimulator.MILLI));
     context.later(random.exponential(LASTS), () -> network.slow(from, to, 0));
+  }
+
+  /** Both directions of one link, or of all links of one node. */
+  private void narrowLinks() {
+    context.count(FaultKind.NARROW_LINKS);
+    int node = context.anyIndex();
+    int only = random.nextBoolean() ? context.anyIndex() : -1;
+    narrow(node, only, random.nextLong(NARROWEST, LargeCommandPhase.BYTES_PER_SECOND));
+    context.later(random.exponential(LASTS), () -> narrow(node, only, 0));
+  }
+
+  private void narrow(int node, int only, long bytesPerSecond) {
+    for (int other = 0; other < context.size(); other++) {
+      if (only < 0 || other == only) {
+        network.narrow(node, other, bytesPerSecond);
+        network.narrow(other, node, bytesPerSecond);
+      }
+    }
   }
 
   private void partition() {

@@ -69,10 +69,15 @@ final class LocalSubmitter {
 
   /** Submits that many commands in one turn, if the node is running. */
   void submitNow(int count) {
-    node.event(() -> IntStream.range(0, count).forEach(i -> submit()));
+    node.event(() -> IntStream.range(0, count).forEach(i -> submit(0)));
   }
 
-  private void submit() {
+  /** Submits one command of that size in bytes. */
+  void submitLarge(int size) {
+    node.event(() -> submit(size));
+  }
+
+  private void submit(int leastSize) {
     if (run != node.starts()) {
       run = node.starts();
       sequence = 0;
@@ -90,7 +95,8 @@ final class LocalSubmitter {
     byte[] content = workload.application().commands().apply(requests);
     HistoryRecorder.Recorded recorded =
         workload.history().command(FIRST_CLIENT + node.index(), command, content);
-    node.machine().submit(CheckedStateMachine.encode(command, content), outcome -> {
+    byte[] encoded = CheckedStateMachine.encode(command, content);
+    node.machine().submit(CheckedStateMachine.padded(encoded, leastSize), outcome -> {
       heard(own, command, outcome);
       record(recorded, outcome);
     });

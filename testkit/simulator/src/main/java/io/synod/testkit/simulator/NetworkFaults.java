@@ -13,6 +13,7 @@ final class NetworkFaults {
   private final FaultCounts counts;
   private final int[][] cuts;
   private final long[][] meanDelay;
+  private final long[][] bandwidth;
   private DelayShape shape = DelayShape.EXPONENTIAL;
   private long usualDelay = 200_000;
   private int burst = 1;
@@ -33,6 +34,7 @@ final class NetworkFaults {
     this.counts = counts;
     this.cuts = new int[nodes][nodes];
     this.meanDelay = new long[nodes][nodes];
+    this.bandwidth = new long[nodes][nodes];
     usual(usualDelay);
   }
 
@@ -54,6 +56,22 @@ final class NetworkFaults {
 
   void slow(int from, int to, long delay) {
     meanDelay[from][to] = usualDelay + delay;
+  }
+
+  /** Sets the bytes that the link carries in a second; 0 for no limit. */
+  void narrow(int from, int to, long bytesPerSecond) {
+    bandwidth[from][to] = bytesPerSecond;
+  }
+
+  /** The same for all links. */
+  void narrow(long bytesPerSecond) {
+    for (long[] row : bandwidth) {
+      Arrays.fill(row, bytesPerSecond);
+    }
+  }
+
+  long bandwidth(int from, int to) {
+    return bandwidth[from][to];
   }
 
   void shape(DelayShape newShape) {
@@ -193,6 +211,7 @@ final class NetworkFaults {
       Arrays.fill(row, 0);
     }
     usual(usualDelay);
+    narrow(0);
     shape = DelayShape.EXPONENTIAL;
     burst = 1;
     loss = 0;

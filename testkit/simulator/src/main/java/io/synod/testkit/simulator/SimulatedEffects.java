@@ -1,6 +1,7 @@
 package io.synod.testkit.simulator;
 
 import io.synod.api.effect.Effects;
+import io.synod.api.effect.Links;
 import io.synod.api.effect.MessageHandler;
 import io.synod.api.effect.PluginServices;
 import io.synod.api.message.Message;
@@ -45,6 +46,11 @@ final class SimulatedEffects implements Effects, DurabilityRule.Output {
   interface Outlet extends SimulatedDisk.ForceListener {
     /** One message leaves for the network. */
     void leave(NodeId to, Message message);
+
+    /** The same for a message that does not wait behind the others. */
+    default void leaveAhead(NodeId to, Message message) {
+      leave(to, message);
+    }
   }
 
   SimulatedEffects(
@@ -93,6 +99,11 @@ final class SimulatedEffects implements Effects, DurabilityRule.Output {
   }
 
   @Override
+  public Links links() {
+    return rule.links();
+  }
+
+  @Override
   public void dropBeforeCheckpoint() {
     rule.dropBeforeCheckpoint();
   }
@@ -138,6 +149,13 @@ final class SimulatedEffects implements Effects, DurabilityRule.Output {
     crashPoint();
     observer.sent(run, to, message);
     outlet.leave(to, message);
+  }
+
+  @Override
+  public void sendAhead(NodeId to, Message message) {
+    crashPoint();
+    observer.sent(run, to, message);
+    outlet.leaveAhead(to, message);
   }
 
   @Override

@@ -20,7 +20,9 @@ final class SimulatedNetwork {
   private final NetworkFaults faults;
   private final Receiver receiver;
   private final DelayedDuplicates copies;
+  private final LinkQueues queues;
   private final long[][] lastArrival;
+  private final long[][] payload;
   private final CRC32C crc = new CRC32C();
   private Message lastMessage;
   private byte[] lastBytes;
@@ -32,6 +34,9 @@ final class SimulatedNetwork {
   interface Receiver {
     /** Bytes from {@code from} have arrived at {@code to}. */
     void arrived(int from, int to, byte[] bytes);
+
+    /** A part of a message has arrived. */
+    default void partArrived(int from, int to) {}
 
     /** The node must crash. */
     default void crash(int node) {
@@ -48,11 +53,19 @@ final class SimulatedNetwork {
     this.faults = faults;
     this.receiver = receiver;
     this.copies = new DelayedDuplicates(simulator.stream("copies"), faults, this::deliverCopy);
+    this.queues = new LinkQueues(simulator, faults, receiver);
     this.lastArrival = new long[nodes][nodes];
+    this.payload = new long[nodes][nodes];
   }
 
   void send(int from, int to, Message message) {
+    send(from, to, message, false);
+  }
+
+  /** With {@code ahead}, the message does not wait for earlier ones. */
+  void send(int from, int to, Message message, boolean ahead) {
     byte[] bytes = encode(message);
+    payload[from][to] += message.payloadBytes();
     simulator.trace(TraceHash.mix(lastSum, from * 64L + to));
     if (faults.keepsCopies()) {
       copies.sent(from, to, message, bytes);
@@ -61,7 +74,8 @@ final class SimulatedNetwork {
       simulator.observer().lost(from, to, message, faults.cut(from, to) ? "cut" : "loss");
       return;
     }
-    long delay = delay(from, to);
+    long delay = ahead ? FASTEST + faults.delay(random, from, to)
+        : delay(from, to, queues.add(from, to, bytes.length));
     longestDelay = Math.max(longestDelay, delay);
     Optional<MessageChange> change = faults.change();
     if (change.isPresent()) {
@@ -97,6 +111,7 @@ final class SimulatedNetwork {
    */
   void heal() {
     healed = true;
+    queues.clear();
     for (long[] row : lastArrival) {
       Arrays.fill(row, 0);
     }
@@ -116,6 +131,16 @@ final class SimulatedNetwork {
     return longest;
   }
 
+  /** The most bytes of values and commands that one link was given since the last call. */
+  long takeLargestPayload() {
+    long largest = 0;
+    for (long[] row : payload) {
+      largest = Math.max(largest, Arrays.stream(row).max().orElse(0));
+      Arrays.fill(row, 0);
+    }
+    return largest;
+  }
+
   private byte[] encode(Message message) {
     if (message != lastMessage) {
       ByteBuffer encoded = codec.encode(message);
@@ -129,8 +154,8 @@ final class SimulatedNetwork {
     return lastBytes;
   }
 
-  private long delay(int from, int to) {
-    long delay = FASTEST + faults.delay(random, from, to);
+  private long delay(int from, int to, long queued) {
+    long delay = queued + FASTEST + faults.delay(random, from, to);
     long overtaken = faults.overtaken(random);
     if (overtaken >= 0) {
       return delay + overtaken;

@@ -1,5 +1,6 @@
 package io.synod.testkit.simulator;
 
+import io.synod.api.message.LinkMessage;
 import io.synod.api.message.Message;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.KnownConfigurations;
@@ -318,6 +319,11 @@ final class SimulatedNode implements SimulatedEffects.Outlet {
     event(() -> take(from, network.decode(bytes)));
   }
 
+  /** A part of a message of that peer has arrived. */
+  void partArrived(NodeId from) {
+    event(() -> process.onMessage(from, new LinkMessage.Arriving()));
+  }
+
   private void take(NodeId from, Message message) {
     observer.received(nodeRun, from, message);
     process.onMessage(from, message);
@@ -443,6 +449,11 @@ final class SimulatedNode implements SimulatedEffects.Outlet {
     } else {
       passiveDriver.onMessage(to, message);
     }
+  }
+
+  @Override
+  public void leaveAhead(NodeId to, Message message) {
+    network.send(index, spec.ids().indexOf(to), message, true);
   }
 
   private void timerFired(Runnable timer) {

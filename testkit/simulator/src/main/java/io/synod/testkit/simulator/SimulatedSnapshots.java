@@ -8,7 +8,10 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
@@ -20,6 +23,7 @@ final class SimulatedSnapshots implements Snapshots {
   private final Later later;
   private final Runnable crashPoint;
   private final long logMemory;
+  private final Map<InstanceId, SnapshotImage> kept = new TreeMap<>();
   private ByteArrayOutputStream receiving;
   private InstanceId receivingLast = InstanceId.NONE;
 
@@ -79,10 +83,16 @@ final class SimulatedSnapshots implements Snapshots {
   public void readChunk(
       InstanceId last, long offset, int maxBytes, Consumer<byte[]> then) {
     later.run(disk.background(maxBytes), () -> {
-      SnapshotImage held = disk.snapshot();
+      SnapshotImage held = kept.getOrDefault(last, disk.snapshot());
       boolean there = held != null && held.last().equals(last);
       then.accept(there ? part(held, offset, maxBytes) : null);
     });
+  }
+
+  @Override
+  public void keep(Set<InstanceId> copied) {
+    Optional.ofNullable(disk.snapshot()).ifPresent(newest -> kept.put(newest.last(), newest));
+    kept.keySet().retainAll(copied);
   }
 
   private static byte[] part(SnapshotImage held, long offset, int maxBytes) {

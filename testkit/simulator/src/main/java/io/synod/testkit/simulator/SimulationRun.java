@@ -266,6 +266,10 @@ final class SimulationRun {
     if (converged && drawn && new QuorumPhase(parts).run()) {
       converged = converges();
     }
+    if (converged && faults.on().contains(FaultKind.NARROW_LINKS)) {
+      new LargeCommandPhase(parts, network).run();
+      converged = converges();
+    }
     if (converged) {
       calm();
       if (simulator.violations().isEmpty()) {

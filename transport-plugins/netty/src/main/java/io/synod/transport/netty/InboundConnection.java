@@ -16,6 +16,7 @@ import io.synod.transport.pipeline.TlsDetector;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * A connection to this node. It belongs to an unknown party until the handshake, then to a peer or
@@ -24,6 +25,7 @@ import java.util.Optional;
 final class InboundConnection extends FrameReader {
   /** Enough for the usual messages with values. */
   private static final int KEPT_FOR_PEER = 4 << 20;
+  private static final long ARRIVING_NANOS = 20_000_000;
 
   private final InboundConnections inboundConnections;
   private final EventLoops loops;
@@ -35,6 +37,8 @@ final class InboundConnection extends FrameReader {
   private Optional<ClientCertificate> certificate = Optional.empty();
   private int unfinished;
   private boolean begun;
+  /** When the incomplete message of a peer began, or was reported last. */
+  private OptionalLong reportedAt = OptionalLong.empty();
 
   InboundConnection(InboundConnections inboundConnections, EventLoops loops) {
     super(inboundConnections.limits());
@@ -76,6 +80,7 @@ final class InboundConnection extends FrameReader {
   @Override
   void frame(ChannelHandlerContext ctx, ByteBuffer bytes) throws Exception {
     if (peer != null) {
+      reportedAt = OptionalLong.empty();
       inboundConnections.peers().onMessage(peer, codec.decode(bytes));
     } else if (client != null) {
       take(ctx, codec.decodeClient(bytes));
@@ -113,13 +118,25 @@ final class InboundConnection extends FrameReader {
    */
   @Override
   void holds(ChannelHandlerContext ctx, int bytes) {
-    if (client != null && bytes != unfinished) {
+    if (peer != null && bytes > 0) {
+      reportArriving();
+    } else if (client != null && bytes != unfinished) {
       int more = bytes - unfinished;
       unfinished = bytes;
       if (!inboundConnections.hasRoomFor(more, bytes)) {
         end(ctx, "too many bytes of incomplete messages are in memory, and it has sent " + bytes
             + " of them: see " + NettySettings.CLIENT_QUEUE.key());
       }
+    }
+  }
+
+  private void reportArriving() {
+    long now = System.nanoTime();
+    if (reportedAt.isEmpty()) {
+      reportedAt = OptionalLong.of(now);
+    } else if (now - reportedAt.getAsLong() >= ARRIVING_NANOS) {
+      reportedAt = OptionalLong.of(now);
+      inboundConnections.peers().onBytes(peer);
     }
   }
 

@@ -249,6 +249,11 @@ final class InboundConnections {
     }
   }
 
+  /** The connection that the peer has opened, on which this node otherwise sends only pings. */
+  Optional<Channel> channelOf(NodeId peer) {
+    return Optional.ofNullable(peerChannels.get(peer.name()));
+  }
+
   void peerOut(NodeId id, Channel channel) {
     peerChannels.remove(id.name(), channel);
   }

@@ -24,6 +24,7 @@ import io.synod.security.SecuritySettings;
 import io.synod.security.TlsMode;
 import io.synod.transport.pipeline.TlsDetector;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -160,7 +161,15 @@ final class NettyTransport implements Transport {
 
   private PeerQueue outbox(NodeId peer, PeerAddress address) {
     return new PeerQueue(peer,
-        new PeerConnection(endpoint, peer, address, connector, outbound, log, policy.tls()));
+        new PeerConnection(endpoint, peer, address, connector, outbound, log, policy.tls(),
+            bytes -> receiveAhead(peer, bytes)));
+  }
+
+  private void receiveAhead(NodeId from, ByteBuffer bytes) throws MessageCodec.MalformedException {
+    InboundConnections inbound = inboundConnections;
+    if (inbound != null) {
+      inbound.peers().onMessage(from, loops.codecOf(outbound).decode(bytes));
+    }
   }
 
   @Override
@@ -181,6 +190,20 @@ final class NettyTransport implements Transport {
           + NettySettings.PEER_QUEUE.key() + " = " + limits.peerQueue());
     } else if (queue.add(encoder)) {
       dirty.add(queue);
+    }
+  }
+
+  /** Uses the free direction of the connection that the peer has opened. */
+  @Override
+  public void sendAhead(NodeId to, Message message) {
+    Optional<Channel> free = Optional.ofNullable(inboundConnections)
+        .flatMap(all -> all.channelOf(to)).filter(Channel::isWritable);
+    if (free.isEmpty() || closed || encoder.encode(message) > FrameBatch.SMALL) {
+      send(to, message);
+    } else {
+      FrameBatch frame = new FrameBatch();
+      encoder.addTo(frame);
+      frame.writeTo(free.get());
     }
   }
 

@@ -5,6 +5,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoop;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Plugins;
+import io.synod.api.transport.MessageCodec.MalformedException;
 import io.synod.api.transport.PeerAddress;
 import io.synod.security.TlsMode;
 import java.net.UnknownHostException;
@@ -36,6 +37,12 @@ final class PeerConnection {
 
   private enum State { IDLE, CONNECTING, CONNECTED, PAUSING, CLOSED }
 
+  /** Takes the messages that the peer sends ahead of those on its own connection. */
+  interface Ahead {
+    void receive(ByteBuffer bytes) throws MalformedException;
+  }
+
+  private final Ahead ahead;
   private final Plugins.LocalEndpoint endpoint;
   private final NodeId peer;
   private final NettyConnector connector;
@@ -58,7 +65,8 @@ final class PeerConnection {
 
   PeerConnection(
       Plugins.LocalEndpoint endpoint, NodeId peer, PeerAddress address, NettyConnector connector,
-      EventLoop loop, RateLimitedLog log, TlsMode tls) {
+      EventLoop loop, RateLimitedLog log, TlsMode tls, Ahead ahead) {
+    this.ahead = ahead;
     this.tls = tls;
     this.endpoint = endpoint;
     this.peer = peer;
@@ -245,8 +253,8 @@ final class PeerConnection {
     }
 
     @Override
-    public void frame(ByteBuffer bytes) {
-      throw new IllegalStateException("a message over a connection that only sends");
+    public void frame(ByteBuffer bytes) throws MalformedException {
+      ahead.receive(bytes);
     }
 
     @Override

@@ -1,0 +1,153 @@
+package io.synod.retransmission;
+
+import io.synod.api.effect.Links;
+import io.synod.api.message.BroadcastMessage.FetchDecisions;
+import io.synod.api.message.BroadcastMessage.FetchSnapshotChunk;
+import io.synod.api.message.LinkMessage;
+import io.synod.api.message.LinkMessage.Arriving;
+import io.synod.api.message.LinkMessage.Echo;
+import io.synod.api.message.LinkMessage.Probe;
+import io.synod.api.message.LinkMessage.Receiving;
+import io.synod.api.message.Message;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.NodeContext;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+
+/**
+ * Tells a slow link from a lost message. A link is <em>busy</em> while either side receives parts
+ * of a large message. On a busy link, a late request is followed by a probe instead of a copy. A
+ * connection keeps the order, so the request or its answer is lost if the echo of the probe comes
+ * first. On other links only time-outs count, and this class sends nothing. Loop thread only.
+ */
+public final class LinkWatch implements Links {
+  /** A smaller message leaves a link of 250 kB/s well within the usual time-outs. */
+  private static final long LARGE_BYTES = 16 << 10;
+  /** A link stays busy for this time after its last sign, because TCP pauses after a loss. */
+  private static final long BUSY_NANOS = Duration.ofSeconds(1).toNanos();
+  /** The first sign of a large message takes a round trip, which may be this long. */
+  private static final long FIRST_SIGN_NANOS = Duration.ofMillis(500).toNanos();
+  /** Only a peer that was heard within this time gets that patience. */
+  private static final long HEARD_NANOS = Duration.ofMillis(120).toNanos();
+  private static final long PROBE_NANOS = Duration.ofMillis(50).toNanos();
+
+  private final Map<NodeId, Link> links = new LinkedHashMap<>();
+  /** Null before the start. */
+  private NodeContext context;
+  private Predicate<NodeId> takesPart = peer -> false;
+
+  /** When something has happened last, if it has. */
+  private static final class Moment {
+    private boolean happened;
+    private long nanos;
+
+    void set(long at) {
+      happened = true;
+      nanos = at;
+    }
+
+    boolean isFrom(long earliest) {
+      return happened && nanos - earliest >= 0;
+    }
+  }
+
+  private static final class Link {
+    private final Moment heard = new Moment();
+    private final Moment arriving = new Moment();
+    private final Moment receiving = new Moment();
+    private final Moment sentLarge = new Moment();
+    private final Moment probed = new Moment();
+    /** When the last probe was sent that has its echo. */
+    private final Moment echoed = new Moment();
+  }
+
+  /** The watch in these effects. If they have none, a new one, which no layer asks. */
+  public static LinkWatch of(NodeContext context) {
+    return context.effects().links() instanceof LinkWatch watch ? watch : new LinkWatch();
+  }
+
+  /** {@code reads} says whether a peer is known to read a {@link LinkMessage}. */
+  public void start(NodeContext node, Predicate<NodeId> reads) {
+    context = node;
+    takesPart = reads;
+  }
+
+  private Link link(NodeId peer) {
+    return links.computeIfAbsent(peer, id -> new Link());
+  }
+
+  private long now() {
+    return context.clock().nanos();
+  }
+
+  /** That message is given to the network. */
+  public void sent(NodeId to, Message message) {
+    boolean isLarge = message.payloadBytes() >= LARGE_BYTES
+        || message instanceof FetchDecisions || message instanceof FetchSnapshotChunk;
+    if (isLarge && context != null) {
+      link(to).sentLarge.set(now());
+    }
+  }
+
+  /** Any message of that peer has arrived. */
+  public void heard(NodeId from) {
+    if (context != null) {
+      link(from).heard.set(now());
+    }
+  }
+
+  /** Handles a message of a peer or of the transport. */
+  public void onMessage(NodeId from, LinkMessage message) {
+    Link link = link(from);
+    if (message instanceof Arriving) {
+      link.arriving.set(now());
+      if (takesPart.test(from)) {
+        context.effects().sendNow(from, new Receiving());
+      }
+    } else if (message instanceof Receiving) {
+      link.receiving.set(now());
+    } else if (message instanceof Probe probe) {
+      // Behind the answers that wait for the disk.
+      context.effects().sendAfterSync(from, new Echo(probe.nanos()));
+    } else if (message instanceof Echo echo && link.probed.isFrom(echo.nanos())
+        && !link.echoed.isFrom(echo.nanos())) {
+      link.echoed.set(echo.nanos());
+    }
+  }
+
+  @Override
+  public boolean isUnderWay(NodeId peer, long sentNanos) {
+    Link link = links.get(peer);
+    if (link == null || link.echoed.isFrom(sentNanos) || !takesPart.test(peer)
+        || !link.arriving.isFrom(now() - BUSY_NANOS) && !isSending(link)) {
+      return false;
+    }
+    if (!link.probed.isFrom(now() - PROBE_NANOS)) {
+      link.probed.set(now());
+      context.effects().sendNow(peer, new Probe(now()));
+    }
+    return true;
+  }
+
+  /** Whether a message to that peer would probably have to wait behind a large one. */
+  public boolean isSendingTo(NodeId peer) {
+    Link link = links.get(peer);
+    return link != null && isSending(link) && takesPart.test(peer);
+  }
+
+  private boolean isSending(Link link) {
+    long now = now();
+    return link.receiving.isFrom(now - BUSY_NANOS)
+        || link.sentLarge.isFrom(now - FIRST_SIGN_NANOS) && link.heard.isFrom(now - HEARD_NANOS);
+  }
+
+  @Override
+  public OptionalLong sinceLastBytes(NodeId peer) {
+    Link link = links.get(peer);
+    return link == null || !link.arriving.happened ? OptionalLong.empty()
+        : OptionalLong.of(now() - link.arriving.nanos);
+  }
+}
