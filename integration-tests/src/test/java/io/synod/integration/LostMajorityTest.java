@@ -141,7 +141,7 @@ class LostMajorityTest {
     cluster.kill(SURVIVOR);
     ChildProcess.Result sameName = forceInto("example", "--accept-data-loss");
     assertThat(sameName.sentences()).singleElement().asString().contains("needs another name");
-    Files.createDirectories(anew);
+    Files.createFile(Files.createDirectories(anew).resolve("letters.txt"));
     ChildProcess.Result exists = force("--accept-data-loss");
     assertThat(exists.sentences()).singleElement().asString().contains(anew + " exists");
     ChildProcess.Result nowhere = force("-D", "synod.data=" + directory.resolve("nowhere"));

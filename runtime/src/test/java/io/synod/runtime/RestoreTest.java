@@ -122,6 +122,27 @@ class RestoreTest {
   }
 
   @Test
+  void theRootOfANewVolumeTakesABackupIfItHasNothingElse() throws Exception {
+    byte[] backup = backup();
+    Path root = Files.createDirectories(directory.resolve("new/lost+found")).getParent();
+    Path letters = Files.createFile(root.resolve("letters.txt"));
+    assertThatThrownBy(() -> node("new").restore(new ByteArrayInputStream(backup)))
+        .hasMessageContaining("not an empty directory");
+    Files.delete(letters);
+    assertThatThrownBy(() -> node("new").restore(
+        new ByteArrayInputStream(backup, 0, backup.length - 8))).hasMessageContaining("incomplete");
+    assertThat(root.toFile().list()).containsExactly("lost+found");
+
+    node("new").restore(new ByteArrayInputStream(backup));
+
+    assertThat(root.resolve("lost+found")).isEmptyDirectory();
+    assertThat(tokens("new").get(0)).isGreaterThan(tokens("old").get(0));
+    // As after a crash while the files are moved up.
+    Files.createDirectory(root.resolve("synod-unfinished"));
+    assertThatThrownBy(() -> node("new").start()).hasMessageContaining("is not complete");
+  }
+
+  @Test
   void readingASurvivorChangesNoFile() throws Exception {
     try (Node node = node("old").start()) {
       commandToken(node);

@@ -16,19 +16,17 @@ import io.synod.replication.UserCode;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.Variant;
+import io.synod.runtime.store.NewDirectory;
 import io.synod.runtime.wiring.AssembledNode;
 import io.synod.runtime.wiring.NodeAssembly;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Creates the store of the first member of a new cluster from a backup ({@code Node.backup}). The
@@ -62,18 +60,9 @@ public final class BackupRestorer {
     BackupReader reader = BackupReader.open(backup);
     BackupHeader header = reader.header();
     refuse(config, header);
-    Path unfinished = NewStore.unfinished(config.data());
-    boolean done = false;
-    try {
-      write(assembly.with(at(config, unfinished)), machine, reader);
-      NewStore.finish(unfinished, config.data());
-      done = true;
-      return header;
-    } finally {
-      if (!done) {
-        delete(unfinished);
-      }
-    }
+    NewDirectory.fill(config.data(),
+        unfinished -> write(assembly.with(at(config, unfinished)), machine, reader));
+    return header;
   }
 
   private static void refuse(NodeConfig config, BackupHeader header)
@@ -159,19 +148,6 @@ public final class BackupRestorer {
     Member initialMember = config.initialConfiguration().member(config.node()).orElseThrow();
     return NewStore.alone(config.initialConfiguration(), new Member(initialMember.id(),
         storage.identity().incarnation(), initialMember.acceptor(), initialMember.role()), config);
-  }
-
-  private static void delete(Path directory) throws StorageException {
-    if (!Files.exists(directory)) {
-      return;
-    }
-    try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    } catch (IOException e) {
-      throw new StorageException("could not delete the incomplete store " + directory, e);
-    }
   }
 
   /** The backup as the only snapshot of a store. It can be read once. */

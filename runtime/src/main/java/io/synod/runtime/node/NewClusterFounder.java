@@ -18,6 +18,7 @@ import io.synod.node.SurvivorState;
 import io.synod.quorum.MajorityPlugin;
 import io.synod.reconfig.master.MasterSettings;
 import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.store.NewDirectory;
 import io.synod.runtime.store.ScratchCopy;
 import io.synod.runtime.wiring.AssembledNode;
 import io.synod.runtime.wiring.NodeAssembly;
@@ -135,7 +136,7 @@ public final class NewClusterFounder implements AutoCloseable {
    * Founds the new cluster, which is durable on return. If this method throws, it leaves nothing in
    * {@code directory}.
    *
-   * @param directory must not exist
+   * @param directory must be missing or empty
    * @return the only member of the new cluster
    */
   public Seat found(String cluster, Path directory) throws StorageException {
@@ -143,9 +144,7 @@ public final class NewClusterFounder implements AutoCloseable {
       throw new StorageException("the new cluster needs another name than '" + cluster + "':"
           + " otherwise the old members would join it");
     }
-    Path unfinished = NewStore.unfinished(directory);
-    write(cluster, unfinished);
-    NewStore.finish(unfinished, directory);
+    NewDirectory.fill(directory, unfinished -> write(cluster, unfinished));
     return seat();
   }
 

@@ -15,17 +15,10 @@ import io.synod.node.NodeSettings;
 import io.synod.quorum.MajorityPlugin;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.store.Journals;
-import io.synod.storage.file.OsDisk;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 
-/**
- * Writes the store of the first member of a cluster that begins with existing data. The directory
- * gets its name when the store is complete, so that no node starts with a part of it.
- */
+/** Writes the store of the first member of a cluster that begins with existing data. */
 final class NewStore {
   private NewStore() {}
 
@@ -46,29 +39,6 @@ final class NewStore {
       return true;
     } catch (IllegalArgumentException e) {
       return false;
-    }
-  }
-
-  /** The directory to write to. Refuses to replace anything. */
-  static Path unfinished(Path directory) throws StorageException {
-    if (Files.exists(directory)) {
-      throw new StorageException(directory + " exists: the new store needs a directory of its own."
-          + " If it is the root of a volume, name a new directory in it");
-    }
-    Path unfinished = directory.resolveSibling(directory.getFileName() + ".unfinished");
-    if (Files.exists(unfinished)) {
-      throw new StorageException(unfinished + " is left from an earlier attempt: delete it first");
-    }
-    return unfinished;
-  }
-
-  /** Gives the complete store its name. */
-  static void finish(Path unfinished, Path directory) throws StorageException {
-    try {
-      Files.move(unfinished, directory, StandardCopyOption.ATOMIC_MOVE);
-      new OsDisk().forceDirectory(directory.toAbsolutePath().getParent());
-    } catch (IOException e) {
-      throw new StorageException("could not rename " + unfinished + " to " + directory, e);
     }
   }
 

@@ -68,6 +68,7 @@ final class Staging implements AutoCloseable {
   }
 
   static void refuseUnfinished(Path directory) throws StorageException {
+    NewDirectory.refuseUnfinished(directory);
     if (existsIn(directory)) {
       throw new StorageException("the conversion of " + directory + " to another storage has not"
           + " ended: wait for 'synod storage convert', or run it again. Delete no files");

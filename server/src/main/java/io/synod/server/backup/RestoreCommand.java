@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
 /** {@code synod restore}: creates the first member of a new cluster from a backup. */
 @Command(name = "restore", sortOptions = false, mixinStandardHelpOptions = true,
     description = {"Creates the first member of a new cluster from a backup.",
-      "Writes the data to synod.data, which must not exist. In the configuration, synod.cluster",
+      "Writes the data to synod.data, which must be empty. In the configuration, synod.cluster",
       "must differ from the old name, and synod.members must name only this node. Then start",
       "the node; it serves the data at once. Add the other nodes with 'synod members add'."},
     footer = {"", "Example: synod restore --config n1.properties monday.gz"})

@@ -56,7 +56,7 @@ final class ForceNewClusterCommand implements Callable<Integer> {
   private String cluster;
 
   @Option(names = "--data", required = true, paramLabel = "DIR",
-      description = "the directory of the new store, which must not exist")
+      description = "the directory of the new store, which must be missing or empty")
   private Path data;
 
   @Option(names = "--accept-data-loss", description = "founds the new cluster")

@@ -1,0 +1,87 @@
+package io.synod.runtime.store;
+
+import io.synod.api.storage.StorageException;
+import io.synod.storage.file.OwnerOnlyFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Gives a directory a store that begins with data, so that no node starts with a part of it. The
+ * store is written under another name first: beside a directory that does not exist, and inside an
+ * empty one, which may be the root of a volume. All methods block.
+ */
+public final class NewDirectory {
+  private static final String INSIDE = "synod-unfinished";
+
+  private NewDirectory() {}
+
+  /** Writes a store, and closes it. */
+  public interface Writer {
+    /** The directory is missing or empty. */
+    void writeTo(Path directory) throws StorageException;
+  }
+
+  /** Replaces nothing. The store is durable on return; if the writer throws, nothing is left. */
+  public static void fill(Path directory, Writer writer) throws StorageException {
+    try {
+      if (Files.exists(directory)) {
+        fillExisting(directory.toAbsolutePath(), writer);
+      } else {
+        create(directory.toAbsolutePath(), writer);
+      }
+    } catch (StorageException e) {
+      throw e;
+    } catch (IOException e) {
+      throw new StorageException("cannot write a new store to " + directory + " (" + e + ")", e);
+    }
+  }
+
+  private static void create(Path directory, Writer writer) throws IOException {
+    Path unfinished = directory.resolveSibling(directory.getFileName() + ".unfinished");
+    if (Files.exists(unfinished)) {
+      throw new StorageException(unfinished + " is left from an earlier attempt: delete it first");
+    }
+    try {
+      writer.writeTo(unfinished);
+      FileTrees.move(unfinished, directory);
+    } finally {
+      FileTrees.delete(unfinished);
+    }
+  }
+
+  private static void fillExisting(Path directory, Writer writer) throws IOException {
+    refuseUnfinished(directory);
+    refuseOtherEntries(directory, List.of());
+    Path unfinished = Files.createDirectory(directory.resolve(INSIDE));
+    try {
+      FileTrees.force(directory);
+      writer.writeTo(unfinished);
+      refuseOtherEntries(directory, List.of(unfinished)); // A node may have started just before.
+    } catch (IOException | RuntimeException e) {
+      FileTrees.delete(unfinished);
+      throw e;
+    }
+    OwnerOnlyFiles.restrict(directory);
+    for (Path entry : FileTrees.list(unfinished)) {
+      FileTrees.move(entry, directory.resolve(entry.getFileName()));
+    }
+    FileTrees.delete(unfinished);
+    FileTrees.force(directory);
+  }
+
+  private static void refuseOtherEntries(Path directory, List<Path> own) throws IOException {
+    if (!Files.isDirectory(directory) || !FileTrees.list(directory).equals(own)) {
+      throw new StorageException(directory + " exists and is not an empty directory: the new store"
+          + " needs a directory of its own");
+    }
+  }
+
+  static void refuseUnfinished(Path directory) throws StorageException {
+    if (Files.exists(directory.resolve(INSIDE))) {
+      throw new StorageException("the new store in " + directory + " is not complete: wait for"
+          + " 'synod restore' or 'synod members force', or empty the directory and run it again");
+    }
+  }
+}
