@@ -13,6 +13,11 @@ public interface Corrected<S, R> extends Command<S, R> {
   /** As {@link #apply(Object, Context)}, with the rule of the releases up to a8a64b76. */
   R applyAsBefore(S state, Context context);
 
+  /** The command that a node submits in place of this one while the earlier rule may hold. */
+  default Command<S, R> forEarlierRule() {
+    return this;
+  }
+
   /** Applies any command with the rule that belongs to this version of the log format. */
   static <S, R> R apply(Command<S, R> command, S state, Context context, int logFormat) {
     return logFormat < 3 && command instanceof Corrected<S, R> corrected

@@ -60,8 +60,9 @@ public final class TypedStateMachine<S> implements StateMachine {
   @Override
   public byte[] admit(byte[] command) {
     try {
-      types.decode(Object.class, command, types.version());
-      return command;
+      Object decoded = types.decode(Object.class, command, types.version());
+      return agreement.isEmpty() && decoded instanceof Corrected<?, ?> corrected
+          ? types.encode(corrected.forEarlierRule()) : command;
     } catch (IllegalArgumentException e) {
       return Codec.withoutContent(command);
     }

@@ -28,8 +28,8 @@ public final class Watch implements AutoCloseable {
       Consumer<ReadOutcome.Answer> changed, Duration interval) {
     this.query = query;
     this.changed = changed;
-    this.later =
-        CompletableFuture.delayedExecutor(interval.toNanos(), TimeUnit.NANOSECONDS);
+    this.later = CompletableFuture.delayedExecutor(
+        TimeUnit.NANOSECONDS.convert(interval), TimeUnit.NANOSECONDS); // does not overflow
     ask();
   }
 

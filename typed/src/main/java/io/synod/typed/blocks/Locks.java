@@ -68,6 +68,11 @@ public record Locks(SortedMap<String, Lock> held) {
       return acquire(state, context, context.timeMillis() + millis);
     }
 
+    @Override
+    public Acquire forEarlierRule() {
+      return new Acquire(name, owner, Math.min(millis, LogTimes.LONGEST_UNCHECKED));
+    }
+
     private Optional<Lock> acquire(In state, Context context, long untilMillis) {
       Optional<Lock> live = state.locks().live(name, context);
       if (live.isPresent() && !live.get().owner.equals(owner)) {

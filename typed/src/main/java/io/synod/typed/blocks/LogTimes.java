@@ -5,6 +5,9 @@ import io.synod.typed.Context;
 
 /** Turns the durations of users into log times. */
 final class LogTimes {
+  /** Millions of years, and no overflow if a log time is added. */
+  static final long LONGEST_UNCHECKED = Long.MAX_VALUE / 2;
+
   private LogTimes() {}
 
   /** The log time after {@code millis}; {@link Long#MAX_VALUE}, which never comes, at the most. */

@@ -66,6 +66,11 @@ public record WorkQueue<E>(SortedMap<Long, Entry<E>> entries) {
       return take(state, context, context.timeMillis() + millis);
     }
 
+    @Override
+    public Take<E> forEarlierRule() {
+      return new Take<>(Math.min(millis, LogTimes.LONGEST_UNCHECKED));
+    }
+
     private Optional<Entry<E>> take(In<E> state, Context context, long untilMillis) {
       Map<Long, Entry<E>> entries = state.queue().entries;
       Optional<Entry<E>> taken = entries.values().stream()

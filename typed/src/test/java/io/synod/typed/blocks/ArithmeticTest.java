@@ -1,12 +1,23 @@
 package io.synod.typed.blocks;
 
+import static java.util.concurrent.CompletableFuture.completedStage;
+import static java.util.concurrent.CompletableFuture.failedStage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.api.model.InstanceId;
 import io.synod.api.replication.CommandRejectedException;
+import io.synod.api.replication.Outcome;
+import io.synod.api.replication.StateMachine;
 import io.synod.typed.Command;
 import io.synod.typed.Context;
 import io.synod.typed.Corrected;
+import io.synod.typed.TypedClient;
+import io.synod.typed.TypedStateMachine;
+import java.nio.ByteBuffer;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The largest and smallest numbers that users can give to the blocks. */
@@ -52,6 +63,35 @@ class ArithmeticTest {
     assertThatThrownBy(() -> apply(new Counters.Add("low", -1)))
         .isInstanceOf(CommandRejectedException.class);
     assertThat(state.counters().values().values()).containsExactly(Long.MAX_VALUE, Long.MIN_VALUE);
+  }
+
+  /** As in a new cluster before all founders are up, and beside an earlier release. */
+  @Test
+  void aNodeShortensForEverUntilTheLogHasFormatThree() {
+    TypedStateMachine<Blocks> machine = new TypedStateMachine<>(Blocks.TYPES, Blocks.empty());
+    TypedClient<Blocks> client = new TypedClient<>(Blocks.TYPES, command -> completedStage(
+        new Outcome.Applied(InstanceId.of(1), machine.apply(
+            new FirstFormat(InstanceId.of(1), 1000), ByteBuffer.wrap(machine.admit(command))))),
+        (mode, index, query) -> failedStage(new AssertionError("nothing is read")));
+    client.submit(new WorkQueue.Add<>("task"));
+
+    assertThat(client.submit(new Locks.Acquire("door", "Ann", Long.MAX_VALUE))).isPresent();
+    assertThat(client.submit(new Locks.Acquire("door", "Bob", 1))).isEmpty();
+    assertThat(client.submit(new WorkQueue.Take<String>(Long.MAX_VALUE))).isPresent();
+    assertThat(client.submit(new WorkQueue.Take<String>(1))).isEmpty();
+  }
+
+  private record FirstFormat(InstanceId instance, long timeMillis)
+      implements StateMachine.Context {}
+
+  @Test
+  void aWatchTakesTheLongestInterval() {
+    List<Long> seen = new ArrayList<>();
+
+    Blocks.client().watch(new Counters.Value("a"), ChronoUnit.FOREVER.getDuration(), seen::add)
+        .close();
+
+    assertThat(seen).containsExactly(0L);
   }
 
   @Test
