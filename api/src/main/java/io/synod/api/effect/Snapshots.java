@@ -57,7 +57,7 @@ public interface Snapshots {
 
   /**
    * Peers are copying these snapshots, and no others. {@link #readChunk} still finds them when
-   * newer ones exist, unless the disk needs the space.
+   * newer ones exist.
    */
   default void keep(Set<InstanceId> copied) {}
 

@@ -86,15 +86,20 @@ final class SnapshotCopies {
     }
   }
 
-  /** If the log up to the newest snapshot is larger than that snapshot, a new copy is faster. */
+  /**
+   * If the log up to the newest snapshot is larger than that snapshot, a new copy is faster. The
+   * node's own next snapshot has the first claim on the disk.
+   */
   private boolean isWorthKeeping(Copy copy) {
     if (clock.nanos() - copy.askedNanos() > SILENT_NANOS
         || copy.upTo().next().before(log.retained())) {
       return false;
     }
-    return copy.upTo().before(taken)
-        ? log.bytesBetween(copy.upTo(), taken)
-            <= snapshots.newest().map(SnapshotInfo::length).orElse(0L)
-        : copy.snapshot().isPresent() || copy.upTo().before(log.decided());
+    if (!copy.upTo().before(taken)) {
+      return copy.snapshot().isPresent() || copy.upTo().before(log.decided());
+    }
+    long newest = snapshots.newest().map(SnapshotInfo::length).orElse(0L);
+    return log.bytesBetween(copy.upTo(), taken) <= newest
+        && (copy.snapshot().isEmpty() || snapshots.logDiskSpace() > 0);
   }
 }

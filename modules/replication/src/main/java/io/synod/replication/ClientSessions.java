@@ -6,6 +6,7 @@ import io.synod.api.replication.ReplicatedStateMachine.SessionListener;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The sessions of the clients that are connected to this node, with their unfinished commands. If a
@@ -144,6 +145,13 @@ final class ClientSessions {
     }
     Attached client = attached.get(session);
     return client != null && client.pendingCommands.answered(sequence, outcome);
+  }
+
+  /** The table comes from a snapshot now. */
+  void restored() {
+    for (Attached client : List.copyOf(attached.values())) {
+      Optional.ofNullable(table.get(client.session)).ifPresent(client.pendingCommands::restored);
+    }
   }
 
   void expired(long session) {

@@ -110,6 +110,11 @@ final class OwnSession {
     return session == number && commands.answered(sequence, outcome);
   }
 
+  /** The table comes from a snapshot now. */
+  void restored() {
+    Optional.ofNullable(table.get(number)).ifPresent(commands::restored);
+  }
+
   void expired(long session) {
     if (session == number) {
       number = NO_SESSION;

@@ -165,6 +165,16 @@ final class PendingCommands {
     return true;
   }
 
+  /** Answers the commands that a snapshot contains, so that they need not be sent again. */
+  void restored(Session state) {
+    long sequence = firstSequence();
+    for (Outcome outcome : state.keptFrom(sequence)) {
+      if (!answered(sequence++, outcome)) {
+        return;
+      }
+    }
+  }
+
   /**
    * Ends the waiting for overdue commands. Commands that were sent are kept, because they may still
    * take effect.

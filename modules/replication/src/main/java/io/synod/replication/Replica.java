@@ -371,6 +371,7 @@ public final class Replica implements ReplicatedStateMachine {
       digests.restored(applier.kind());
     }
     skips.restored();
+    callers.restored();
     readService.onApplied();
     return eras;
   }

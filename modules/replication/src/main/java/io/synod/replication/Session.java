@@ -2,6 +2,7 @@ package io.synod.replication;
 
 import io.synod.api.replication.Outcome;
 import java.util.ArrayDeque;
+import java.util.List;
 
 /**
  * One session in the replicated state. Its commands take effect in the order of their sequence
@@ -81,6 +82,13 @@ final class Session {
       }
     }
     return null;
+  }
+
+  /** The kept answers from that command on, in order; none if that one's is not kept. */
+  List<Outcome> keptFrom(long sequence) {
+    long first = last - answers.size() + 1;
+    return sequence < first ? List.of()
+        : answers.stream().skip(sequence - first).map(ResultCache.Kept::outcome).toList();
   }
 
   /** The client has received all answers below this one. */

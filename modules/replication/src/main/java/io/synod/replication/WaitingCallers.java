@@ -27,6 +27,16 @@ record WaitingCallers(
     progress.unknownSession(session, isAnyWaiting());
   }
 
+  /** A snapshot has replaced the state, and may have the answers. */
+  void restored() {
+    long before = commands();
+    own.restored();
+    clients.restored();
+    if (commands() < before) {
+      progress.answered();
+    }
+  }
+
   /** The number of commands that wait. */
   long commands() {
     return own.waiting() + clients.waiting();

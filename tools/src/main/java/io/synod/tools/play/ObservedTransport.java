@@ -66,12 +66,22 @@ record ObservedTransport(Plugins.TransportPlugin inner, ObservedNodes nodes)
 
     @Override
     public void start(PeerReceiver peers, ClientReceiver clients) throws TransportException {
-      inner.start((from, message) -> {
-        if (works(from)) {
-          if (message instanceof RegisterMessage.Promise promise) {
-            nodes.board().reported(from, promise.ballot());
+      inner.start(new PeerReceiver() {
+        @Override
+        public void onMessage(NodeId from, Message message) {
+          if (works(from)) {
+            if (message instanceof RegisterMessage.Promise promise) {
+              nodes.board().reported(from, promise.ballot());
+            }
+            peers.onMessage(from, message);
           }
-          peers.onMessage(from, message);
+        }
+
+        @Override
+        public void onBytes(NodeId from) {
+          if (works(from)) {
+            peers.onBytes(from);
+          }
         }
       }, clients);
     }

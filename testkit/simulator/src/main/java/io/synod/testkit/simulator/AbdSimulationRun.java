@@ -149,6 +149,10 @@ final class AbdSimulationRun {
     if (simulator.violations().isEmpty()) {
       heal();
     }
+    if (simulator.violations().isEmpty() && faults.on().contains(FaultKind.NARROW_LINKS)) {
+      new LargeCommandPhase(simulator, network, networkFaults, faults, reporter())
+          .write(variant, nodes.get(Math.max(0, writer())));
+    }
     if (simulator.violations().isEmpty()) {
       judge();
     }

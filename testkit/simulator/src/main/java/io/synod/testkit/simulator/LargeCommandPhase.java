@@ -1,7 +1,11 @@
 package io.synod.testkit.simulator;
 
+import io.synod.abd.AbdSettings;
 import io.synod.replication.ReplicationSettings;
+import io.synod.testkit.oracle.ViolationReporter;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 
 /**
  * After the faults, one large command crosses narrow links. It must be applied everywhere in the
@@ -16,45 +20,71 @@ final class LargeCommandPhase {
   private static final int HOPS = 3;
   private static final long LOOK = 50 * EventSimulator.MILLI;
 
-  private final RunParts run;
   private final EventSimulator simulator;
   private final SimulatedNetwork network;
+  private final NetworkFaults links;
+  private final FaultScheduler faults;
+  private final ViolationReporter reporter;
+  private final SeededRandom random;
 
-  LargeCommandPhase(RunParts run, SimulatedNetwork network) {
-    this.run = run;
-    this.simulator = run.simulator();
+  LargeCommandPhase(EventSimulator simulator, SimulatedNetwork network, NetworkFaults links,
+      FaultScheduler faults, ViolationReporter reporter) {
+    this.simulator = simulator;
     this.network = network;
+    this.links = links;
+    this.faults = faults;
+    this.reporter = reporter;
+    this.random = simulator.stream("large command");
   }
 
-  /** Half of the seeds take the largest command, the others an eighth of it. */
-  void run() {
-    run.network().calm();
-    simulator.runUntil(simulator.now() + SETTLING + run.passives().timeLimit());
-    SeededRandom random = simulator.stream("large command");
+  /** Submits a command at any member. As in a real cluster, a witness lowers the limit. */
+  void submit(RunParts run) {
+    settle(run.passives().timeLimit());
     List<SimulatedNode> members = run.reconfigurer().members();
-    long largest = run.variant().settings().get(ReplicationSettings.MAX_COMMAND);
-    send(members.get(random.nextInt(members.size())), members,
-        Math.toIntExact(random.nextBoolean() ? largest : largest / 8));
-  }
-
-  private void send(SimulatedNode through, List<SimulatedNode> members, int size) {
+    SimulatedNode through = members.get(random.nextInt(members.size()));
+    int size = run.variant().hasWitnesses() ? SimulatedObjects.LARGEST_COMMAND
+        : drawSize(run.variant().settings().get(ReplicationSettings.MAX_COMMAND));
     LocalSubmitter program = run.workload().submitter(through.index());
     long acknowledged = program.acknowledged();
-    run.faults().happened(FaultKind.NARROW_LINKS);
-    run.network().narrow(BYTES_PER_SECOND);
-    network.takeLargestPayload();
     program.submitLarge(size);
+    await(through, size, () -> program.acknowledged() > acknowledged && members.stream()
+        .allMatch(node -> node.up() && node.replica().count() == through.replica().count()));
+  }
+
+  /** Writes an atomic register that no client uses. */
+  void write(Variant variant, SimulatedNode through) {
+    settle(0);
+    int size = drawSize(variant.settings().get(AbdSettings.MAX_VALUE));
+    AtomicBoolean written = new AtomicBoolean();
+    through.event(() -> through.process().registers()
+        .write("large", new byte[size], () -> written.set(true)));
+    await(through, size, written::get);
+  }
+
+  private void settle(long more) {
+    links.calm();
+    simulator.runUntil(simulator.now() + SETTLING + more);
+    faults.happened(FaultKind.NARROW_LINKS);
+    links.narrow(BYTES_PER_SECOND);
+    network.takeLargestPayload();
+  }
+
+  /** Half of the seeds take the largest size, the others an eighth of it. */
+  private int drawSize(long largest) {
+    return Math.toIntExact(random.nextBoolean() ? largest : largest / 8);
+  }
+
+  private void await(SimulatedNode through, int size, BooleanSupplier isApplied) {
     long deadline =
         simulator.now() + SETTLING + HOPS * (size * EventSimulator.SECOND / BYTES_PER_SECOND);
     boolean applied = false;
     while (!applied && simulator.now() < deadline && simulator.violations().isEmpty()) {
       simulator.runUntil(simulator.now() + LOOK);
-      applied = program.acknowledged() > acknowledged && members.stream()
-          .allMatch(node -> node.up() && node.replica().count() == through.replica().count());
+      applied = isApplied.getAsBoolean();
     }
     judge("a command of " + size + " bytes was submitted at " + through.id() + ", and each link"
         + " carries " + BYTES_PER_SECOND + " bytes a second", size, applied);
-    run.network().narrow(0);
+    links.narrow(0);
   }
 
   private void judge(String what, int size, boolean applied) {
@@ -63,10 +93,9 @@ final class LargeCommandPhase {
       return;
     }
     if (carried > size + size / 2) {
-      run.reporter().violated(
-          "BytesPerDecidedByte", what, "one link was given " + carried + " bytes");
+      reporter.violated("BytesPerDecidedByte", what, "one link was given " + carried + " bytes");
     } else if (!applied) {
-      run.reporter().violated("LargeCommandApplied", what,
+      reporter.violated("LargeCommandApplied", what,
           "it was not answered, or not applied by all members, in time");
     }
   }

@@ -8,6 +8,8 @@ import java.util.TreeMap;
 /** The objects of a bucket, with conditional writes. Each operation is atomic. */
 final class SimulatedObjects implements ConditionalStore {
   /** So small that proposals must sometimes wait until the witness is idle again. */
+  /** What always fits beside the space that the store reserves. */
+  static final int LARGEST_COMMAND = 4 << 10;
   private static final long MAX_BYTES = 16L << 10;
 
   private final Map<String, VersionedValue> objects = new TreeMap<>();

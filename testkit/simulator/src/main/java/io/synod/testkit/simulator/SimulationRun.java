@@ -267,7 +267,7 @@ final class SimulationRun {
       converged = converges();
     }
     if (converged && faults.on().contains(FaultKind.NARROW_LINKS)) {
-      new LargeCommandPhase(parts, network).run();
+      new LargeCommandPhase(simulator, network, networkFaults, faults, findings).submit(parts);
       converged = converges();
     }
     if (converged) {
