@@ -15,7 +15,6 @@ import io.synod.api.model.Value;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.storage.DurableRecord;
-import io.synod.replication.UserCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,7 +35,8 @@ import java.util.function.LongSupplier;
 final class LogTime implements TotalOrderBroadcast.TimeSource {
   private static final long TICK_NANOS = Duration.ofMillis(50).toNanos();
   private static final int TICKS_PER_COMPARISON = 20;
-  private static final long DEADLINE_RETRY_NANOS = Duration.ofSeconds(5).toNanos();
+  /** A leader that runs writes the time sooner after a deadline. */
+  private static final long OVERDUE_MILLIS = 250;
   private static final long NOT_REQUESTED = 0;
   /** Values of {@link TimeReply#ageNanos} if the age of the newest entry is not known. */
   private static final long RESTARTED = -1;
@@ -63,6 +63,7 @@ final class LogTime implements TotalOrderBroadcast.TimeSource {
   private final NodeContext context;
   private final ProtocolStack layers;
   private final LongSupplier deliveredMillis;
+  private final MachineDeadlines deadlines;
   private final LogClock clock = new LogClock();
   private final Map<NodeId, PeerTime> replies = new TreeMap<>();
   private final Set<NodeId> wrong = new TreeSet<>();
@@ -75,9 +76,6 @@ final class LogTime implements TotalOrderBroadcast.TimeSource {
   private long startNanos;
   private boolean clocksDiffer;
   private boolean timeIsOff;
-  private boolean deadlineFailed;
-  /** The state machine is not asked for its next deadline before this time. */
-  private long askDeadlineAt = Long.MIN_VALUE;
   private boolean leads;
   private long leadsSince;
   private int ticks;
@@ -105,6 +103,7 @@ final class LogTime implements TotalOrderBroadcast.TimeSource {
     this.context = context;
     this.layers = layers;
     this.deliveredMillis = deliveredMillis;
+    this.deadlines = new MachineDeadlines(context, layers.machine());
   }
 
   void recover(DurableRecord record) {
@@ -491,26 +490,19 @@ final class LogTime implements TotalOrderBroadcast.TimeSource {
   }
 
   private void lookForDeadline(long now) {
-    if (!layers.broadcast().leading() || now < askDeadlineAt) {
-      return;
+    if (layers.broadcast().leading() && nextDeadline() <= clock.read(now)) {
+      layers.broadcast().proposeLogTime();
     }
-    try {
-      long delivered = deliveredMillis.getAsLong();
-      OptionalLong due = layers.machine().nextDeadlineMillis(delivered);
-      // The log already contains a time after earlier deadlines, and needs no other entry for them.
-      if (due.isPresent() && due.getAsLong() > delivered && due.getAsLong() <= clock.read(now)) {
-        layers.broadcast().proposeLogTime();
-      }
-      deadlineFailed = false;
-    } catch (Throwable thrown) { // user code may throw anything
-      askDeadlineAt = now + DEADLINE_RETRY_NANOS;
-      if (!deadlineFailed) {
-        context.log().warn(UserCode.threw("nextDeadlineMillis() of the state machine", thrown)
-            + ": deadlines pass only when commands are applied. The node asks again every "
-            + Duration.ofNanos(DEADLINE_RETRY_NANOS).toSeconds() + " s");
-      }
-      deadlineFailed = true;
-    }
+  }
+
+  private long nextDeadline() {
+    return deadlines.after(deliveredMillis.getAsLong());
+  }
+
+  /** Whether a deadline may have passed while there was no leader, and the log does not show it. */
+  boolean isMissingInLog() {
+    return clock.running() ? nextDeadline() <= clock.read(now()) - OVERDUE_MILLIS
+        : awaitsDelivery() || nextDeadline() != MachineDeadlines.NONE;
   }
 
   /**

@@ -166,6 +166,7 @@ public final class NodeCore implements MessageHandler {
     peers.awaited(id -> reconfigurationClient.awaitsOutcomeFrom(id)
         || reconfiguration.awaitsReports() && tracker.contacts(id));
     replica.joining(reconfiguration::wantedReplicas);
+    replica.holdFirstReadsWhile(time::isMissingInLog);
     reconfigurationClient.onEvent(events.to(changed -> notices.tell()));
   }
 

@@ -13,6 +13,7 @@ import io.synod.api.replication.ReplicatedStateMachine.Reader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.PrimitiveIterator;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 
@@ -23,13 +24,14 @@ import java.util.stream.LongStream;
  * never share an index, so that a read that a quorum confirms does not depend on a clock.
  */
 final class ReadService {
-  private static final long NOT_LEADING = -1;
+  static final long NOT_LEADING = -1;
 
   private final NodeContext context;
   private final TotalOrderBroadcast broadcast;
   private final ReadIndexRequests confirmed;
   private final ReadIndexRequests leased;
   private final IndexedReads indexed;
+  private final FirstReads first;
 
   ReadService(
       NodeContext context, TotalOrderBroadcast broadcast, QueryExecutor queryExecutor,
@@ -37,17 +39,31 @@ final class ReadService {
     this.context = context;
     this.broadcast = broadcast;
     this.indexed = new IndexedReads(context.timers(), queryExecutor);
+    this.first = new FirstReads(context, broadcast);
     // A late answer to a request from before a restart must not match a request of this start.
     long last = context.random().nextLong() >>> 2;
     PrimitiveIterator.OfLong numbers = LongStream.iterate(last + 1, n -> n + 1).iterator();
     this.confirmed = new ReadIndexRequests(
         context, broadcast, forwarder,
-        new ReadIndexRequests.IndexSource(broadcast::readIndex, ReadIndex::new),
+        new ReadIndexRequests.IndexSource(this::index, ReadIndex::new),
         numbers, indexed, retransmissions);
     this.leased = new ReadIndexRequests(
         context, broadcast, forwarder,
-        new ReadIndexRequests.IndexSource(broadcast::readIndexUnderLease, LeaseReadIndex::new),
+        new ReadIndexRequests.IndexSource(this::indexUnderLease, LeaseReadIndex::new),
         numbers, indexed, retransmissions);
+  }
+
+  /** See {@link FirstReads}. */
+  void holdFirstReadsWhile(BooleanSupplier timeIsMissing) {
+    first.holdWhile(timeIsMissing);
+  }
+
+  private void index(LongConsumer receiver) {
+    broadcast.readIndex(index -> first.pass(index, receiver));
+  }
+
+  private void indexUnderLease(LongConsumer receiver) {
+    broadcast.readIndexUnderLease(index -> first.pass(index, receiver));
   }
 
   void read(
@@ -62,6 +78,7 @@ final class ReadService {
   }
 
   void endOfTurn() {
+    first.endOfTurn();
     confirmed.endOfTurn();
     leased.endOfTurn();
   }
@@ -77,12 +94,12 @@ final class ReadService {
    * asks again.
    */
   void onRequest(NodeId from, ReadIndex request) {
-    broadcast.readIndex(answerTo(from, request.request()));
+    index(answerTo(from, request.request()));
   }
 
   /** Another node needs an index, for which this node's lease is enough. */
   void onRequest(NodeId from, LeaseReadIndex request) {
-    broadcast.readIndexUnderLease(answerTo(from, request.request()));
+    indexUnderLease(answerTo(from, request.request()));
   }
 
   private LongConsumer answerTo(NodeId from, long request) {

@@ -36,6 +36,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -121,6 +122,11 @@ public final class Replica implements ReplicatedStateMachine {
   /** Sets which nodes can say when the commands that they got are decided. */
   public void awaitsReceiptsOf(Predicate<NodeId> leaders) {
     receipts.givenBy(leaders);
+  }
+
+  /** Sets what tells a new leader that its log may lack the time after a deadline. */
+  public void holdFirstReadsWhile(BooleanSupplier timeIsMissing) {
+    readService.holdFirstReadsWhile(timeIsMissing);
   }
 
   /** This node's log is delivered. */

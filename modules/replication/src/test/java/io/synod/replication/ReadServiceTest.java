@@ -103,6 +103,36 @@ class ReadServiceTest {
     assertThat(harness.timers()).isZero();
   }
 
+  private void readAtALeaderWithoutTime() {
+    readService.holdFirstReadsWhile(() -> broadcast.decided().before(at(4)));
+    broadcast.leading(true);
+    broadcast.decided(3);
+    linearizable("a");
+    readService.endOfTurn();
+    broadcast.index(3);
+    readService.endOfTurn();
+    assertThat(answers).isEmpty();
+  }
+
+  @Test
+  void theFirstReadsOfALeaderWaitForTheEntryWithTheTime() {
+    readAtALeaderWithoutTime();
+    broadcast.decided(4);
+    readService.endOfTurn();
+    assertThat(answers).isEmpty();
+    applied = 4;
+    readService.onApplied();
+    assertThat(answers).containsExactly("a at 4");
+  }
+
+  @Test
+  void readsGoOnIfTheLeaderCannotWriteTheTime() {
+    readAtALeaderWithoutTime();
+    harness.advance(2_000);
+    readService.endOfTurn();
+    assertThat(answers).containsExactly("a at 3");
+  }
+
   @Test
   void aReadWaitsUntilItsIndexIsApplied() {
     follow();
