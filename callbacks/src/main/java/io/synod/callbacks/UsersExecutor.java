@@ -2,6 +2,7 @@ package io.synod.callbacks;
 
 import io.synod.security.SafeLog;
 import java.lang.ref.WeakReference;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
@@ -19,6 +20,7 @@ final class UsersExecutor {
 
   private final String owner;
   private final Executor users;
+  private final Optional<ExecutorService> lifecycle;
   private final Executor fallback;
   /** The tasks that have not started, by the number of their latest offer. */
   private final ConcurrentNavigableMap<Long, Waiting> waiting = new ConcurrentSkipListMap<>();
@@ -42,12 +44,27 @@ final class UsersExecutor {
   UsersExecutor(String owner, Executor users, Executor fallback) {
     this.owner = owner;
     this.users = users;
+    this.lifecycle = lifecycleOf(users);
     this.fallback = fallback;
+  }
+
+  /** The managed executors of Jakarta EE throw if they are asked whether they are shut down. */
+  private static Optional<ExecutorService> lifecycleOf(Executor users) {
+    if (!(users instanceof ExecutorService service)) {
+      return Optional.empty();
+    }
+    try {
+      service.isShutdown();
+      service.isTerminated();
+      return Optional.of(service);
+    } catch (RuntimeException e) {
+      return Optional.empty();
+    }
   }
 
   /** May be called on any thread; does not throw. */
   void execute(Task task) {
-    if (users instanceof ExecutorService service && service.isShutdown()) {
+    if (lifecycle.filter(ExecutorService::isShutdown).isPresent()) {
       refused(task, "it is shut down");
       return;
     }
@@ -87,7 +104,7 @@ final class UsersExecutor {
     ConcurrentNavigableMap<Long, Waiting> late = waiting.headMap(checkedUpTo, true);
     checkedUpTo = offers.get();
     stalledChecks = late.isEmpty() ? 0 : stalledChecks + 1;
-    boolean ended = users instanceof ExecutorService service && service.isTerminated();
+    boolean ended = lifecycle.filter(ExecutorService::isTerminated).isPresent();
     late.forEach((number, each) -> {
       if (ended || each.offer().refersTo(null)) {
         late.remove(number);

@@ -12,6 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -193,6 +194,23 @@ class CallbackExecutorTest {
     batch(() -> done.add("a"));
     System.gc();
     awaitDone("a");
+  }
+
+  @Test
+  void anExecutorNeedNotTellWhetherItIsShutDown() {
+    callbacks = on(Optional.of(new ForkJoinPool(1) {
+      @Override
+      public boolean isShutdown() {
+        throw new IllegalStateException("the container manages this executor");
+      }
+
+      @Override
+      public void execute(Runnable task) {
+        task.run();
+      }
+    }));
+    batch(() -> done.add("a"));
+    assertThat(done).containsExactly("a");
   }
 
   @Test

@@ -241,7 +241,8 @@ final class CommandWindow {
    * again in another session; the outcome of the others is unknown.
    */
   void expired(long notAppliedFrom) {
-    long unknownBelow = Math.max(head, Math.min(end, notAppliedFrom));
+    // A log that lacks answered commands has lost data, and proves nothing about later ones.
+    long unknownBelow = notAppliedFrom < head ? end : Math.min(end, notAppliedFrom);
     for (long s = head; s < unknownBelow; s++) {
       drop(at(s), new Outcome.Indeterminate("the session expired before an answer came"));
     }

@@ -204,6 +204,14 @@ class ClientCoreTest {
   }
 
   @Test
+  void nothingIsSentAgainIfTheLogLacksAnAnsweredCommand() {
+    ClientHarness.Link link = harness.withSession(stages, "a", "b");
+    link.applied(1, "A");
+    link.say(Refusal.expiredBefore(ClientHarness.SESSION, 1));
+    assertThat(stages.get(1).getNow(null)).isInstanceOf(Outcome.Indeterminate.class);
+  }
+
+  @Test
   void anIdleSessionIsNotUsedOnANewConnection() {
     ClientHarness.Link first = harness.withSession(stages, "a");
     first.applied(1, "A");

@@ -176,6 +176,9 @@ class CertificateCheckTest {
       link.send(new OpenSession(5));
       link.send(new ClientMessage.Ping(9));
       assertThat(n1.nextClientEvent().message()).isEqualTo(new ClientMessage.Ping(0));
+      ClientMessage greeting = new ClientMessage.Ping(ClientMessage.Ping.GREETING);
+      link.send(greeting);
+      assertThat(n1.nextClientEvent().message()).as("it learns the members").isEqualTo(greeting);
       assertThat(answers.poll(TransportNode.TIMEOUT_SECONDS, TimeUnit.SECONDS))
           .isInstanceOfSatisfying(Refusal.class,
               refusal -> assertThat(refusal.reason()).contains("read"));

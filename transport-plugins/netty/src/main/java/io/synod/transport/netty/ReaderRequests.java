@@ -4,7 +4,7 @@ import io.synod.api.message.ClientMessage;
 import io.synod.security.Role;
 import java.util.function.Consumer;
 
-/** Keeps all requests of a user with the role {@code read} from the node that would write. */
+/** Keeps a user with the role {@code read} from causing a log entry. */
 final class ReaderRequests {
   /**
    * No session has this number. A client takes the refusal of a session for a fault of the node and
@@ -22,7 +22,7 @@ final class ReaderRequests {
           .ifPresent(client);
     } else if (request instanceof ClientMessage.OpenSession open) {
       client.accept(new ClientMessage.SessionOpened(open.nonce(), NO_SESSION));
-    } else if (request instanceof ClientMessage.Ping) {
+    } else if (request instanceof ClientMessage.Ping ping && ping.session() > 0) {
       node.accept(new ClientMessage.Ping(0));
     } else {
       node.accept(request);
