@@ -39,7 +39,7 @@ public final class TimedRequest {
    * Sends a request and returns the whole answer, also over a slow link. Blocks until the server
    * has been silent for {@code silence}, not counting the {@link #sendingTime} of the request; then
    * the request is cancelled. An answer with a status of 400 or more is returned even if its body
-   * breaks off, with the part that has arrived.
+   * breaks off; the body is then incomplete or empty.
    *
    * @throws IOException if there is no complete answer in time, also if the thread is interrupted
    */

@@ -19,8 +19,10 @@ interface EtcdApi {
   final class Refusal extends IOException {
     private static final long serialVersionUID = 1L;
 
-    Refusal(String message) {
-      super(message);
+    /** The reason may be empty: the HTTP client of the JDK loses it if the answer has trailers. */
+    Refusal(String what, String reason) {
+      super(what + ": " + (reason.isEmpty() ? "check the user, the password and the permissions;"
+          + " the log of etcd has the reason" : reason));
     }
   }
 }

@@ -92,9 +92,8 @@ record GrpcApi(HttpClient http, String endpoint, Duration timeout) implements Et
       throw new IOException("status " + answer.statusCode() + " for gRPC, which a client"
           + " certificate with a common name needs");
     } else if (!body.hasRemaining()) {
-      throw new Refusal(method + " has failed: " + answer.headers().firstValue("grpc-message")
-          .orElse("check the user, the password and the permissions; the log of etcd has the"
-              + " reason"));
+      throw new Refusal(
+          method + " has failed", answer.headers().firstValue("grpc-message").orElse(""));
     } else if (body.remaining() < PREFIX_BYTES || body.get() != 0
         || body.getInt() != body.remaining()) {
       throw new IOException("the answer to " + method + " is incomplete");

@@ -62,19 +62,23 @@ record JsonApi(HttpClient http, String endpoint, Duration timeout) implements Et
     }
     HttpResponse<byte[]> answer = TimedRequest.sendUntilSilent(http, request.build(), timeout);
     if (answer.statusCode() != 200) {
-      String reason = new String(answer.body(), StandardCharsets.UTF_8).replaceAll("\\s+", " ");
-      if (answer.statusCode() == 400 && reason.contains("CommonName")) {
-        throw new CertificateRefused();
-      }
-      String text = "status " + answer.statusCode() + ": "
-          + reason.substring(0, Math.min(reason.length(), MAX_REASON)).strip();
-      throw answer.statusCode() / 100 == 4 || reason.contains("auth") ? new Refusal(text)
-          : new IOException(text);
+      throw failure(answer.statusCode(), new String(answer.body(), StandardCharsets.UTF_8));
     }
     JsonNode result = JSON.readTree(answer.body());
-    if (!result.has("header")) {
+    if (!result.isObject()) {
       throw new IOException("the answer is not one of etcd");
     }
     return result;
+  }
+
+  private static IOException failure(int status, String body) {
+    if (status == 400 && body.contains("CommonName")) {
+      return new CertificateRefused();
+    }
+    String reason =
+        body.substring(0, Math.min(body.length(), MAX_REASON)).replaceAll("\\s+", " ").strip();
+    // Some releases report an outdated token with status 500.
+    return status / 100 == 4 || status == 500 ? new Refusal("status " + status, reason)
+        : new IOException(("status " + status + " " + reason).strip());
   }
 }
