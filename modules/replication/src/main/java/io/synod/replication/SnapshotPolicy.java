@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  * Decides when a snapshot is taken, and runs it. First it persists a checkpoint of everything that
  * is not in the snapshot. Once the snapshot is complete, all records before the checkpoint may be
  * deleted. If user code fails, the log is kept, and another snapshot is tried later, after growing
- * delays. A node that is short of heap or disk space takes a snapshot earlier than its settings say.
+ * delays. A node that is short of heap or disk space takes its snapshots earlier.
  */
 public final class SnapshotPolicy {
   private static final long FIRST_PAUSE_SECONDS = 5;

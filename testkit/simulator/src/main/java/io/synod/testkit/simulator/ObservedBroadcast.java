@@ -6,11 +6,13 @@ import io.synod.api.event.BroadcastEvent;
 import io.synod.api.event.BroadcastEvent.Delivered;
 import io.synod.api.event.BroadcastEvent.SnapshotInstalled;
 import io.synod.api.model.InstanceId;
+import io.synod.api.storage.SnapshotInfo;
 import java.util.function.Consumer;
 
 /** Reports every delivery to the oracles, and forwards all calls. */
 final class ObservedBroadcast extends ForwardingBroadcast {
   private final NodeInputs world;
+  private boolean begun;
 
   ObservedBroadcast(TotalOrderBroadcast inner, NodeInputs world) {
     super(inner);
@@ -21,6 +23,8 @@ final class ObservedBroadcast extends ForwardingBroadcast {
   public void onEvent(Consumer<BroadcastEvent> receiver) {
     inner.onEvent(event -> {
       if (event instanceof Delivered e) {
+        // A journal that does not fit into memory is delivered before the start.
+        begin(world.snapshots().newest().map(SnapshotInfo::last).orElse(InstanceId.NONE));
         world.observer().delivered(world.run(), e.instance(), e.value());
       } else if (event instanceof SnapshotInstalled e) {
         world.observer().installed(world.run(), e.last());
@@ -31,7 +35,14 @@ final class ObservedBroadcast extends ForwardingBroadcast {
 
   @Override
   public void start(InstanceId snapshot) {
-    world.observer().restored(world.run(), snapshot);
+    begin(snapshot);
     inner.start(snapshot);
+  }
+
+  private void begin(InstanceId snapshot) {
+    if (!begun) {
+      begun = true;
+      world.observer().restored(world.run(), snapshot);
+    }
   }
 }
