@@ -36,9 +36,7 @@ final class Announcer {
 
   /** The status fails once the node is closed, which ends the attempts. */
   private void attempt() {
-    node.read(types.encode(new Announcement("", types.version(), List.of())))
-        .thenCompose(read -> node.status().thenCompose(
-            status -> read instanceof ReadOutcome.Unavailable ? later() : announce(status)))
+    node.status().thenCompose(status -> isReplica(status) ? catchUp() : later())
         .whenComplete((version, failure) -> {
           if (failure != null) {
             active.completeExceptionally(failure);
@@ -53,11 +51,18 @@ final class Announcer {
     return CompletableFuture.completedStage(Optional.empty());
   }
 
+  private static boolean isReplica(NodeStatus status) {
+    return status.configuration().learners().contains(status.node());
+  }
+
+  private CompletionStage<Optional<Integer>> catchUp() {
+    return node.read(types.encode(new Announcement("", types.version(), List.of())))
+        .thenCompose(read -> read instanceof ReadOutcome.Unavailable ? later()
+            : node.status().thenCompose(status -> isReplica(status) ? announce(status) : later()));
+  }
+
   private CompletionStage<Optional<Integer>> announce(NodeStatus status) {
     List<NodeId> replicas = status.configuration().learners();
-    if (!replicas.contains(status.node())) {
-      return later();
-    }
     Announcement announcement = new Announcement(
         status.node().name(), types.version(), replicas.stream().map(NodeId::name).toList());
     return node.submit(types.encode(announcement))

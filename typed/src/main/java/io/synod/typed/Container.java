@@ -34,20 +34,29 @@ import java.util.function.Supplier;
  * The collections and maps that decoding creates, each with the classes that behave like it.
  * Snapshots contain the positions of the constants, so new ones come last.
  */
+@SuppressWarnings("ImmutableEnumChecker") // the factories have no state, and the list is immutable
 enum Container {
-  LIST("List", ArrayList::new, ArrayList.class, Arrays.asList().getClass(), Vector.class,
-      Stack.class, CopyOnWriteArrayList.class),
+  LIST("List", ArrayList::new, ArrayList.class, Arrays.asList().getClass()),
   LINKED_LIST("List", LinkedList::new, LinkedList.class),
-  DEQUE("Deque", ArrayDeque::new, ArrayDeque.class, ConcurrentLinkedDeque.class,
+  VECTOR("List", Vector::new, Vector.class),
+  STACK("List", Stack::new, Stack.class),
+  COPIED_LIST("List", CopyOnWriteArrayList::new, CopyOnWriteArrayList.class),
+  DEQUE("Deque", ArrayDeque::new, ArrayDeque.class),
+  CONCURRENT_DEQUE("Deque", ConcurrentLinkedDeque::new, ConcurrentLinkedDeque.class,
       ConcurrentLinkedQueue.class),
   /** Adding the elements in the order of its iterator makes the same heap again. */
   PRIORITY_QUEUE("PriorityQueue", PriorityQueue::new, PriorityQueue.class),
-  SET("Set", LinkedHashSet::new, LinkedHashSet.class, CopyOnWriteArraySet.class),
-  HASH_SET("Set", HashSet::new, HashSet.class, ConcurrentHashMap.KeySetView.class),
-  SORTED_SET("SortedSet", TreeSet::new, TreeSet.class, ConcurrentSkipListSet.class),
+  SET("Set", LinkedHashSet::new, LinkedHashSet.class),
+  HASH_SET("Set", HashSet::new, HashSet.class),
+  COPIED_SET("Set", CopyOnWriteArraySet::new, CopyOnWriteArraySet.class),
+  CONCURRENT_SET("Set", ConcurrentHashMap::newKeySet, ConcurrentHashMap.KeySetView.class),
+  SORTED_SET("SortedSet", TreeSet::new, TreeSet.class),
+  CONCURRENT_SORTED_SET("SortedSet", ConcurrentSkipListSet::new, ConcurrentSkipListSet.class),
   MAP("Map", LinkedHashMap::new, LinkedHashMap.class),
-  HASH_MAP("Map", HashMap::new, HashMap.class, ConcurrentHashMap.class),
-  SORTED_MAP("SortedMap", TreeMap::new, TreeMap.class, EnumMap.class, ConcurrentSkipListMap.class),
+  HASH_MAP("Map", HashMap::new, HashMap.class),
+  CONCURRENT_MAP("Map", ConcurrentHashMap::new, ConcurrentHashMap.class),
+  SORTED_MAP("SortedMap", TreeMap::new, TreeMap.class, EnumMap.class),
+  CONCURRENT_SORTED_MAP("SortedMap", ConcurrentSkipListMap::new, ConcurrentSkipListMap.class),
   ACCESS_MAP("Map in the order of access", () -> new LinkedHashMap<>(16, 0.75f, true));
 
   private static final ClassValue<Optional<Container>> BY_CLASS = new ClassValue<>() {
@@ -84,6 +93,9 @@ enum Container {
 
   /** The container that behaves like this modifiable collection or map; empty if none does. */
   static Optional<Container> of(Object value) {
+    if (value instanceof ConcurrentHashMap.KeySetView<?, ?> keys && keys.getMappedValue() == null) {
+      return Optional.empty(); // a view of a map, unlike the result of newKeySet()
+    }
     Optional<Container> kind = BY_CLASS.get(value.getClass());
     return kind.orElse(null) == MAP && hasAccessOrder((LinkedHashMap<?, ?>) value)
         ? Optional.of(ACCESS_MAP) : kind;

@@ -48,7 +48,12 @@ class Decoder extends Input {
     Collection<Object> elements = (Collection<Object>) kind.create();
     int count = size();
     for (int left = count; left > 0; left--) {
-      elements.add(element.read(this));
+      Object next = element.read(this);
+      try {
+        elements.add(next);
+      } catch (RuntimeException e) {
+        throw notComparable(next, e);
+      }
     }
     filled(count, elements.size());
     return elements;
@@ -59,10 +64,20 @@ class Decoder extends Input {
     Map<Object, Object> map = (Map<Object, Object>) kind.create();
     int count = size();
     for (int left = count; left > 0; left--) {
-      map.put(key.read(this), value.read(this));
+      Object next = key.read(this);
+      Object mapped = value.read(this);
+      try {
+        map.put(next, mapped);
+      } catch (RuntimeException e) {
+        throw notComparable(next, e);
+      }
     }
     filled(count, map.size());
     return map;
+  }
+
+  private static KryoException notComparable(Object key, RuntimeException thrown) {
+    return new RefusedByApplicationException("the comparison", key.getClass(), thrown);
   }
 
   /** A collection or map has this size after so many elements were added. */

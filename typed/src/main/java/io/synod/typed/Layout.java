@@ -1,10 +1,14 @@
 package io.synod.typed;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * How a release of an application stores its data: the numbers of its records and enums, their
@@ -79,6 +83,26 @@ public final class Layout {
       throw new AssertionError("the layout does not fit that of version " + earlier.version + ":\n"
           + String.join("\n", conflicts));
     }
+  }
+
+  /** The numbers of the types that a log or a snapshot of that version can contain. */
+  Set<Integer> stored(int upTo) {
+    Set<Integer> found = new TreeSet<>();
+    Deque<TypeLayout> open = new ArrayDeque<>(
+        types.values().stream().filter(TypeLayout::changesOrIsState).toList());
+    while (!open.isEmpty()) {
+      TypeLayout type = open.pop();
+      if (type.since() <= upTo && found.add(type.number())) {
+        for (String used : type.uses(upTo)) {
+          if (used.contains("Object")) {
+            return types.keySet();
+          }
+          TypeLayout.numbersIn(used).stream().filter(types::containsKey)
+              .forEach(number -> open.push(types.get(number)));
+        }
+      }
+    }
+    return found;
   }
 
   int version() {

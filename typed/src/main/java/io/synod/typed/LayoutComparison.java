@@ -2,24 +2,20 @@ package io.synod.typed;
 
 import io.synod.typed.TypeLayout.Part;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
  * Compares what two layouts say about the versions up to one. They must say the same, because both
  * releases must read the same bytes alike, and refuse the same bytes. Only a record or an enum may
- * have another name.
+ * have another name, and one that is never stored may be new or missing.
  */
 final class LayoutComparison {
-  /** The records and enums that a field can hold, as in {@link ValueCodec#name}. */
-  private static final Pattern NUMBERS = Pattern.compile("\\{([0-9,]*)}");
-
   private final Layout earlier;
   private final Layout later;
   private final int version;
@@ -34,14 +30,17 @@ final class LayoutComparison {
   List<String> conflicts() {
     TreeSet<Integer> numbers = new TreeSet<>(earlier.types().keySet());
     numbers.addAll(later.types().keySet());
+    Set<Integer> storedEarlier = earlier.stored(version);
+    Set<Integer> storedLater = later.stored(version);
     for (int number : numbers) {
       Optional<TypeLayout> was = type(earlier, number);
       Optional<TypeLayout> is = type(later, number);
       if (was.isPresent() && is.isPresent()) {
         compare(was.get(), is.get());
       } else {
-        was.ifPresent(type -> missing(described(type), type.since()));
-        is.ifPresent(type -> added(described(type)));
+        was.filter(type -> storedEarlier.contains(number))
+            .ifPresent(type -> missing(described(type), type.since()));
+        is.filter(type -> storedLater.contains(number)).ifPresent(type -> added(described(type)));
       }
     }
     return conflicts;
@@ -71,7 +70,7 @@ final class LayoutComparison {
   /** Tells a record that has another number now from one that has another name. */
   private boolean hasMoved(TypeLayout was, TypeLayout is) {
     return !was.name().equals(is.name()) && later.types().values().stream()
-        .filter(other -> other.name().equals(was.name()))
+        .filter(other -> other.name().equals(was.name()) && other.since() <= version)
         .anyMatch(other -> type(earlier, other.number())
             .filter(before -> before.name().equals(was.name())).isEmpty());
   }
@@ -128,9 +127,9 @@ final class LayoutComparison {
 
   /** Names the records and enums in a type, without those of later versions. */
   private String named(Layout layout, String type, Function<TypeLayout, String> name) {
-    return NUMBERS.matcher(type).replaceAll(numbers -> Matcher.quoteReplacement(
-        Arrays.stream(numbers.group(1).split(",")).filter(number -> !number.isEmpty())
-            .flatMap(number -> type(layout, Integer.parseInt(number)).stream())
+    return TypeLayout.NUMBERS.matcher(type).replaceAll(numbers -> Matcher.quoteReplacement(
+        TypeLayout.numbersIn(numbers.group()).stream()
+            .flatMap(number -> type(layout, number).stream())
             .map(name).collect(Collectors.joining(" or "))));
   }
 }

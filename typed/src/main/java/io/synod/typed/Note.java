@@ -3,40 +3,89 @@ package io.synod.typed;
 import com.esotericsoftware.kryo.kryo5.io.Input;
 import com.esotericsoftware.kryo.kryo5.io.Output;
 import io.synod.api.model.Release;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 
 /** What a typed state machine writes into the log by itself. The first byte is the kind. */
 sealed interface Note {
   byte OF_LEADER = 1;
   byte DOWNGRADE = 2;
+  byte ADOPTED = 3;
 
-  /** {@code number} is that of the last command that had taken effect at the leader. */
-  record OfLeader(long number, Agreement agreement) implements Note {}
+  /** The layout of the leader's release, and the members that keep the state. */
+  record OfLeader(Layout layout, List<String> replicas) implements Note {
+    @Override
+    public void writeTo(Output out) {
+      out.writeByte(OF_LEADER);
+      writeText(out, layout.toString());
+      out.writeVarInt(replicas.size(), true);
+      replicas.forEach(replica -> writeText(out, replica));
+    }
+
+    private static OfLeader readFrom(Input in) {
+      Layout layout = Layout.parse(readText(in));
+      List<String> replicas = new ArrayList<>();
+      for (int left = in.readVarInt(true); left > 0; left--) {
+        replicas.add(readText(in));
+      }
+      return new OfLeader(layout, List.copyOf(replicas));
+    }
+  }
 
   /** A replica runs an earlier version than it has announced. */
-  record Downgrade(String replica, int version) implements Note {}
+  record Downgrade(String replica, int version) implements Note {
+    @Override
+    public void writeTo(Output out) {
+      out.writeByte(DOWNGRADE);
+      writeText(out, replica);
+      out.writeVarInt(version, true);
+    }
+  }
+
+  /**
+   * A replica's {@link Agreement#adopted}. Before the first note, bytes that cannot be decoded may
+   * be malformed, or a command that others have applied. Only this number tells which.
+   */
+  record Adopted(long number) implements Note {
+    @Override
+    public void writeTo(Output out) {
+      out.writeByte(ADOPTED);
+      out.writeVarLong(number, true);
+    }
+  }
+
+  void writeTo(Output out);
 
   default byte[] encode() {
     Output out = new Output(256, -1);
-    if (this instanceof OfLeader note) {
-      out.writeByte(OF_LEADER);
-      out.writeLong(note.number);
-      note.agreement.writeTo(out);
-    } else if (this instanceof Downgrade note) {
-      out.writeByte(DOWNGRADE);
-      out.writeString(note.replica);
-      out.writeInt(note.version);
-    }
+    writeTo(out);
     return out.toBytes();
   }
 
-  static Note decode(byte[] bytes) {
-    Input in = new Input(bytes);
+  static Note readFrom(Input in) {
     byte kind = in.readByte();
     return switch (kind) {
-      case OF_LEADER -> new OfLeader(in.readLong(), Agreement.readFrom(in));
-      case DOWNGRADE -> new Downgrade(in.readString(), in.readInt());
+      case OF_LEADER -> OfLeader.readFrom(in);
+      case DOWNGRADE -> new Downgrade(readText(in), in.readVarInt(true));
+      case ADOPTED -> new Adopted(in.readVarLong(true));
       default -> throw new IllegalArgumentException(
-          Release.current().cannotRead("a note of the typed state", kind, DOWNGRADE));
+          Release.current().cannotRead("a note of the typed state", kind, ADOPTED));
     };
+  }
+
+  private static void writeText(Output out, String text) {
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    out.writeVarInt(bytes.length, true);
+    out.writeBytes(bytes);
+  }
+
+  /** Unlike Kryo's strings, allocates no more than the input has. */
+  private static String readText(Input in) {
+    int size = in.readVarInt(true);
+    if (size < 0 || size > in.limit() - in.position()) {
+      throw new IllegalArgumentException("a note of the typed state is cut off");
+    }
+    return new String(in.readBytes(size), StandardCharsets.UTF_8);
   }
 }

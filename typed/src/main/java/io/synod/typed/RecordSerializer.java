@@ -114,7 +114,8 @@ final class RecordSerializer extends Serializer<Object> {
       if (e.getCause() instanceof Error error) {
         throw error;
       }
-      throw new RefusedByConstructorException(constructor.getDeclaringClass(), e.getCause());
+      throw new RefusedByApplicationException(
+          "the constructor", constructor.getDeclaringClass(), e.getCause());
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("cannot call " + constructor, e);
     }

@@ -6,6 +6,7 @@ import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Set;
 
 /**
  * Writes version 2 of the encoding, which keeps what commands can notice besides the content: the
@@ -23,7 +24,7 @@ final class SnapshotEncoder extends Encoder {
 
   private final int active;
   private final Wrappers wrappers = new Wrappers();
-  private final Map<Object, Written> written = new IdentityHashMap<>();
+  private final IdentityHashMap<Object, Written> written = new IdentityHashMap<>();
   private int objects;
   private long mutables;
   private String where = "the state";
@@ -35,6 +36,11 @@ final class SnapshotEncoder extends Encoder {
   SnapshotEncoder(Kryo kryo, int active) {
     super(kryo);
     this.active = active;
+  }
+
+  /** The field that is being written, also after an exception. */
+  String where() {
+    return where;
   }
 
   /** The first thing that version 1 of the encoding would lose. */
@@ -107,13 +113,34 @@ final class SnapshotEncoder extends Encoder {
   void collection(Collection<?> elements, Container declared, ValueCodec element) {
     Collection<?> real = (Collection<?>) wrappers.unwrap(elements);
     requireNaturalOrder(real instanceof PriorityQueue<?> queue ? queue.comparator() : null);
+    long mutablesBefore = mutables;
     container(real, declared, () -> super.collection(real, declared, element));
+    if (real instanceof Set<?> set) {
+      requireFound(set, mutablesBefore);
+    }
   }
 
   @Override
   void map(Map<?, ?> map, Container declared, ValueCodec key, ValueCodec value) {
     Map<?, ?> real = (Map<?, ?>) wrappers.unwrap(map);
+    long mutablesBefore = mutables;
     container(real, declared, () -> super.map(real, declared, key, value));
+    requireFound(real.keySet(), mutablesBefore);
+  }
+
+  /** A set no longer finds an element that has changed, but the restored set would. */
+  private void requireFound(Set<?> keys, long mutablesBefore) {
+    if (mutables <= mutablesBefore + 1) {
+      return; // only the container itself can change
+    }
+    for (Object key : keys) {
+      boolean composed = key instanceof Record || key instanceof Collection<?>
+          || key instanceof Map<?, ?> || key instanceof Optional<?>;
+      if (composed && !keys.contains(key)) {
+        throw refusal("has an element or key that was changed after it was added: remove it before"
+            + " the change, and add it again");
+      }
+    }
   }
 
   /** An immutable collection becomes a modifiable one of its own, as in a command. */

@@ -1,6 +1,7 @@
 package io.synod.typed;
 
 import com.esotericsoftware.kryo.kryo5.Kryo;
+import com.esotericsoftware.kryo.kryo5.KryoException;
 import io.synod.api.model.Release;
 import java.io.IOException;
 import java.util.Optional;
@@ -38,7 +39,12 @@ final class SnapshotFormat {
       out.writeVarInt(state.version(), true);
       out.writeBoolean(agreement.isPresent());
       agreement.ifPresent(known -> known.writeTo(out));
-      out.object(state);
+      try {
+        out.object(state);
+      } catch (KryoException e) { // the depth is all that Kryo checks
+        throw new IllegalArgumentException(out.where() + " is nested too deeply, or contains"
+            + " itself: refer to other records by a key", e);
+      }
       if (out.version() > state.version()) {
         throw new IllegalStateException("the state contains something that version "
             + out.version() + " of the application has added, but version " + state.version()
@@ -84,9 +90,10 @@ final class SnapshotFormat {
   }
 
   /** Restores a copy of the state, and throws if that fails or gives another state. */
-  void requireRestorable(Encoded state) throws IOException {
+  void requireRestorable(Encoded state, Optional<byte[]> inFormatOne) throws IOException {
     try {
       decode(state.bytes(), TrialDecoder::new);
+      inFormatOne.ifPresent(this::decode);
     } catch (RuntimeException e) {
       throw new IOException("the state could not be restored from this snapshot: "
           + e.getMessage(), e);

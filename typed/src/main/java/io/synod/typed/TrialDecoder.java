@@ -20,7 +20,7 @@ final class TrialDecoder extends SnapshotDecoder {
   private final Wrappers wrappers = new Wrappers();
   private final Set<Object> shared = Collections.newSetFromMap(new IdentityHashMap<>());
   /** The objects of which a constructor has kept only a copy, and the fields. */
-  private final Map<Object, String> copied = new IdentityHashMap<>();
+  private final IdentityHashMap<Object, String> copied = new IdentityHashMap<>();
 
   TrialDecoder(Kryo kryo, byte[] bytes) {
     super(kryo, bytes);

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The part of a {@link Layout} that describes one record or enum. Types are named as in
@@ -16,6 +18,9 @@ import java.util.StringJoiner;
  */
 record TypeLayout(
     int number, String kind, String name, String result, int since, List<Part> parts) {
+  /** The records and enums that a type can hold. */
+  static final Pattern NUMBERS = Pattern.compile("\\{([0-9,]*)}");
+
   /** A field, or a constant, whose type is empty. */
   record Part(String name, String type, int since) {}
 
@@ -65,6 +70,23 @@ record TypeLayout(
       roles.add("query");
     }
     return roles.toString();
+  }
+
+  /** The numbers of the records and enums that the name of a type has. */
+  static List<Integer> numbersIn(String type) {
+    return NUMBERS.matcher(type).results().flatMap(found -> Stream.of(found.group(1).split(",")))
+        .filter(number -> !number.isEmpty()).map(Integer::valueOf).toList();
+  }
+
+  /** Whether this is the state or a command. */
+  boolean changesOrIsState() {
+    return kind.contains("state") || kind.contains("command");
+  }
+
+  /** The types of the result, and of the fields that {@code version} has. */
+  List<String> uses(int version) {
+    return Stream.concat(Stream.of(result),
+        parts.stream().filter(part -> part.since() <= version).map(Part::type)).toList();
   }
 
   /** The field or constant at that position, if {@code version} has it. */

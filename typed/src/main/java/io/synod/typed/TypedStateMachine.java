@@ -1,6 +1,7 @@
 package io.synod.typed;
 
 import com.esotericsoftware.kryo.kryo5.KryoException;
+import com.esotericsoftware.kryo.kryo5.io.Input;
 import io.synod.api.model.NodeId;
 import io.synod.api.replication.CommandRejectedException;
 import io.synod.api.replication.LogicalState;
@@ -30,14 +31,19 @@ import java.util.TreeMap;
  * @param <S> the state
  */
 public final class TypedStateMachine<S> implements StateMachine {
+  private static final String NEW_CHECKS = "Start this node with a release that accepts what was"
+      + " accepted before; a new check belongs into apply(), from a new version on";
+
   private final Types<S> types;
   private final Layout layout;
   private final SnapshotFormat snapshots;
   private ReplicatedState now;
-  /** Empty until the log takes notes. If it has the layout of this release, then that object. */
+  /** Empty until the first note. */
   private Optional<Agreement> agreement = Optional.empty();
   /** The node has said that a member may read only format 1 of snapshots. Not replicated. */
   private boolean besideOlderSynod;
+  /** Why a command before the first note could not be decoded, for a message. Not replicated. */
+  private String firstRefusal = "";
 
   /**
    * Begins with {@code initial}, which must be equal at all replicas. The state machine uses a
@@ -61,9 +67,12 @@ public final class TypedStateMachine<S> implements StateMachine {
   public byte[] admit(byte[] command) {
     try {
       Object decoded = types.decode(Object.class, command, types.version());
-      return agreement.isEmpty() && decoded instanceof Corrected<?, ?> corrected
-          ? types.encode(corrected.forEarlierRule()) : command;
-    } catch (IllegalArgumentException e) {
+      if (agreement.isEmpty() && decoded instanceof Corrected<?, ?> corrected) {
+        return types.encode(corrected.forEarlierRule());
+      }
+      return decoded instanceof Command<?, ?> || decoded instanceof Announcement
+          ? command : Codec.withoutContent(command);
+    } catch (IllegalArgumentException | AssertionError e) {
       return Codec.withoutContent(command);
     }
   }
@@ -88,14 +97,21 @@ public final class TypedStateMachine<S> implements StateMachine {
     try {
       return types.decode(Object.class, command, now.version());
     } catch (IllegalArgumentException e) {
-      // With an agreement, all nodes admit their commands, and read fields alike.
-      if (agreement.isPresent() && e.getCause() instanceof RefusedByConstructorException refused) {
-        throw (OlderReleaseException) new OlderReleaseException("another release of the"
-            + " application has accepted this command, but here " + refused.getMessage()
-            + ". Start this node with a release that accepts it; a new check belongs into apply(),"
-            + " from a new version on").initCause(refused);
+      if (e.getCause() instanceof RefusedByApplicationException refused) {
+        refusedByThisRelease(refused);
       }
       throw new CommandRejectedException("the command was not applied: " + e.getMessage());
+    }
+  }
+
+  /** With an agreement, all nodes admit their commands: so another release has read this one. */
+  private void refusedByThisRelease(RefusedByApplicationException refused) {
+    if (agreement.isPresent()) {
+      throw (OlderReleaseException) new OlderReleaseException("another release of the application"
+          + " has accepted this command, but here " + refused.getMessage() + ". " + NEW_CHECKS)
+          .initCause(refused);
+    } else if (firstRefusal.isEmpty()) {
+      firstRefusal = " Here " + refused.getMessage() + ".";
     }
   }
 
@@ -104,6 +120,7 @@ public final class TypedStateMachine<S> implements StateMachine {
       advance(now.announced(announcement), agreement);
     } else {
       ReplicatedState next = now.runs(announcement.replica(), announcement.version());
+      // The replica may know of a new member before the leader's note about it is in the log.
       advance(next.activated(Math.min(
           ready(next, agreement.get()), next.common(announcement.replicas()))), agreement);
     }
@@ -117,41 +134,52 @@ public final class TypedStateMachine<S> implements StateMachine {
   @Override
   public Optional<byte[]> note(Cluster cluster) {
     besideOlderSynod = !cluster.takesNotes();
-    if (besideOlderSynod) {
-      return Optional.empty();
-    } else if (now.announcedBy(cluster.self().name()) > types.version()) {
-      return Optional.of(new Note.Downgrade(cluster.self().name(), types.version()).encode());
+    return besideOlderSynod ? Optional.empty() : dueNote(cluster).map(Note::encode);
+  }
+
+  private Optional<Note> dueNote(Cluster cluster) {
+    if (now.announcedBy(cluster.self().name()) > types.version()) {
+      return Optional.of(new Note.Downgrade(cluster.self().name(), types.version()));
+    } else if (agreement.filter(known -> known.adopted() > known.highestAdopted()).isPresent()) {
+      return Optional.of(new Note.Adopted(agreement.get().adopted()));
     } else if (!cluster.leads()) {
       return Optional.empty();
     }
-    Agreement own = new Agreement(layout, cluster.replicas().stream().map(NodeId::name).toList());
-    return agreement.equals(Optional.of(own)) && ready(now, own) <= now.version()
-        ? Optional.empty() : Optional.of(new Note.OfLeader(now.number(), own).encode());
+    List<String> replicas = cluster.replicas().stream().map(NodeId::name).toList();
+    boolean said = agreement.filter(known -> known.layout().equals(layout)
+        && known.replicas().equals(replicas) && ready(now, known) <= now.version()).isPresent();
+    return said ? Optional.empty() : Optional.of(new Note.OfLeader(layout, replicas));
   }
 
   @Override
   public void applyNote(ByteBuffer bytes) {
-    Note note = Note.decode(bytes(bytes));
+    Note note = Note.readFrom(new Input(bytes(bytes)));
     if (note instanceof Note.Downgrade downgrade) {
       now = now.runs(downgrade.replica(), downgrade.version());
-    } else if (note instanceof Note.OfLeader leader) {
-      Agreement next = agreement.map(before -> before.next(leader.agreement(), now.version()))
-          .orElse(leader.agreement());
+    } else if (note instanceof Note.Adopted report) {
+      agreement = agreement.map(known -> known.next(report));
+      agreement.ifPresent(this::requireAllCommands);
+    } else if (note instanceof Note.OfLeader leader
+        && leader.layout().version() >= now.version()) { // an older leader has stopped by now
+      Agreement next = agreement.map(known -> known.next(leader, now.version()))
+          .orElseGet(() -> new Agreement(leader.layout(), leader.replicas(), now.number(), 0));
       advance(now.activated(ready(now, next)), Optional.of(next));
-      if (now.number() < leader.number()) {
-        throw new IllegalStateException("this replica has applied " + now.number() + " commands"
-            + " where the leader has applied " + leader.number() + ", so its state is wrong. If"
-            + " this release rejects commands that an earlier one accepted, start the node with the"
-            + " earlier one. Otherwise replace its data as after the loss of a disk");
-      }
+    }
+  }
+
+  private void requireAllCommands(Agreement agreed) {
+    if (agreed.adopted() < agreed.highestAdopted()) {
+      throw new OlderReleaseException("this replica has rejected commands that another one has"
+          + " applied: up to the first layout in the log it counts " + agreed.adopted()
+          + " instead of " + agreed.highestAdopted() + "." + firstRefusal + " " + NEW_CHECKS
+          + ". If the node stops again, replace its data as after the loss of a disk");
     }
   }
 
   private void advance(ReplicatedState state, Optional<Agreement> agreed) {
     requireFit(state.version(), agreed);
     now = state;
-    agreement = agreed.map(
-        known -> known.layout().equals(layout) ? new Agreement(layout, known.replicas()) : known);
+    agreement = agreed.map(known -> known.sharing(layout));
   }
 
   /** Stops a replica that would read the data of the active version in another way. */
@@ -209,11 +237,11 @@ public final class TypedStateMachine<S> implements StateMachine {
       throw new IllegalStateException(whole.beyondContent().get() + ", which a snapshot can keep"
           + " only from log format 3 on: upgrade Synod on all members");
     }
-    byte[] content = agreement.isEmpty() && whole.beyondContent().isEmpty()
-        ? types.encode(now) : whole.bytes();
+    Optional<byte[]> plain = agreement.isEmpty() && whole.beyondContent().isEmpty()
+        ? Optional.of(types.encode(now)) : Optional.empty();
     return out -> {
-      snapshots.requireRestorable(whole);
-      out.write(content);
+      snapshots.requireRestorable(whole, plain);
+      out.write(plain.orElse(whole.bytes()));
     };
   }
 

@@ -32,7 +32,18 @@ public final class Replica<S> {
     return client;
   }
 
-  /** A Applies a command 1 s of log time after the last one. */
+  TypedStateMachine<S> machine() {
+    return machine;
+  }
+
+  /** The bytes from which a node computes the hash of the state. */
+  byte[] logicalContent() throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    machine.logicalState(context()).orElseThrow().content().writeTo(out);
+    return out.toByteArray();
+  }
+
+  /** Applies a command 1 s of log time after the last one. */
   Outcome apply(byte[] command) {
     instance++;
     try {
