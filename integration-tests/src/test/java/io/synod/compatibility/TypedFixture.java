@@ -1,6 +1,7 @@
 package io.synod.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -11,6 +12,9 @@ import java.nio.file.Path;
 
 /** Snapshot and log of a killed {@link Warehouse}. */
 final class TypedFixture implements Fixture {
+  /** A new type without its version. */
+  private record Unmarked() {}
+
   @Override
   public String name() {
     return "typed";
@@ -37,6 +41,11 @@ final class TypedFixture implements Fixture {
       assertThat(state(client)).isEqualTo(expected.required("values"));
       int items = client.query(new Warehouse.Items()).size();
       assertThat(client.submit(store("later"))).isEqualTo(items + 1);
+    }
+    try (Site site = new Site(directory)) {
+      assertThatThrownBy(() -> Site.result(
+          site.start("n1", Warehouse.machine(Warehouse.TYPES.add(10, Unmarked.class))).stopped()))
+          .as("the data has adopted its layout").hasStackTraceContaining("Unmarked (number 10)");
     }
   }
 

@@ -107,7 +107,11 @@ final class Warehouse {
   private Warehouse() {}
 
   static TypedStateMachine<State> machine() {
-    return new TypedStateMachine<>(TYPES, new State(
+    return machine(TYPES);
+  }
+
+  static TypedStateMachine<State> machine(Types<State> types) {
+    return new TypedStateMachine<>(types, new State(
         new TreeMap<>(), new Counters(), new Locks(), new ReplicatedMap<>(), new WorkQueue<>()));
   }
 

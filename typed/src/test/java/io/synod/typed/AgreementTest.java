@@ -21,7 +21,7 @@ class AgreementTest {
   private final SharedLog log = new SharedLog("n1", "n2");
 
   /** Releases with a mistake. */
-  private interface Mistakes {
+  interface Mistakes {
     record Noted(String account, long amount, Currency currency, String note) implements Adds {}
 
     record Strict(String account, long amount, Currency currency) implements Adds {
