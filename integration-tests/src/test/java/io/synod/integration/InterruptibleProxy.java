@@ -8,6 +8,7 @@ import java.net.Socket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /** Passes TCP connections on to a local port, until they are interrupted. */
@@ -15,6 +16,7 @@ final class InterruptibleProxy implements AutoCloseable {
   private final ServerSocket server;
   private final int port;
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+  private final AtomicLong carried = new AtomicLong();
   private volatile boolean interrupted;
   private volatile long bytesPerSecond;
 
@@ -67,6 +69,7 @@ final class InterruptibleProxy implements AutoCloseable {
         long rate = bytesPerSecond;
         LockSupport.parkNanos(rate == 0 ? 0 : TimeUnit.SECONDS.toNanos(length) / rate);
         to.getOutputStream().write(buffer, 0, length);
+        carried.addAndGet(length);
         length = from.getInputStream().read(buffer);
       }
     }
@@ -75,6 +78,11 @@ final class InterruptibleProxy implements AutoCloseable {
   /** Limits each direction of each connection from now on; 0 for no limit. */
   void throttle(long rate) {
     bytesPerSecond = rate;
+  }
+
+  /** The bytes of all connections since the last call. */
+  long takeCarried() {
+    return carried.getAndSet(0);
   }
 
   /** The port for callers. */

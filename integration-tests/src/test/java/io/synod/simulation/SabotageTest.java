@@ -84,6 +84,7 @@ class SabotageTest {
       starts-forgotten             17 CONSENSUS
       leader-for-ever               2 LIVENESS
       stall-unreported             18 LIVENESS
+      large-value-repeated          1 LIVENESS
       pending-era-kept              4 LIVENESS
       auxiliary-learns              1 CONSENSUS
       chain-not-read                5 CONSENSUS
@@ -166,7 +167,7 @@ class SabotageTest {
       }
       return Set.of(
           "Liveness", "EventuallyOneLeader", "LeaderDecidesInTime", "ProgressWithQuorum",
-          "ProgressWithinTolerance", "StallIsReported")
+          "ProgressWithinTolerance", "StallIsReported", "BytesPerDecidedByte")
           .contains(property) ? LIVENESS : CONSENSUS;
     }
   }

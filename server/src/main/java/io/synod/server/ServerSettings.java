@@ -38,7 +38,8 @@ public final class ServerSettings {
   /** How long a request may go unanswered. */
   public static final Setting<Duration> RESP_TIMEOUT = Setting.duration("synod.resp.timeout",
       Duration.ofSeconds(5), Duration.ofMillis(50), Duration.ofMinutes(10),
-      "time after which an unanswered request gets the error -TIMEOUT or -UNAVAILABLE");
+      "time after which an unanswered request gets the error -TIMEOUT or -UNAVAILABLE; a write gets"
+          + " a second more for each 200 kB");
   /** The time-out of a client that sends or reads too slowly. */
   public static final Setting<Duration> RESP_STALL_TIMEOUT = Setting.duration(
       "synod.resp.stall-timeout", Duration.ofSeconds(30), Duration.ofMillis(100),

@@ -7,6 +7,7 @@ import io.synod.api.storage.SnapshotInfo;
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Snapshots in memory; what is received is written when the test says so. */
@@ -15,6 +16,8 @@ public final class FakeSnapshots implements Snapshots {
   private Optional<SnapshotInfo> newest = Optional.empty();
   private byte[] content = new byte[0];
   private Runnable pending;
+  private Set<InstanceId> kept = Set.of();
+  private long logDiskSpace = Long.MAX_VALUE;
   private int begun;
   private boolean committed;
   private boolean damaged;
@@ -27,6 +30,24 @@ public final class FakeSnapshots implements Snapshots {
   /** The next commit finds a wrong checksum. */
   void damageNext() {
     damaged = true;
+  }
+
+  void fillDisk() {
+    logDiskSpace = 0;
+  }
+
+  Set<InstanceId> kept() {
+    return kept;
+  }
+
+  @Override
+  public long logDiskSpace() {
+    return logDiskSpace;
+  }
+
+  @Override
+  public void keep(Set<InstanceId> copied) {
+    kept = copied;
   }
 
   int begun() {

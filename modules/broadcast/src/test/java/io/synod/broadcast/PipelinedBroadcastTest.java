@@ -104,6 +104,33 @@ class PipelinedBroadcastTest {
   }
 
   @Test
+  void aReceiptWaitsUntilEverythingAcceptedIsDecided() {
+    PipelinedBroadcast broadcast = leading(Settings.DEFAULTS);
+    broadcast.broadcast(message(1));
+    broadcast.endOfTurn();
+    broadcast.broadcast(message(2));
+    AtomicLong receipt = new AtomicLong();
+    broadcast.afterAccepted(receipt::set);
+    consensus.decideNext();
+    broadcast.endOfTurn();
+    assertThat(receipt).hasValue(0);
+    consensus.decideNext();
+    broadcast.endOfTurn();
+    assertThat(receipt).hasValue(2);
+  }
+
+  @Test
+  void aNodeThatStopsLeadingGivesNoReceipt() {
+    PipelinedBroadcast broadcast = leading(Settings.DEFAULTS);
+    broadcast.broadcast(message(1));
+    AtomicLong receipt = new AtomicLong();
+    broadcast.afterAccepted(receipt::set);
+    broadcast.endOfTurn();
+    broadcast.lead(false);
+    assertThat(receipt).hasValue(-1);
+  }
+
+  @Test
   void aFullQueueAnswersOverloaded() {
     PipelinedBroadcast broadcast =
         leading(Settings.DEFAULTS.with(BroadcastSettings.QUEUE_COUNT, 1));

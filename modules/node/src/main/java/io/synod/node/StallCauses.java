@@ -12,6 +12,7 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.register.PassiveAcceptors;
 import io.synod.replication.ReplicationSettings;
+import io.synod.retransmission.LinkWatch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -74,7 +75,7 @@ final class StallCauses {
   /** The possible causes, the most specific first; never empty. */
   List<String> all() {
     List<String> causes = new ArrayList<>();
-    Stream.of(duel(), pendingEra(), notVoted(), noRoom(), missingAcceptors(), behind(),
+    Stream.of(duel(), slowLinks(), pendingEra(), notVoted(), noRoom(), missingAcceptors(), behind(),
         notApplied()).flatMap(Optional::stream).forEach(causes::add);
     causes.addAll(disks());
     causes.add(leader());
@@ -109,6 +110,13 @@ final class StallCauses {
     return changes < 2 ? Optional.empty() : Optional.of("leaders depose each other (the last"
         + " ballots were those of " + MemberView.names(leaders) + "): check the network between"
         + " the members");
+  }
+
+  private Optional<String> slowLinks() {
+    List<NodeId> slow =
+        members.active().ids().stream().filter(LinkWatch.of(context)::isBusy).toList();
+    return slow.isEmpty() ? Optional.empty() : Optional.of(
+        "a large message is still under way between this node and " + MemberView.names(slow));
   }
 
   private Optional<String> pendingEra() {

@@ -22,6 +22,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -156,10 +157,25 @@ class OwnSessionTest {
     decide(2 * Limits.DEFAULT.sessionTimeoutMillis());
     decide(1, both.get(1));
     replica.endOfTurn();
-    assertThat(outcomes).containsExactly(Outcome.Indeterminate.class);
+    assertThat(outcomes).containsExactly(Outcome.Applied.class);
     open(nonce(), 6);
     replica.endOfTurn();
     assertThat(sent()).containsExactly(LogEntry.command(6, 1, 1, bytes("b")));
+  }
+
+  @Test
+  void aCommandThatASnapshotContainsIsAnsweredAndNotSentAgain() throws IOException {
+    submit("a");
+    submit("b");
+    long nonce = nonce();
+    open(nonce, 4);
+    replica.endOfTurn();
+    List<byte[]> both = sent();
+    install(Batch.encode(0, List.of(LogEntry.open(nonce, 4, InstanceId.NONE))),
+        Batch.encode(0, List.of(both.get(0))));
+    assertThat(outcomes).containsExactly(Outcome.Applied.class);
+    replica.leader(Optional.of(LayerHarness.N1));
+    assertThat(sent()).containsExactly(both.get(1));
   }
 
   /** Restores the snapshot of another replica that has applied this log. */

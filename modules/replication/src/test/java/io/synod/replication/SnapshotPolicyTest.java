@@ -162,6 +162,22 @@ class SnapshotPolicyTest {
   }
 
   @Test
+  void aLargeStateIsWrittenAgainWhenTheLogHasAQuarterOfItsSize() {
+    SnapshotPolicy policy = policy(OFTEN);
+    content = new byte[8000];
+    policy.take(Snapshots.Writing.NOBODY);
+    snapshots.written();
+    harness.forced();
+    lastApplied++;
+    policy.applied(1999);
+    policy.endOfTurn();
+    assertThat(snapshots.writing()).isFalse();
+    policy.applied(1);
+    policy.endOfTurn();
+    assertThat(snapshots.writing()).isTrue();
+  }
+
+  @Test
   void noSnapshotIsTakenWhileDecisionsWait() {
     SnapshotPolicy policy = policy(OFTEN);
     quiet = false;

@@ -122,7 +122,7 @@ public final class LinkWatch implements Links {
   public boolean isUnderWay(NodeId peer, long sentNanos) {
     Link link = links.get(peer);
     if (link == null || link.echoed.isFrom(sentNanos) || !takesPart.test(peer)
-        || !link.arriving.isFrom(now() - BUSY_NANOS) && !isSending(link)) {
+        || !isBusy(peer) && !isSending(link)) {
       return false;
     }
     if (!link.probed.isFrom(now() - PROBE_NANOS)) {
@@ -130,6 +130,13 @@ public final class LinkWatch implements Links {
       context.effects().sendNow(peer, new Probe(now()));
     }
     return true;
+  }
+
+  /** Whether parts of a message to or from that peer are arriving. */
+  public boolean isBusy(NodeId peer) {
+    Link link = links.get(peer);
+    return link != null
+        && (link.arriving.isFrom(now() - BUSY_NANOS) || link.receiving.isFrom(now() - BUSY_NANOS));
   }
 
   /** Whether a message to that peer would probably have to wait behind a large one. */

@@ -58,6 +58,16 @@ class RetransmissionTest {
   }
 
   @Test
+  void nothingIsRepeatedWhileItIsUnderWay() {
+    List<Long> askedFor = new ArrayList<>();
+    resend.unless(askedFor::add).start();
+    time.until(1200);
+    assertThat(askedFor).containsExactly(1000L);
+    assertThat(resentAt).isEmpty();
+    assertThat(resend.waiting()).isTrue();
+  }
+
+  @Test
   void anAnswerResetsTheDelay() {
     resend.start();
     time.until(1035);

@@ -4,10 +4,14 @@ import io.netty.buffer.ByteBuf;
 import io.synod.api.model.InstanceId;
 import io.synod.server.kv.Reply;
 import java.nio.ByteBuffer;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
 /** The position of one request in the order of replies. Event loop only. */
 final class PendingReply {
+  /** Two links of 250 kB a second need 8 s for a megabyte; the usual time-out covers the rest. */
+  private static final int BYTES_PER_SECOND = 200_000;
+
   private final boolean writes;
   private final boolean resp3;
   private final long since;
@@ -15,6 +19,7 @@ final class PendingReply {
   private ByteBuffer reply;
   private InstanceId index = InstanceId.NONE;
   private long held;
+  private long extraSeconds;
 
   /**
    * For a request that arrived at this time.
@@ -29,6 +34,16 @@ final class PendingReply {
 
   long since() {
     return since;
+  }
+
+  /** The request has a command of that size. */
+  void carries(int bytes) {
+    extraSeconds = writes ? bytes / BYTES_PER_SECOND : 0;
+  }
+
+  /** The time that a large write gets beyond the time-out. */
+  long extraNanos() {
+    return TimeUnit.SECONDS.toNanos(extraSeconds);
   }
 
   boolean isAnswered() {

@@ -23,6 +23,7 @@ final class RequestBatch {
   void add(byte[] command, boolean changes, PendingReply reply) {
     commands.add(command);
     slots.add(reply);
+    reply.carries(command.length);
     writes |= changes;
     bytes += command.length + PER_COMMAND;
   }

@@ -339,8 +339,11 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
   void check(long now) {
     // A node that has become an auxiliary or was removed gets no more results.
     boolean serves = service.hasData();
-    long limit = serves ? config.timeoutNanos() : LAST_RESULTS_NANOS;
-    while (!slots.isEmpty() && !hasReply() && now - slots.peek().since() > limit) {
+    while (!slots.isEmpty() && !hasReply()) {
+      long limit = serves ? config.timeoutNanos() + slots.peek().extraNanos() : LAST_RESULTS_NANOS;
+      if (now - slots.peek().since() <= limit) {
+        break;
+      }
       sender.timeOut(slots.peek(), serves
           ? "no answer within " + limit / NANOS_IN_MILLI + " ms" + service.problem()
           : "this node keeps no data any more; connect to another one");

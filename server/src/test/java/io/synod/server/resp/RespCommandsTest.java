@@ -169,6 +169,16 @@ class RespCommandsTest {
   }
 
   @Test
+  void aLargeWriteGetsMoreTime() throws IOException {
+    try (RespFixture impatient =
+        new RespFixture(RespFixture.impatient().with(ServerSettings.RESP_MAX_REQUEST, 1L << 20))) {
+      impatient.node.holdCommands();
+      assertThat(impatient.connect().ask("SET", "k", "v".repeat(200_000)))
+          .isEqualTo("-TIMEOUT outcome unknown: no answer within 1050 ms");
+    }
+  }
+
+  @Test
   void withoutAnAnswerInTimeAWriteIsUnknownAndAReadUnavailable() throws IOException {
     try (RespFixture impatient = new RespFixture(RespFixture.impatient())) {
       impatient.node.holdCommands();

@@ -17,9 +17,11 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.BlockingDeque;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -44,6 +46,7 @@ public final class TransportNode implements AutoCloseable {
   private final Map<NodeId, PeerAddress> peers = new LinkedHashMap<>();
   private final BlockingQueue<Received> received = new LinkedBlockingQueue<>();
   private final BlockingDeque<String> lines = new LinkedBlockingDeque<>();
+  private final Set<NodeId> arriving = ConcurrentHashMap.newKeySet();
   private final ClientRecorder clients = new ClientRecorder();
 
   /** A message and its sender. */
@@ -78,8 +81,7 @@ public final class TransportNode implements AutoCloseable {
       Settings settings) throws TransportException {
     TransportNode node = new TransportNode(plugin, cluster, name, listen, settings);
     try {
-      node.loop.run(() -> node.transport.start(
-          (from, m) -> node.received.add(new Received(from, m)), node.clients));
+      node.loop.run(() -> node.transport.start(node.new PeerRecorder(), node.clients));
     } catch (CompletionException e) {
       node.close();
       if (e.getCause() instanceof TransportException cause) {
@@ -136,6 +138,17 @@ public final class TransportNode implements AutoCloseable {
   public void send(NodeId to, Message message) {
     queue(to, message);
     flush();
+  }
+
+  /** Sends one message that should not wait behind earlier ones. */
+  public void sendAhead(NodeId to, Message message) {
+    loop.run(() -> transport.sendAhead(to, message));
+    flush();
+  }
+
+  /** The peers for which the transport has reported parts of a message. */
+  public Set<NodeId> arriving() {
+    return Set.copyOf(arriving);
   }
 
   /** Sends messages with this mark until one arrives, then removes all messages with this mark. */
@@ -240,6 +253,18 @@ public final class TransportNode implements AutoCloseable {
   private AssertionError late(String expected, Collection<String> logged) {
     return new AssertionError("waited " + TIMEOUT_SECONDS + " s in vain for " + expected + "; " + id
         + " has logged " + logged);
+  }
+
+  private final class PeerRecorder implements Transport.PeerReceiver {
+    @Override
+    public void onMessage(NodeId from, Message message) {
+      received.add(new Received(from, message));
+    }
+
+    @Override
+    public void onBytes(NodeId from) {
+      arriving.add(from);
+    }
   }
 
   private static final class ClientRecorder implements ClientReceiver {

@@ -2,6 +2,7 @@ package io.synod.testkit.mutation;
 
 import io.synod.api.consensus.ForwardingConsensus;
 import io.synod.api.consensus.RoundBasedConsensus;
+import io.synod.api.effect.Links;
 import io.synod.api.election.ForwardingElection;
 import io.synod.api.election.WeakLeaderElection;
 import io.synod.api.message.BroadcastMessage;
@@ -20,6 +21,7 @@ import io.synod.api.storage.DurableRecord.EpochStarted;
 import io.synod.api.storage.DurableRecord.PeerStore;
 import io.synod.api.storage.DurableRecord.PeerStoreSeen;
 import io.synod.api.storage.DurableRecord.StoreConfirmed;
+import io.synod.testkit.decorator.ForwardingEffects;
 import io.synod.testkit.decorator.ForwardingProcess;
 import io.synod.testkit.simulator.NodeProcess;
 import io.synod.testkit.simulator.Variants;
@@ -54,6 +56,15 @@ final class MembershipMutants {
             "stall-unreported", "the status of a node never shows a problem",
             "a node that cannot serve says so",
             parts -> parts.process(Content::new)),
+        new Mutant(
+            "large-value-repeated", "a node takes a slow link for a lost message",
+            "nothing is repeated while it is on a living connection",
+            parts -> parts.effects(effects -> new ForwardingEffects(effects) {
+              @Override
+              public Links links() {
+                return Links.UNKNOWN;
+              }
+            })),
         new Mutant(
             "pending-era-kept", "a leader does not replace an era that cannot become active",
             "the service continues if a main acceptor fails during a change",
