@@ -1,6 +1,7 @@
 package io.synod.server.resp;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.synod.api.model.InstanceId;
 import io.synod.api.node.NodeStatus;
 import io.synod.api.replication.ReadMode;
@@ -79,58 +80,58 @@ final class LocalCommands {
       case WATCH -> {
         return session.watch(parser, in);
       }
+      case READMODE -> {
+        return readMode(Words.of(parser, in).keyword(1));
+      }
+      case MULTI -> session.multi();
+      case DISCARD -> session.discard();
+      case QUIT -> {
+        session.answer(Reply.ok());
+        connection.closeWhenAnswered();
+      }
+      default -> run(command, Words.of(parser, in));
+    }
+    return true;
+  }
+
+  /** Whether it may stand between MULTI and EXEC, as all commands that Redis has may. */
+  static boolean canBeQueued(Command.Local command) {
+    return command != Command.Local.ONCE && command != Command.Local.READMODE;
+  }
+
+  /** Runs a command that can be queued. */
+  void run(Command.Local command, Words words) {
+    switch (command) {
       case UNWATCH -> {
         session.unwatch();
         session.answer(Reply.ok());
       }
       case ROLE -> role();
-      case READMODE -> {
-        return readMode(word(parser, in, 1));
-      }
-      case MULTI -> session.multi();
-      case DISCARD -> session.discard();
       case INFO -> info();
-      case QUIT -> {
-        session.answer(Reply.ok());
-        connection.closeWhenAnswered();
-      }
-      default -> session.answer(reply(command, parser, in));
+      default -> session.answer(reply(command, words));
     }
-    return true;
   }
 
-  /** The reply that EXEC gives for a command; empty unless it changes nothing and is known now. */
-  Optional<byte[]> replyInTransaction(Command.Local command, RespParser parser, ByteBuf in) {
+  private byte[] reply(Command.Local command, Words words) {
     return switch (command) {
-      case PING, ECHO, SELECT, COMMAND, CONFIG -> Optional.of(reply(command, parser, in));
-      case UNWATCH -> Optional.of(Reply.ok()); // as in Redis, EXEC compares the keys before
-      default -> Optional.empty();
-    };
-  }
-
-  private byte[] reply(Command.Local command, RespParser parser, ByteBuf in) {
-    return switch (command) {
-      case PING -> parser.count() == 1 ? Reply.simple("PONG") : Reply.bulk(parser.bytes(in, 1));
-      case ECHO -> Reply.bulk(parser.bytes(in, 1));
-      case AUTH -> auth(parser.count() == 2 ? DEFAULT_USER : text(parser, in, 1),
-          parser.bytes(in, parser.count() - 1));
-      case HELLO -> hello(parser, in);
-      case SELECT -> "0".equals(text(parser, in, 1)) ? Reply.ok()
-          : Reply.error("ERR DB index is out of range: there is database 0 only");
-      case COMMAND -> command(parser, in);
-      case CONFIG -> config(parser, in);
-      case CLIENT -> client(parser, in);
-      case SCRIPT -> server.scripts().manage(parser, in);
+      case PING -> words.count() == 1 ? Reply.simple("PONG") : Reply.bulk(words.bytes(1));
+      case ECHO -> Reply.bulk(words.bytes(1));
+      case AUTH ->
+          auth(words.count() == 2 ? DEFAULT_USER : words.text(1), words.bytes(words.count() - 1));
+      case HELLO -> hello(words);
+      case SELECT -> select(words.text(1));
+      case COMMAND -> command(words);
+      case CONFIG -> config(words);
+      case CLIENT -> client(words);
+      case SCRIPT -> server.scripts().manage(words);
       default -> throw new IllegalStateException("no answer to " + command);
     };
   }
 
-  private static String text(RespParser parser, ByteBuf in, int index) {
-    return new String(parser.bytes(in, index), StandardCharsets.UTF_8);
-  }
-
-  private static String word(RespParser parser, ByteBuf in, int index) {
-    return text(parser, in, index).toUpperCase(Locale.ROOT);
+  private static byte[] select(String database) {
+    return database.equals("0") ? Reply.ok() : Reply.error(database.matches("-?[1-9][0-9]{0,9}")
+        ? "ERR DB index is out of range: there is database 0 only"
+        : "ERR value is not an integer or out of range");
   }
 
   private byte[] auth(String user, byte[] password) {
@@ -153,22 +154,22 @@ final class LocalCommands {
   }
 
   /** {@code HELLO [2|3 [AUTH user password] [SETNAME name]]}. */
-  private byte[] hello(RespParser parser, ByteBuf in) {
-    String version = parser.count() == 1 ? "" : text(parser, in, 1);
+  private byte[] hello(Words words) {
+    String version = words.count() == 1 ? "" : words.text(1);
     if (!List.of("", "2", "3").contains(version)) {
       return Reply.error("NOPROTO unsupported protocol version");
     }
     int i = 2;
-    while (i < parser.count()) {
-      String option = word(parser, in, i);
-      if (option.equals("AUTH") && i + 2 < parser.count()) {
-        byte[] answer = auth(text(parser, in, i + 1), parser.bytes(in, i + 2));
+    while (i < words.count()) {
+      String option = words.keyword(i);
+      if (option.equals("AUTH") && i + 2 < words.count()) {
+        byte[] answer = auth(words.text(i + 1), words.bytes(i + 2));
         if (answer[0] == '-') {
           return answer;
         }
         i += 3;
-      } else if (option.equals("SETNAME") && i + 1 < parser.count()) {
-        byte[] answer = setName(parser.bytes(in, i + 1));
+      } else if (option.equals("SETNAME") && i + 1 < words.count()) {
+        byte[] answer = setName(words.bytes(i + 1));
         if (answer[0] == '-') {
           return answer;
         }
@@ -212,23 +213,24 @@ final class LocalCommands {
     return true;
   }
 
-  private byte[] command(RespParser parser, ByteBuf in) {
-    String sub = parser.count() == 1 ? "" : word(parser, in, 1);
+  private byte[] command(Words words) {
+    String sub = words.count() == 1 ? "" : words.keyword(1);
     return switch (sub) {
       case "" -> Reply.array(Command.list().stream().map(this::describe).toList());
       case "COUNT" -> Reply.integer(Command.list().size());
       case "LIST" -> Reply.array(
           Command.list().stream().map(c -> Reply.bulk(c.name().toLowerCase(Locale.ROOT))).toList());
       case "DOCS" -> RespArrays.map(List.of(), session.usesResp3());
-      case "INFO" -> commandInfo(parser, in);
+      case "INFO" -> commandInfo(words);
       default -> Reply.error("ERR unknown subcommand '" + sub + "' of COMMAND");
     };
   }
 
-  private byte[] commandInfo(RespParser parser, ByteBuf in) {
+  private byte[] commandInfo(Words words) {
     List<byte[]> found = new ArrayList<>();
-    for (int i = 2; i < parser.count(); i++) {
-      Command command = Command.find(in, parser.offset(i), parser.length(i));
+    for (int i = 2; i < words.count(); i++) {
+      Command command =
+          Command.find(Unpooled.wrappedBuffer(words.bytes(i)), 0, words.bytes(i).length);
       found.add(command == null ? Reply.nil() : describe(command));
     }
     return Reply.array(found);
@@ -249,15 +251,15 @@ final class LocalCommands {
         Reply.integer(!keyed ? 0 : pairs ? 2 : 1)));
   }
 
-  private byte[] config(RespParser parser, ByteBuf in) {
-    if (!"GET".equals(word(parser, in, 1))) {
+  private byte[] config(Words words) {
+    if (!"GET".equals(words.keyword(1))) {
       return Reply.error("ERR CONFIG GET only: keys are set in the server's configuration file");
-    } else if (parser.count() < 3) {
+    } else if (words.count() < 3) {
       return Reply.error("ERR wrong number of arguments for 'config|get' command");
     }
     List<byte[]> found = new ArrayList<>();
     PARAMETERS.forEach((name, value) -> {
-      if (IntStream.range(2, parser.count()).anyMatch(i -> matches(text(parser, in, i), name))) {
+      if (IntStream.range(2, words.count()).anyMatch(i -> matches(words.text(i), name))) {
         found.addAll(List.of(Reply.bulk(name), Reply.bulk(value)));
       }
     });
@@ -269,16 +271,16 @@ final class LocalCommands {
         .matches(name.getBytes(StandardCharsets.UTF_8));
   }
 
-  private byte[] client(RespParser parser, ByteBuf in) {
-    switch (word(parser, in, 1)) {
+  private byte[] client(Words words) {
+    switch (words.keyword(1)) {
       case "ID" -> {
         return Reply.integer(id);
       }
       case "GETNAME" -> {
-        return Reply.bulk(clientName);
+        return clientName.length == 0 ? Reply.nil() : Reply.bulk(clientName);
       }
       case "SETNAME" -> {
-        return parser.count() == 3 ? setName(parser.bytes(in, 2))
+        return words.count() == 3 ? setName(words.bytes(2))
             : Reply.error("ERR wrong number of arguments for 'client|setname' command");
       }
       case "SETINFO" -> {
@@ -339,12 +341,13 @@ final class LocalCommands {
   /** Asks the node for its status and for the size of its data. */
   private void info() {
     PendingReply reply = session.slot(false);
+    boolean resp3 = session.usesResp3();
     CompletionStage<String> usage =
         server.node().read(ReadMode.STALE, InstanceId.NONE, KvCodec.encode(Operation.USAGE))
             .handle((outcome, failure) -> outcome instanceof ReadOutcome.Answer answer
                 ? usage(answer.result()) : "");
     answerLater(reply, server.node().status().thenCombine(usage, this::describe)
-        .thenApply(Reply::bulk));
+        .thenApply(text -> RespArrays.text(text, resp3)));
   }
 
   /** Reads an array of two numbers. */

@@ -97,24 +97,20 @@ final class LockScripts {
   }
 
   /** Whether this SCRIPT changes the scripts of all users; LOAD may evict some. */
-  static boolean changes(RespParser parser, ByteBuf in) {
-    return List.of("LOAD", "FLUSH").contains(subcommand(parser, in));
-  }
-
-  private static String subcommand(RespParser parser, ByteBuf in) {
-    return ascii(parser.bytes(in, 1)).toUpperCase(Locale.ROOT);
+  static boolean changes(Words words) {
+    return List.of("LOAD", "FLUSH").contains(words.keyword(1));
   }
 
   /** Answers SCRIPT. */
-  byte[] manage(RespParser parser, ByteBuf in) {
-    String sub = subcommand(parser, in);
-    int count = parser.count();
+  byte[] manage(Words words) {
+    String sub = words.keyword(1);
+    int count = words.count();
     switch (sub) {
       case "LOAD" -> {
-        return count == KEYS_AT + 1 ? answerLoad(parser.bytes(in, 2)) : wrongArity("load");
+        return count == KEYS_AT + 1 ? answerLoad(words.bytes(2)) : wrongArity("load");
       }
       case "EXISTS" -> {
-        return count > KEYS_AT ? exists(parser, in) : wrongArity("exists");
+        return count > KEYS_AT ? exists(words) : wrongArity("exists");
       }
       case "FLUSH" -> {
         loaded.clear();
@@ -134,10 +130,10 @@ final class LockScripts {
     return load(text).isPresent() ? Reply.bulk(sha1(text)) : Reply.error(REFUSED);
   }
 
-  private byte[] exists(RespParser parser, ByteBuf in) {
+  private byte[] exists(Words words) {
     List<byte[]> found = new ArrayList<>();
-    for (int i = KEYS_AT; i < parser.count(); i++) {
-      String sha = ascii(parser.bytes(in, i)).toLowerCase(Locale.ROOT);
+    for (int i = KEYS_AT; i < words.count(); i++) {
+      String sha = ascii(words.bytes(i)).toLowerCase(Locale.ROOT);
       found.add(Reply.integer(loaded.containsKey(sha) ? 1 : 0));
     }
     return Reply.array(found);

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Takes arrays of RESP2 replies apart, and writes the collections that RESP3 has besides. */
+/** Takes arrays of RESP2 replies apart, and writes the types that RESP3 has besides. */
 final class RespArrays {
   private static final int TEN = 10;
   private static final int LINE_END = 2;
@@ -55,6 +55,11 @@ final class RespArrays {
     return negative ? -1 : value;
   }
 
+  /** What stands before the elements of an array of this size. */
+  static byte[] head(int size) {
+    return headed("*" + size, List.of());
+  }
+
   /** Keys and values in turn: a map in RESP3, an array in RESP2. */
   static byte[] map(List<byte[]> parts, boolean resp3) {
     return resp3 ? headed("%" + parts.size() / 2, parts) : Reply.array(parts);
@@ -63,6 +68,13 @@ final class RespArrays {
   /** A set in RESP3, an array in RESP2. */
   static byte[] set(List<byte[]> parts, boolean resp3) {
     return resp3 ? headed("~" + parts.size(), parts) : Reply.array(parts);
+  }
+
+  /** Text for people: a verbatim string in RESP3, a bulk string in RESP2. */
+  static byte[] text(String text, boolean resp3) {
+    byte[] reply = Reply.bulk(resp3 ? "txt:" + text : text);
+    reply[0] = (byte) (resp3 ? '=' : '$');
+    return reply;
   }
 
   private static byte[] headed(String head, List<byte[]> parts) {

@@ -76,7 +76,7 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
   public void channelInactive(ChannelHandlerContext ctx) {
     closing = true;
     sender.close();
-    session.endTransaction();
+    session.close();
     slots.forEach(this::releaseReply);
     slots.clear();
     releaseInput();
@@ -205,10 +205,15 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
     try {
       waiting = false;
       RespParser.Found found = null;
-      while (input != null && !closing && !waiting && found != RespParser.Found.MORE) {
+      while (!closing && !waiting
+          && (session.isExecuting() || input != null && found != RespParser.Found.MORE)) {
         if (slots.size() >= config.maxOutstanding() || replyBytes > config.maxOutput()) {
           waiting = true;
           return;
+        }
+        if (session.isExecuting()) {
+          waiting = !session.executeNext();
+          continue;
         }
         found = parser.next(input);
         if (found == RespParser.Found.TOO_LARGE) {

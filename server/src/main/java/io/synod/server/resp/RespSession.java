@@ -34,6 +34,7 @@ final class RespSession {
   private final PortSecurity security;
   /** Null outside of MULTI. */
   private Transaction queued;
+  private Optional<TransactionReply> executed = Optional.empty();
   private WatchedKeys watched = new WatchedKeys();
   /**
    * The role of the client at each moment; empty if it has not identified itself, or if its account
@@ -67,7 +68,7 @@ final class RespSession {
     String error = error(command, parser, in);
     if (error != null && queued != null && command != null
         && command.local() == Command.Local.EXEC) {
-      abort("of: " + error);
+      abort("of: " + error.replaceFirst("^ERR ", ""));
       return true;
     }
     if (error != null) {
@@ -114,9 +115,9 @@ final class RespSession {
   /** Whether the request changes what other users see. The role may have changed since MULTI. */
   private boolean writes(Command command, RespParser parser, ByteBuf in) {
     if (command.local() == Command.Local.EXEC) {
-      return queued != null && queued.writes();
+      return queued != null && queued.needsWriter();
     }
-    return command.local() == Command.Local.SCRIPT ? LockScripts.changes(parser, in)
+    return command.local() == Command.Local.SCRIPT ? LockScripts.changes(Words.of(parser, in))
         : command.writes();
   }
 
@@ -258,11 +259,11 @@ final class RespSession {
       }
       return;
     }
-    Optional<byte[]> reply = locals.replyInTransaction(command.local(), parser, in);
-    if (reply.isEmpty()) {
+    Words words = Words.of(parser, in);
+    if (!LocalCommands.canBeQueued(command.local())) {
       refuse("ERR " + command.name() + " is not allowed in MULTI");
-    } else if (fitsQueue(reply.get().length)) {
-      queue(() -> queued.addReply(reply.get()));
+    } else if (fitsQueue(words.memory())) {
+      queue(() -> queued.add(command.local(), words, writes(command, parser, in)));
     }
   }
 
@@ -336,14 +337,30 @@ final class RespSession {
       abort("WATCH has failed.");
     } else {
       Transaction ended = queued;
-      byte[] command = watched.isEmpty() ? ended.takeCommand() : watched.guard(ended.takeCommand());
+      byte[] command = watched.isEmpty() ? ended.encode() : watched.guard(ended.encode());
       endTransaction();
       return submit(command, ended.writes(), ended.adds(), reply -> {
-        reply.read(ended::reply);
-        connection.hold(reply, ended.replyBytes());
+        executed = ended.reply(connection);
+        executed.ifPresent(whole -> reply.read(whole::begin));
       });
     }
     return true;
+  }
+
+  /** Whether the reply to EXEC lacks elements. Later requests must wait for them. */
+  boolean isExecuting() {
+    return executed.isPresent() && !executed.get().isComplete();
+  }
+
+  /** Adds the next element to the reply to EXEC; false if this must wait. */
+  boolean executeNext() {
+    return executed.orElseThrow().next(this::answer, locals::run);
+  }
+
+  /** The connection is closed: releases the memory of its transactions. */
+  void close() {
+    endTransaction();
+    executed.ifPresent(TransactionReply::end);
   }
 
   private void abort(String reason) {
@@ -361,7 +378,7 @@ final class RespSession {
   }
 
   /** Drops the commands that were queued after MULTI, and forgets the keys of WATCH. */
-  void endTransaction() {
+  private void endTransaction() {
     unwatch();
     if (queued != null) {
       connection.hold(-queued.bytes());

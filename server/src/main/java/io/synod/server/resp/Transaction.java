@@ -2,16 +2,13 @@ package io.synod.server.resp;
 
 import io.synod.server.kv.KvCodec;
 import io.synod.server.kv.Operation;
-import io.synod.server.kv.Reply;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
 
 /**
- * The commands between MULTI and EXEC. Those on data go to the node as one command. The others have
- * their replies already, which are put between those of the node. Event loop only.
+ * The commands between MULTI and EXEC. Those on data go to the node as one command. Those of the
+ * connection run afterwards, in {@link TransactionReply}. Event loop only.
  */
 final class Transaction {
   /** The bytes of a transaction besides its commands. */
@@ -20,12 +17,15 @@ final class Transaction {
   private static final int PER_COMMAND = Integer.BYTES + 1;
 
   private final List<byte[]> commands = new ArrayList<>();
-  /** By their position among all replies. */
-  private final Map<Integer, byte[]> replies = new TreeMap<>();
+  private final List<LocalCall> calls = new ArrayList<>();
   private long bytes = AROUND;
   private boolean writes;
   private boolean adds;
+  private boolean needsWriter;
   private boolean failed;
+
+  /** A command of the connection, and its position among all commands of the transaction. */
+  record LocalCall(int position, Command.Local command, Words words) {}
 
   /** Queues an encoded command on data; {@code grows} if it may add data. */
   void add(byte[] command, boolean changes, boolean grows) {
@@ -33,12 +33,14 @@ final class Transaction {
     bytes = bytesWith(command.length);
     writes |= changes;
     adds |= grows;
+    needsWriter |= changes;
   }
 
-  /** Queues a command whose reply does not depend on the data. */
-  void addReply(byte[] reply) {
-    replies.put(commands.size() + replies.size(), reply);
-    bytes = bytesWith(reply.length);
+  /** Queues a command of the connection; {@code shared} if it changes what other users see. */
+  void add(Command.Local command, Words words, boolean shared) {
+    calls.add(new LocalCall(commands.size() + calls.size(), command, words));
+    bytes = bytesWith(words.memory());
+    needsWriter |= shared;
   }
 
   /** A command was refused, so that EXEC must run none. */
@@ -59,39 +61,28 @@ final class Transaction {
     return adds;
   }
 
+  /** Whether the role {@code read} is not enough for it. */
+  boolean needsWriter() {
+    return needsWriter;
+  }
+
   long bytes() {
     return bytes;
   }
 
-  /** Its size after a further command or reply of this size. */
+  /** Its size after a further command of this size. */
   long bytesWith(long size) {
     return bytes + size + PER_COMMAND;
   }
 
-  /** Hands the commands over as one, and keeps only the replies. */
-  byte[] takeCommand() {
-    byte[] command = KvCodec.encode(Operation.MULTI, commands.toArray(new byte[0][]));
-    commands.clear();
-    return command;
+  /** The commands on data, as one. */
+  byte[] encode() {
+    return KvCodec.encode(Operation.MULTI, commands.toArray(new byte[0][]));
   }
 
-  /** The memory that is used until {@link #reply} was called. */
-  long replyBytes() {
-    return replies.values().stream().mapToLong(reply -> reply.length).sum();
-  }
-
-  /** The reply to EXEC, from that of the node. An error, or no array after WATCH, stays. */
-  ByteBuffer reply(ByteBuffer answer) {
-    if (replies.isEmpty() || !RespArrays.isArray(answer)) {
-      return answer;
-    }
-    List<byte[]> fromNode = RespArrays.elements(answer);
-    List<byte[]> all = new ArrayList<>();
-    int next = 0;
-    while (all.size() < fromNode.size() + replies.size()) {
-      byte[] own = replies.get(all.size());
-      all.add(own != null ? own : fromNode.get(next++));
-    }
-    return ByteBuffer.wrap(Reply.array(all));
+  /** What completes the reply of the node; empty if that is the whole reply. */
+  Optional<TransactionReply> reply(RespConnection connection) {
+    return calls.isEmpty() ? Optional.empty()
+        : Optional.of(new TransactionReply(calls, connection));
   }
 }

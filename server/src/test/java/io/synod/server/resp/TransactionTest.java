@@ -70,17 +70,41 @@ class TransactionTest {
   void aChangedKeyLeavesNoReplyOfTheConnection() throws IOException {
     writer.ask("WATCH", "k");
     logIn("will").ask("SET", "k", "other");
-    assertThat(queue(writer, "UNWATCH", "PING", "GET k").ask("EXEC")).isEqualTo("*-1");
+    assertThat(queue(writer, "UNWATCH", "CLIENT SETNAME x", "GET k").ask("EXEC")).isEqualTo("*-1");
+    assertThat(writer.ask("CLIENT", "GETNAME")).isEqualTo("$-1");
   }
 
   @Test
-  void configGetIsAMapInResp3() throws IOException {
+  void commandsOfTheConnectionTakeEffectAtExecAndBeforeLaterRequests() throws IOException {
+    assertThat(queue(writer, "CLIENT SETNAME no").ask("DISCARD")).isEqualTo("+OK");
+    queue(writer, "CLIENT GETNAME", "ROLE", "INCR n", "CLIENT SETNAME me")
+        .send(Raw.encode("EXEC") + Raw.encode("CLIENT", "GETNAME") + "*x\r\n");
+
+    assertThat(writer.reply()).matches("\\*4 \\$-1 \\*3 \\$6 master :\\d+ \\*0 :1 \\+OK");
+    assertThat(writer.reply()).isEqualTo("$2 me");
+    assertThat(writer.reply()).startsWith("-ERR Protocol error");
+  }
+
+  @Test
+  void aReplyWithMoreElementsThanMayBeOutstandingIsCompleteAndLeavesNoMemory() throws IOException {
+    port.close();
+    port = new RespFixture(RespFixture.with(ServerSettings.RESP_MAX_OUTSTANDING, 2));
+    Raw client = queue(port.connect(), "INFO", "INCR n", "PING", "INCR n", "PING");
+
+    assertThat(client.ask("EXEC")).startsWith("*5 $").endsWith(":1 +PONG :2 +PONG");
+    await().until(() -> port.server().memory().used() == 0);
+  }
+
+  @Test
+  void repliesHaveTheTypesOfResp3() throws IOException {
     writer.ask("HELLO", "3");
     assertThat(writer.ask("CONFIG", "GET", "none")).isEqualTo("%0");
     assertThat(writer.ask("CONFIG", "GET", "SAVE", "append*", "save"))
         .isEqualTo("%2 $10 appendonly $3 yes $4 save $0 ");
     assertThat(queue(writer, "CONFIG GET appendonly", "GET none").ask("EXEC"))
         .isEqualTo("*2 %1 $10 appendonly $3 yes _");
+    assertThat(writer.request("INFO").line()).startsWith("=");
+    assertThat(writer.line()).isEqualTo("txt:# Server");
   }
 
   @Test
@@ -110,6 +134,11 @@ class TransactionTest {
     Raw reader = logIn("rita");
     assertThat(reader.ask("script", "flush")).startsWith("-NOPERM");
     assertThat(reader.ask("SCRIPT", "LOAD", SCRIPT + " ")).startsWith("-NOPERM");
+    queue(writer, "SCRIPT FLUSH");
+    Raw other = logIn("will");
+    users("read");
+    await().until(() -> other.ask("DEL", "none").startsWith("-NOPERM"));
+    assertThat(writer.ask("EXEC")).startsWith("-EXECABORT");
     assertThat(reader.ask("SCRIPT", "EXISTS", sha)).isEqualTo("*1 :1");
   }
 }
