@@ -58,6 +58,15 @@ class TortureTest {
     assertThat(directory.resolve("torture.html")).content().contains("<svg", "\"leader\":\"n");
   }
 
+  /** At 500 kB/s or less, the value needs a second to reach one other node. */
+  @Test
+  void aLargeValueArrivesButNoFasterThanTheBandwidthAllows() throws Exception {
+    Result result = torture(CLASS_PATH, "--faults", "low-bandwidth");
+
+    assertThat(result.exit()).as(result.err()).isZero();
+    assertThat(result.err()).containsPattern("500 kB was written in [0-9]{4,} ms");
+  }
+
   @Test
   void aUsersStateMachineHasNoFinding() throws Exception {
     Result result = torture(CLASS_PATH, "--minutes", "0.5", "--faults", "kill,partition",

@@ -88,6 +88,16 @@ final class KeyValueWorkload implements Workload {
     }
   }
 
+  /** The value does not stay, because it would be in all later snapshots. */
+  @Override
+  public Optional<Answer> writeLarge(int bytes, Duration timeLimit) {
+    try (Session session =
+        new JavaSession(TortureCluster.NAME, cluster.clients(), ReadMode.LINEARIZABLE, timeLimit)) {
+      return Optional.of(session.transaction(List.of(
+          new String[] {"SET", "large", "x".repeat(bytes)}, new String[] {"DEL", "large"})));
+    }
+  }
+
   /** Also reads every key once more. */
   @Override
   public List<String> compare(List<Integer> members) throws InterruptedException {

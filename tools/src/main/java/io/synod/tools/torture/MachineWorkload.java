@@ -140,6 +140,12 @@ final class MachineWorkload implements Workload {
     }
   }
 
+  /** Only the user's class knows the commands of its machine. */
+  @Override
+  public Optional<Answer> writeLarge(int bytes, Duration timeLimit) {
+    return Optional.empty();
+  }
+
   /** Waits until all members have applied everything. {@link #check} compares what they did. */
   @Override
   public List<String> compare(List<Integer> members) throws InterruptedException {

@@ -87,6 +87,13 @@ final class NamespaceNetwork implements Network {
     }
   }
 
+  /** As a router does, it queues some packets and drops the others. Answers to clients count. */
+  @Override
+  public void limit(int node, int bytesPerSecond) {
+    Programs.run("tc", "-n", name(node), "qdisc", "add", "dev", "eth0", "root", "tbf",
+        "rate", bytesPerSecond + "bps", "burst", "8kb", "latency", "100ms"); // bps: bytes
+  }
+
   @Override
   public void fast(int node) {
     Programs.run("tc", "-n", name(node), "qdisc", "delete", "dev", "eth0", "root");

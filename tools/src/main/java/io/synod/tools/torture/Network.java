@@ -31,7 +31,10 @@ interface Network extends AutoCloseable {
   /** Delays what a node sends to other nodes, and may lose some of it. */
   void slow(int node);
 
-  /** Ends {@link #slow}. */
+  /** Limits the bytes that a node sends to all other nodes together. Not during {@link #slow}. */
+  void limit(int node, int bytesPerSecond);
+
+  /** Ends {@link #slow} or {@link #limit}. */
   void fast(int node);
 
   @Override

@@ -5,12 +5,21 @@ import io.synod.tools.torture.Fault.Need;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** Connections between nodes are interrupted or slow. Clients reach every node all the time. */
 final class NetworkFaults {
   private static final int FLAPS = 8;
   private static final int FLAP_MILLIS = 600;
+  private static final int KILO = 1000;
+  /** The bandwidth of a node is between this and twice as much. */
+  private static final int LEAST_KB_PER_SECOND = 250;
+  /** Needs longer than a leader may be silent, and fits into a witness. */
+  private static final int LARGE_KB = 500;
+  /** Several times as long as it takes to send the value to each node once. */
+  private static final int LARGE_SECONDS = 40;
 
   /** What one node sends to another. */
   private record Link(int from, int to) {}
@@ -24,6 +33,7 @@ final class NetworkFaults {
         fault("partition-partial", NetworkFaults::partial),
         fault("partition-flapping", NetworkFaults::flapping),
         fault("slow-network", NetworkFaults::slow),
+        fault("low-bandwidth", NetworkFaults::lowBandwidth),
         new Fault("link-cut", Need.FAILOVER_NETWORK, Loses.NOTHING, NetworkFaults::linkCut)
             .withoutChanges());
   }
@@ -102,6 +112,38 @@ final class NetworkFaults {
     } finally {
       scene.network.fast(victim);
     }
+  }
+
+  private static void lowBandwidth(Scene scene) throws InterruptedException {
+    int rate = LEAST_KB_PER_SECOND + scene.random.nextInt(LEAST_KB_PER_SECOND);
+    scene.say("each node can send only " + rate + " kB/s");
+    scene.all().forEach(node -> scene.network.limit(node, rate * KILO));
+    try {
+      // An earlier release may repeat a large value without end.
+      if (scene.all().stream().noneMatch(scene.cluster::hasEarlierRelease)) {
+        writeLargeValue(scene);
+      }
+      scene.hold();
+    } finally {
+      scene.all().forEach(scene.network::fast);
+    }
+  }
+
+  private static void writeLargeValue(Scene scene) {
+    long begin = System.nanoTime();
+    Optional<Answer> answer =
+        scene.workload.writeLarge(LARGE_KB * KILO, scene.timeLimit(LARGE_SECONDS));
+    long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin);
+    String what = "a value of " + LARGE_KB + " kB";
+    answer.ifPresent(outcome -> {
+      if (outcome instanceof Answer.Done) {
+        scene.say(what + " was written in " + millis + " ms");
+      } else if (outcome instanceof Answer.Rejected rejected) {
+        scene.say(what + " was rejected: " + rejected.reason()); // the limits may be lower
+      } else {
+        scene.slow("with low bandwidth, " + what + " got no answer in " + millis + " ms");
+      }
+    });
   }
 
   private static void interrupt(Scene scene, List<Link> links) throws InterruptedException {

@@ -17,7 +17,7 @@ import java.nio.charset.StandardCharsets;
  */
 final class NodeProxy implements AutoCloseable {
   /** Before the names in the first message: magic, versions, kind, incarnation, frame limit. */
-  private static final int FIXED = 19;
+  static final int FIXED = 19;
   private static final int MAX_HELLO = 4096;
   private static final int BUFFER = 1 << 14;
 
@@ -73,7 +73,7 @@ final class NodeProxy implements AutoCloseable {
       }
       byte[] hello = in.readNBytes(length);
       int from = sender(ByteBuffer.wrap(hello));
-      links.pass(from, node);
+      links.pass(from, node, length);
       own.getOutputStream().write(ByteBuffer.allocate(Integer.BYTES + length)
           .putInt(length).put(hello).array());
       start(() -> copy(own, caller, node, from));
@@ -97,10 +97,10 @@ final class NodeProxy implements AutoCloseable {
       OutputStream out = target.getOutputStream();
       byte[] buffer = new byte[BUFFER];
       for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-        links.pass(from, to);
+        links.pass(from, to, read);
         out.write(buffer, 0, read);
       }
-      links.pass(from, to);
+      links.pass(from, to, 0);
     }
   }
 

@@ -64,8 +64,14 @@ final class ProxyNetwork implements Network {
   }
 
   @Override
+  public void limit(int node, int bytesPerSecond) {
+    links.limit(node, bytesPerSecond);
+  }
+
+  @Override
   public void fast(int node) {
     links.delay(node, 0);
+    links.limit(node, Links.UNLIMITED);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.synod.tools.torture;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -12,6 +13,9 @@ interface Workload {
 
   /** Sends one command to a node; returns what is wrong if the node does not accept it. */
   Optional<String> refusal(int node);
+
+  /** Sends one command of about this size, and waits for it; empty if the service has none. */
+  Optional<Answer> writeLarge(int bytes, Duration timeLimit);
 
   /** Reads under leases may have had stale answers in this time. */
   void ignoreLeases(Period period);
