@@ -1,5 +1,6 @@
 package io.synod.security;
 
+import io.synod.api.model.Configuration;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +48,14 @@ public record ClientCertificate(List<Identity> names, boolean listed) {
       }
     }
     return highest;
+  }
+
+  /**
+   * Whether the node with this id is a member. A passive acceptor is none: its disk server may have
+   * a certificate of that name, but is never a client.
+   */
+  public static boolean isMember(String id, Configuration active) {
+    return active.members().stream().anyMatch(one -> one.isProcess() && one.id().name().equals(id));
   }
 
   /** Why it gives no role, if {@link #role} is empty. */

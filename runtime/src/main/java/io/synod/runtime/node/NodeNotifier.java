@@ -11,6 +11,7 @@ import io.synod.api.replication.ReadOutcome;
 import io.synod.callbacks.CallbackExecutor;
 import io.synod.node.NodeCore;
 import io.synod.runtime.node.ListenerCalls.State;
+import io.synod.security.ClientCertificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -72,7 +73,7 @@ final class NodeNotifier {
   /** Whether that node was a member after the last turn. Any thread. */
   boolean isMember(String id) {
     Configuration known = active;
-    return known != null && known.members().stream().anyMatch(one -> one.id().name().equals(id));
+    return known != null && ClientCertificate.isMember(id, known);
   }
 
   void endOfTurn() {

@@ -78,14 +78,21 @@ public final class DiskServerCommand implements Callable<Integer> {
         spec.commandLine().getErr().println("synod: warning: --security mixed: everybody who"
             + " reaches the port can use the disks without TLS; end the change soon");
         spec.commandLine().getErr().flush();
-        return DiskServer.startMixed(data, address, Keys.open(keys));
+        return DiskServer.startMixed(data, address, followedKeys());
       }
       return DiskServer.start(
-          data, address, keys == null ? Optional.empty() : Optional.of(Keys.open(keys)));
+          data, address, keys == null ? Optional.empty() : Optional.of(followedKeys()));
     } catch (IllegalArgumentException e) {
       throw CommandFailedException.usage("--listen: " + e.getMessage(), e);
     } catch (IOException e) {
       throw CommandFailedException.failed(IoErrors.withFile(e), e);
     }
+  }
+
+  /** New connections are rare, so without this the log would not show the coming end. */
+  private Keys followedKeys() throws IOException {
+    Keys own = Keys.open(keys);
+    own.follow();
+    return own;
   }
 }

@@ -79,7 +79,7 @@ public final class PortSecurity implements AutoCloseable {
   private boolean isMember(String id) {
     NodeStatus known = status;
     return known != null && (known.node().name().equals(id)
-        || known.configuration().members().stream().anyMatch(one -> one.id().name().equals(id)));
+        || ClientCertificate.isMember(id, known.configuration()));
   }
 
   @Override

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.SslOptions;
+import io.synod.api.model.Incarnation;
 import io.synod.api.model.Member;
+import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
 import io.synod.security.Account;
@@ -180,7 +182,8 @@ class SecurePortsTest {
     try (RedisClient open = redis(Keys.open(n2).context(), config -> { })) {
       Awaitility.await().atMost(TIMEOUT).ignoreExceptions()
           .until(() -> open.set("k", "v").equals("OK"));
-      node.members(n1);
+      node.members(n1, new Member(NodeId.of("n2"), Incarnation.FIRST_STORE,
+          URI.create("disk://127.0.0.1:7372/d"), io.synod.api.model.Role.PASSIVE));
       Awaitility.await().atMost(TIMEOUT).untilAsserted(() ->
           assertThatThrownBy(() -> open.get("k")).hasMessageContaining("NOAUTH"));
     }
