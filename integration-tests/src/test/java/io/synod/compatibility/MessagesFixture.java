@@ -75,9 +75,13 @@ final class MessagesFixture implements Fixture {
           : constant(HANDSHAKE, "MIN_VERSION");
     }
 
-    /** The version that a reader must have announced before it gets a new type. */
+    /**
+     * The version that a reader must have announced before it gets a new type. A client announces
+     * it in the handshake, or by its greeting, whose versions are -1, -2 and so on.
+     */
     int gate() throws ReflectiveOperationException {
-      return this == CLIENT ? constant(HANDSHAKE, "MAX_VERSION") : LogFormatUpgrade.SUPPORTED;
+      return this == CLIENT ? constant(HANDSHAKE, "MAX_VERSION") - (int) ClientMessage.Ping.GREETING
+          : LogFormatUpgrade.SUPPORTED;
     }
 
     private static int constant(String type, String name) throws ReflectiveOperationException {
@@ -160,8 +164,9 @@ final class MessagesFixture implements Fixture {
           .containsAll(stored.required("types").valueStream().map(JsonNode::asText).toList());
       if (family.gate() <= stored.required("gate").asInt()) {
         assertThat(types(family.type)).as("that release cannot read a new type: raise"
-            + " LogFormatUpgrade.SUPPORTED (for clients Handshake.MAX_VERSION), and use the type"
-            + " only when that version is agreed").isSubsetOf(sampled);
+            + " LogFormatUpgrade.SUPPORTED (for clients Handshake.MAX_VERSION, or use a new"
+            + " Ping.GREETING), and use the type only when that version is agreed")
+            .isSubsetOf(sampled);
       }
     }
   }

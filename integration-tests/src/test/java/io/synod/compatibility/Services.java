@@ -119,11 +119,11 @@ final class Services implements AutoCloseable {
     if (request.getRequestURI().getPath().endsWith("/txn")) {
       answer.put("succeeded", replace(
           file, asked.findValue("mod_revision").asText(), asked.findValue("value").binaryValue()));
-      answer.putObject("header").put("revision", version(file));
     } else if (Files.exists(file)) {
       answer.putArray("kvs").addObject().put("mod_revision", version(file))
           .put("value", Files.readAllBytes(file));
     }
+    answer.putObject("header").put("revision", version(file));
     return new Answer(200, answer);
   }
 
@@ -146,7 +146,11 @@ final class Services implements AutoCloseable {
   }
 
   private static String version(Path file) throws IOException {
-    return Files.exists(file) ? UUID.nameUUIDFromBytes(Files.readAllBytes(file)).toString() : NONE;
+    if (!Files.exists(file)) {
+      return NONE;
+    }
+    long hash = UUID.nameUUIDFromBytes(Files.readAllBytes(file)).getMostSignificantBits();
+    return Long.toString(hash >>> Integer.SIZE); // a revision of etcd is a positive number
   }
 
   private static boolean replace(Path file, String version, byte[] value) throws IOException {
