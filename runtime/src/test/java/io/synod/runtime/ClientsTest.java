@@ -18,6 +18,7 @@ import io.synod.api.transport.PeerAddress;
 import io.synod.codec.KryoCodec;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -47,12 +48,20 @@ class ClientsTest {
   private ClientTransport transport;
   private ClientReceiver.ClientLink link;
 
-  @BeforeEach
-  void connect() throws Exception {
-    node = Synod.node().set("synod.node", "n1").set("synod.members", "n1@localhost:9912")
+  private NodeBuilder builder() {
+    return Synod.node().set("synod.node", "n1").set("synod.members", "n1@localhost:9912")
         .set("synod.transport", "local").set("synod.storage", "memory")
-        .set("synod.replication.max-command", "1K").stateMachine(machine).start();
+        .set("synod.replication.max-command", "1K").stateMachine(machine);
+  }
+
+  @BeforeEach
+  void start() throws Exception {
+    connect(builder());
     await().until(() -> node.status().toCompletableFuture().get().leading());
+  }
+
+  private void connect(NodeBuilder builder) throws Exception {
+    node = builder.start();
     transport = ((Plugins.TransportPlugin) Synod.catalog().options(Slot.TRANSPORT).get("local"))
         .client("synod", KryoCodec::new, Settings.DEFAULTS);
     link = transport.connect(new PeerAddress("localhost", 9912), new ClientTransport.Listener() {
@@ -121,6 +130,45 @@ class ClientsTest {
     link.send(new ClientMessage.Submit(123_456, 1, 1, commands("add")));
 
     assertThat(((Refusal) next()).kind()).isEqualTo(Refusal.Kind.SESSION_EXPIRED);
+  }
+
+  @Test
+  void onlyTheSessionThatAConnectedClientHasLeftExpires() throws Exception {
+    close();
+    connect(builder().set("synod.replication.session-timeout", "1s"));
+    long left = openSession();
+    link.send(new ClientMessage.Submit(left, 1, 1, commands("add")));
+    results(1);
+    long kept = openSession();
+    link.send(new ClientMessage.Submit(kept, 1, 1, commands("add")));
+    results(1);
+    link.send(new ClientMessage.Ping(kept));
+    next();
+
+    // Only the time near entries counts, and sessions are checked once a second.
+    int[] writes = {0};
+    await().pollInterval(Duration.ofMillis(100)).atMost(Duration.ofMinutes(1)).until(() ->
+        node.submit(new byte[1]).toCompletableFuture().get() instanceof Outcome.Applied
+            && ++writes[0] == 25);
+
+    link.send(new ClientMessage.Submit(left, 2, 2, commands("add")));
+    assertThat(next()).isEqualTo(Refusal.expiredBefore(left, 2));
+    link.send(new ClientMessage.Submit(kept, 2, 2, commands("add")));
+    assertThat(results(1)).containsExactly(28L);
+  }
+
+  @Test
+  void repeatedRequestsForASessionKeepNoSlotsDuringAnOutage() throws Exception {
+    close();
+    connect(builder().set("synod.members", "n1@localhost:9912,n2@localhost:9913")
+        .set("synod.replication.max-waiting", "2")
+        .set("synod.replication.request-timeout", "100ms"));
+    for (int round = 0; round < 2; round++) {
+      link.send(new ClientMessage.OpenSession(5));
+      link.send(new ClientMessage.OpenSession(5));
+      assertThat(List.of(next(), next())).extracting(answer -> ((Refusal) answer).kind())
+          .containsOnly(Refusal.Kind.UNAVAILABLE);
+    }
   }
 
   @Test
