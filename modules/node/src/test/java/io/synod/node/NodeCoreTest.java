@@ -20,6 +20,7 @@ import io.synod.api.model.Role;
 import io.synod.api.model.StoreStart;
 import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Outcome;
+import io.synod.api.replication.ReadMode;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.transport.PeerAddress;
 import io.synod.replication.ApplyFailedException;
@@ -29,6 +30,7 @@ import io.synod.testkit.fake.ForbiddenPlaces;
 import io.synod.testkit.fake.LayerHarness;
 import io.synod.testkit.fake.ListMachine;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -115,6 +117,34 @@ class NodeCoreTest {
     InstanceId before = core.status().decided();
     run(core, 5000);
     assertThat(core.status().decided()).isEqualTo(before);
+  }
+
+  @Test
+  void theFirstReadAfterARestartSeesADeadlineThatHasPassedMeanwhile() {
+    NodeCore before = alone();
+    submit(before, "a");
+    run(before, 200);
+    long deadline = harness.wallMillis() + 60_000;
+    harness.moveWall(3_600_000);
+    List<Long> readAt = new ArrayList<>();
+    machine = new ListMachine() {
+      @Override
+      public OptionalLong nextDeadlineMillis(long timeMillis) {
+        return OptionalLong.of(deadline);
+      }
+
+      @Override
+      public byte[] query(Context context, ByteBuffer query) {
+        readAt.add(context.timeMillis());
+        return new byte[0];
+      }
+    };
+    NodeCore after = core(ALONE, true, Settings.DEFAULTS);
+    List.copyOf(journal).forEach(after::recover);
+    after.start(false);
+    after.machine().read(ReadMode.LINEARIZABLE, InstanceId.NONE, bytes("q"), outcome -> {});
+    run(after, 1000);
+    assertThat(readAt).hasSize(1).allMatch(millis -> millis > deadline);
   }
 
   @Test
