@@ -15,6 +15,8 @@ import java.util.random.RandomGenerator;
  */
 final class ClientCore {
   static final String CLOSED = "the client is closed";
+  private static final String MORE_TIME =
+      " (" + ClientSettings.REQUEST_TIMEOUT.key() + " may be too short for it)";
 
   private final ClientLimits limits;
   private final RandomGenerator random;
@@ -101,6 +103,7 @@ final class ClientCore {
     connection.watch().heard(now);
     if (message instanceof ClientMessage.Result result) {
       connection.succeeded();
+      connection.watch().applied();
       commandsRefused.end();
       commands.answered(result, now);
     } else if (message instanceof ClientMessage.QueryResult result) {
@@ -129,6 +132,7 @@ final class ClientCore {
   void part(long attempt, long now) {
     if (isOpen(attempt)) {
       connection.watch().part(now);
+      failures.add(nodes.current(), "a large answer was arriving" + MORE_TIME, now);
     }
   }
 
@@ -157,6 +161,8 @@ final class ClientCore {
       moveOn(leave.get(), now);
     } else if (answer instanceof ClientMessage.Stalled stalled) {
       failures.add(nodes.current(), stalled.reason(), now);
+    } else if (answer instanceof ClientMessage.Working working && working.query()) {
+      failures.add(nodes.current(), "a query of this client was running" + MORE_TIME, now);
     } else if (owed.isEmpty()) {
       nodes.works();
     }
@@ -203,10 +209,13 @@ final class ClientCore {
     }
   }
 
-  /** Overload usually ends soon. A node that goes on refusing may have a full disk or heap. */
+  /**
+   * Overload usually ends soon. A node that goes on refusing may have a full disk or heap. It is
+   * left also if there is only one address, which may be that of a load balancer.
+   */
   private void overloaded(ClientMessage.Refusal refusal, boolean ofSession, long now) {
     Streak refused = ofSession || refusal.about() == nonce ? commandsRefused : readsRefused;
-    if (refused.again(now) >= limits.attempt() && nodes.hasOthers()) {
+    if (refused.again(now) >= limits.attempt()) {
       moveOn(refusal.reason(), now);
       return;
     }

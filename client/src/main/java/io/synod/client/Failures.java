@@ -1,11 +1,11 @@
 package io.synod.client;
 
 import io.synod.api.transport.PeerAddress;
+import io.synod.security.PlainText;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -15,7 +15,6 @@ import java.util.stream.Collectors;
 final class Failures {
   private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(1);
   private static final int MAX_REASON_LENGTH = 600;
-  private static final Pattern NO_TEXT = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
   private record Failure(String reason, long at) {}
 
@@ -35,7 +34,7 @@ final class Failures {
     forgetOld(now);
     String text = reason.contains(node.toString()) ? reason : node + ": " + reason;
     text = text.substring(0, Math.min(text.length(), MAX_REASON_LENGTH));
-    latest.put(node, new Failure(NO_TEXT.matcher(text).replaceAll(" "), now));
+    latest.put(node, new Failure(PlainText.line(text), now));
   }
 
   /** {@code what}, followed by the reasons. */

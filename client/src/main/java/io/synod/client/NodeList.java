@@ -36,10 +36,6 @@ final class NodeList {
     return order.get(0);
   }
 
-  boolean hasOthers() {
-    return order.size() > 1;
-  }
-
   /** The present node works, so a new round begins. */
   void works() {
     failed.clear();

@@ -63,6 +63,11 @@ final class NodeWatch {
     partAt = now;
   }
 
+  /** A node that answers commands is up to date, whatever problem it reports. */
+  void applied() {
+    troubled.end();
+  }
+
   void sent(ClientMessage request) {
     largestSent = Math.max(largestSent, request.size());
   }
@@ -128,7 +133,7 @@ final class NodeWatch {
       unansweredSince = since;
       unanswered.end();
     }
-    if (asked - since < 0) {
+    if (asked - since <= 0) { // in one turn, pings are sent before requests
       return false;
     }
     long confirmedAt = now - unanswered.again(now);

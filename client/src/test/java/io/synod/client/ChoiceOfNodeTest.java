@@ -111,7 +111,7 @@ class ChoiceOfNodeTest {
     }
     assertThat(List.of(command.join().toString(), read.join().toString(), harness.log.get(0)))
         .allSatisfy(text ->
-            assertThat(text).contains("a:1: another cluster", "b:2: down", "c:3: down"));
+            assertThat(text).contains("a:1: another<U+000A>cluster", "b:2: down", "c:3: down"));
     assertThat(harness.log).as("one line a minute").hasSize(1);
   }
 
@@ -132,8 +132,9 @@ class ChoiceOfNodeTest {
     harness.pass(ofMillis(100));
     harness.accept().answersPings(new Pong(), ofSeconds(5));
     CompletableFuture<ReadOutcome> read = harness.read("q");
-    harness.links.get(0).lives(ofSeconds(11));
-    assertThat(read.join().toString()).contains("request timeout").doesNotContain("long ago");
+    harness.pass(ofSeconds(11));
+    assertThat(read.getNow(null)).asString().contains("request timeout")
+        .doesNotContain("long ago");
   }
 
   private static Members members(long era, String... addresses) {

@@ -55,7 +55,7 @@ class LateAnswersTest {
     ClientHarness.Link link = harness.withSession(stages, LARGE);
     link.answersPings(WORKING, MOMENT);
     link.lives(ofSeconds(100));
-    assertThat(stages.get(0).join()).isInstanceOf(Outcome.Indeterminate.class);
+    assertThat(stages.get(0).getNow(null)).isInstanceOf(Outcome.Indeterminate.class);
     CompletableFuture<Outcome> later = harness.submit("b");
     link.applied(1, "A");
     link.applied(2, "B");
@@ -126,6 +126,33 @@ class LateAnswersTest {
     assertThat(link.all(Submit.class)).hasSize(2);
     link.answersPings(WORKING, MOMENT);
     assertThat(link.all(Submit.class)).hasSize(4);
+  }
+
+  @Test
+  void aNodeWithALastingProblemIsKeptWhileItAppliesCommands() {
+    ClientHarness.Link link = harness.withSession(stages, "a");
+    for (int sequence = 1; sequence <= 12; sequence++) {
+      link.applied(sequence, "");
+      link.answersPings(STALLED, ofSeconds(1));
+      harness.submit("b");
+      harness.turn();
+    }
+    assertThat(link.closed).isFalse();
+  }
+
+  @Test
+  void aTimeoutSaysWhatTookSoLong() {
+    ClientHarness.Link link = harness.accept();
+    CompletableFuture<?> running = harness.read("q");
+    link.answersPings(new Working(true), ofMillis(10_010));
+    assertThat(running.getNow(null)).asString().contains("query", "synod.client.request-timeout");
+
+    CompletableFuture<?> arriving = harness.read("q");
+    while (!arriving.isDone()) {
+      harness.core.part(link.attempt, harness.now);
+      harness.pass(ofMillis(100));
+    }
+    assertThat(arriving.join()).asString().contains("large answer", "synod.client.request-timeout");
   }
 
   @Test

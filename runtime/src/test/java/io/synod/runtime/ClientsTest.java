@@ -187,6 +187,23 @@ class ClientsTest {
   }
 
   @Test
+  void aSingleMemberDoesNotTellItsAddress() throws Exception {
+    link.send(new ClientMessage.Ping(ClientMessage.Ping.GREETING));
+    assertThat(next()).isInstanceOfAny(ClientMessage.Working.class, ClientMessage.Stalled.class);
+  }
+
+  @Test
+  void pingsAfterAGreetingAreAnsweredWhileTheLoopHangs() throws Exception {
+    node.submit(commands("hold").get(0));
+    machine.holding.await();
+    await().until(() -> {
+      link.send(new ClientMessage.Ping(ClientMessage.Ping.GREETING));
+      return !heard.isEmpty();
+    });
+    assertThat(next()).isEqualTo(new ClientMessage.Stalled("the node is busy with other work"));
+  }
+
+  @Test
   void aClientThatSendsANodeMessageIsDisconnected() throws Exception {
     link.send(new ClientMessage.Pong());
 

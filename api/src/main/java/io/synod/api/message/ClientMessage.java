@@ -197,7 +197,7 @@ public sealed interface ClientMessage {
 
   /**
    * The nodes that serve clients in {@code era}, each as {@code host:port}. Sent after the
-   * greeting, and after each change.
+   * greeting, and after each change. A node may keep them to itself.
    */
   record Members(Era era, List<String> addresses) implements ClientMessage {
     /** Copies the list. */

@@ -39,6 +39,12 @@ public final class RuntimeSettings {
       "synod.listen", "",
       "host:port to listen on; default: the address of this node in synod.members");
 
+  /** Whether the node tells clients the addresses of the members. */
+  public static final Setting<Boolean> ADVERTISE_MEMBERS = Setting.flag(
+      "synod.advertise-members", true,
+      "tells Java clients the addresses of the members, so that they follow changes; switch it off"
+          + " if clients cannot reach these addresses, as behind NAT");
+
   /** The other transport of a change. */
   public static final Setting<String> SECOND_TRANSPORT = Setting.text(
       "synod.transport.second", "",
@@ -82,7 +88,7 @@ public final class RuntimeSettings {
   /** All settings of this class. */
   public static List<Setting<?>> all() {
     return List.of(
-        NODE, CLUSTER, MEMBERS, PASSIVE_ALLOWED, LISTEN, SECOND_TRANSPORT, SECOND_LISTEN, DATA,
-        VARIANT, SPIN, QUEUE_BYTES);
+        NODE, CLUSTER, MEMBERS, PASSIVE_ALLOWED, LISTEN, ADVERTISE_MEMBERS, SECOND_TRANSPORT,
+        SECOND_LISTEN, DATA, VARIANT, SPIN, QUEUE_BYTES);
   }
 }

@@ -67,7 +67,7 @@ final class ClientGateway implements ClientReceiver {
    */
   private long unsent;
   private long countedNanos;
-  private ClientMessage.Members toldMembers;
+  private Optional<ClientMessage.Members> toldMembers = Optional.empty();
 
   ClientGateway(
       NodeId self, EventLoop loop, ReplicatedStateMachine machine, Limits limits,
@@ -140,16 +140,18 @@ final class ClientGateway implements ClientReceiver {
 
   /** Sends the replies of a turn. Called on the loop at the end of the turn. */
   void sendReplies() {
-    ClientMessage.Members members = guide.members();
-    if (!members.equals(toldMembers)) {
-      toldMembers = members;
-      clients.values().stream().filter(client -> client.pings().hasGreeted())
-          .forEach(client -> reply(client, members));
+    if (!guide.members().equals(toldMembers)) {
+      toldMembers = guide.members();
+      clients.values().forEach(this::tellMembers);
     }
     for (int i = 0; i < receivers.size(); i++) {
       receivers.get(i).sendReplies();
     }
     receivers.clear();
+  }
+
+  private void tellMembers(ConnectedClient client) {
+    guide.members().filter(client::learns).ifPresent(members -> reply(client, members));
   }
 
   private record Arrived(
@@ -170,9 +172,8 @@ final class ClientGateway implements ClientReceiver {
   }
 
   private void handle(ConnectedClient client, ClientMessage message) {
-    if (message instanceof ClientMessage.Ping ping
-        && ping.session() == ClientMessage.Ping.GREETING) {
-      reply(client, guide.members());
+    if (message instanceof ClientMessage.Ping) {
+      tellMembers(client); // at each ping, because an overloaded node refuses the greeting, too
     }
     Optional<String> outside = guide.refusal();
     if (outside.isPresent()) {

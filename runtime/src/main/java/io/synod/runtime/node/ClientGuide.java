@@ -22,24 +22,28 @@ final class ClientGuide {
   private final NodeId self;
   private final ConfigurationSource configurations;
   private final Supplier<NodeStatus> status;
+  private final boolean advertises;
   private Era active;
   private Era decided;
-  private ClientMessage.Members members;
+  private Optional<ClientMessage.Members> members = Optional.empty();
   private Optional<String> refusal = Optional.empty();
   private ClientMessage state;
   private long stateNanos;
 
-  ClientGuide(NodeId self, ConfigurationSource configurations, Supplier<NodeStatus> status) {
+  ClientGuide(
+      NodeId self, ConfigurationSource configurations, Supplier<NodeStatus> status,
+      boolean advertises) {
     this.self = self;
     this.configurations = configurations;
     this.status = status;
+    this.advertises = advertises;
   }
 
   /**
-   * The nodes that serve clients; the same object until they change. Those of a decided era count
-   * before it is active, because the old members may be stopped as soon as it is.
+   * The nodes that serve clients, if clients are to be told. Those of a decided era count before it
+   * is active, because the old members may be stopped as soon as it is.
    */
-  ClientMessage.Members members() {
+  Optional<ClientMessage.Members> members() {
     update();
     return members;
   }
@@ -68,7 +72,10 @@ final class ClientGuide {
         }
       }
     }
-    members = new ClientMessage.Members(last, List.copyOf(addresses));
+    // A single node often has a loopback address, which leads a client of another host astray.
+    boolean alone = serves && addresses.size() == 1;
+    members = advertises && !alone
+        ? Optional.of(new ClientMessage.Members(last, List.copyOf(addresses))) : Optional.empty();
     boolean auxiliary = configurations.activeConfiguration().isAuxiliary(self);
     refusal = serves ? Optional.empty() : Optional.of(self
         + (auxiliary ? " is an auxiliary and has no data" : " is not a member of the cluster")

@@ -19,6 +19,7 @@ final class ConnectedClient {
   private final List<ClientMessage> replies = new ArrayList<>();
   private final ClientPings pings = new ClientPings();
   private volatile boolean gone;
+  private ClientMessage.Members told;
   private long replyBytes;
   private boolean open = true;
   private long sentBytes;
@@ -47,6 +48,15 @@ final class ConnectedClient {
   /** May be used on any thread. */
   ClientPings pings() {
     return pings;
+  }
+
+  /** Whether the client reads these members and lacks them; from now on they count as told. */
+  boolean learns(ClientMessage.Members members) {
+    if (!pings.hasGreeted() || members.equals(told)) {
+      return false;
+    }
+    told = members;
+    return true;
   }
 
   /** The connection is closed, which a busy loop learns much later. May be called on any thread. */

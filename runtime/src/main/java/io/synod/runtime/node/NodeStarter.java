@@ -145,7 +145,8 @@ public final class NodeStarter {
         new ClientGateway.Limits(
             queueBytes / 2, requestBytes, config.get(ReplicationSettings.MAX_WAITING), capacity,
             environment.machine()::isForMembers, notifier::isMember),
-        new ClientGuide(self, assembled.layers().configurations(), core::status));
+        new ClientGuide(self, assembled.layers().configurations(), core::status,
+            config.get(RuntimeSettings.ADVERTISE_MEMBERS)));
     StartupTask startupTask = new StartupTask(config, assembled, core, environment.output(),
         new StartupTask.Receivers(measurements.measured(inbox), clients));
     environment.output().measure(measurements);

@@ -6,6 +6,9 @@ import io.synod.api.transport.PeerAddress;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -47,15 +50,15 @@ final class AddressResolver implements AutoCloseable {
   }
 
   /**
-   * Calls back on {@code loop} with the address or the failure. If a name has several addresses,
-   * successive attempts get them in turn.
+   * Calls back on {@code loop} with the addresses or the failure. Successive attempts begin with
+   * different ones, because an address may be silent or lead to another program.
    */
   void resolve(
       PeerAddress address, int attempt, EventExecutor loop,
-      BiConsumer<InetSocketAddress, Throwable> then) {
+      BiConsumer<List<InetSocketAddress>, Throwable> then) {
     if (NetUtil.createByteArrayFromIpAddressString(address.host()) != null) {
       InetSocketAddress literal = new InetSocketAddress(address.host(), address.port());
-      loop.execute(() -> then.accept(literal, null));
+      loop.execute(() -> then.accept(List.of(literal), null));
       return;
     }
     try {
@@ -67,19 +70,20 @@ final class AddressResolver implements AutoCloseable {
 
   private void lookUp(
       PeerAddress address, int attempt, EventExecutor loop,
-      BiConsumer<InetSocketAddress, Throwable> then) {
-    InetSocketAddress found = null;
+      BiConsumer<List<InetSocketAddress>, Throwable> then) {
+    List<InetSocketAddress> found = new ArrayList<>();
     Throwable failure = null;
     try {
-      InetAddress[] all = names.addressesOf(address.host());
-      found = new InetSocketAddress(all[Math.floorMod(attempt, all.length)], address.port());
+      for (InetAddress each : names.addressesOf(address.host())) {
+        found.add(new InetSocketAddress(each, address.port()));
+      }
+      Collections.rotate(found, -Math.floorMod(attempt, found.size()));
     } catch (UnknownHostException e) {
       failure = e;
     }
-    InetSocketAddress result = found;
     Throwable cause = failure;
     try {
-      loop.execute(() -> then.accept(result, cause));
+      loop.execute(() -> then.accept(found, cause));
     } catch (RejectedExecutionException e) {
       // The transport was closed during the look-up, so no caller waits for the result any more.
       Thread.currentThread().interrupt();

@@ -56,8 +56,8 @@ final class NettyClientTransport implements ClientTransport {
         Handshake.MIN_VERSION, Handshake.MAX_VERSION, true, 0, connector.limits().maxFrame(),
         cluster, "");
     try {
-      connector.dial(node, attempts.merge(node, 1, Integer::sum) - 1, loop,
-          new OutboundConnection(connector.limits(), hello, call), call::connected);
+      connector.dialAny(node, attempts.merge(node, 1, Integer::sum) - 1, loop,
+          () -> new OutboundConnection(connector.limits(), hello, call), call::connected);
     } catch (RejectedExecutionException e) {
       made.completeExceptionally(new TransportException(
           "cannot connect to " + node + ": this client is closed", new ConnectException()));

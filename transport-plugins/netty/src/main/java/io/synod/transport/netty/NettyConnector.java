@@ -10,8 +10,10 @@ import io.netty.handler.ssl.SslHandler;
 import io.synod.api.transport.PeerAddress;
 import io.synod.security.Keys;
 import java.net.InetSocketAddress;
+import java.util.Iterator;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /** Creates connections: resolves the name, connects, and installs the handler. */
 final class NettyConnector {
@@ -54,7 +56,32 @@ final class NettyConnector {
       if (failure != null) {
         then.accept(null, failure);
       } else {
-        connect(resolved, loop, handler, then);
+        connect(resolved.get(0), loop, handler, then);
+      }
+    });
+  }
+
+  /** As {@link #dial}, but fails only if none of the name's addresses takes the connection. */
+  void dialAny(
+      PeerAddress address, int attempt, EventLoop loop, Supplier<OutboundConnection> handlers,
+      BiConsumer<Channel, Throwable> then) {
+    resolver.resolve(address, attempt, loop, (resolved, failure) -> {
+      if (failure != null) {
+        then.accept(null, failure);
+      } else {
+        connectAny(resolved.iterator(), loop, handlers, then);
+      }
+    });
+  }
+
+  private void connectAny(
+      Iterator<InetSocketAddress> addresses, EventLoop loop, Supplier<OutboundConnection> handlers,
+      BiConsumer<Channel, Throwable> then) {
+    connect(addresses.next(), loop, handlers.get(), (channel, failure) -> {
+      if (failure != null && addresses.hasNext() && !loop.isShuttingDown()) {
+        connectAny(addresses, loop, handlers, then);
+      } else {
+        then.accept(channel, failure);
       }
     });
   }

@@ -23,11 +23,11 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -110,18 +110,33 @@ class NettyClientTransportTest extends ClientTransportContract {
   }
 
   @Test
-  void eachNameGetsAllItsAddressesInTurn() throws Exception {
-    InetAddress[] both = {InetAddress.getByName("127.0.0.1"), InetAddress.getByName("127.0.0.2")};
-    List<String> reached = new ArrayList<>();
-    try (ClientTransport client = new NettyClientTransport(
-        "c", KryoCodec::new, Settings.DEFAULTS, new AddressResolver("names", host -> both))) {
-      for (String name : List.of("one", "two", "one", "two")) {
-        client.connect(new PeerAddress(name, node().address().port()), new Listener())
-            .handle((link, failure) -> link != null && reached.add(name)).toCompletableFuture()
-            .get(TransportNode.TIMEOUT_SECONDS, TimeUnit.SECONDS);
+  void eachAttemptTriesAllAddressesOfAName() throws Exception {
+    try (ClientTransport client = withTwoAddresses()) {
+      for (int attempt = 0; attempt < 2; attempt++) {
+        assertThat(client.connect(new PeerAddress("one", node().address().port()), new Listener()))
+            .succeedsWithin(TransportNode.TIMEOUT_SECONDS, TimeUnit.SECONDS);
       }
     }
-    assertThat(reached).containsExactly("one", "two");
+  }
+
+  @Test
+  void aSilentAddressDoesNotHideTheOtherOneOfAnyName() throws Exception {
+    int port = node().address().port();
+    try (ServerSocket silent = new ServerSocket(port, 4, InetAddress.getByName("127.0.0.2"));
+        ClientTransport client = withTwoAddresses()) {
+      List<CompletionStage<ClientLink>> attempts = Stream.of("one", "two", "one", "two")
+          .map(name -> client.connect(new PeerAddress(name, silent.getLocalPort()), new Listener()))
+          .toList();
+      assertThat(attempts.subList(2, 4)).allSatisfy(second ->
+          assertThat(second).succeedsWithin(TransportNode.TIMEOUT_SECONDS, TimeUnit.SECONDS));
+    }
+  }
+
+  /** The node listens on the second address of each name. */
+  private static ClientTransport withTwoAddresses() throws Exception {
+    InetAddress[] both = {InetAddress.getByName("127.0.0.2"), InetAddress.getByName("127.0.0.1")};
+    return new NettyClientTransport(
+        "c", KryoCodec::new, Settings.DEFAULTS, new AddressResolver("names", host -> both));
   }
 
   @Test
