@@ -39,10 +39,7 @@ class Encoder extends Output {
 
   /** Also keeps half of a surrogate pair, which UTF-8 lacks; returns whether there is one. */
   final boolean wholeText(String text) {
-    boolean broken = false;
-    for (int i = 0; i < text.length() && !broken; i += Character.charCount(text.codePointAt(i))) {
-      broken = Character.isSurrogate(text.charAt(i)) && text.codePointAt(i) == text.charAt(i);
-    }
+    boolean broken = hasHalfAPair(text);
     writeBoolean(broken);
     if (broken) {
       writeVarInt(text.length(), true);
@@ -51,6 +48,15 @@ class Encoder extends Output {
       block(text.getBytes(StandardCharsets.UTF_8));
     }
     return broken;
+  }
+
+  private static boolean hasHalfAPair(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (Character.isSurrogate(text.charAt(i))) {
+        return text.codePoints().anyMatch(one -> Character.getType(one) == Character.SURROGATE);
+      }
+    }
+    return false;
   }
 
   void array(byte[] bytes) {

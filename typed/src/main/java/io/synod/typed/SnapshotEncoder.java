@@ -2,6 +2,7 @@ package io.synod.typed;
 
 import com.esotericsoftware.kryo.kryo5.Kryo;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,8 @@ final class SnapshotEncoder extends Encoder {
   private final int active;
   private final Wrappers wrappers = new Wrappers();
   private final IdentityHashMap<Object, Written> written = new IdentityHashMap<>();
+  /** Most records have no part that can change, and the identity hash of each would be slow. */
+  private final Set<Class<?>> writtenClasses = new HashSet<>();
   private int objects;
   private long mutables;
   private String where = "the state";
@@ -53,7 +56,7 @@ final class SnapshotEncoder extends Encoder {
   }
 
   private void tagged(Object value, int tag, boolean mutable, Runnable content) {
-    Written before = written.get(value);
+    Written before = writtenClasses.contains(value.getClass()) ? written.get(value) : null;
     if (before != null) {
       if (beyondContent.isEmpty()) {
         found("shares a " + value.getClass().getSimpleName() + " with " + before.where());
@@ -69,6 +72,7 @@ final class SnapshotEncoder extends Encoder {
     mutables += mutable ? 1 : 0;
     if (mutables > mutablesBefore) {
       written.put(value, new Written(objects, where));
+      writtenClasses.add(value.getClass());
     }
     objects++;
   }
@@ -116,7 +120,7 @@ final class SnapshotEncoder extends Encoder {
     long mutablesBefore = mutables;
     container(real, declared, () -> super.collection(real, declared, element));
     if (real instanceof Set<?> set) {
-      requireFound(set, mutablesBefore);
+      requireFound(set, element, mutablesBefore);
     }
   }
 
@@ -125,21 +129,15 @@ final class SnapshotEncoder extends Encoder {
     Map<?, ?> real = (Map<?, ?>) wrappers.unwrap(map);
     long mutablesBefore = mutables;
     container(real, declared, () -> super.map(real, declared, key, value));
-    requireFound(real.keySet(), mutablesBefore);
+    requireFound(real.keySet(), key, mutablesBefore);
   }
 
   /** A set no longer finds an element that has changed, but the restored set would. */
-  private void requireFound(Set<?> keys, long mutablesBefore) {
-    if (mutables <= mutablesBefore + 1) {
-      return; // only the container itself can change
-    }
-    for (Object key : keys) {
-      boolean composed = key instanceof Record || key instanceof Collection<?>
-          || key instanceof Map<?, ?> || key instanceof Optional<?>;
-      if (composed && !keys.contains(key)) {
-        throw refusal("has an element or key that was changed after it was added: remove it before"
-            + " the change, and add it again");
-      }
+  private void requireFound(Set<?> keys, ValueCodec key, long mutablesBefore) {
+    boolean hasMutableContent = mutables > mutablesBefore + 1;
+    if (hasMutableContent && key.isComposed() && !keys.stream().allMatch(keys::contains)) {
+      throw refusal("has an element or key that was changed after it was added: remove it before"
+          + " the change, and add it again");
     }
   }
 

@@ -24,7 +24,7 @@ import java.util.TreeMap;
  * layout does not fit, or if a constructor refuses a command that the log contains.
  *
  * <p>A snapshot is encoded on the event loop of the node, which answers no request meanwhile. This
- * takes about 0.2 s for a million small entries. Another thread then restores a copy of the state
+ * takes 0.2 to 0.8 s for a million small entries. Another thread then restores a copy of the state
  * from it, and the snapshot fails unless the copy is equal. For a larger state implement
  * {@link StateMachine} yourself.
  *

@@ -28,6 +28,11 @@ record ValueCodec(
     return reader.apply(in);
   }
 
+  /** Whether a value can consist of other values. */
+  boolean isComposed() {
+    return name.endsWith(">") || name.endsWith("}") || name.equals("Object");
+  }
+
   boolean isEmpty(Object value) {
     if (value instanceof Collection<?> collection) {
       return collection.isEmpty();

@@ -49,6 +49,7 @@ class ActivationTest {
   @Test
   void theLastAnnouncementActivatesAlsoIfItNamesAFormerMember() {
     log.start("n3", updated());
+    log.settle();
     log.announce("n3", "n3", "gone");
 
     assertThat(isActive()).isTrue();
