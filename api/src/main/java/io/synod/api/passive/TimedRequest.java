@@ -65,7 +65,7 @@ public final class TimedRequest {
           || head.get().statusCode() < FIRST_ERROR) {
         throw e;
       }
-      // The client of the JDK fails at trailers in HTTP/1.1, and etcd sends them after an error.
+      // With -ea, the client of the JDK fails at the trailers that etcd sends after an error.
       return new BrokenAnswer(request, head.get(), body.toByteArray());
     }
   }

@@ -19,7 +19,7 @@ interface EtcdApi {
   final class Refusal extends IOException {
     private static final long serialVersionUID = 1L;
 
-    /** The reason may be empty: the HTTP client of the JDK loses it if the answer has trailers. */
+    /** The reason may be empty: gRPC has it in trailers, which the JDK does not show. */
     Refusal(String what, String reason) {
       super(what + ": " + (reason.isEmpty() ? "check the user, the password and the permissions;"
           + " the log of etcd has the reason" : reason));

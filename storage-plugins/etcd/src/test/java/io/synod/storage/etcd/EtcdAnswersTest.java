@@ -20,13 +20,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Answers of the gateway whose bytes arrive all at once. */
+/** The ways in which releases of etcd refuse a token. */
 @Tag("realtime")
 class EtcdAnswersTest {
   @ParameterizedTest
   @ValueSource(ints = {400, 401, 500})
   void anErrorWithTrailersRenewsTheToken(int status) throws Exception {
-    String refusal = "HTTP/1.1 " + status + " No\r\nTransfer-Encoding: chunked\r\n\r\n"
+    String refusal = "HTTP/1.1 " + status + " No\r\nConnection: close\r\n"
+        + "Transfer-Encoding: chunked\r\n\r\n"
         + "2\r\n{}\r\n0\r\nGrpc-Trailer-Content-Type: application/grpc\r\n\r\n";
     List<String> answers = List.of(token("old"), token(""), refusal, token("new"), token(""));
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());

@@ -10,12 +10,13 @@ import org.junit.jupiter.api.Test;
 
 @Tag("realtime")
 class MissingFlagTest {
-  /** Prints what a node would say about its configuration. */
+  /** Fails with what a node would say about its configuration. */
   static final class Application {
     private Application() {}
 
     public static void main(String[] arguments) {
-      System.out.println(new ShmTransportPlugin().validate(Settings.DEFAULTS));
+      throw new IllegalStateException(
+          String.join("; ", new ShmTransportPlugin().validate(Settings.DEFAULTS)));
     }
   }
 
@@ -27,7 +28,6 @@ class MissingFlagTest {
         Application.class.getName()).redirectErrorStream(true).start();
     assertThat(new String(plain.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
         .contains("needs the JVM flag --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED");
-    assertThat(plain.waitFor()).isZero();
     assertThat(new ShmTransportPlugin().validate(Settings.DEFAULTS)).as("with it").isEmpty();
   }
 }
