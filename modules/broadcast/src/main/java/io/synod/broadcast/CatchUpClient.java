@@ -295,7 +295,7 @@ final class CatchUpClient {
     receiving = null;
     if (ok && decided.get().before(now.last)) {
       install.accept(now.last);
-    } else if (!ok) {
+    } else if (decided.get().before(now.last)) {
       context.log().info("the snapshot as of " + now.last + " arrived damaged; copying it"
           + " again");
     }

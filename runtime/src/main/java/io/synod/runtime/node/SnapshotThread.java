@@ -53,9 +53,7 @@ final class SnapshotThread implements Snapshots {
   /** Loop thread only; null if none was written yet. */
   private SnapshotWriter writing;
   /** Background thread only: the snapshot that is being received. */
-  private SnapshotStore.Sink receiving;
-  private long expected;
-  private long received;
+  private IncomingSnapshot receiving;
 
   SnapshotThread(
       String name, SnapshotStore store, DiskSpace space, Watchdog watchdog,
@@ -98,6 +96,11 @@ final class SnapshotThread implements Snapshots {
 
   @Override
   public void write(InstanceId last, SnapshotContent content, Writing then) {
+    thread.execute(() -> {
+      if (receiving != null) {
+        receiving.giveWayTo(last);
+      }
+    });
     writing = new SnapshotWriter(
         new SnapshotWriter.NodeAccess(
             name + "-snapshot-writer", store, older, thread, space, watchdog, poster),
@@ -132,9 +135,7 @@ final class SnapshotThread implements Snapshots {
   public void beginReceive(InstanceId last, long length) {
     submit(() -> {
       forgetReceived();
-      receiving = store.create(last);
-      expected = length;
-      received = 0;
+      receiving = new IncomingSnapshot(store, last, length);
       return () -> {};
     });
   }
@@ -153,9 +154,7 @@ final class SnapshotThread implements Snapshots {
       if (receiving == null) {
         throw new IllegalStateException("a part of a snapshot arrived before its beginning");
       }
-      receiving.stream().write(bytes);
-      received += bytes.length;
-      long reached = received;
+      long reached = receiving.append(bytes);
       return () -> then.accept(reached);
     });
   }
@@ -163,15 +162,11 @@ final class SnapshotThread implements Snapshots {
   @Override
   public void commitReceived(Consumer<Boolean> then) {
     submit(() -> {
-      if (receiving == null || received != expected) {
-        forgetReceived();
-        return () -> then.accept(false);
-      }
-      SnapshotInfo info = receiving.commit();
+      Optional<SnapshotInfo> info = receiving == null ? Optional.empty() : receiving.commit();
       forgetReceived();
       return () -> {
-        becameNewest(info);
-        then.accept(true);
+        info.ifPresent(this::becameNewest);
+        then.accept(info.isPresent());
       };
     });
   }

@@ -82,6 +82,25 @@ class SnapshotThreadTest {
     assertThat(snapshots.close()).isTrue();
   }
 
+  /** Nodes with equal heaps take their snapshots at the same instances. */
+  @Test
+  void aCopyGivesWayToTheOwnSnapshotOfTheSameInstance() throws Exception {
+    SnapshotStore store = storeWithASnapshot();
+    try (Watchdog watchdog = new Watchdog("watch")) {
+      SnapshotThread snapshots =
+          new SnapshotThread("n1", store, DiskSpace.unlimited(N1), watchdog, loop::add);
+      snapshots.beginReceive(RECEIVED, 1);
+      snapshots.write(RECEIVED, out -> out.write(3), Snapshots.Writing.NOBODY);
+      snapshots.receiveChunk(new byte[] {2}, reached -> assertThat(reached).isOne());
+      snapshots.commitReceived(ok -> assertThat(ok).isFalse());
+      for (int i = 0; i < 4; i++) {
+        loop.take().run();
+      }
+      assertThat(snapshots.close()).isTrue();
+    }
+    assertThat(store.openNewest().read()).isEqualTo(3);
+  }
+
   @Test
   void theBytesOfASnapshotNeverChange() throws Exception {
     SnapshotStore store = storeWithASnapshot();
