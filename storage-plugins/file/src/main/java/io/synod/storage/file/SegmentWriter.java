@@ -19,6 +19,8 @@ final class SegmentWriter {
   private final SegmentAllocator allocator;
   private final BlockWriter blocks = new BlockWriter();
   private DiskFile file;
+  /** The files of earlier segments may still exist, because another thread removes them. */
+  private long releasedBefore;
   /** The file that was used last, to be named in errors. */
   private Path touched;
   private Recovery.UnusedSpace unused;
@@ -115,7 +117,8 @@ final class SegmentWriter {
     touched = files.durableEnd();
     end.write(end.current().oldest(first));
     end.force();
-    List<Path> dropped = new ArrayList<>(files.segments().headMap(first).values());
+    List<Path> dropped = new ArrayList<>(files.segments().subMap(releasedBefore, first).values());
+    releasedBefore = first;
     allocator.release(dropped);
   }
 

@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -73,6 +75,44 @@ class SegmentReuseTest {
     try (var files = Files.list(store)) {
       assertThat(files).noneMatch(file -> file.toString().endsWith(".tmp"));
     }
+  }
+
+  @Test
+  void aSegmentIsRemovedOnceAlsoIfTheNextSnapshotFollowsAtOnce() throws IOException {
+    CompletableFuture<Void> bothDropped = new CompletableFuture<>();
+    List<Path> removed = new CopyOnWriteArrayList<>();
+    Disk disk = new ForwardingDisk(new UnforcedDisk()) {
+      @Override
+      protected DiskFile wrap(Path path, DiskFile file) {
+        return file;
+      }
+
+      @Override
+      public void move(Path from, Path to) throws IOException {
+        if (to.toString().contains("journal-spare")) {
+          removed.add(from);
+          bothDropped.join();
+        }
+        super.move(from, to);
+      }
+    };
+    try (Storage storage = Stores.open(disk, temp.toRealPath())) {
+      Journal journal = storage.journal();
+      Stores.replay(journal);
+      journal.append(Stores.bytes("first"));
+      long[] checkpoints = {
+          journal.appendCheckpoint(Stores.bytes("a")), journal.appendCheckpoint(Stores.bytes("b"))};
+      Stores.force(journal);
+      for (long checkpoint : checkpoints) {
+        journal.dropBefore(checkpoint);
+        for (int i = 0; i < 2; i++) { // the second force follows the drop
+          journal.append(Stores.bytes("more"));
+          Stores.force(journal);
+        }
+      }
+      bothDropped.complete(null);
+    }
+    assertThat(removed).hasSize(2).doesNotHaveDuplicates();
   }
 
   /** At each change that is made to the disk, of which there are some hundreds. */
