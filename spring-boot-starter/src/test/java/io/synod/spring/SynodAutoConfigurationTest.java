@@ -102,6 +102,8 @@ class SynodAutoConfigurationTest {
     return new SpringApplicationBuilder(application).web(WebApplicationType.NONE)
         .properties("synod.node=n1", "synod.members[0]=n1@127.0.0.1:1", "synod.transport=local",
             "synod.data=" + directory)
+        // An application.properties on the class path would override these defaults.
+        .properties("spring.config.location=" + directory.toUri())
         .properties(properties).run();
   }
 
