@@ -24,10 +24,10 @@ import java.util.Optional;
  * @param snapshotProblem why a snapshot that is due does not exist: the last attempt failed, or
  *     has been running for a long time; empty if there is no problem
  * @param pendingCommands commands that were submitted here and are not applied yet
- * @param problem why this node has no vote, or why the service makes no progress, as far as
- *     this node can tell, and what to do about it
+ * @param problem why this node is not ready, and what to do about it: it has no vote, is behind or
+ *     has no space for commands, or the service makes no progress, as far as this node can tell
  * @param localProblem whether the problem is one of this node, so that the others may go on: it has
- *     no vote, or those that it does not reach can be a quorum
+ *     no vote or no space, is behind, or those that it does not reach can be a quorum
  * @param warning why the next failure would do more harm than usual, although the service makes
  *     progress now: new writes are on one disk only, or an auxiliary cannot help
  * @param logFormat the version of the log format; it rises when all replicas run a release that

@@ -2,6 +2,9 @@ package io.synod.testkit.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.api.membership.Change;
+import io.synod.api.membership.Seat;
+import io.synod.api.model.Role;
 import java.util.EnumSet;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,7 +24,52 @@ class RestartReadinessTest {
       });
       plot.at(4.5, () -> assertThat(plot.node(3).process().problem()).isEmpty());
     });
-    SimulationReport report = Simulation.of(new Variants().named(variant)).nodes(3).seconds(5)
+    run(variant, 5, story);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"multi-paxos", "cheap-paxos", "witness", "vertical-paxos", "disk-paxos"})
+  void theNextMemberCanStopWhenTheRestartedOneIsReady(String variant) {
+    run(variant, 8, new Story(plot -> restart(plot, () -> {
+      assertThat(role(plot)).isNotEqualTo(Role.LEARNER);
+      plot.node(1).crash();
+      long applied = plot.node(2).applied();
+      plot.at(7.9, () -> assertThat(plot.node(2).applied()).isGreaterThan(applied + 10));
+    })));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"multi-paxos", "vertical-paxos"})
+  void aLearnerOfTheOperatorIsReadyWhenItHasCaughtUp(String variant) {
+    run(variant, 6, new Story(plot -> {
+      Seat learner = Seat.parse("n2@n2:1=learner");
+      plot.change(0.5, 1, new Change.Replace(learner.id(), learner));
+      restart(plot, () -> assertThat(role(plot)).isEqualTo(Role.LEARNER));
+    }));
+  }
+
+  private static Role role(Story plot) {
+    return plot.members(2).member(plot.node(2).id()).orElseThrow().role();
+  }
+
+  /** n2 misses two seconds, and copies them slowly. It must have them when it is ready. */
+  private static void restart(Story plot, Runnable whenReady) {
+    plot.at(1, plot.node(2)::crash);
+    plot.at(3, () -> {
+      long missed = plot.node(1).applied();
+      plot.links.narrow(0, 1, 50_000);
+      plot.links.narrow(2, 1, 50_000);
+      plot.node(2).start();
+      assertThat(plot.node(2).applied()).isLessThan(missed);
+      plot.when(3, () -> plot.node(2).process().problem().isEmpty(), () -> {
+        assertThat(plot.node(2).applied()).isGreaterThanOrEqualTo(missed);
+        whenReady.run();
+      });
+    });
+  }
+
+  private static void run(String variant, int seconds, Story story) {
+    SimulationReport report = Simulation.of(new Variants().named(variant)).nodes(3).seconds(seconds)
         .faults(EnumSet.noneOf(FaultKind.class)).load(1, 100).script(story, false).run();
     assertThat(report.firstViolation()).as(report.toString()).isEmpty();
     assertThat(story.open).as("events that did not happen").isZero();
