@@ -1,6 +1,7 @@
 package io.synod.client;
 
 import io.synod.api.plugin.Setting;
+import io.synod.api.plugin.Settings;
 import java.time.Duration;
 import java.util.List;
 
@@ -62,7 +63,8 @@ public final class ClientSettings {
   /** Limit of their bytes. */
   public static final Setting<Long> OUTSTANDING_BYTES = Setting.bytes(
       "synod.client.outstanding-bytes", 64L << 20, 1L << 10, 1L << 36,
-      "bytes of commands and reads that may be outstanding; further ones are refused or wait");
+      "bytes of commands and reads that may be outstanding, by default at most an eighth of the"
+          + " heap; further ones are refused or wait");
 
   /** What happens when a limit is reached. */
   public static final Setting<String> WHEN_FULL = Setting.choice(
@@ -80,7 +82,15 @@ public final class ClientSettings {
       "synod.client.batch-bytes", 64L << 10, 1, 1L << 30,
       "most bytes of commands in one message to a node; a larger command is sent alone");
 
+  private static final int PART_OF_HEAP = 8;
+
   private ClientSettings() {}
+
+  /** {@link #OUTSTANDING_BYTES} in a process with that heap. */
+  static long outstandingBytes(Settings settings, long heap) {
+    long bytes = settings.get(OUTSTANDING_BYTES);
+    return settings.has(OUTSTANDING_BYTES) ? bytes : Math.min(bytes, heap / PART_OF_HEAP);
+  }
 
   /** All settings of this class, in the order of the documentation. */
   public static List<Setting<?>> all() {

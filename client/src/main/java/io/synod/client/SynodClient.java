@@ -141,7 +141,7 @@ public final class SynodClient implements AutoCloseable {
   static SynodClient start(SynodClientBuilder from, ClientTransport transport, boolean own) {
     Settings settings = from.settings();
     InFlightLimit limit = new InFlightLimit(settings.get(ClientSettings.OUTSTANDING),
-        settings.get(ClientSettings.OUTSTANDING_BYTES));
+        ClientSettings.outstandingBytes(settings, Runtime.getRuntime().maxMemory()));
     ClientLoop loop = new ClientLoop(transport, "synod-client-" + from.cluster());
     CallbackExecutor callbacks =
         new CallbackExecutor("a client of cluster '" + from.cluster() + "'",

@@ -6,6 +6,7 @@ import io.synod.testkit.servers.S3Server;
 import io.synod.tools.cluster.ServerProcess;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -44,6 +45,13 @@ final class ChildProcess implements AutoCloseable {
     return new ChildProcess(ServerProcess.start(
         directory, ServerProcess.command(plugins, arguments), Map.of(
             "AWS_ACCESS_KEY_ID", S3Server.KEY, "AWS_SECRET_ACCESS_KEY", S3Server.SECRET)));
+  }
+
+  /** The same with a heap of that size, such as {@code 64m}. */
+  static ChildProcess startWithHeap(Path directory, String heap, String... arguments) {
+    List<String> command = new ArrayList<>(ServerProcess.command(List.of(), arguments));
+    command.addAll(command.indexOf("-cp"), List.of("-Xmx" + heap, "-XX:+ExitOnOutOfMemoryError"));
+    return new ChildProcess(ServerProcess.start(directory, command, Map.of()));
   }
 
   /** The same with another release. */

@@ -95,6 +95,21 @@ final class Cluster implements AutoCloseable, Incrementers.Nodes {
     return nodes[index];
   }
 
+  /** Starts these with a heap of that size, and waits until they are ready. */
+  void startWithHeap(String heap, int... indexes) {
+    for (int index : indexes) {
+      nodes[index] = ChildProcess.startWithHeap(directory, heap, arguments(index, Map.of()));
+    }
+    for (int index : indexes) {
+      nodes[index].awaitReady();
+      await().atMost(ChildProcess.TIMEOUT).until(() -> isReady(index));
+    }
+  }
+
+  boolean isReady(int index) throws IOException {
+    return send(index, "GET", "/ready").statusCode() == 200;
+  }
+
   /** Starts one with another release, and waits for nothing. */
   ChildProcess launchRelease(int index, String classPath, Map<String, String> own) {
     nodes[index] = ChildProcess.startRelease(directory, classPath, arguments(index, own));

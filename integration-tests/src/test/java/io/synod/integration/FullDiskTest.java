@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -88,6 +89,17 @@ class FullDiskTest {
   }
 
   @Test
+  void theJournalOfANodeDoesNotFillItsDisk() {
+    for (int i = 0; i < 1000; i++) {
+      await().atMost(ChildProcess.TIMEOUT).pollDelay(Duration.ZERO).pollInSameThread()
+          .until(() -> accepts(0));
+    }
+    cluster.kill(0, 1, 2);
+    cluster.startMissing();
+    assertReads();
+  }
+
+  @Test
   void aLeaderWithAFullDiskIsReplaced() throws Exception {
     int full = cluster.awaitLeader();
     occupy(full, 2 * FILLER - (4 << 20));
@@ -104,7 +116,10 @@ class FullDiskTest {
     }
     awaitRejected();
     assertReads();
-
+    for (int i = 0; i < Cluster.SIZE; i++) {
+      int node = i;
+      await().atMost(ChildProcess.TIMEOUT).until(() -> !cluster.isReady(node));
+    }
     cluster.kill(0, 1, 2);
     cluster.startMissing();
     assertReads();

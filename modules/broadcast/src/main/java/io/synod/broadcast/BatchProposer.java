@@ -22,6 +22,8 @@ final class BatchProposer {
   private final int window;
   private final int batchCount;
   private final long batchBytes;
+  /** All acceptors hold the undecided values in memory, and a new leader gets them at once. */
+  private final long windowBytes;
   private TimeSource time = first -> 0;
   private LongSupplier undecidedLimit = () -> Long.MAX_VALUE;
   private boolean timeDue;
@@ -41,6 +43,7 @@ final class BatchProposer {
     this.window = context.settings().get(BroadcastSettings.WINDOW);
     this.batchCount = context.settings().get(BroadcastSettings.BATCH_COUNT);
     this.batchBytes = context.settings().get(BroadcastSettings.BATCH_BYTES);
+    this.windowBytes = context.settings().get(BroadcastSettings.QUEUE_BYTES) / 2;
   }
 
   void timeFrom(TimeSource source) {
@@ -99,7 +102,8 @@ final class BatchProposer {
       skipInstancesOfEarlierLeaders();
       return;
     }
-    while (wanted && may && consensus.inFlight() < window) {
+    while (wanted && may && consensus.inFlight() < window
+        && consensus.inFlightBytes() < windowBytes) {
       long room = room() - INSTANCE_OVERHEAD - Batch.HEADER;
       long now = room < queue.firstBytes() ? TimeSource.UNKNOWN : time.write(!proposing);
       if (now == TimeSource.UNKNOWN) {

@@ -27,7 +27,8 @@ public final class BroadcastSettings {
   /** The size of the messages that are accepted and not proposed yet. */
   public static final Setting<Long> QUEUE_BYTES = Setting.bytes(
       "synod.broadcast.queue-bytes", 64L << 20, 1L << 10, 1L << 32,
-      "bytes that may wait at the leader; above it requests are rejected as overload");
+      "bytes that may wait at the leader, at most a sixteenth of its heap; above it requests are"
+          + " rejected as overload; half as many may be proposed and undecided");
 
   /** The number of messages that are accepted and not proposed yet. */
   public static final Setting<Integer> QUEUE_COUNT = Setting.integer(

@@ -287,6 +287,20 @@ class PipelinedBroadcastTest {
   }
 
   @Test
+  void undecidedValuesTakeHalfAsMuchMemoryAsTheQueue() {
+    PipelinedBroadcast broadcast = leading(Settings.DEFAULTS
+        .with(BroadcastSettings.QUEUE_BYTES, 4000L).with(BroadcastSettings.BATCH_COUNT, 1));
+    for (int i = 0; i < 3; i++) {
+      broadcast.broadcast(new byte[1000 + i]);
+    }
+    broadcast.endOfTurn();
+    assertThat(consensus.proposed()).hasSize(2);
+    consensus.decideNext();
+    broadcast.endOfTurn();
+    assertThat(consensus.proposed()).hasSize(3);
+  }
+
+  @Test
   void theHeaderOfABatchNeedsRoomToo() {
     PipelinedBroadcast broadcast = leading(Settings.DEFAULTS);
     long needed = 200L + Batch.encode(0, List.of()).size();

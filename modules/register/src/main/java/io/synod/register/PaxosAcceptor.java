@@ -22,6 +22,7 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.model.Invariant;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Phase1c;
+import io.synod.api.model.Role;
 import io.synod.api.model.Value;
 import io.synod.api.model.Vote;
 import io.synod.api.plugin.NodeContext;
@@ -32,6 +33,7 @@ import io.synod.api.storage.DurableRecord.DecidedUpTo;
 import io.synod.api.storage.DurableRecord.Promised;
 import io.synod.api.storage.DurableRecord.StoredPhase1c;
 import io.synod.api.storage.DurableRecord.Voted;
+import io.synod.register.proposer.RegisterSettings;
 import io.synod.register.readlease.AcceptorLease;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +58,7 @@ public final class PaxosAcceptor implements LocalAcceptor {
   /** Receives what must survive a crash. */
   private final Consumer<DurableRecord> journal;
   private final AcceptorLease lease;
+  private final long bytesWhileBehind;
   private Consumer<AcceptorEvent> events = event -> {};
   private boolean firstStore;
   /** The ballot whose votes go to all acceptors; a restart forgets it. */
@@ -91,6 +94,7 @@ public final class PaxosAcceptor implements LocalAcceptor {
     this.configurations = configurations;
     this.journal = kind == AcceptorKind.STABLE ? context.effects()::persist : record -> {};
     this.lease = new AcceptorLease(context);
+    this.bytesWhileBehind = 2 * context.settings().get(RegisterSettings.STREAM_BYTES);
   }
 
   @Override
@@ -291,7 +295,7 @@ public final class PaxosAcceptor implements LocalAcceptor {
     InstanceId first = accept.first();
     List<Value> values = accept.values();
     int known = knownAlready(accept);
-    boolean isNew = known < values.size() && withinWindow(accept);
+    boolean isNew = known < values.size() && withinWindow(accept) && !isTooFarBehind();
     if (isNew) {
       List<Value> fresh = known == 0 ? values : values.subList(known, values.size());
       InstanceId start = first.plus(known);
@@ -337,6 +341,13 @@ public final class PaxosAcceptor implements LocalAcceptor {
     return voteBytes + bytes <= Phase1c.MAX_WINDOW_BYTES
         && votes.size() + accept.values().size() <= MAX_VOTES
         && accept.last().minus(contiguous) <= MAX_VOTES;
+  }
+
+  /** A node that lacks the log before its ballot keeps all votes in memory until it has it. */
+  private boolean isTooFarBehind() {
+    return voteBytes > bytesWhileBehind && firstVote.before(decidedBelow)
+        && last1c.orElseThrow().configuration().member(context.self())
+            .filter(self -> self.role() == Role.ACCEPTOR).isPresent();
   }
 
   /**

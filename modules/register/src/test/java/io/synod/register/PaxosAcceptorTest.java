@@ -31,6 +31,7 @@ import io.synod.api.storage.DurableRecord.Voted;
 import io.synod.register.RecordingEffects.Effect.Persisted;
 import io.synod.register.RecordingEffects.Effect.Sent;
 import io.synod.register.RecordingEffects.Effect.SentNow;
+import io.synod.register.proposer.RegisterSettings;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -145,6 +146,19 @@ class PaxosAcceptorTest {
     acceptor.discardVotesUpTo(InstanceId.of(1));
     acceptor.onRequest(N1, accept(B1, 5, 1));
     assertThat(effects.take()).endsWith(new Sent(N1, new Accepted(B1, STORE, InstanceId.of(5))));
+  }
+
+  @Test
+  void anAcceptorThatLacksTheLogHoldsFewVotes() {
+    Value large = Value.of(new byte[(int) (long) RegisterSettings.STREAM_BYTES.defaultValue()]);
+    acceptor.onRequest(N1, new StartBallot(phase1c(B1, 10)));
+    acceptor.onRequest(N1, new Accept(
+        B1, InstanceId.of(10), Collections.nCopies(3, large), InstanceId.NONE));
+    acceptor.onRequest(N1, accept(B1, 13, 1));
+    assertThat(effects.take()).endsWith(new Sent(N1, new Accepted(B1, STORE, InstanceId.of(12))));
+    acceptor.discardVotesUpTo(InstanceId.of(9));
+    acceptor.onRequest(N1, accept(B1, 13, 1));
+    assertThat(effects.take()).endsWith(new Sent(N1, new Accepted(B1, STORE, InstanceId.of(13))));
   }
 
   @Test

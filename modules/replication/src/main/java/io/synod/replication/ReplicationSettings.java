@@ -18,7 +18,7 @@ public final class ReplicationSettings {
   public static final Setting<Long> SNAPSHOT_EVERY_BYTES = Setting.bytes(
       "synod.snapshot.every-bytes", 64L * MB, 1L << 10, 1L << 40,
       "a snapshot is taken when the log has grown by this much since the last one, and by a"
-          + " quarter of the size of the last one");
+          + " quarter of the size of the last one; earlier if the heap or the disk is short");
 
   /** The age of the last snapshot after which another one is taken. */
   public static final Setting<Duration> SNAPSHOT_EVERY = Setting.duration(

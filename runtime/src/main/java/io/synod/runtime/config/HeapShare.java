@@ -26,7 +26,7 @@ public final class HeapShare {
       Map.entry(RegisterSettings.STREAM_BYTES.key(), 2 * QUEUE), // must fit into the peer's queue
       Map.entry(RuntimeSettings.QUEUE_BYTES.key(), QUEUE),
       Map.entry(ReplicationSettings.MAX_WAITING_BYTES.key(), QUEUE),
-      Map.entry(BroadcastSettings.QUEUE_BYTES.key(), QUEUE),
+      Map.entry(BroadcastSettings.QUEUE_BYTES.key(), 2 * QUEUE), // its values are copied often
       Map.entry("synod.storage.file.buffer", QUEUE),
       Map.entry("synod.storage.rocksdb.buffer", QUEUE),
       Map.entry("synod.transport.peer-queue", QUEUE),

@@ -18,6 +18,8 @@ import java.util.OptionalLong;
  * loop, but another thread writes the content of snapshots.
  */
 public final class KeyValueMachine implements StateMachine {
+  private static final int LARGE_PART_OF_HEAP = 8;
+
   private KeyValueStore store = new KeyValueStore();
   private IdempotencyTable once = new IdempotencyTable();
   private CommandRunner runner = new CommandRunner(store, once);
@@ -66,10 +68,18 @@ public final class KeyValueMachine implements StateMachine {
 
   @Override
   public void restore(InputStream snapshot) throws IOException {
+    if (store.bytes() > Runtime.getRuntime().maxMemory() / LARGE_PART_OF_HEAP) {
+      // The heap may not hold both states. If the snapshot is damaged, the replica stops anyway.
+      use(new KeyValueStore(), new IdempotencyTable());
+    }
     KeyValueSnapshotReader reader = new KeyValueSnapshotReader(snapshot);
     reader.readAll();
-    store = reader.store();
-    once = reader.once();
+    use(reader.store(), reader.once());
+  }
+
+  private void use(KeyValueStore newStore, IdempotencyTable newOnce) {
+    store = newStore;
+    once = newOnce;
     runner = new CommandRunner(store, once);
   }
 }

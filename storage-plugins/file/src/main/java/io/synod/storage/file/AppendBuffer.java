@@ -15,10 +15,13 @@ final class AppendBuffer {
   private static final int KEPT = 16;
   /** Records with several batches, which are frequent under load, are not much longer. */
   private static final int LARGE = 4 << 20;
+  /** Java allows as many bytes of direct buffers as the heap has; these take a sixteenth. */
+  private static final int KEPT_LARGE =
+      (int) Math.max(1, Math.min(KEPT, Runtime.getRuntime().maxMemory() / 16 / LARGE));
 
   /** Used only once for each chunk. */
   private final ArrayBlockingQueue<Chunk> free = new ArrayBlockingQueue<>(KEPT);
-  private final ArrayBlockingQueue<Chunk> freeLarge = new ArrayBlockingQueue<>(KEPT);
+  private final ArrayBlockingQueue<Chunk> freeLarge = new ArrayBlockingQueue<>(KEPT_LARGE);
   private Chunk tail = new Chunk(0);
   private Chunk head = tail;
   private long appendedBytes;

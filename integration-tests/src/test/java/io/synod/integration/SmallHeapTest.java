@@ -1,0 +1,79 @@
+package io.synod.integration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisDataException;
+
+/** Servers with 64 MB of heap and the default settings. */
+@Tag("slow")
+@Tag("realtime")
+class SmallHeapTest {
+  private static final String HEAP = "64m";
+  private static final String VALUE = "v".repeat(100_000);
+
+  @TempDir
+  private Path directory;
+  private Cluster cluster;
+
+  @BeforeEach
+  void create() {
+    cluster = new Cluster(directory, Map.of());
+  }
+
+  @AfterEach
+  void stop() {
+    cluster.close();
+  }
+
+  /** A node may slow the client down, but must take writes again by itself. */
+  private void write(int times, int keys) {
+    try (Jedis redis = cluster.redis(0)) {
+      for (int i = 0; i < times; i++) {
+        int number = i;
+        await().atMost(ChildProcess.TIMEOUT).pollDelay(Duration.ZERO).pollInSameThread()
+            .ignoreException(JedisDataException.class)
+            .until(() -> redis.set("key" + number % keys, number + VALUE).equals("OK"));
+      }
+    }
+  }
+
+  private String read(int node, String key) {
+    try (Jedis redis = cluster.redis(node)) {
+      return redis.get(key);
+    }
+  }
+
+  @Test
+  void threeNodesWriteAGigabyteAndRestart() {
+    cluster.startWithHeap(HEAP, 0, 1, 2);
+    write(10_000, 4);
+    cluster.kill(0, 1, 2);
+    cluster.startWithHeap(HEAP, 0, 1, 2);
+    for (int node = 0; node < Cluster.SIZE; node++) {
+      assertThat(read(node, "key3")).isEqualTo(9_999 + VALUE);
+    }
+  }
+
+  /** Its journal is almost as large as its heap, and two copies of its state do not fit. */
+  @Test
+  void aNodeWhoseHeapWasReducedStartsAndCatchesUp() {
+    cluster.startMissing();
+    cluster.kill(2);
+    cluster.startWithHeap("1g", 2);
+    write(600, 280);
+    cluster.kill(2);
+    write(700, 280);
+    cluster.startWithHeap(HEAP, 2);
+    assertThat(read(2, "key139")).isEqualTo(699 + VALUE);
+  }
+}
