@@ -4,9 +4,9 @@
  * {@link io.synod.typed.TypedClient} submits commands.
  */
 @Internal(except = {
-    Command.class, CommandFailedException.class, Context.class, Deadlines.class, Layout.class,
-    Query.class, QueryFailedException.class, Renamed.class, Since.class, TypedClient.class,
-    TypedStateMachine.class, Types.class, Watch.class
+    Command.class, CommandFailedException.class, Context.class, Corrected.class, Deadlines.class,
+    Layout.class, Query.class, QueryFailedException.class, Renamed.class, Since.class,
+    TypedClient.class, TypedStateMachine.class, Types.class, Watch.class
 })
 package io.synod.typed;
 
