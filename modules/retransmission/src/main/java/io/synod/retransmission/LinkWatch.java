@@ -25,7 +25,7 @@ import java.util.function.Predicate;
  */
 public final class LinkWatch implements Links {
   /** A smaller message leaves a link of 250 kB/s well within the usual time-outs. */
-  private static final long LARGE_BYTES = 16 << 10;
+  public static final long LARGE_BYTES = 16 << 10;
   /** A link stays busy for this time after its last sign, because TCP pauses after a loss. */
   private static final long BUSY_NANOS = Duration.ofSeconds(1).toNanos();
   /** The first sign of a large message takes a round trip, which may be this long. */

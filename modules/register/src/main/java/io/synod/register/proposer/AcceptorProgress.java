@@ -1,6 +1,7 @@
 package io.synod.register.proposer;
 
 import io.synod.api.effect.Effects;
+import io.synod.api.message.RegisterMessage.ConfirmLeadership;
 import io.synod.api.message.RegisterMessage.StartBallot;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
@@ -29,6 +30,8 @@ final class AcceptorProgress {
   private boolean stored;
   private boolean hasPrefix;
   private boolean probing;
+  /** The values are repeated when it has answered a small request. */
+  private boolean awaitsSign;
   private int unanswered;
   private InstanceId acked;
   private InstanceId sent;
@@ -116,6 +119,10 @@ final class AcceptorProgress {
    */
   void onConfirmed(long round) {
     confirmed = Math.max(confirmed, round);
+    if (awaitsSign) {
+      awaitsSign = false;
+      sent = acked;
+    }
   }
 
   /** 2b, cumulative. A repeated one must not delay the repetition of lost writes either. */
@@ -126,6 +133,7 @@ final class AcceptorProgress {
       retransmission.peerAlive();
     }
     stored = true;
+    awaitsSign = false;
     probing = false;
     unanswered = 0;
     acked = InstanceId.max(acked, upTo);
@@ -147,12 +155,12 @@ final class AcceptorProgress {
 
   /**
    * Whether more values may be sent. An acceptor that does not answer receives one message at a
-   * time.
+   * time, and no values before it has stored the 1c: a store without a vote never does.
    */
   boolean open(InstanceId firstHeld) {
     InstanceId next = sent.next();
     return !next.before(firstHeld) && next.minus(acked) <= MAX_AHEAD
-        && !(probing && acked.before(sent));
+        && !(probing && (!stored || acked.before(sent)));
   }
 
   /** No answer came in time. Returns true if the acceptor counts as silent from now on. */
@@ -161,7 +169,11 @@ final class AcceptorProgress {
     if (!stored) {
       sendPhase1c();
       sent = startBallot.phase1c().windowEnd();
-    } else if (acked.before(sent)) {
+    } else if (acked.before(sent) && isSilent()) {
+      // It may have lost its store, and would never answer. Copies of values would fill its link.
+      awaitsSign = true;
+      effects.sendNow(acceptor, new ConfirmLeadership(startBallot.ballot(), confirmed));
+    } else {
       sent = acked;
     }
     if (stored && needsPrefix && !hasPrefix) {

@@ -227,6 +227,37 @@ class QuorumRegisterTest {
   }
 
   @Test
+  void aSilentAcceptorGetsNoValuesUntilItAnswers() {
+    read(ballot(1, N1));
+    write(ballot(1, N1), 5);
+    cut.addAll(List.of(N2, N3));
+    registers.get(N1).write(InstanceId.of(2), value(6));
+    run();
+    afterTimeouts(3);
+    assertThat(afterTimeouts(3)).isNotEmpty().noneMatch(message -> message.payloadBytes() > 0);
+    cut.clear();
+    afterTimeouts(1);
+    assertThat(writes.committed).isEqualTo(InstanceId.of(2));
+  }
+
+  @Test
+  void anAcceptorThatHasNotStoredThePhase1cGetsNoCopiesOfValues() {
+    read(ballot(1, N1));
+    cut.add(N3);
+    write(ballot(1, N1), 5);
+    assertThat(afterTimeouts(3)).isNotEmpty().noneMatch(message -> message.payloadBytes() > 0);
+  }
+
+  private List<Message> afterTimeouts(int count) {
+    List<Message> sent = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      timers.advance(Duration.ofSeconds(3).toNanos());
+      sent.addAll(run());
+    }
+    return sent;
+  }
+
+  @Test
   void frequentReadsDoNotDelayTheRetransmissionOfAWrite() {
     QuorumRegister leader = registers.get(N1);
     read(ballot(1, N1));

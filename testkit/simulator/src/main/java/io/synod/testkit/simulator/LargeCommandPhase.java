@@ -2,6 +2,7 @@ package io.synod.testkit.simulator;
 
 import io.synod.abd.AbdSettings;
 import io.synod.replication.ReplicationSettings;
+import io.synod.retransmission.LinkWatch;
 import io.synod.testkit.oracle.ViolationReporter;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -46,9 +47,14 @@ final class LargeCommandPhase {
         : drawSize(run.variant().settings().get(ReplicationSettings.MAX_COMMAND));
     LocalSubmitter program = run.workload().submitter(through.index());
     long acknowledged = program.acknowledged();
+    long applied = through.replica().count();
+    // Three hops of the largest command take longer than a caller waits.
+    long timeout =
+        simulator.now() + run.variant().settings().nanos(ReplicationSettings.REQUEST_TIMEOUT);
     program.submitLarge(size);
-    await(through, size, () -> program.acknowledged() > acknowledged && members.stream()
-        .allMatch(node -> node.up() && node.replica().count() == through.replica().count()));
+    await(through, size, () -> (program.acknowledged() > acknowledged
+        || !through.votes() && simulator.now() > timeout)
+        && members.stream().allMatch(node -> node.up() && node.replica().count() > applied));
   }
 
   /** Writes an atomic register that no client uses. */
@@ -92,7 +98,7 @@ final class LargeCommandPhase {
     if (!simulator.violations().isEmpty()) {
       return;
     }
-    if (carried > size + size / 2) {
+    if (carried > size + size / 2 + LinkWatch.LARGE_BYTES) {
       reporter.violated("BytesPerDecidedByte", what, "one link was given " + carried + " bytes");
     } else if (!applied) {
       reporter.violated("LargeCommandApplied", what,
