@@ -65,7 +65,8 @@
                     <include>org/jctools/queues/atomic/AtomicQueueUtil*</include>
                     <include>org/jctools/queues/atomic/BaseMpscLinkedAtomicArrayQueue*</include>
                     <include>org/jctools/queues/atomic/MpscUnboundedAtomicArrayQueue*</include>
-                    <include>org/jctools/util/P*</include>
+                    <include>org/jctools/util/PortableJvmInfo*</include>
+                    <include>org/jctools/util/Pow2*</include>
                     <include>org/jctools/util/RangeUtil*</include>
                   </includes>
                 </filter>

@@ -10,6 +10,13 @@
   </parent>
   <artifactId>synod-benchmarks-jraft</artifactId>
   <name>Synod benchmarks: SOFAJRaft</name>
+  <dependencyManagement>
+    <dependencies>
+      <!-- Those of SOFAJRaft. Synod asks for others, which its jars contain under other names. -->
+      <dependency><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId><version>3.18.0</version></dependency>
+      <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>2.20.0</version></dependency>
+    </dependencies>
+  </dependencyManagement>
   <dependencies>
     <dependency><groupId>com.alipay.sofa</groupId><artifactId>jraft-core</artifactId><version>1.4.1</version></dependency>
   </dependencies>

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -36,8 +37,13 @@ class BootProgram {
       System.out.println("health: " + new SpelExpressionParser().parseExpression(
               "healthForPath('synod').status.code + ' ' + healthForPath('synod').details")
           .getValue(application.getBean("healthEndpoint")));
+      ApplicationAvailability availability = application.getBean(ApplicationAvailability.class);
+      System.out.println("available: " + availability.getLivenessState() + " "
+          + availability.getReadinessState());
       System.out.println("metrics: "
           + (application.getBean(MeterRegistry.class).find("synod.leading").gauge() != null));
+      application.getBean(Node.class).close();
+      System.out.println("without the node: " + availability.getReadinessState());
     }
     for (int i = 1; i < arguments.length; i++) {
       System.out.print(arguments[i] + ": ");

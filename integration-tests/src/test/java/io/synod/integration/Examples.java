@@ -1,5 +1,7 @@
 package io.synod.integration;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -17,5 +19,11 @@ final class Examples {
       }
     }
     return directory;
+  }
+
+  /** Skips a test that needs the jars of the project if no build has created them. */
+  static void assumeJars() {
+    assumeTrue(Files.exists(root().resolve("tools/target/synod-tools.jar")),
+        "'mvn test' creates no jars: run 'mvn verify'");
   }
 }

@@ -65,6 +65,9 @@ class InstallationPageTest extends PageTest {
     shell.run(Section.DEBIAN.commands("VERSION", "*", ".+", MACHINE + "sh -c '$0'"));
     String redis = MACHINE + "redis-cli -p 63''71 "; // the shell must not replace this port
     shell.runUntil(redis + "set greeting hello", "OK");
+    assertThat(shell.run(
+        MACHINE + "stat -c '%a %G' /etc/default/synod /etc/synod/synod.properties"))
+        .contains("600 root", "640 synod");
 
     shell.run(MACHINE + "sed -i -e '$a synod.keys = /etc/synod/n1'"
         + " -e '$a synod.users = /etc/synod/users' /etc/synod/synod.properties");
@@ -74,9 +77,24 @@ class InstallationPageTest extends PageTest {
     assertThat(shell.run(MACHINE + "journalctl -u synod"))
         .contains("ready node=n1").doesNotContain("Failed with result");
 
+    aBusyPortDelaysTheStartAndDataMayBeAnywhere(redis);
+
     shell.run(MACHINE + "apt purge --yes synod");
     shell.run("! " + MACHINE + "systemctl is-active synod");
     shell.run(MACHINE + "test -d /var/lib/synod/data");
+  }
+
+  private void aBusyPortDelaysTheStartAndDataMayBeAnywhere(String redis) {
+    shell.run(List.of(MACHINE + "systemctl stop synod",
+        MACHINE + "cp -a /var/lib/synod/data /mnt/a",
+        MACHINE + "sed -i 's,^synod.data.*,synod.data = /mnt/a,' /etc/synod/synod.properties",
+        MACHINE + "systemd-run --unit other systemd-socket-activate -l 127.0.0.1:63''71 true"));
+    shell.runUntil(MACHINE + "journalctl -u other", "Listening");
+    shell.run(MACHINE + "systemctl start synod");
+    shell.runUntil(MACHINE + "journalctl -u synod", "in use");
+    shell.run(MACHINE + "systemctl stop other");
+    shell.runUntil(
+        redis + "--tls --cacert keys/ca.crt --user bob --pass PASSWORD get greeting", "hello");
   }
 
   @Test

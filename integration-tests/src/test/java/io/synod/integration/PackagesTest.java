@@ -40,29 +40,49 @@ class PackagesTest {
     }
   }
 
+  /** Unpacks the archive into a new directory. */
+  private static Path unpack(String name) throws Exception {
+    Path home = Files.createDirectory(directory.resolve(name));
+    run("tar -C " + name + " -xzf " + packages + "/synod-*.tar.gz --strip-components=1");
+    return home;
+  }
+
   @Test
   void theArchiveStartsAServerWhoseSecondStartUsesTheStoredClasses() throws Exception {
-    run("tar -xzf " + packages + "/synod-*.tar.gz --strip-components=1");
+    Path home = unpack("classes");
     List<Integer> ports = FreePorts.find(3);
-    setAndStop(ports, "first", "");
+    setAndStop(home, ports, "first", Map.of());
     Path loaded = directory.resolve("loaded");
-    setAndStop(ports, "second", "-Xlog:class+load:file=" + loaded);
+    setAndStop(home, ports, "second", Map.of("SYNOD_JAVA_OPTS", "-Xlog:class+load:file=" + loaded));
     List<String> ours = Files.readAllLines(loaded).stream()
         .filter(line -> line.contains(" io.synod.") && !line.contains("$$Lambda")).toList();
     assertThat(ours.stream().filter(line -> line.contains("shared objects file")).count())
         .isGreaterThan(ours.size() * 9L / 10);
   }
 
+  @Test
+  void theArchiveOfPluginsAddsRocksDbAsTheReadmeSays() throws Exception {
+    Path home = unpack("rocksdb");
+    assertThat(home.resolve("README.md")).content().contains("synod_plugins-VERSION.tar.gz");
+    assertThat(run("cd rocksdb; ! SYNOD_STORAGE=rocksdb bin/synod check-config conf/* 2>&1"))
+        .contains("synod_plugins");
+    run("tar -C rocksdb -xzf " + packages + "/synod_plugins-*.tar.gz");
+    setAndStop(home, FreePorts.find(3), "first",
+        Map.of("SYNOD_STORAGE", "rocksdb", "SYNOD_JAVA_OPTS", "-Xmx2g -XX:+UseZGC"));
+    assertThat(home.resolve("data")).isDirectoryRecursivelyContaining("glob:**/CURRENT");
+  }
+
   /** Starts a server with the configuration of the package, uses it, and stops it. */
-  private static void setAndStop(List<Integer> ports, String key, String flags) throws Exception {
+  private static void setAndStop(
+      Path home, List<Integer> ports, String key, Map<String, String> environment)
+      throws Exception {
     String address = "127.0.0.1:";
     List<String> command = List.of("bin/synod", "server", "--config", "conf/synod.properties",
         "-D", "synod.listen=" + address + ports.get(0),
         "-D", "synod.members=n1@" + address + ports.get(0),
         "-D", "synod.resp.listen=" + address + ports.get(1),
         "-D", "synod.admin.listen=" + address + ports.get(2));
-    try (ServerProcess server =
-        ServerProcess.start(directory, command, Map.of("SYNOD_JAVA_OPTS", flags))) {
+    try (ServerProcess server = ServerProcess.start(home, command, environment)) {
       await().atMost(ChildProcess.TIMEOUT)
           .until(() -> server.readyLine().isPresent() || !server.isAlive());
       try (Jedis redis = new Jedis("127.0.0.1", ports.get(1))) {
@@ -88,6 +108,13 @@ class PackagesTest {
     assertThat(program(service)).isExecutable();
     assertThat(Files.readAllLines(root.resolve("DEBIAN/conffiles")))
         .allSatisfy(file -> assertThat(root.resolve(file.substring(1))).exists());
+  }
+
+  @Test
+  void othersCannotReadTheFilesOfTheDebianPackageThatMayHaveTheToken() throws Exception {
+    RedisBenchmark.assumeInstalled("dpkg-deb");
+    assertThat(run("dpkg-deb -c " + packages + "/synod_*.deb | grep '^-.* [.]/etc/'").lines())
+        .hasSize(2).allMatch(file -> file.matches("-rw-.----- root/root .*"));
   }
 
   private static Path program(String service) throws IOException {

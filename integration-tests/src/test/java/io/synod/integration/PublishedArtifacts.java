@@ -45,6 +45,7 @@ final class PublishedArtifacts {
   private final String resolver;
 
   PublishedArtifacts(Path directory) throws IOException {
+    Examples.assumeJars();
     this.directory = directory;
     this.repository = directory.resolve("repository");
     Path root = Examples.root();

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.jar.JarFile;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,8 +60,10 @@ class PublishedArtifactsTest {
   }
 
   @Test
-  void aNodeRunsOnThisClassPath() throws Exception {
-    assertThat(counter("file")).contains("Applied");
+  void aNodeRunsOnThisClassPathWithTheFlagsOfTheDocumentation() throws Exception {
+    String[] flags = Files.readString(Examples.root().resolve("docs/artifacts.md"))
+        .replaceAll("(?s).*## Flags for the JVM.*?```text(.*?)```.*", "$1").strip().split("\\s+");
+    assertThat(counter("file", flags)).contains("Applied").doesNotContain("WARNING");
   }
 
   @Test
@@ -69,7 +72,7 @@ class PublishedArtifactsTest {
   }
 
   /** The output of the README's program with one node. */
-  private static String counter(String storage) throws Exception {
+  private static String counter(String storage, String... flags) throws Exception {
     Path configuration = Files.writeString(directory.resolve(storage + ".yaml"), """
         synod:
           node: n1
@@ -85,8 +88,9 @@ class PublishedArtifactsTest {
         Files.copy(code, file);
       }
     }
-    return java("-cp", joined(application) + ":" + program, Counter.class.getName(),
-        configuration.toString());
+    return java(Stream.concat(Stream.of(flags), Stream.of("-cp",
+        joined(application) + ":" + program, Counter.class.getName(), configuration.toString()))
+        .toArray(String[]::new));
   }
 
   @Tag("slow")

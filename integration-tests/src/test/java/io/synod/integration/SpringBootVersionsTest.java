@@ -60,7 +60,7 @@ class SpringBootVersionsTest {
   }
 
   @Test
-  void anApplicationHasANodeWithEpollHealthAndMetrics() throws Exception {
+  void anApplicationHasANodeWithEpollHealthReadinessAndMetrics() throws Exception {
     assertThat(classPath).extracting(jar -> jar.getFileName().toString())
         .contains("spring-boot-" + boot + ".jar").anyMatch(name -> name.startsWith(netty));
     List<Integer> ports = FreePorts.find(3);
@@ -78,6 +78,7 @@ class SpringBootVersionsTest {
     try (ServerProcess program = ServerProcess.start(directory, command, Map.of())) {
       assertThat(program.exitCode(RUN_MILLIS)).as(program.out() + program.err()).hasValue(0);
       assertThat(program.out()).contains("node: Applied", "client: Applied", "health: UP {node=n1",
+          "available: CORRECT ACCEPTING_TRAFFIC", "without the node: REFUSING_TRAFFIC",
           "metrics: true", "a.yaml: Applied", "b.properties: Applied",
           "epoll: " + System.getProperty("os.name").equals("Linux"));
     }

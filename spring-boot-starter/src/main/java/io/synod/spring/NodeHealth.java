@@ -4,12 +4,15 @@ import io.synod.api.node.Node;
 import io.synod.api.node.NodeStatus;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** What the health indicator of a node reports, with any version of Spring Boot. */
-record NodeHealth(String status, Map<String, Object> details) {
+/**
+ * What the health indicator and the readiness report about a node, with any version of Spring Boot.
+ */
+record NodeHealth(Optional<String> problem, Map<String, Object> details) {
   private static final long MAX_SECONDS = 5;
 
   /** Up if the node runs and reports no problem, like {@code /ready} of a server. Blocks. */
@@ -30,10 +33,16 @@ record NodeHealth(String status, Map<String, Object> details) {
     details.put("leader", status.leader().map(leader -> leader.name()).orElse("none"));
     details.put("applied", status.applied().number());
     status.problem().ifPresent(problem -> details.put("problem", problem));
-    return new NodeHealth(status.problem().isEmpty() ? "UP" : "DOWN", details);
+    return new NodeHealth(status.problem(), details);
   }
 
   private static NodeHealth down(Exception cause) {
-    return new NodeHealth("DOWN", Map.of("error", cause.toString()));
+    return new NodeHealth(
+        Optional.of("the node does not answer: " + cause), Map.of("error", cause.toString()));
+  }
+
+  /** The code of Spring's status. */
+  String status() {
+    return problem.isEmpty() ? "UP" : "DOWN";
   }
 }

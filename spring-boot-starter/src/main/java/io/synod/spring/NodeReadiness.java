@@ -1,9 +1,6 @@
 package io.synod.spring;
 
 import io.synod.api.node.Node;
-import java.util.Optional;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.availability.ApplicationAvailabilityBean;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
@@ -16,8 +13,6 @@ import org.springframework.boot.availability.ReadinessState;
  * would overwrite the readiness that the application itself has published.
  */
 final class NodeReadiness extends ApplicationAvailabilityBean {
-  private static final long MAX_SECONDS = 5;
-
   /** Listeners are created early, and must not start the node. */
   private final ObjectProvider<Node> nodes;
 
@@ -33,17 +28,8 @@ final class NodeReadiness extends ApplicationAvailabilityBean {
     if (published == null || published.getState() != ReadinessState.ACCEPTING_TRAFFIC) {
       return published;
     }
-    return nodes.stream().flatMap(node -> problem(node).stream()).findFirst()
+    return nodes.stream().flatMap(node -> NodeHealth.of(node).problem().stream()).findFirst()
         .map(why -> new AvailabilityChangeEvent<>(why, type.cast(ReadinessState.REFUSING_TRAFFIC)))
         .orElse(published);
-  }
-
-  private static Optional<String> problem(Node node) {
-    try {
-      return node.status().toCompletableFuture().copy().orTimeout(MAX_SECONDS, TimeUnit.SECONDS)
-          .join().problem();
-    } catch (CompletionException e) {
-      return Optional.of("the node does not answer: " + e.getCause());
-    }
   }
 }

@@ -98,13 +98,12 @@ class SynodAutoConfigurationTest {
     public void restore(InputStream snapshot) {}
   }
 
+  /** Reads no {@code application.yaml}: one on the class path would win over these defaults. */
   private ConfigurableApplicationContext start(Class<?> application, String... properties) {
     return new SpringApplicationBuilder(application).web(WebApplicationType.NONE)
-        .properties("synod.node=n1", "synod.members[0]=n1@127.0.0.1:1", "synod.transport=local",
-            "synod.data=" + directory)
-        // An application.properties on the class path would override these defaults.
-        .properties("spring.config.location=" + directory.toUri())
-        .properties(properties).run();
+        .properties("spring.config.name=none", "synod.node=n1", "synod.members[0]=n1@127.0.0.1:1",
+            "synod.transport=local")
+        .properties(properties).run("--synod.data=" + directory);
   }
 
   private static Outcome submit(Node node, byte... command) throws Exception {

@@ -14,6 +14,8 @@ final class OptionalArtifacts {
       "s3", "synod-storage-s3",
       "etcd", "synod-storage-etcd",
       "kubernetes", "synod-storage-kubernetes");
+  /** See {@code operations/build-packages}. */
+  private static final String NOT_IN_PACKAGES = "rocksdb";
 
   private OptionalArtifacts() {}
 
@@ -24,6 +26,7 @@ final class OptionalArtifacts {
   static String hint(String plugin, Collection<String> known) {
     String artifact = ARTIFACTS.get(plugin);
     return artifact == null ? SpellingHints.hint(plugin, known)
-        : "; add the dependency io.synod:" + artifact;
+        : "; add the dependency io.synod:" + artifact + (plugin.equals(NOT_IN_PACKAGES)
+            ? ", or, for an installed server, unpack the archive synod_plugins" : "");
   }
 }
