@@ -54,28 +54,35 @@
                   <include>*:commons-*</include>
                 </includes>
               </artifactSet>
+              <!-- Of the libraries, only the classes that Synod refers to, directly or not. An "include" keeps more. -->
+              <minimizeJar>true</minimizeJar>
               <filters combine.children="append">
-                <!-- The one queue that the event loop needs: a tenth of the library. -->
                 <filter>
-                  <artifact>org.jctools:jctools-core</artifact>
-                  <includes>
-                    <include>org/jctools/queues/IndexedQueueSizeUtil*</include>
-                    <include>org/jctools/queues/MessagePassingQueue*</include>
-                    <include>org/jctools/queues/QueueProgressIndicators*</include>
-                    <include>org/jctools/queues/atomic/AtomicQueueUtil*</include>
-                    <include>org/jctools/queues/atomic/BaseMpscLinkedAtomicArrayQueue*</include>
-                    <include>org/jctools/queues/atomic/MpscUnboundedAtomicArrayQueue*</include>
-                    <include>org/jctools/util/PortableJvmInfo*</include>
-                    <include>org/jctools/util/Pow2*</include>
-                    <include>org/jctools/util/RangeUtil*</include>
-                  </includes>
+                  <artifact>io.synod.modules:*</artifact>
+                  <includes><include>**</include></includes>
                 </filter>
+                <!-- It loads its classes by name. -->
+                <filter>
+                  <artifact>commons-logging:commons-logging</artifact>
+                  <includes><include>**</include></includes>
+                </filter>
+                <!-- These files describe the libraries under their own names. -->
                 <filter>
                   <artifact>*:commons-*</artifact>
-                  <includes>
-                    <include>org/apache/commons/**/*.class</include>
-                    <include>META-INF/NOTICE.txt</include>
-                  </includes>
+                  <excludes>
+                    <exclude>*.dtd</exclude>
+                    <exclude>**/*-info.class</exclude>
+                    <exclude>META-INF/LICENSE.txt</exclude>
+                    <exclude>META-INF/MANIFEST.MF</exclude>
+                    <exclude>META-INF/*/*/**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>org.jctools:jctools-core</artifact>
+                  <excludes>
+                    <exclude>META-INF/**</exclude>
+                    <exclude>**/*-info.class</exclude>
+                  </excludes>
                 </filter>
               </filters>
               <transformers combine.children="append">

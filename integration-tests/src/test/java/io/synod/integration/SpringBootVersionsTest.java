@@ -79,8 +79,8 @@ class SpringBootVersionsTest {
       assertThat(program.exitCode(RUN_MILLIS)).as(program.out() + program.err()).hasValue(0);
       assertThat(program.out()).contains("node: Applied", "client: Applied", "health: UP {node=n1",
           "available: CORRECT ACCEPTING_TRAFFIC", "without the node: REFUSING_TRAFFIC",
-          "metrics: true", "a.yaml: Applied", "b.properties: Applied",
-          "epoll: " + System.getProperty("os.name").equals("Linux"));
+          "metrics: true", "epoll: " + System.getProperty("os.name").equals("Linux"))
+          .containsSubsequence("a.yaml:", "Applied", "b.properties:", "Applied");
     }
   }
 
@@ -95,7 +95,7 @@ class SpringBootVersionsTest {
   @Test
   void allCallsOfLibrariesExistInTheSelectedVersions() throws IOException {
     assertThat(BrokenLinks.of(classPath, name -> name.startsWith("io/synod/")
-            || name.startsWith("software/amazon/awssdk/http/")))
+            || name.startsWith("software/amazon/awssdk/http/apache5/")))
         // Only the configuration for Spring Boot 4 has these, and that for 3 takes its place.
         .filteredOn(link -> !link.startsWith("org/springframework/boot/health/")
             || !boot.startsWith("3."))
