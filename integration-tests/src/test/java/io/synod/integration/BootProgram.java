@@ -7,6 +7,8 @@ import io.synod.client.SynodClient;
 import io.synod.examples.embedding.Counter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.availability.ApplicationAvailability;
@@ -15,10 +17,12 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.expression.spel.standard.SpelExpressionParser;
 
-/** An application for any version of Spring Boot. It uses its node, and prints what it sees. */
+/** An application for any version of Spring Boot. It uses its node, and logs what it sees. */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration
 class BootProgram {
+  private static final Logger LOG = LoggerFactory.getLogger(BootProgram.class);
+
   @Bean
   StateMachine counter() {
     return new Counter();
@@ -30,27 +34,27 @@ class BootProgram {
             "--synod.node=n1", "--synod.cluster=boot", "--synod.members=n1@" + arguments[0],
             "--synod.data=data", "--management.endpoint.health.show-details=always");
         SynodClient client = SynodClient.builder("boot").node(arguments[0]).build()) {
-      System.out.println("node: "
+      LOG.info("node: "
           + application.getBean(Node.class).submit(new byte[0]).toCompletableFuture().get());
-      System.out.println("client: " + client.submit(new byte[0]).toCompletableFuture().get());
+      LOG.info("client: " + client.submit(new byte[0]).toCompletableFuture().get());
       // By an expression, because the types of health differ between the versions.
-      System.out.println("health: " + new SpelExpressionParser().parseExpression(
+      LOG.info("health: " + new SpelExpressionParser().parseExpression(
               "healthForPath('synod').status.code + ' ' + healthForPath('synod').details")
           .getValue(application.getBean("healthEndpoint")));
       ApplicationAvailability availability = application.getBean(ApplicationAvailability.class);
-      System.out.println("available: " + availability.getLivenessState() + " "
+      LOG.info("available: " + availability.getLivenessState() + " "
           + availability.getReadinessState());
-      System.out.println("metrics: "
+      LOG.info("metrics: "
           + (application.getBean(MeterRegistry.class).find("synod.leading").gauge() != null));
       application.getBean(Node.class).close();
-      System.out.println("without the node: " + availability.getReadinessState());
+      LOG.info("without the node: " + availability.getReadinessState());
     }
     for (int i = 1; i < arguments.length; i++) {
-      System.out.print(arguments[i] + ": ");
+      LOG.info(arguments[i] + ":");
       Counter.main(new String[] {arguments[i]});
     }
     Path libraries = Path.of("/proc/self/maps");
-    System.out.println("epoll: " + (Files.exists(libraries)
+    LOG.info("epoll: " + (Files.exists(libraries)
         && Files.readString(libraries).contains("libsynod_shaded_netty_transport_native_epoll")));
   }
 }
