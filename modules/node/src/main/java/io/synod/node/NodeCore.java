@@ -2,7 +2,6 @@ package io.synod.node;
 
 import io.synod.api.effect.MessageHandler;
 import io.synod.api.effect.Snapshots;
-import io.synod.api.election.WeakLeaderElection;
 import io.synod.api.event.AcceptorsNeeded;
 import io.synod.api.event.BroadcastEvent;
 import io.synod.api.event.BroadcastEvent.Delivered;
@@ -56,7 +55,6 @@ import io.synod.replication.SnapshotPolicy;
 import io.synod.replication.StateVerifier;
 import io.synod.retransmission.LinkWatch;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -491,37 +489,9 @@ public final class NodeCore implements MessageHandler {
     return report.planInput(membershipStatus());
   }
 
-  /** Asks for that member as the leader. */
-  public void prefer(NodeId successor) {
-    layers.election().transferTo(successor);
-  }
-
-  /**
-   * This node is about to stop, so the others must not elect it. If it leads, the best preferred
-   * member takes over, or else the candidate with the longest log.
-   *
-   * @return whether this node led and has a successor
-   */
-  public boolean leave() {
-    WeakLeaderElection election = layers.election();
-    Optional<NodeId> successor = preferred.bestOf(election.candidates())
-        .or(() -> election.candidates().stream().max(Comparator.comparing(tracker::decided)));
-    if (successor.isEmpty()) {
-      return false;
-    }
-    boolean led = election.leader().equals(Optional.of(context.self()));
-    if (led) {
-      election.transferTo(successor.get());
-    }
-    election.eligible(false);
-    return led;
-  }
-
-  /** Whether no other node leads yet, and one can. */
-  public boolean awaitsSuccessor() {
-    WeakLeaderElection election = layers.election();
-    return election.leader().filter(id -> !id.equals(context.self())).isEmpty()
-        && !election.candidates().isEmpty();
+  /** Passes leadership on. */
+  public Succession succession() {
+    return new Succession(context.self(), layers.election(), preferred, tracker);
   }
 
   /** Sets the receiver of the nodes' addresses. Set once, before the start. */

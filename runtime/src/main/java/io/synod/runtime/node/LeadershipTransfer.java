@@ -47,7 +47,7 @@ final class LeadershipTransfer {
       return;
     }
     begun = true;
-    if (core.leave()) {
+    if (core.succession().leave()) {
       check();
     } else {
       done.complete(null);
@@ -55,7 +55,7 @@ final class LeadershipTransfer {
   }
 
   private void check() {
-    if (core.awaitsSuccessor()) {
+    if (core.succession().awaitsSuccessor()) {
       timers.after(CHECK_NANOS, this::check);
     } else {
       done.complete(null);

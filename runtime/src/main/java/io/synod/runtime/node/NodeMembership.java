@@ -185,7 +185,7 @@ final class NodeMembership implements Membership {
             status.node() + " is not an acceptor of era " + status.era() + " and cannot transfer"
                 + " the leadership; ask one of " + members.acceptors()));
       } else {
-        core.prefer(to);
+        core.succession().prefer(to);
         awaitLeader(query, to, services.clock.nanos() + TRANSFER_NANOS);
       }
     });
