@@ -326,6 +326,8 @@ class CommandLineTest {
     assertThat(err.toString()).contains("--dir " + file + ": this is not a directory");
     assertThat(run("backup", "--server", "127.0.0.1:1", missing)).isEqualTo(2);
     assertThat(err.toString()).contains(missing + ": no such file").doesNotContain(".part");
+    assertThat(run("backup", "--server", "127.0.0.1:1", file + ".gz")).isOne();
+    assertThat(Path.of(file + ".gz.part")).as("nothing has arrived").doesNotExist();
     assertThat(run("restore", "--config", EXAMPLE, missing)).isEqualTo(2);
     assertThat(err.toString()).contains(missing + ": no such file");
     assertThat(run("restore", "--config", EXAMPLE, file)).isEqualTo(2);

@@ -72,11 +72,15 @@ public final class BackupCommand implements Callable<Integer> {
   }
 
   private void copy(Path part) throws IOException {
-    try (Progress progress = Progress.onTerminal(json); FileChannel channel = create(part)) {
+    FileChannel channel = create(part);
+    try (channel; Progress progress = Progress.onTerminal(json)) {
       GZIPOutputStream gzip = new GZIPOutputStream(Channels.newOutputStream(channel), 64 << 10);
       admin.client().download("/backup", new Counted(gzip, progress));
       gzip.finish();
       channel.force(true);
+    } catch (CommandFailedException e) { // the node has sent no data
+      Files.deleteIfExists(part);
+      throw e;
     }
   }
 

@@ -30,7 +30,7 @@ public final class SnapshotCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    JsonNode taken = admin.client().post("/snapshot", TIMEOUT);
+    JsonNode taken = admin.client().postWhileAlive("/snapshot", TIMEOUT);
     if (json) {
       spec.commandLine().getOut().println(taken);
     } else {
