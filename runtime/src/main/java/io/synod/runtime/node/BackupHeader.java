@@ -57,7 +57,7 @@ public record BackupHeader(String cluster, InstanceId last) {
       throw noBackup(e);
     }
     if (magic != MAGIC) {
-      throw new StorageException("this is not a backup of Synod");
+      throw new NoBackupException("this is not a backup of Synod", null);
     } else if (version < WITHOUT_FRAMES || version > VERSION) {
       throw new StorageException(Release.current().cannotRead("the backup", version, VERSION));
     }
@@ -74,7 +74,7 @@ public record BackupHeader(String cluster, InstanceId last) {
   }
 
   private static StorageException noBackup(Exception cause) {
-    return new StorageException("this is not a backup of Synod, or it is damaged", cause);
+    return new NoBackupException("this is not a backup of Synod, or it is damaged", cause);
   }
 
   /** The backup: this header, then the snapshot. Closing the stream closes the snapshot. */

@@ -5,6 +5,7 @@ import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.node.BackupHeader;
 import io.synod.runtime.node.BackupRestorer;
+import io.synod.runtime.node.NoBackupException;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.IoErrors;
@@ -64,6 +65,8 @@ public final class RestoreCommand implements Callable<Integer> {
       return ExitCodes.DONE;
     } catch (InvalidConfigurationException e) {
       throw CommandFailedException.usage(e.getMessage(), e);
+    } catch (NoBackupException e) {
+      throw CommandFailedException.usage("cannot restore " + backup + ": " + e.getMessage(), e);
     } catch (StorageException e) {
       throw CommandFailedException.failed("cannot restore " + backup + ": " + e.getMessage(), e);
     } catch (IOException e) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.synod.server.admin.AdminConnection;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
+import io.synod.server.cli.JsonLine;
 import io.synod.server.cli.Table;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -38,7 +39,9 @@ public final class VerifyCommand implements Callable<Integer> {
     JsonNode result = admin.client().postWhileAlive("/verify", TIMEOUT);
     PrintWriter out = spec.commandLine().getOut();
     if (json) {
-      out.println(result);
+      JsonLine line = new JsonLine();
+      result.properties().forEach(field -> line.put(field.getKey(), field.getValue()));
+      line.print(out);
     } else {
       Table table = new Table("node", "version", "hash");
       result.path("replicas").forEach(replica -> table.row(replica.path("node").asText(),
