@@ -197,10 +197,15 @@ final class OmegaElection implements WeakLeaderElection {
     }
   }
 
-  /** A process that comes back, or may lead from now on, must not replace the current leader. */
+  /**
+   * A process that comes back, or may lead from now on, must not replace the current leader. Just
+   * after a start, the first peer that is heard may look like the leader, although it follows the
+   * one that is heard next.
+   */
   private void keepLeaderBefore(Peer returned) {
     Peer inPlace = leader.map(peers::find).orElse(null);
-    if (inPlace != null && assumed == null && inPlace.candidate() && returned.precedes(inPlace)) {
+    if (inPlace != null && assumed == null && inPlace.candidate() && returned.precedes(inPlace)
+        && (returned == self || !returned.id().equals(inPlace.report()))) {
       returned.rankAfter(inPlace);
     }
   }

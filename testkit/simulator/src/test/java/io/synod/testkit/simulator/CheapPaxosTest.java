@@ -82,8 +82,11 @@ class CheapPaxosTest {
       at.simulator = simulator;
       simulator.after(WARM, () -> {
         SimulatedNode follower = nodes.get(nodes.get(2).leading() ? 1 : 2);
+        SimulatedNode leader =
+            nodes.stream().filter(SimulatedNode::leading).findAny().orElseThrow();
         follower.crash();
         simulator.after(700 * EventSimulator.MILLI, follower::start);
+        simulator.after(WARM, () -> assertThat(leader.leading()).as("the leader stays").isTrue());
       });
       simulator.after(5 * EventSimulator.SECOND, () -> {
         used.add(at.lines.size());
