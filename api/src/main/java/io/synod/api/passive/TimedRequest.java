@@ -13,7 +13,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Sends requests of a {@link ConditionalStore} over HTTP. {@link HttpRequest#timeout} does not
@@ -23,7 +22,6 @@ import java.util.concurrent.atomic.AtomicReference;
 public final class TimedRequest {
   /** 256 kbit/s. */
   private static final long SLOWEST_BYTES_PER_SECOND = 32 << 10;
-  private static final int FIRST_ERROR = 400;
 
   private TimedRequest() {}
 
@@ -38,8 +36,7 @@ public final class TimedRequest {
   /**
    * Sends a request and returns the whole answer, also over a slow link. Blocks until the server
    * has been silent for {@code silence}, not counting the {@link #sendingTime} of the request; then
-   * the request is cancelled. An answer with a status of 400 or more is returned even if its body
-   * breaks off; the body is then incomplete or empty.
+   * the request is cancelled.
    *
    * @throws IOException if there is no complete answer in time, also if the thread is interrupted
    */
@@ -48,26 +45,14 @@ public final class TimedRequest {
     long bytes = request.bodyPublisher().map(HttpRequest.BodyPublisher::contentLength).orElse(0L);
     AtomicLong end = new AtomicLong(System.nanoTime() + silence.plus(sendingTime(bytes)).toNanos());
     Runnable heard = () -> end.set(System.nanoTime() + silence.toNanos());
-    AtomicReference<HttpResponse.ResponseInfo> head = new AtomicReference<>();
-    ByteArrayOutputStream body = new ByteArrayOutputStream();
-    try {
-      return await(http.sendAsync(request, headers -> {
+    return await(http.sendAsync(request, headers -> {
+      heard.run();
+      ByteArrayOutputStream body = new ByteArrayOutputStream();
+      return BodySubscribers.mapping(BodySubscribers.ofByteArrayConsumer(part -> {
         heard.run();
-        head.set(headers);
-        body.reset();
-        return BodySubscribers.mapping(BodySubscribers.ofByteArrayConsumer(part -> {
-          heard.run();
-          part.ifPresent(body::writeBytes);
-        }), done -> body.toByteArray());
-      }), end, silence.toMillis() + " ms of silence");
-    } catch (IOException e) {
-      if (e instanceof InterruptedIOException || head.get() == null
-          || head.get().statusCode() < FIRST_ERROR) {
-        throw e;
-      }
-      // With -ea, the client of the JDK fails at the trailers that etcd sends after an error.
-      return new BrokenAnswer(request, head.get(), body.toByteArray());
-    }
+        part.ifPresent(body::writeBytes);
+      }), done -> body.toByteArray());
+    }), end, silence.toMillis() + " ms of silence");
   }
 
   /**

@@ -60,7 +60,7 @@ record JsonApi(HttpClient http, String endpoint, Duration timeout) implements Et
     if (!token.isEmpty()) {
       request.header("Authorization", token);
     }
-    HttpResponse<byte[]> answer = TimedRequest.sendUntilSilent(http, request.build(), timeout);
+    HttpResponse<byte[]> answer = send(request.build());
     if (answer.statusCode() != 200) {
       throw failure(answer.statusCode(), new String(answer.body(), StandardCharsets.UTF_8));
     }
@@ -69,6 +69,15 @@ record JsonApi(HttpClient http, String endpoint, Duration timeout) implements Et
       throw new IOException("the answer is not one of etcd");
     }
     return result;
+  }
+
+  private HttpResponse<byte[]> send(HttpRequest request) throws IOException {
+    try {
+      return TimedRequest.sendUntilSilent(http, request, timeout);
+    } catch (IOException e) {
+      // With -ea, the client of the JDK fails at the trailers that etcd sends after an error.
+      throw e.getCause() instanceof AssertionError ? new Refusal("an error", "") : e;
+    }
   }
 
   private static IOException failure(int status, String body) {
