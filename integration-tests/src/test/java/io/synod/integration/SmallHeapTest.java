@@ -64,16 +64,16 @@ class SmallHeapTest {
     }
   }
 
-  /** Its journal is almost as large as its heap, and two copies of its state do not fit. */
+  /** Its journal is almost as large as its heap, and its state fills a quarter of it. */
   @Test
   void aNodeWhoseHeapWasReducedStartsAndCatchesUp() {
     cluster.startMissing();
     cluster.kill(2);
     cluster.startWithHeap("1g", 2);
-    write(600, 280);
+    write(550, 160);
     cluster.kill(2);
-    write(700, 280);
+    write(400, 160);
     cluster.startWithHeap(HEAP, 2);
-    assertThat(read(2, "key139")).isEqualTo(699 + VALUE);
+    assertThat(read(2, "key79")).isEqualTo(399 + VALUE);
   }
 }

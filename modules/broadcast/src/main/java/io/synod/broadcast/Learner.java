@@ -115,7 +115,7 @@ final class Learner {
    * Then its values are delivered as they are read, and not all together at the start.
    */
   void deliverIfAbove(long maxBytes, InstanceId snapshot) {
-    if (log.size() <= maxBytes / 2 || !continues(snapshot)) { // undelivered values count twice
+    if (log.size() <= maxBytes / 4 || !continues(snapshot)) { // undelivered values count twice
       return;
     }
     if (snapshot.before(decided())) {

@@ -112,8 +112,9 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
       learnedIn = Ballot.max(learnedIn, checkpoint.highestDecidedBallot());
     }
     learner.recover(record);
-    learner.deliverIfAbove(
-        snapshots.logMemory(), snapshots.newest().map(SnapshotInfo::last).orElse(InstanceId.NONE));
+    // A replay fills the heap faster than the memory for the log can give way.
+    learner.deliverIfAbove(snapshots.logMemory() / 2,
+        snapshots.newest().map(SnapshotInfo::last).orElse(InstanceId.NONE));
   }
 
   @Override

@@ -22,6 +22,9 @@ import java.util.Optional;
  * {@link SnapshotPolicy} call it.
  */
 final class NodeState implements SnapshotPolicy.SnapshotSource {
+  /** The entry that skips a command is found in time if it follows within this many bytes. */
+  private static final long LEAST_READ_AHEAD = 4L << 20;
+
   private final ProtocolStack layers;
   private final NodeContext context;
   private final Replica replica;
@@ -64,6 +67,7 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
     layers.configurations().recover(record);
     layers.acceptor().recover(record);
     layers.broadcast().recover(record);
+    replica.applyBeyond(Math.max(LEAST_READ_AHEAD, layers.snapshots().logMemory() / 4));
   }
 
   /** Restores the newest snapshot, if there is one, before the first value is applied. */

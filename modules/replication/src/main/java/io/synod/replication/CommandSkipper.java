@@ -34,7 +34,7 @@ import java.util.function.Supplier;
  * <li>Once every member waits, or has not answered for a long time, the leader proposes the entry.
  * The waiting replicas find it among the decisions, skip the command and continue.
  * <li>A replica that starts later, or a new one, may reach the command before the entry. It finds
- * the entry in its own log, which it reads completely before it applies anything. Otherwise a peer
+ * the entry in its own log, which it reads as far ahead as its memory allows. Otherwise a peer
  * tells it before each message from which it can learn the instance of the command. Then it waits
  * there too until it finds the entry: what a peer says is never enough to skip a command.
  * </ol>
@@ -73,6 +73,7 @@ final class CommandSkipper {
   private boolean asking;
   private long startedNanos;
   private long waitingMillis;
+  private long waitingBytes;
 
   private record Decision(InstanceId instance, Value value) {}
 
@@ -105,9 +106,21 @@ final class CommandSkipper {
     proceed();
   }
 
+  /**
+   * While the log is read: applies the oldest decisions until the rest has at most that size, but
+   * never passes a command that the settings name and the log has not skipped yet.
+   */
+  void applyBeyond(long bytes) {
+    while (waitingBytes > bytes && ReplicationSettings.skipped(context.settings()).stream()
+        .noneMatch(at -> at.instance().equals(waiting.peek().instance()) && !applier.skips(at))) {
+      applyNext();
+    }
+  }
+
   /** A snapshot has replaced the earlier log. */
   void restored() {
     waiting.removeIf(decision -> !applier.applied().before(decision.instance()));
+    waitingBytes = waiting.stream().mapToLong(decision -> decision.value().size()).sum();
     dropKnown();
     if (!reading) {
       proceed();
@@ -122,6 +135,7 @@ final class CommandSkipper {
   /** Applies the decision when it is known which commands to skip in it. */
   void add(InstanceId instance, Value value) {
     waiting.add(new Decision(instance, value));
+    waitingBytes += value.size();
     if (isBatch(value)) {
       waitingMillis = Math.max(waitingMillis, Batch.timeMillis(value));
       Batch.forEach(value, (index, entry) -> findSkipEntries(instance, entry));
@@ -159,9 +173,14 @@ final class CommandSkipper {
 
   private void proceed() {
     while (!waiting.isEmpty() && !stopsAt(waiting.peek().instance())) {
-      Decision next = waiting.poll();
-      applier.deliver(next.instance(), next.value());
+      applyNext();
     }
+  }
+
+  private void applyNext() {
+    Decision next = waiting.remove();
+    waitingBytes -= next.value().size();
+    applier.deliver(next.instance(), next.value());
   }
 
   private boolean stopsAt(InstanceId instance) {

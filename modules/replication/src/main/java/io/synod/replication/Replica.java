@@ -129,6 +129,11 @@ public final class Replica implements ReplicatedStateMachine {
     readService.holdFirstReadsWhile(timeIsMissing);
   }
 
+  /** Before the start: applies the log that is delivered, except for its last bytes. */
+  public void applyBeyond(long bytes) {
+    skips.applyBeyond(bytes);
+  }
+
   /** This node's log is delivered. */
   public void start() {
     skips.start();

@@ -143,6 +143,29 @@ class CommandSkipperTest {
   }
 
   @Test
+  void aLogThatDoesNotFitIntoMemoryIsAppliedWhileItIsRead() {
+    Replica replica = new Replica(N1, "");
+    replica.deliver(at(1), OPEN);
+    replica.deliver(at(2), BROKEN);
+    replica.skipper.applyBeyond(BROKEN.size());
+    assertThat(replica.applier.applied()).isEqualTo(at(1));
+  }
+
+  @Test
+  void aNamedCommandWaitsForItsSkipAlsoIfMemoryIsShort() {
+    Replica replica = new Replica(N1, "2:1");
+    replica.deliver(at(1), OPEN);
+    replica.deliver(at(2), BROKEN);
+    replica.deliver(at(3), COPY);
+    replica.skipper.applyBeyond(0);
+    assertThat(replica.applier.applied()).isEqualTo(at(1));
+    replica.deliver(at(4), SKIP);
+    replica.skipper.applyBeyond(0);
+    assertThat(replica.applier.applied()).isEqualTo(at(4));
+    assertThat(replica.machine.history()).isEqualTo("a@2/2 b@2/2 ");
+  }
+
+  @Test
   void aCommandThatAReplicaHasAppliedIsNotSkipped() {
     Replica replica = new Replica(N1, "2:1").reads(OPEN);
     replica.deliver(at(2), BROKEN);
