@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -91,8 +90,9 @@ class FullDiskTest {
   @Test
   void theJournalOfANodeDoesNotFillItsDisk() {
     for (int i = 0; i < 1000; i++) {
-      await().atMost(ChildProcess.TIMEOUT).pollDelay(Duration.ZERO).pollInSameThread()
-          .until(() -> accepts(0));
+      if (!accepts(0)) {
+        await().atMost(ChildProcess.TIMEOUT).until(() -> accepts(0));
+      }
     }
     cluster.kill(0, 1, 2);
     cluster.startMissing();

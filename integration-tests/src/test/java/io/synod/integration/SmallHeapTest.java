@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,10 +38,14 @@ class SmallHeapTest {
   private void write(int times, int keys) {
     try (Jedis redis = cluster.redis(0)) {
       for (int i = 0; i < times; i++) {
-        int number = i;
-        await().atMost(ChildProcess.TIMEOUT).pollDelay(Duration.ZERO).pollInSameThread()
-            .ignoreException(JedisDataException.class)
-            .until(() -> redis.set("key" + number % keys, number + VALUE).equals("OK"));
+        String key = "key" + i % keys;
+        String value = i + VALUE;
+        try {
+          redis.set(key, value);
+        } catch (JedisDataException e) {
+          await().atMost(ChildProcess.TIMEOUT).ignoreException(JedisDataException.class)
+              .until(() -> redis.set(key, value).equals("OK"));
+        }
       }
     }
   }
