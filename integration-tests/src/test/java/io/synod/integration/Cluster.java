@@ -102,7 +102,8 @@ final class Cluster implements AutoCloseable, Incrementers.Nodes {
     }
     for (int index : indexes) {
       nodes[index].awaitReady();
-      await().atMost(ChildProcess.TIMEOUT).until(() -> isReady(index));
+      await().atMost(ChildProcess.TIMEOUT).untilAsserted(() ->
+          assertThat(send(index, "GET", "/ready").body()).isEqualTo("{\"ready\":true}"));
     }
   }
 

@@ -21,7 +21,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 @Tag("slow")
 @Tag("realtime")
 class FullDiskTest {
-  private static final int FILLER = 20 << 20;
+  private static final int FILLER = 36 << 20;
   private static final String VALUE = "v".repeat(100_000);
 
   @TempDir
@@ -102,7 +102,7 @@ class FullDiskTest {
   @Test
   void aLeaderWithAFullDiskIsReplaced() throws Exception {
     int full = cluster.awaitLeader();
-    occupy(full, 2 * FILLER - (4 << 20));
+    occupy(full, FILLER);
     await().atMost(ChildProcess.TIMEOUT).until(() -> cluster.awaitLeader() != full);
     int other = cluster.awaitLeader();
     await().atMost(ChildProcess.TIMEOUT).until(() -> accepts(other));
@@ -111,6 +111,7 @@ class FullDiskTest {
 
   @Test
   void withFullDisksOnlyReadsAreServed() throws Exception {
+    await().atMost(ChildProcess.TIMEOUT).until(() -> accepts(0));
     for (int i = 0; i < Cluster.SIZE; i++) {
       occupy(i, FILLER);
     }

@@ -67,15 +67,15 @@ class SmallHeapTest {
     }
   }
 
-  /** Its journal is almost as large as its heap, and its state fills a quarter of it. */
+  /** Its journal is almost as large as its heap, and it needs the snapshot of a peer. */
   @Test
   void aNodeWhoseHeapWasReducedStartsAndCatchesUp() {
     cluster.startMissing();
     cluster.kill(2);
     cluster.startWithHeap("1g", 2);
-    write(550, 160);
+    write(550, 80);
     cluster.kill(2);
-    write(400, 160);
+    write(400, 80);
     cluster.startWithHeap(HEAP, 2);
     assertThat(read(2, "key79")).isEqualTo(399 + VALUE);
   }
