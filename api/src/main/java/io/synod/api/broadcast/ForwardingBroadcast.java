@@ -11,6 +11,7 @@ import io.synod.api.storage.DurableRecord;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -176,6 +177,11 @@ public abstract class ForwardingBroadcast implements TotalOrderBroadcast {
   @Override
   public void readIndexUnderLease(LongConsumer then) {
     inner.readIndexUnderLease(then);
+  }
+
+  @Override
+  public void keepLogWhile(BooleanSupplier needed) {
+    inner.keepLogWhile(needed);
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.synod.api.model.Reconfigure;
 import io.synod.api.storage.DurableRecord;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -150,6 +151,12 @@ public interface TotalOrderBroadcast {
   default void afterAccepted(LongConsumer receiver) {
     receiver.accept(leading() ? decided().number() : -1);
   }
+
+  /**
+   * While {@code needed} is true, no decision is removed from memory that no snapshot contains,
+   * also if the heap is short. Set once, before the recovery.
+   */
+  default void keepLogWhile(BooleanSupplier needed) {}
 
   /**
    * Callers at other nodes are waiting for decisions. For some time this node therefore sends each

@@ -6,6 +6,7 @@ import io.synod.api.model.Value;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * The decided values in memory, without gaps. Values that a snapshot contains are removed when the
@@ -27,6 +28,7 @@ final class DecidedLog {
   private long first = 1;
   private long last;
   private long snapshot;
+  private BooleanSupplier kept = () -> false;
 
   DecidedLog(long retainBytes) {
     this.retainBytes = retainBytes;
@@ -109,6 +111,11 @@ final class DecidedLog {
     }
   }
 
+  /** While that is true, {@link #shrinkTo} removes only what a snapshot contains. */
+  void keepWhile(BooleanSupplier needed) {
+    kept = needed;
+  }
+
   /** The total size of the values. */
   long size() {
     return bytes.end() - bytes.start();
@@ -119,7 +126,7 @@ final class DecidedLog {
    * journal still has them, and they can still be taken for delivery. The newest value stays.
    */
   void shrinkTo(long maxBytes) {
-    while (size() > maxBytes && first < last) {
+    while (size() > maxBytes && first < last && (first <= snapshot || !kept.getAsBoolean())) {
       removeFirst();
     }
     bytes.shrinkTo(maxBytes);

@@ -34,6 +34,7 @@ import io.synod.retransmission.VoteDelivery;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -275,6 +276,11 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
   @Override
   public void readIndexUnderLease(LongConsumer receiver) {
     leaderReadIndex.askUnderLease(receiver);
+  }
+
+  @Override
+  public void keepLogWhile(BooleanSupplier needed) {
+    learner.log().keepWhile(needed);
   }
 
   @Override

@@ -130,4 +130,16 @@ class DecidedLogTest {
     assertThat(log.from(at(6010), 1)).isEqualTo(values(6010));
     assertThat(log.decided()).isEqualTo(at(6010));
   }
+
+  @Test
+  void whatNoSnapshotContainsStaysWhileItIsNeeded() {
+    DecidedLog kept = new DecidedLog(1 << 20);
+    for (int i = 1; i <= 5; i++) {
+      kept.append(at(i), value(i));
+    }
+    kept.snapshotAt(at(2));
+    kept.keepWhile(() -> true);
+    kept.shrinkTo(0);
+    assertThat(kept.retained()).isEqualTo(at(3));
+  }
 }

@@ -147,6 +147,10 @@ final class LogComparison {
     return messages == null ? List.of() : messages;
   }
 
+  boolean hasPostponed(NodeId peer) {
+    return postponed.containsKey(peer);
+  }
+
   /** Whether this node must not take part, because no quorum has the same log. */
   boolean waits() {
     return waits;

@@ -149,6 +149,7 @@ public final class NodeCore implements MessageHandler {
     this.check = new MessageCheck(layers, replica::format);
     diagnosis.concerns().warning(verifier::warning, "the states are equal again", 0);
     layers.broadcast().timeFrom(time);
+    layers.broadcast().keepLogWhile(replica::waitsForSkip);
     layers.broadcast().limitUndecided(
         () -> Math.min(layers.register().room(), durablePrefix.passives().room()));
     connect();

@@ -2,6 +2,7 @@ package io.synod.node;
 
 import io.synod.api.event.LayerEventQueue;
 import io.synod.api.message.BroadcastMessage;
+import io.synod.api.message.LinkMessage;
 import io.synod.api.message.Message;
 import io.synod.api.message.RegisterMessage;
 import io.synod.api.message.StoreCheckMessage;
@@ -135,7 +136,9 @@ final class StoreChecks {
   boolean accepts(NodeId from, Message message) {
     boolean joins = message instanceof RegisterMessage.Prepare
         || message instanceof RegisterMessage.StartBallot
-        || message instanceof BroadcastMessage.FetchDecisions;
+        || message instanceof BroadcastMessage.FetchDecisions
+        // Its echo would say that the postponed requests are lost.
+        || message instanceof LinkMessage.Probe && logs.hasPostponed(from);
     if (joins && !from.equals(context.self()) && !logs.isCurrent(from)) {
       logs.postpone(from, message);
       return false;

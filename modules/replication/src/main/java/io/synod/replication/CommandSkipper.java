@@ -132,6 +132,12 @@ final class CommandSkipper {
     return reading || !requests.isEmpty();
   }
 
+  /** Whether the state machine stops, or will stop, before a command that may be skipped. */
+  boolean holdsBack() {
+    return !requests.isEmpty() || reading && ReplicationSettings.skipped(context.settings())
+        .stream().anyMatch(at -> applier.applied().before(at.instance()));
+  }
+
   /** Applies the decision when it is known which commands to skip in it. */
   void add(InstanceId instance, Value value) {
     waiting.add(new Decision(instance, value));

@@ -115,6 +115,11 @@ public final class Replica implements ReplicatedStateMachine {
         context.timers(), context.clock(), RESEND_NANOS, RESEND_MAX_NANOS, resend);
   }
 
+  /** Then no snapshot is possible, and peers may need the whole log to decide the skip. */
+  public boolean waitsForSkip() {
+    return skips.holdsBack();
+  }
+
   private Retransmission ofCommands(Runnable resend) {
     return retransmission(resend).unless(receipts::areUnderWay);
   }

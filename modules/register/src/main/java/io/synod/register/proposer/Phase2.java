@@ -23,6 +23,7 @@ import io.synod.api.model.Phase1c;
 import io.synod.api.model.QuorumSystem;
 import io.synod.api.model.Role;
 import io.synod.api.model.Value;
+import io.synod.retransmission.LinkWatch;
 import io.synod.retransmission.Retransmission;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -63,6 +64,8 @@ final class Phase2 {
   private long firstInstance;
   private long valueBytes;
   private final boolean hasReserve;
+  /** They would drop a large 1c, and then fetch its values. So they get it only if needed. */
+  private final Set<NodeId> spared = new TreeSet<>();
   private final boolean hasAuxiliaryProcess;
   /** The requests for a confirmation that no quorum has answered; only the last one of a turn. */
   private final ArrayDeque<Long> confirms = new ArrayDeque<>();
@@ -83,10 +86,11 @@ final class Phase2 {
    * @param opens whether the era of the 1c is not known to be active yet
    * @param confirmedByWriteQuorum whether a read quorum is not enough to confirm the ballot
    * @param reserve acceptors that receive no messages in this ballot
+   * @param withoutVote acceptors whose last 1b came from a store that has no vote
    */
   record BallotStart(
       StartBallot startBallot, boolean opens, boolean confirmedByWriteQuorum,
-      Set<NodeId> reserve) {}
+      Set<NodeId> reserve, Set<NodeId> withoutVote) {}
 
   Phase2(
       BallotStart ballotStart, Effects effects, QuorumSystem quorums,
@@ -115,6 +119,9 @@ final class Phase2 {
         acceptors.put(id, byIndex[i]);
       }
     }
+    if (ballotStart.startBallot().payloadBytes() >= LinkWatch.LARGE_BYTES) {
+      spared.addAll(ballotStart.withoutVote());
+    }
     acked = new long[byIndex.length];
     hasReserve = !ballotStart.reserve().isEmpty();
     hasAuxiliaryProcess = phase1c.configuration().members().stream()
@@ -135,7 +142,21 @@ final class Phase2 {
   }
 
   void open() {
-    acceptors.values().forEach(AcceptorProgress::open);
+    acceptors.forEach((id, stream) -> {
+      if (!spared.contains(id)) {
+        stream.open();
+      }
+    });
+    callSparedIfNeeded();
+  }
+
+  /** A store of a new cluster may have got its vote since its 1b. */
+  private void callSparedIfNeeded() {
+    if (!spared.isEmpty() && !quorums.isWriteQuorum(
+        acceptorsWhere(stream -> !stream.isSilent() && !spared.contains(stream.acceptor())))) {
+      spared.stream().filter(acceptors::containsKey).forEach(id -> acceptors.get(id).open());
+      spared.clear();
+    }
   }
 
   void close() {
@@ -144,6 +165,7 @@ final class Phase2 {
 
   private void resendTo(NodeId acceptor) {
     if (acceptors.get(acceptor).resend()) {
+      callSparedIfNeeded();
       onSilent();
     }
   }
@@ -160,6 +182,12 @@ final class Phase2 {
     Set<NodeId> auxiliaries = phase1c.configuration().auxiliaries();
     return acceptors.entrySet().stream().allMatch(entry ->
         auxiliaries.contains(entry.getKey()) || entry.getValue().keepsUp(chosenUpTo));
+  }
+
+  /** The size of the values that the 1c of a next ballot would carry again. */
+  long unchosenBytes() {
+    int from = head + (int) Math.max(0, chosenUpTo.next().number() - firstInstance);
+    return values.subList(from, values.size()).stream().mapToLong(Value::size).sum();
   }
 
   void requestNextBallot() {
@@ -255,7 +283,8 @@ final class Phase2 {
   }
 
   private boolean sendable(AcceptorProgress stream) {
-    return stream.sent().next().before(next()) && stream.open(InstanceId.of(firstInstance));
+    return stream.sent().next().before(next()) && stream.open(InstanceId.of(firstInstance))
+        && !spared.contains(stream.acceptor());
   }
 
   void onReply(NodeId from, Reply reply) {

@@ -20,12 +20,15 @@ import io.synod.api.model.Value;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.register.RoundBasedRegister;
 import io.synod.register.readlease.LeaderLease;
+import io.synod.retransmission.LinkWatch;
 import io.synod.retransmission.Retransmission;
 import io.synod.retransmission.VoteDelivery;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -54,6 +57,8 @@ public final class QuorumRegister implements RoundBasedRegister {
   private final Retransmission reminder;
   private final LeaderLease lease;
   private final RecoveredProcesses lost = new RecoveredProcesses();
+  /** As the last 1b of each acceptor shows. */
+  private final Map<NodeId, Store> stores = new TreeMap<>();
   private final PrefixHolders holders = new PrefixHolders();
   /** An acceptor did not answer in this era, so the acceptors in reserve take part too. */
   private boolean callsReserve;
@@ -71,6 +76,8 @@ public final class QuorumRegister implements RoundBasedRegister {
   private Phase2 writing;
   /** The ballot directly before the current one: it has ended, but votes in it still count. */
   private Phase2 closed;
+
+  private record Store(Ballot promised, Incarnation incarnation, boolean isFirst) {}
 
   /** {@code quorums} returns the quorum system of a configuration. */
   public QuorumRegister(
@@ -134,6 +141,7 @@ public final class QuorumRegister implements RoundBasedRegister {
   @Override
   public void startBallot(Phase1c phase1c, boolean opens, boolean confirmedByWriteQuorum) {
     Phase2 before = writing;
+    final Set<NodeId> withoutVote = reading == null ? Set.of() : withoutVote(phase1c);
     forget();
     if (before != null && phase1c.ballot().equals(before.ballot().nextForSameLeader())) {
       closed = before;
@@ -151,7 +159,7 @@ public final class QuorumRegister implements RoundBasedRegister {
     writing = new Phase2(
         new Phase2.BallotStart(
             new StartBallot(phase1c, VoteDelivery.byAll(context.settings())), opens,
-            confirmedByWriteQuorum, reserve),
+            confirmedByWriteQuorum, reserve, withoutVote),
         context.effects(), system, events, this::retransmission,
         context.settings().get(RegisterSettings.STREAM_BYTES));
     holders.begin(phase1c.era());
@@ -166,6 +174,18 @@ public final class QuorumRegister implements RoundBasedRegister {
         }
       });
     }
+  }
+
+  /** Only this leader's own 1b's are recent enough; a late one counts in its next round. */
+  private Set<NodeId> withoutVote(Phase1c phase1c) {
+    Set<NodeId> found = new TreeSet<>();
+    stores.forEach((id, store) -> {
+      if (store.promised().sameLeader(phase1c.ballot())
+          && !phase1c.configuration().votes(id, store.incarnation(), store.isFirst())) {
+        found.add(id);
+      }
+    });
+    return found;
   }
 
   private void callReserveIf(boolean needed) {
@@ -253,6 +273,9 @@ public final class QuorumRegister implements RoundBasedRegister {
 
   @Override
   public void onReply(NodeId from, Reply reply) {
+    if (reply instanceof Promise promise) {
+      stores.put(from, new Store(promise.ballot(), promise.incarnation(), promise.firstStore()));
+    }
     if (reply instanceof ReadLeaseGranted readLeaseGranted) {
       lease.onLeased(from, readLeaseGranted); // also valid for the following ballots of this leader
     } else if (reading != null && reply.ballot().equals(reading.ballot())) {
@@ -295,10 +318,14 @@ public final class QuorumRegister implements RoundBasedRegister {
     }
   }
 
-  /** Continues without the auxiliaries when all main acceptors answer again. */
+  /**
+   * Continues without the auxiliaries when all main acceptors answer again. Unless the auxiliaries
+   * are filling up, it waits for large values, which the next 1c would send a second time.
+   */
   private void leaveReserve(Phase2 phase) {
     if (callsReserve && phase == writing
-        && context.clock().nanos() - calledNanos >= RESERVE_NANOS && phase.mainAcceptorsKeepUp()) {
+        && context.clock().nanos() - calledNanos >= RESERVE_NANOS && phase.mainAcceptorsKeepUp()
+        && (reserveBytes > LIGHT_BYTES || phase.unchosenBytes() < LinkWatch.LARGE_BYTES)) {
       callsReserve = false;
       phase.requestNextBallot();
     }

@@ -25,6 +25,7 @@ import io.synod.api.model.Ballot;
 import io.synod.api.model.Era;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.Value;
 import io.synod.api.model.Vote;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.register.Phase1Outcome;
@@ -246,6 +247,23 @@ class QuorumRegisterTest {
     cut.add(N3);
     write(ballot(1, N1), 5);
     assertThat(afterTimeouts(3)).isNotEmpty().noneMatch(message -> message.payloadBytes() > 0);
+  }
+
+  @Test
+  void aStoreWithoutAVoteGetsALargePhase1cOnlyIfItIsNeeded() {
+    acceptors.get(N3).confirmFirstStore(false);
+    read(ballot(1, N1));
+    acceptors.get(N3).confirmFirstStore(true);
+    QuorumRegister leader = registers.get(N1);
+    leader.startBallot(phase1c(ballot(1, N1), 1, Value.of(new byte[100_000])), false, false);
+    assertThat(run()).as("for n1 and n2").hasSize(2);
+    assertThat(afterTimeouts(3)).isEmpty();
+
+    cut.add(N2);
+    leader.write(InstanceId.of(2), value(6));
+    run();
+    afterTimeouts(3);
+    assertThat(writes.committed).isEqualTo(InstanceId.of(2));
   }
 
   private List<Message> afterTimeouts(int count) {

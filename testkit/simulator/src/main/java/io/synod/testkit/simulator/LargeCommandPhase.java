@@ -1,6 +1,7 @@
 package io.synod.testkit.simulator;
 
 import io.synod.abd.AbdSettings;
+import io.synod.api.model.KnownConfigurations;
 import io.synod.replication.ReplicationSettings;
 import io.synod.retransmission.LinkWatch;
 import io.synod.testkit.oracle.ViolationReporter;
@@ -49,11 +50,14 @@ final class LargeCommandPhase {
     long acknowledged = program.acknowledged();
     long applied = through.replica().count();
     // Three hops of the largest command take longer than a caller waits.
+    KnownConfigurations eras = through.process().eras();
+    boolean hasThreeHops = !through.votes()
+        || !eras.configurations().get(eras.active()).acceptors().contains(through.id());
     long timeout =
         simulator.now() + run.variant().settings().nanos(ReplicationSettings.REQUEST_TIMEOUT);
     program.submitLarge(size);
     await(through, size, () -> (program.acknowledged() > acknowledged
-        || !through.votes() && simulator.now() > timeout)
+        || hasThreeHops && simulator.now() > timeout)
         && members.stream().allMatch(node -> node.up() && node.replica().count() > applied));
   }
 
