@@ -1,6 +1,6 @@
 package io.synod.abd;
 
-/** The disk of a replica. */
+/** The disk of a replica. Called on the loop in each turn, so it must not block. */
 public interface JournalSpace {
   /** A disk that is never short. */
   JournalSpace UNLIMITED = (outdatedBytes, liveBytes) -> false;

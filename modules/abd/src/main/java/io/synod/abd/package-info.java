@@ -3,7 +3,7 @@
  * Message-Passing Systems"; Lynch's slides, class 23): a replica at each node; reads and writes
  * take one or two round trips to quorums. All code runs on the loop of the node.
  */
-@Internal(except = AbdReplica.class)
+@Internal(except = {AbdReplica.class, JournalSpace.class})
 package io.synod.abd;
 
 import io.synod.api.Internal;

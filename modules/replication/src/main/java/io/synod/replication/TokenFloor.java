@@ -1,8 +1,8 @@
 package io.synod.replication;
 
 import io.synod.api.model.InstanceId;
-import java.io.DataInput;
-import java.io.DataOutput;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 
 /**
@@ -44,12 +44,12 @@ record TokenFloor(long value, InstanceId since) {
     return value + instance.minus(since);
   }
 
-  void writeTo(DataOutput out) throws IOException {
+  void writeTo(DataOutputStream out) throws IOException {
     out.writeLong(value);
     out.writeLong(since.number());
   }
 
-  static TokenFloor readFrom(DataInput in) throws IOException {
+  static TokenFloor readFrom(DataInputStream in) throws IOException {
     return new TokenFloor(in.readLong(), InstanceId.of(in.readLong()));
   }
 }
