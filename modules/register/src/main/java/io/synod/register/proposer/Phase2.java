@@ -1,5 +1,6 @@
 package io.synod.register.proposer;
 
+import io.synod.api.effect.Clock;
 import io.synod.api.effect.Effects;
 import io.synod.api.event.RegisterEvent;
 import io.synod.api.event.RegisterEvent.BallotStored;
@@ -23,6 +24,7 @@ import io.synod.api.model.Phase1c;
 import io.synod.api.model.QuorumSystem;
 import io.synod.api.model.Role;
 import io.synod.api.model.Value;
+import io.synod.api.plugin.NodeContext;
 import io.synod.retransmission.LinkWatch;
 import io.synod.retransmission.Retransmission;
 import java.util.ArrayDeque;
@@ -45,11 +47,15 @@ final class Phase2 {
   private static final int RUN_COUNT = 256;
   private static final long RUN_BYTES = 1L << 20;
   private static final int COMPACT_AT = 1024;
+  /** Copies of a 1c that no quorum waits for take at most 5 kB a second. */
+  private static final long IDLE_NANOS_PER_BYTE = 200_000;
 
   private final Phase1c phase1c;
   private final boolean opens;
   private final boolean confirmedByWriteQuorum;
   private final Effects effects;
+  private final Clock clock;
+  private final long phase1cPauseNanos;
   private final QuorumSystem quorums;
   private final Consumer<RegisterEvent> events;
   private final long streamBytes;
@@ -93,12 +99,14 @@ final class Phase2 {
       Set<NodeId> reserve, Set<NodeId> withoutVote) {}
 
   Phase2(
-      BallotStart ballotStart, Effects effects, QuorumSystem quorums,
+      BallotStart ballotStart, NodeContext context, QuorumSystem quorums,
       Consumer<RegisterEvent> events,
       Function<Runnable, Retransmission> retransmissions, long streamBytes) {
     this.phase1c = ballotStart.startBallot().phase1c();
     this.opens = ballotStart.opens();
-    this.effects = effects;
+    this.effects = context.effects();
+    this.clock = context.clock();
+    this.phase1cPauseNanos = ballotStart.startBallot().payloadBytes() * IDLE_NANOS_PER_BYTE;
     this.quorums = quorums;
     this.events = events;
     this.confirmedByWriteQuorum = ballotStart.confirmedByWriteQuorum();
@@ -115,7 +123,7 @@ final class Phase2 {
         boolean needsPrefix = opens && !phase1c.configuration().isAuxiliary(id);
         byIndex[i] = new AcceptorProgress(id, effects, ballotStart.startBallot(), needsPrefix,
             retransmissions.apply(() -> resendTo(id))
-                .unless(sent -> effects.links().isUnderWay(id, sent)));
+                .unless(sent -> mayWait(id, sent) || effects.links().isUnderWay(id, sent)));
         acceptors.put(id, byIndex[i]);
       }
     }
@@ -152,11 +160,23 @@ final class Phase2 {
 
   /** A store of a new cluster may have got its vote since its 1b. */
   private void callSparedIfNeeded() {
-    if (!spared.isEmpty() && !quorums.isWriteQuorum(
-        acceptorsWhere(stream -> !stream.isSilent() && !spared.contains(stream.acceptor())))) {
+    if (!spared.isEmpty() && !doesWriteQuorumAnswer()) {
       spared.stream().filter(acceptors::containsKey).forEach(id -> acceptors.get(id).open());
       spared.clear();
     }
+  }
+
+  private boolean doesWriteQuorumAnswer() {
+    return quorums.isWriteQuorum(
+        acceptorsWhere(stream -> !stream.isSilent() && !spared.contains(stream.acceptor())));
+  }
+
+  /** Whether the next copy of the 1c can wait. The acceptor may need its link to catch up. */
+  private boolean mayWait(NodeId acceptor, long sentNanos) {
+    AcceptorProgress stream = acceptors.get(acceptor);
+    return clock.nanos() - sentNanos < phase1cPauseNanos && (stream.stored()
+        ? activated && !stream.acked().before(stream.sent())
+        : stream.isSilent() && doesWriteQuorumAnswer());
   }
 
   void close() {

@@ -160,7 +160,7 @@ public final class QuorumRegister implements RoundBasedRegister {
         new Phase2.BallotStart(
             new StartBallot(phase1c, VoteDelivery.byAll(context.settings())), opens,
             confirmedByWriteQuorum, reserve, withoutVote),
-        context.effects(), system, events, this::retransmission,
+        context, system, events, this::retransmission,
         context.settings().get(RegisterSettings.STREAM_BYTES));
     holders.begin(phase1c.era());
     writing.open();

@@ -266,6 +266,18 @@ class QuorumRegisterTest {
     assertThat(writes.committed).isEqualTo(InstanceId.of(2));
   }
 
+  @Test
+  void aLargePhase1cIsRepeatedRarelyWhileAQuorumAnswers() {
+    read(ballot(1, N1));
+    cut.add(N3);
+    registers.get(N1)
+        .startBallot(phase1c(ballot(1, N1), 1, Value.of(new byte[100_000])), false, false);
+    run();
+    afterTimeouts(AcceptorProgress.SILENT);
+    assertThat(afterTimeouts(5)).isEmpty();
+    assertThat(afterTimeouts(2)).hasSize(1);
+  }
+
   private List<Message> afterTimeouts(int count) {
     List<Message> sent = new ArrayList<>();
     for (int i = 0; i < count; i++) {
