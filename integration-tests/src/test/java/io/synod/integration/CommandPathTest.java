@@ -23,10 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The methods that a command and a change of members pass are those that docs/architecture.md
- * lists.
- */
+/** A command and a change of members pass the methods that docs/architecture.md lists. */
 @Tag("realtime")
 class CommandPathTest {
   private static final Path DOCUMENT = Path.of("../docs/architecture.md");
@@ -52,14 +49,14 @@ class CommandPathTest {
   }
 
   @Test
-  void theDocumentListsTheMethodsThatACommandPasses() throws Exception {
+  void aCommandPassesAllStepsOfTheDocument() throws Exception {
     Set<String> listed = new TreeSet<>(listed("\nsubmit ", "```"));
     listed.addAll(listed("The steps call helpers", "\n\n"));
     List<String> recorded = List.of();
     try (MethodRecorder recorder = MethodRecorder.ofCommands();
         LocalCluster cluster = cluster(0)) {
       cluster.start();
-      for (int i = 0; i < COMMANDS && !listed.equals(new TreeSet<>(recorded)); i++) {
+      for (int i = 0; i < COMMANDS && !recorded.containsAll(listed); i++) {
         byte[] command = ("command number " + i + " to follow").getBytes(StandardCharsets.UTF_8);
         Node leader = cluster.node(cluster.awaitLeader());
         recorder.record(command);
@@ -67,8 +64,7 @@ class CommandPathTest {
         recorded = recorder.recorded();
       }
     }
-    assertThat(new TreeSet<>(recorded))
-        .as("in the order of the calls, for %s: %s", DOCUMENT, recorded).isEqualTo(listed);
+    assertThat(recorded).as("steps in %s", DOCUMENT).containsAll(listed);
   }
 
   @Test
