@@ -141,7 +141,7 @@ public final class QuorumRegister implements RoundBasedRegister {
   @Override
   public void startBallot(Phase1c phase1c, boolean opens, boolean confirmedByWriteQuorum) {
     Phase2 before = writing;
-    final Set<NodeId> withoutVote = reading == null ? Set.of() : withoutVote(phase1c);
+    final Set<NodeId> withoutVote = reading == null ? new TreeSet<>() : withoutVote(phase1c);
     forget();
     if (before != null && phase1c.ballot().equals(before.ballot().nextForSameLeader())) {
       closed = before;
