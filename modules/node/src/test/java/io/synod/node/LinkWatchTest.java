@@ -66,6 +66,15 @@ class LinkWatchTest {
   }
 
   @Test
+  void aSilentPeerGetsOnlyTheTimeThatATransportNeedsForItsFirstReport() {
+    links.sent(N2, LARGE);
+    harness.advance(40);
+    assertThat(links.isUnderWay(N2, 0)).isTrue();
+    harness.advance(20);
+    assertThat(links.isUnderWay(N2, 0)).isFalse();
+  }
+
+  @Test
   void aRequestIsLostIfALaterProbeIsAnsweredFirst() {
     receivesFor(100);
     links.isUnderWay(N2, 0);

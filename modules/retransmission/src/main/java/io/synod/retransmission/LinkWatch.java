@@ -32,6 +32,8 @@ public final class LinkWatch implements Links {
   private static final long FIRST_SIGN_NANOS = Duration.ofMillis(500).toNanos();
   /** Only a peer that was heard within this time gets that patience. */
   private static final long HEARD_NANOS = Duration.ofMillis(120).toNanos();
+  /** Others, such as an idle auxiliary, get the time for the first sign over a short link. */
+  private static final long NEAR_SIGN_NANOS = Duration.ofMillis(60).toNanos();
   private static final long PROBE_NANOS = Duration.ofMillis(50).toNanos();
 
   private final Map<NodeId, Link> links = new LinkedHashMap<>();
@@ -121,9 +123,11 @@ public final class LinkWatch implements Links {
   @Override
   public boolean isUnderWay(NodeId peer, long sentNanos) {
     Link link = links.get(peer);
-    if (link == null || link.echoed.isFrom(sentNanos) || !takesPart.test(peer)
-        || !isBusy(peer) && !isSending(link)) {
+    if (link == null || link.echoed.isFrom(sentNanos) || !takesPart.test(peer)) {
       return false;
+    }
+    if (!isBusy(peer) && !isSending(link)) {
+      return link.sentLarge.isFrom(sentNanos) && now() - sentNanos < NEAR_SIGN_NANOS;
     }
     if (!link.probed.isFrom(now() - PROBE_NANOS)) {
       link.probed.set(now());

@@ -57,8 +57,8 @@ public final class QuorumRegister implements RoundBasedRegister {
   private final Retransmission reminder;
   private final LeaderLease lease;
   private final RecoveredProcesses lost = new RecoveredProcesses();
-  /** As the last 1b of each acceptor shows. */
-  private final Map<NodeId, Store> stores = new TreeMap<>();
+  /** The acceptors whose last 1b did not come from the first store of their id. */
+  private final Map<NodeId, Store> laterStores = new TreeMap<>();
   private final PrefixHolders holders = new PrefixHolders();
   /** An acceptor did not answer in this era, so the acceptors in reserve take part too. */
   private boolean callsReserve;
@@ -77,7 +77,7 @@ public final class QuorumRegister implements RoundBasedRegister {
   /** The ballot directly before the current one: it has ended, but votes in it still count. */
   private Phase2 closed;
 
-  private record Store(Ballot promised, Incarnation incarnation, boolean isFirst) {}
+  private record Store(Ballot promised, Incarnation incarnation) {}
 
   /** {@code quorums} returns the quorum system of a configuration. */
   public QuorumRegister(
@@ -179,9 +179,9 @@ public final class QuorumRegister implements RoundBasedRegister {
   /** Only this leader's own 1b's are recent enough; a late one counts in its next round. */
   private Set<NodeId> withoutVote(Phase1c phase1c) {
     Set<NodeId> found = new TreeSet<>();
-    stores.forEach((id, store) -> {
+    laterStores.forEach((id, store) -> {
       if (store.promised().sameLeader(phase1c.ballot())
-          && !phase1c.configuration().votes(id, store.incarnation(), store.isFirst())) {
+          && !phase1c.configuration().votes(id, store.incarnation(), false)) {
         found.add(id);
       }
     });
@@ -274,7 +274,8 @@ public final class QuorumRegister implements RoundBasedRegister {
   @Override
   public void onReply(NodeId from, Reply reply) {
     if (reply instanceof Promise promise) {
-      stores.put(from, new Store(promise.ballot(), promise.incarnation(), promise.firstStore()));
+      laterStores.compute(from, (id, before) ->
+          promise.firstStore() ? null : new Store(promise.ballot(), promise.incarnation()));
     }
     if (reply instanceof ReadLeaseGranted readLeaseGranted) {
       lease.onLeased(from, readLeaseGranted); // also valid for the following ballots of this leader

@@ -2,6 +2,7 @@ package io.synod.testkit.simulator;
 
 import io.synod.abd.AbdSettings;
 import io.synod.api.model.KnownConfigurations;
+import io.synod.api.plugin.Settings;
 import io.synod.replication.ReplicationSettings;
 import io.synod.retransmission.LinkWatch;
 import io.synod.testkit.oracle.ViolationReporter;
@@ -45,7 +46,7 @@ final class LargeCommandPhase {
     List<SimulatedNode> members = run.reconfigurer().members();
     SimulatedNode through = members.get(random.nextInt(members.size()));
     int size = run.variant().hasWitnesses() ? SimulatedObjects.LARGEST_COMMAND
-        : drawSize(run.variant().settings().get(ReplicationSettings.MAX_COMMAND));
+        : drawSize(largestCommand(run.variant().settings()));
     LocalSubmitter program = run.workload().submitter(through.index());
     long acknowledged = program.acknowledged();
     long applied = through.replica().count();
@@ -59,6 +60,13 @@ final class LargeCommandPhase {
     await(through, size, () -> (program.acknowledged() > acknowledged
         || hasThreeHops && simulator.now() > timeout)
         && members.stream().allMatch(node -> node.up() && node.replica().count() > applied));
+  }
+
+  /** A command that is under way for longer than its session lasts must be sent again. */
+  private static long largestCommand(Settings settings) {
+    long millis = settings.get(ReplicationSettings.SESSION_TIMEOUT).toMillis() / (2 * HOPS);
+    return Math.min(
+        settings.get(ReplicationSettings.MAX_COMMAND), millis * BYTES_PER_SECOND / 1_000);
   }
 
   /** Writes an atomic register that no client uses. */
