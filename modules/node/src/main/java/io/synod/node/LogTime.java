@@ -10,7 +10,9 @@ import io.synod.api.message.ReplicationMessage.TimeReply;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.ConsensusMode;
 import io.synod.api.model.Era;
+import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.Role;
 import io.synod.api.model.Value;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
@@ -26,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * Updates the {@link LogClock} of a node: compares the clocks of the replicas, finds out how much
@@ -74,6 +77,7 @@ final class LogTime implements TotalOrderBroadcast.TimeSource {
   /** The newest entry that was known when this node started. */
   private long startMillis;
   private long startNanos;
+  private Predicate<Member> hasLostStore = member -> false;
   private boolean clocksDiffer;
   private boolean timeIsOff;
   private boolean leads;
@@ -104,6 +108,10 @@ final class LogTime implements TotalOrderBroadcast.TimeSource {
     this.layers = layers;
     this.deliveredMillis = deliveredMillis;
     this.deadlines = new MachineDeadlines(context, layers.machine());
+  }
+
+  void lostStores(Predicate<Member> known) {
+    hasLostStore = known;
   }
 
   void recover(DurableRecord record) {
@@ -398,12 +406,14 @@ final class LogTime implements TotalOrderBroadcast.TimeSource {
 
   /**
    * Whether a node that does not answer may have written entries that this node has missed. It may
-   * have lost time, which no other clock shows. Beside passive acceptors, processes have no votes
-   * and find newer entries after each restart; there an entry counts only if it seems younger
-   * than this start.
+   * have lost time, which no other clock shows. A node that has lost its store has forgotten that.
+   * Beside passive acceptors, processes have no votes and find newer entries after each restart;
+   * there an entry counts only if it seems younger than this start.
    */
   private boolean writerMayBeAbsent(Set<NodeId> answered, long shownMillis, long now) {
-    return clock.entryMillis() != 0 && !answered.containsAll(presentAndFormerReplicas())
+    boolean absent = !answered.containsAll(presentAndFormerReplicas()) || active().members()
+        .stream().filter(member -> member.role() == Role.ACCEPTOR).anyMatch(hasLostStore);
+    return clock.entryMillis() != 0 && absent
         && (active().passive().stream().allMatch(member -> active().isAuxiliary(member.id()))
             || shownMillis - clock.entryMillis() <= (now - startNanos) / MILLI);
   }

@@ -148,6 +148,7 @@ public final class NodeCore implements MessageHandler {
     this.durablePrefix = new DurablePrefix(context, layers, tracker);
     this.check = new MessageCheck(layers, replica::format);
     diagnosis.concerns().warning(verifier::warning, "the states are equal again", 0);
+    time.lostStores(tracker::isWithoutVote);
     layers.broadcast().timeFrom(time);
     layers.broadcast().keepLogWhile(replica::waitsForSkip);
     layers.broadcast().limitUndecided(

@@ -166,6 +166,16 @@ class LogTimeTest {
   }
 
   @Test
+  void aWriterThatHasLostItsStoreCountsAsAbsent() {
+    time.lostStores(member -> member.id().equals(N3));
+    leads();
+    applied++;
+    reply(N2, now(), UNCERTAIN, now());
+    reply(N3, now(), UNCERTAIN, now());
+    assertThat(time.write(true)).isEqualTo(LAST + 1);
+  }
+
+  @Test
   void aNodeThatLearnsEntriesWithoutTheirAgeAsksAgainSoon() {
     time.start();
     applied++;
