@@ -140,7 +140,7 @@ public final class NodeCore implements MessageHandler {
     this.links = LinkWatch.of(context);
     this.preferred = new PreferredLeader(layers, plugins, peers,
         () -> store.mayLead() && disks.of(context.self()) == DiskState.GOOD,
-        () -> reconfiguration.doing().isPresent());
+        () -> reconfiguration.doing().isPresent() || links.isAnyBusy());
     this.state = new NodeState(layers, replica, digests, store, time, tracker, plugins, settings);
     this.policy = new SnapshotPolicy(context, layers.snapshots(), state);
     this.auxiliaryVotes = new AuxiliaryVotes(layers, tracker, policy);

@@ -58,7 +58,7 @@ final class PreferredLeader {
    * Does nothing before {@link #start}.
    *
    * @param healthy whether the store and the disk of this node allow it to lead
-   * @param changing whether this node is changing the members
+   * @param changing whether this node is changing the members, or waits for a slow link
    */
   PreferredLeader(
       ProtocolStack layers, PluginHost plugins, ConnectedPeers peers, BooleanSupplier healthy,

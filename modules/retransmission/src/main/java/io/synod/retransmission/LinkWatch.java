@@ -143,6 +143,11 @@ public final class LinkWatch implements Links {
         && (link.arriving.isFrom(now() - BUSY_NANOS) || link.receiving.isFrom(now() - BUSY_NANOS));
   }
 
+  /** Whether that is so for any peer. A new leader would send such a message again. */
+  public boolean isAnyBusy() {
+    return links.keySet().stream().anyMatch(this::isBusy);
+  }
+
   /** Whether a message to that peer would probably have to wait behind a large one. */
   public boolean isSendingTo(NodeId peer) {
     Link link = links.get(peer);
