@@ -193,12 +193,16 @@ final class NettyTransport implements Transport {
     }
   }
 
-  /** Uses the free direction of the connection that the peer has opened. */
+  /**
+   * Uses the free direction of the connection that the peer has opened. As with {@link #send}, a
+   * node without a known address gets nothing: it must see that this one does not know it.
+   */
   @Override
   public void sendAhead(NodeId to, Message message) {
     Optional<Channel> free = Optional.ofNullable(inboundConnections)
         .flatMap(all -> all.channelOf(to)).filter(Channel::isWritable);
-    if (free.isEmpty() || closed || encoder.encode(message) > FrameBatch.SMALL) {
+    if (free.isEmpty() || closed || !outboxes.containsKey(to)
+        || encoder.encode(message) > FrameBatch.SMALL) {
       send(to, message);
     } else {
       FrameBatch frame = new FrameBatch();

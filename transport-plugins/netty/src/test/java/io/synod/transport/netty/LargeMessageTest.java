@@ -48,6 +48,20 @@ class LargeMessageTest {
   }
 
   @Test
+  void aNodeThatIsNoPeerGetsNoMessageAhead() throws Exception {
+    try (TransportNode n1 = node("n1"); TransportNode n2 = node("n2")) {
+      n1.listensToAll(true);
+      n2.knows(n1);
+      n2.reaches(n1, 1);
+
+      n1.sendAhead(n2.id(), new ReadIndex(2));
+      n1.knows(n2);
+      n1.sendAhead(n2.id(), new ReadIndex(3));
+      assertThat(n2.next().message()).isEqualTo(new ReadIndex(3));
+    }
+  }
+
+  @Test
   void aMessageAheadArrivesWhileTheOwnConnectionStandsStill() throws Exception {
     try (ServerSocket blocked = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         TransportNode n1 = node("n1"); TransportNode n2 = node("n2")) {
