@@ -441,11 +441,12 @@ final class LogTime implements TotalOrderBroadcast.TimeSource {
 
   /**
    * The log may have lost time since the last entry of a node that is {@code behind}. So its clock
-   * does not count if it shows a later time than those of all nodes with the newest entry.
+   * does not count if it shows a later time than those of all nodes with the newest entry, nor if
+   * none of these is among them.
    */
   private static List<ClockReading> withoutOutdated(List<ClockReading> shown, Set<NodeId> behind) {
     long latest = shown.stream().filter(reading -> !behind.contains(reading.node()))
-        .mapToLong(reading -> reading.millis() + TOLERANCE_MILLIS).max().orElse(Long.MAX_VALUE);
+        .mapToLong(reading -> reading.millis() + TOLERANCE_MILLIS).max().orElse(Long.MIN_VALUE);
     return shown.stream().filter(reading -> reading.millis() <= latest).toList();
   }
 

@@ -166,6 +166,15 @@ class LogTimeTest {
   }
 
   @Test
+  void aReplicaThatDoesNotKnowThatItHasMissedEntriesAddsNoTime() {
+    leads();
+    applied++;
+    reply(N2, now(), RESTARTED, now());
+    harness.advance(500);
+    assertThat(time.write(true)).isEqualTo(LAST + 1);
+  }
+
+  @Test
   void aWriterThatHasLostItsStoreCountsAsAbsent() {
     time.lostStores(member -> member.id().equals(N3));
     leads();
