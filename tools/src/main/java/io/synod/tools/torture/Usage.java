@@ -26,7 +26,7 @@ record Usage(long memory, long threads, long openFiles, long files) {
           .filter(line -> line.startsWith("VmRSS:"))
           .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", ""))).sum();
       return Optional.of(new Usage(kilobytes / KILO, entries(directory.resolve("task")),
-          entries(directory.resolve("fd")), files(data)));
+          openFiles(directory.resolve("fd")), files(data)));
     } catch (IOException | UncheckedIOException e) {
       return Optional.empty();
     }
@@ -35,6 +35,21 @@ record Usage(long memory, long threads, long openFiles, long files) {
   private static long entries(Path directory) throws IOException {
     try (Stream<Path> all = Files.list(directory)) {
       return all.count();
+    }
+  }
+
+  /** Without jars, because two releases have different class paths. */
+  private static long openFiles(Path descriptors) throws IOException {
+    try (Stream<Path> all = Files.list(descriptors)) {
+      return all.filter(descriptor -> !isJar(descriptor)).count();
+    }
+  }
+
+  private static boolean isJar(Path descriptor) {
+    try {
+      return Files.readSymbolicLink(descriptor).toString().endsWith(".jar");
+    } catch (IOException e) { // it was closed meanwhile
+      return false;
     }
   }
 
