@@ -24,8 +24,8 @@ import java.util.function.Predicate;
  * first. On other links only time-outs count, and this class sends nothing. Loop thread only.
  */
 public final class LinkWatch implements Links {
-  /** A smaller message leaves a link of 250 kB/s well within the usual time-outs. */
-  public static final long LARGE_BYTES = 16 << 10;
+  /** A smaller message leaves a link of 250 kB/s before a transport reports its first part. */
+  public static final long LARGE_BYTES = 4 << 10;
   /** A link stays busy for this time after its last sign, because TCP pauses after a loss. */
   private static final long BUSY_NANOS = Duration.ofSeconds(1).toNanos();
   /** The first sign of a large message takes a round trip, which may be this long. */
