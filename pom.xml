@@ -46,23 +46,23 @@
     <module>reconfig</module>
     <module>modules/node</module>
     <module>modules/figures</module>
-    <module>codec</module>
-    <module>callbacks</module>
-    <module>runtime/injection</module>
-    <module>security</module>
-    <module>artifacts/core</module>
+    <module>common/codec</module>
+    <module>common/callbacks</module>
+    <module>common/injection</module>
+    <module>common/security</module>
+    <module>libraries/core</module>
     <module>testkit/linearizability</module>
     <module>testkit/simulator</module>
     <module>testkit/contracts</module>
-    <module>typed</module>
+    <module>libraries/typed</module>
     <module>storage-plugins/memory</module>
     <module>storage-plugins/file</module>
     <module>transport-plugins/local</module>
     <module>transport-plugins/pipeline</module>
     <module>transport-plugins/netty</module>
-    <module>runtime</module>
-    <module>artifacts/synod</module>
-    <module>artifacts/bom</module>
+    <module>libraries/runtime</module>
+    <module>libraries/synod</module>
+    <module>libraries/bom</module>
     <module>storage-plugins/disk</module>
     <module>storage-plugins/rocksdb</module>
     <module>storage-plugins/jdbc</module>
@@ -70,12 +70,12 @@
     <module>storage-plugins/etcd</module>
     <module>storage-plugins/kubernetes</module>
     <module>transport-plugins/shm</module>
-    <module>client</module>
-    <module>metrics</module>
-    <module>junit</module>
-    <module>server</module>
-    <module>tools</module>
-    <module>spring-boot-starter</module>
+    <module>libraries/client</module>
+    <module>libraries/metrics</module>
+    <module>testkit/junit</module>
+    <module>apps/server</module>
+    <module>apps/tools</module>
+    <module>libraries/spring-boot-starter</module>
     <module>examples/embedding</module>
     <module>examples/spring-boot</module>
     <module>examples/testing</module>
@@ -736,7 +736,7 @@
     <profile>
       <id>benchmarks</id>
       <modules>
-        <module>benchmarks</module>
+        <module>apps/benchmarks</module>
       </modules>
     </profile>
 

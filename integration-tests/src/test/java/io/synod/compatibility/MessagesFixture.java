@@ -125,7 +125,7 @@ final class MessagesFixture implements Fixture {
 
   /** Those of the codec's own tests, which are no dependency of this module. */
   private static List<?> samples() throws IOException, ReflectiveOperationException {
-    URL[] tests = {Path.of("../codec/target/test-classes").toUri().toURL()};
+    URL[] tests = {Path.of("../common/codec/target/test-classes").toUri().toURL()};
     try (URLClassLoader loader = new URLClassLoader(tests, Fixture.class.getClassLoader())) {
       return (List<?>) loader.loadClass("io.synod.codec.ReleaseSamples").getMethod("all")
           .invoke(null);

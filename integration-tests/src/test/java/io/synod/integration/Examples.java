@@ -23,7 +23,7 @@ final class Examples {
 
   /** Skips a test that needs the jars of the project if no build has created them. */
   static void assumeJars() {
-    assumeTrue(Files.exists(root().resolve("tools/target/synod-tools.jar")),
+    assumeTrue(Files.exists(root().resolve("apps/tools/target/synod-tools.jar")),
         "'mvn test' creates no jars: run 'mvn verify'");
   }
 }

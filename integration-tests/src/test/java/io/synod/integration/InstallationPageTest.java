@@ -103,7 +103,7 @@ class InstallationPageTest extends PageTest {
     shell.write("registry.yml", List.of("version: 0.1", "storage: {inmemory: {}}",
         "http: {addr: '127.0.0.1:5000'}"));
     shell.run(List.of("docker-registry serve registry.yml >registry.log 2>&1 &",
-        "podman tag localhost/debian $(sed -n 's/^FROM //p' operations/Containerfile)",
+        "podman tag localhost/debian $(sed -n 's/^FROM //p' apps/packaging/Containerfile)",
         "export SYNOD_MEMBERS=n1@127.0.0.1:7371 SYNOD_LISTEN=127.0.0.1:7371"
             + " SYNOD_RESP_LISTEN=127.0.0.1:6371 SYNOD_ADMIN_LISTEN=127.0.0.1:8371"));
     assertThat(shell.run(Section.CONTAINER.commands("run (.*)",

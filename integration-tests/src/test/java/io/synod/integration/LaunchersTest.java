@@ -27,10 +27,10 @@ class LaunchersTest {
 
   @BeforeEach
   void install() throws IOException {
-    copy("operations/package/bin/synod", "bin/synod");
-    copy("operations/package/bin/jvm-options.sh", "bin/jvm-options.sh");
+    copy("apps/packaging/package/bin/synod", "bin/synod");
+    copy("apps/packaging/package/bin/jvm-options.sh", "bin/jvm-options.sh");
     copy("synod", "synod");
-    copy("operations/package/bin/jvm-options.sh", "target/launch/1/jvm-options.sh");
+    copy("apps/packaging/package/bin/jvm-options.sh", "target/launch/1/jvm-options.sh");
     Files.writeString(directory.resolve("target/launch/1/commit"), "");
     Files.writeString(directory.resolve("target/launch/current"), "1");
     Files.writeString(directory.resolve("flags"), "# -XX:+UseZGC\n-XX:+UseG1GC\n");

@@ -24,8 +24,8 @@ class OwnVariantPageTest extends PageTest {
   @Test
   void theClusterPrefersItsFirstSiteAndMovesToTheModule() {
     shell.write("TwoSites.java", Section.OWN_MODULE.code("java"));
-    shell.run("mkdir -p tools/target/quick/lib && cp " + ShellWords.root()
-        + "/api/target/synod-api-*.jar tools/target/quick/lib");
+    shell.run("mkdir -p apps/tools/target/quick/lib && cp " + ShellWords.root()
+        + "/api/target/synod-api-*.jar apps/tools/target/quick/lib");
     assertThat(shell.run(Section.OWN_MODULE.commands(FEW_SEEDS)))
         .contains("synod.quorum = two-sites").containsPattern("failures tolerated +1");
 

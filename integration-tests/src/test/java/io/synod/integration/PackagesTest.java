@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
-/** What {@code operations/build-packages} creates. */
+/** What {@code apps/packaging/build-packages} creates. */
 @Tag("slow")
 @Tag("realtime")
 class PackagesTest {

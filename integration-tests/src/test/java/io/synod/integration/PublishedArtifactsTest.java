@@ -120,7 +120,7 @@ class PublishedArtifactsTest {
 
   @Test
   void theBomNamesAllArtifacts() throws IOException {
-    String bom = Files.readString(Examples.root().resolve("artifacts/bom/pom.xml"));
+    String bom = Files.readString(Examples.root().resolve("libraries/bom/pom.xml"));
     assertThat(bom.lines().filter(line -> line.contains("<dependency>"))
         .map(line -> line.replaceAll(".*<artifactId>(.*)</artifactId>.*", "$1")))
         .containsExactlyElementsOf(artifacts.modules().keySet());

@@ -17,7 +17,7 @@ class RelocatedJarsTest {
   @Test
   void allReferencesOfTheServerAndTheToolsExistOnTheClassPathOfTheLauncher() throws IOException {
     Examples.assumeJars();
-    Path target = Examples.root().resolve("tools/target");
+    Path target = Examples.root().resolve("apps/tools/target");
     List<Path> jars;
     try (Stream<Path> libraries = Files.list(target.resolve("lib"))) {
       // The directory can have jars of an earlier build.

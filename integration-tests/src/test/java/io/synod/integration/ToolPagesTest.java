@@ -45,8 +45,8 @@ class ToolPagesTest extends PageTest {
   @Test
   void aQuorumSystemInAJarIsSimulated() {
     shell.write("Half.java", Section.SIMULATE_OWN.code("java"));
-    shell.run("mkdir -p tools/target/quick/lib && cp " + ShellWords.root()
-        + "/api/target/synod-api-*.jar tools/target/quick/lib");
+    shell.run("mkdir -p apps/tools/target/quick/lib && cp " + ShellWords.root()
+        + "/api/target/synod-api-*.jar apps/tools/target/quick/lib");
     shell.run(Section.SIMULATE_OWN.commands(FEW_SEEDS));
   }
 

@@ -48,7 +48,7 @@ class DocumentedMethodsTest {
     List<String> missing = new ArrayList<>();
     for (SourceFile file : files) {
       boolean document = file.name().endsWith(".md");
-      if ((document || file.isJava()) && !file.path().startsWith("benchmarks/")) {
+      if ((document || file.isJava()) && !file.path().startsWith("apps/benchmarks/")) {
         String text = document ? JAVA_EXAMPLE.matcher(file.text()).replaceAll("") : file.text();
         Matcher named = (document ? IN_DOCUMENT : IN_COMMENT).matcher(text);
         while (named.find()) {

@@ -23,7 +23,7 @@ final class SourceTree {
   /** The directory of the parent pom, from wherever the tests were started. */
   static Path root() {
     Path directory = Path.of("").toAbsolutePath();
-    while (!Files.isDirectory(directory.resolve("config/checkstyle"))) {
+    while (!Files.isDirectory(directory.resolve(".mvn/checkstyle"))) {
       directory = directory.getParent();
       if (directory == null) {
         throw new IllegalStateException("not started inside the project");

@@ -75,7 +75,7 @@ final class TidyRules {
     if (file.isAlgorithm()) {
       refuse(code, LOCK, "one loop runs the algorithms: no locks in them");
     }
-    if (file.isMainJava() && !Set.of("server", "tools").contains(file.module())) {
+    if (file.isMainJava() && !Set.of("apps/server", "apps/tools").contains(file.module())) {
       refuse(code, MUTABLE_CONSTANT, "static state: two nodes must fit into one JVM");
     }
     suppressionsHaveReasons();
@@ -114,14 +114,18 @@ final class TidyRules {
 
   /** The package of a module's directory: storage-plugins/file has io.synod.storage.file. */
   static String packageOf(String module) {
-    if (module.equals("integration-tests") || module.startsWith("artifacts/")) {
+    if (module.matches("integration-tests|libraries/(core|synod)")) {
       return "io.synod";
+    } else if (module.equals("common/injection")) {
+      return "io.synod.runtime.injection";
+    } else if (module.equals("testkit/junit")) {
+      return "io.synod.junit";
     } else if (module.startsWith("testkit/")) {
       return "io.synod.testkit";
     }
     return "io.synod."
         + module
-            .replaceFirst("^modules/", "")
+            .replaceFirst("^(modules|common|libraries|apps)/", "")
             .replaceFirst("-plugins/", "/")
             .replaceFirst("spring-boot(-starter)?$", "spring")
             .replace('/', '.');

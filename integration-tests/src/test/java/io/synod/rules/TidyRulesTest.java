@@ -30,7 +30,7 @@ class TidyRulesTest {
   void refusesLocksOnlyInAlgorithms(String text) {
     assertThat(check(MAIN, text)).containsExactly("1 one loop runs the algorithms");
     assertThat(check("reconfig/src/main/java/io/synod/reconfig/A.java", text)).hasSize(1);
-    assertThat(check("runtime/src/main/java/io/synod/runtime/A.java", text)).isEmpty();
+    assertThat(check("libraries/runtime/src/main/java/io/synod/runtime/A.java", text)).isEmpty();
     assertThat(check(TEST, text)).isEmpty();
   }
 
@@ -45,7 +45,7 @@ class TidyRulesTest {
       })
   void refusesStaticStateOutsideTheServer(String field) {
     assertThat(check(MAIN, field)).containsExactly("1 static state");
-    assertThat(check("server/src/main/java/io/synod/server/A.java", field)).isEmpty();
+    assertThat(check("apps/server/src/main/java/io/synod/server/A.java", field)).isEmpty();
   }
 
   @ParameterizedTest

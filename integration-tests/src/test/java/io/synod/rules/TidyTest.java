@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 /** The tidy rules, on every file of the project. */
 class TidyTest {
   private static final Pattern MODULE = Pattern.compile("<module>(.+?)</module>");
-  private static final String FOREIGN = "examples/third-party";
+  private static final String ELSEWHERE =
+      "apps/benchmarks.*|libraries/(core|synod|bom)|examples/(spring-boot|third-party)";
   private static final Pattern ARTIFACT =
       Pattern.compile("</parent>\\s*(<groupId>.+?</groupId>\\s*)?<artifactId>(.+?)</artifactId>");
 
@@ -32,11 +33,11 @@ class TidyTest {
   void theRulesCheckEveryModule() throws IOException {
     Path root = SourceTree.root();
     String here = Files.readString(root.resolve("integration-tests/pom.xml"))
-        + Files.readString(root.resolve("artifacts/core/pom.xml")); // which is one of them
+        + Files.readString(root.resolve("libraries/core/pom.xml")); // which is one of them
     Matcher module = MODULE.matcher(Files.readString(root.resolve("pom.xml")));
     List<String> unseen = new ArrayList<>();
     while (module.find()) {
-      if (module.group(1).matches("benchmarks.*|artifacts/.*|examples/spring-boot|" + FOREIGN)) {
+      if (module.group(1).matches(ELSEWHERE)) {
         continue; // without code of its own, or not for the class path of the build
       }
       String artifact = artifactOf(root.resolve(module.group(1)).resolve("pom.xml"));

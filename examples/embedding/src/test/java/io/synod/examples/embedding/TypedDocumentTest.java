@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class TypedDocumentTest {
   private static final Path DOCUMENT = Path.of("../../docs/typed.md");
   private static final List<Path> SOURCES = List.of(
-      Path.of("src"), Path.of("../../typed/src"),
+      Path.of("src"), Path.of("../../libraries/typed/src"),
       Path.of("../../integration-tests/src/test/java/io/synod/integration/TypedClientTest.java"));
   private static final Pattern EXAMPLE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
 
