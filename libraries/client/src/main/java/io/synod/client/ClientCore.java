@@ -21,7 +21,7 @@ final class ClientCore {
   private final ClientLimits limits;
   private final RandomGenerator random;
   private final Completions completions;
-  private final NodeList nodes;
+  private final NodePicker nodes;
   private final Failures failures;
   private final Connection connection;
   private final CommandWindow commands;
@@ -39,7 +39,7 @@ final class ClientCore {
     this.limits = limits;
     this.random = random;
     this.completions = completions;
-    this.nodes = new NodeList(nodes, random);
+    this.nodes = new NodePicker(nodes, random);
     this.failures = new Failures(limits.longest(), log);
     this.connection = new Connection(this.nodes, connector, limits,
         new Backoff(limits.backoffMin(), limits.backoffMax(), random), failures);

@@ -13,7 +13,7 @@ final class Connection implements MessageSender {
   /** A connection that is {@code DRAINING} or {@code HELD} is open, but sends only pings. */
   private enum Phase { IDLE, CONNECTING, OPEN, DRAINING, HELD, PAUSING }
 
-  private final NodeList nodes;
+  private final NodePicker nodes;
   private final Connector connector;
   private final ClientLimits limits;
   private final Backoff backoff;
@@ -27,7 +27,7 @@ final class Connection implements MessageSender {
   private long drainingSince;
 
   Connection(
-      NodeList nodes, Connector connector, ClientLimits limits, Backoff backoff,
+      NodePicker nodes, Connector connector, ClientLimits limits, Backoff backoff,
       Failures failures) {
     this.nodes = nodes;
     this.connector = connector;

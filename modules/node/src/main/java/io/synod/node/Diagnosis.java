@@ -138,7 +138,7 @@ final class Diagnosis {
     return members.active().member(context.self())
         .filter(self -> unknown && self.role() == Role.PROPOSER)
         .map(self -> new Finding(Kind.WARNING, self.id() + " cannot lead, because its store is not"
-            + " the one that the cluster knows. Run: " + MemberView.replaceByItself(self),
+            + " the one that the cluster knows. Run: " + MemberText.replaceByItself(self),
             "this node can lead again", Finding.GRACE_NANOS));
   }
 
@@ -282,7 +282,7 @@ final class Diagnosis {
     } else if (unmet.isEmpty()) {
       return new Finding(Kind.NO_VOTE, self.id() + " has no vote, because its store is not the one"
           + " that the cluster knows. Give the vote to the new store: "
-          + MemberView.replaceByItself(self));
+          + MemberText.replaceByItself(self));
     }
     return new Finding(Kind.NEW_CLUSTER, "the store of " + self.id() + " is new and gets its vote"
         + " once it has met the other initial members. It waits for " + unmet + ": all initial"

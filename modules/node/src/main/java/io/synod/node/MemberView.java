@@ -10,7 +10,6 @@ import io.synod.api.model.KnownConfigurations;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
-import io.synod.api.model.Role;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.reconfig.change.ActiveConfiguration;
@@ -18,12 +17,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * What this node knows about the members: which of them answer, which have a vote, and what to do
@@ -48,22 +45,6 @@ final class MemberView {
     this.peers = peers;
     this.disks = disks;
     this.settings = settings;
-  }
-
-  /** The command that makes the cluster accept the new store of a member. */
-  static String replaceByItself(Member member) {
-    return "synod members replace " + member.id() + " " + member.id() + "@" + place(member);
-  }
-
-  /** The address of a member in a command. Without its role, the command would change that. */
-  static String place(Member member) {
-    boolean usual = member.role() == Role.ACCEPTOR || member.role() == Role.PASSIVE;
-    return member.displayAddress()
-        + (usual ? "" : "=" + member.role().name().toLowerCase(Locale.ROOT));
-  }
-
-  static String names(Collection<NodeId> ids) {
-    return ids.stream().map(NodeId::name).collect(Collectors.joining(" and "));
   }
 
   /** Whether the active configuration names this node as an acceptor, but its store cannot vote. */
@@ -91,9 +72,9 @@ final class MemberView {
         .filter(id -> active().member(id).filter(member -> !member.isProcess()).isPresent())
         .toList();
     List<NodeId> processes = silent.stream().filter(id -> !stores.contains(id)).toList();
-    String start = processes.isEmpty() ? "" : "Start " + names(processes)
+    String start = processes.isEmpty() ? "" : "Start " + MemberText.names(processes)
         + ", or repair the network between the nodes. ";
-    String look = "The log says why this node cannot use " + names(stores) + ".";
+    String look = "The log says why this node cannot use " + MemberText.names(stores) + ".";
     return stores.isEmpty() ? start.strip() : start + look;
   }
 
@@ -126,7 +107,7 @@ final class MemberView {
     if (status.isHeard() && layers.broadcast().decided().equals(InstanceId.NONE)) {
       return "its store is new and must first meet the other initial members";
     } else if (status.isHeard()) {
-      return "its store has no vote: '" + replaceByItself(member) + "' gives it one";
+      return "its store has no vote: '" + MemberText.replaceByItself(member) + "' gives it one";
     }
     return status.silence().map(silence -> "no message for " + silence.toSeconds() + " s")
         .orElse("no message since this node started");

@@ -47,7 +47,7 @@ final class Risks {
     }
     List<NodeId> returning = away.stream()
         .filter(id -> active.acceptors().contains(id) || Suspension.of(active, id)).toList();
-    String names = MemberView.names(returning);
+    String names = MemberText.names(returning);
     return warning("new writes are on one disk only, that of " + storing.get(0)
         + (returning.isEmpty() ? ", because learners do not vote"
             : ", until " + names + " votes again. Start " + names + " if it does not run"),
@@ -58,7 +58,7 @@ final class Risks {
     List<NodeId> silent = active.auxiliaries().stream().map(members::statusOf)
         .filter(status -> !status.isHeard() && !status.reserve()).map(MemberStatus::id).toList();
     return silent.isEmpty() ? Optional.empty()
-        : warning(MemberView.names(silent) + " does not answer. The service continues, but it would"
+        : warning(MemberText.names(silent) + " does not answer. The service continues, but it would"
             + " stop if another member failed. The log of the nodes says why",
             "the auxiliaries answer again");
   }

@@ -227,7 +227,7 @@ final class SettingsAgreement {
     List<NodeId> earlier = withoutCommonElection();
     return Optional.of("the members have different settings: " + text(differences)
         + (!electionsDiffer() ? "" : earlier.isEmpty() ? ". Meanwhile all elect with omega"
-            : ". They may find no common leader until " + MemberView.names(earlier)
+            : ". They may find no common leader until " + MemberText.names(earlier)
                 + " is upgraded")
         + (leasesSuspended ? ". Meanwhile LEASE reads ask a quorum" : "")
         + ". Finish or undo the change: restart each member with the same values");
@@ -236,7 +236,7 @@ final class SettingsAgreement {
   private Optional<String> notCompared() {
     List<NodeId> earlier = peers.ofEarlierRelease();
     return earlier.isEmpty() ? Optional.empty() : Optional.of("the release of "
-        + MemberView.names(earlier) + " does not tell its settings: check that "
+        + MemberText.names(earlier) + " does not tell its settings: check that "
         + Slot.ELECTION.key() + " is the same at all members");
   }
 
@@ -255,7 +255,7 @@ final class SettingsAgreement {
     }
     List<String> clauses = new ArrayList<>();
     byKey.forEach((key, values) -> clauses.add(key + " is " + values.entrySet().stream()
-        .map(value -> shown(value.getKey()) + " at " + MemberView.names(value.getValue()))
+        .map(value -> shown(value.getKey()) + " at " + MemberText.names(value.getValue()))
         .collect(Collectors.joining(" and "))));
     return String.join("; ", clauses);
   }

@@ -108,7 +108,7 @@ final class StallCauses {
       before = sample.promised();
     }
     return changes < 2 ? Optional.empty() : Optional.of("leaders depose each other (the last"
-        + " ballots were those of " + MemberView.names(leaders) + "): check the network between"
+        + " ballots were those of " + MemberText.names(leaders) + "): check the network between"
         + " the members");
   }
 
@@ -116,7 +116,7 @@ final class StallCauses {
     List<NodeId> slow =
         members.active().ids().stream().filter(LinkWatch.of(context)::isBusy).toList();
     return slow.isEmpty() ? Optional.empty() : Optional.of(
-        "a large message is still under way between this node and " + MemberView.names(slow));
+        "a large message is still under way between this node and " + MemberText.names(slow));
   }
 
   private Optional<String> pendingEra() {
@@ -129,7 +129,7 @@ final class StallCauses {
         .filter(id -> !members.statusOf(id).isHeard()).toList();
     return Optional.of("the change to era " + era + " is decided, but not active"
         + (silent.isEmpty() ? " (see 'synod members list')"
-            : ", and " + MemberView.names(silent) + " of its members does not answer"));
+            : ", and " + MemberText.names(silent) + " of its members does not answer"));
   }
 
   private Optional<String> notVoted() {

@@ -248,7 +248,7 @@ final class StoreChecks {
   /** The address at which the other members reach this node. */
   private String place() {
     return layers.configurations().activeConfiguration()
-        .member(context.self()).map(MemberView::place).orElse("HOST:PORT");
+        .member(context.self()).map(MemberText::place).orElse("HOST:PORT");
   }
 
   private void refused(NodeId peer, Incarnation known) {

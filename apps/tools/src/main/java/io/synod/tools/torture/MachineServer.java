@@ -7,7 +7,9 @@ import io.synod.runtime.config.NodeConfig;
 import io.synod.server.ServerSettings;
 import io.synod.server.admin.AdminServer;
 import io.synod.server.admin.ServerMetrics;
+import io.synod.server.cli.CommandFailedException;
 import io.synod.server.command.ConfigurationLoader;
+import io.synod.testkit.simulator.TestedMachine;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -24,7 +26,7 @@ final class MachineServer {
     Path trace = Files.createTempFile(file.getParent(), config.node() + "-", MachineTrace.SUFFIX);
     ServerMetrics metrics = new ServerMetrics();
     Node node = Synod.node().configuration(config)
-        .stateMachine(new MachineTrace(MachineWorkload.load(args[1]).create(), trace))
+        .stateMachine(new MachineTrace(load(args[1]).create(), trace))
         .observer(metrics.observer()).start();
     new AdminServer(node, metrics, config.settings())
         .start(PeerAddress.parse(config.get(ServerSettings.ADMIN_LISTEN)));
@@ -34,6 +36,17 @@ final class MachineServer {
     } catch (ExecutionException e) {
       System.err.println("synod: " + e.getCause().getMessage());
       System.exit(1);
+    }
+  }
+
+  /** Creates the class of this name. */
+  static TestedMachine load(String name) {
+    try {
+      return (TestedMachine) Class.forName(name).getConstructor().newInstance();
+    } catch (ReflectiveOperationException | ClassCastException e) {
+      throw CommandFailedException.usage("--machine " + name + ": expected a public class on the"
+          + " class path that implements " + TestedMachine.class.getName()
+          + " and has a public constructor without parameters (" + e + ")", e);
     }
   }
 }

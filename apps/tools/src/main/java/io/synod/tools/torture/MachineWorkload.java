@@ -8,7 +8,6 @@ import io.synod.api.replication.ReadOutcome;
 import io.synod.api.transport.PeerAddress;
 import io.synod.client.ClientSettings;
 import io.synod.client.SynodClient;
-import io.synod.server.cli.CommandFailedException;
 import io.synod.testkit.simulator.TestedMachine;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,18 +39,7 @@ final class MachineWorkload implements Workload {
     this.plan = plan;
     this.cluster = cluster;
     this.meter = meter;
-    this.machine = load(machine);
-  }
-
-  /** Creates the class of this name. */
-  static TestedMachine load(String name) {
-    try {
-      return (TestedMachine) Class.forName(name).getConstructor().newInstance();
-    } catch (ReflectiveOperationException | ClassCastException e) {
-      throw CommandFailedException.usage("--machine " + name + ": expected a public class on the"
-          + " class path that implements " + TestedMachine.class.getName()
-          + " and has a public constructor without parameters (" + e + ")", e);
-    }
+    this.machine = MachineServer.load(machine);
   }
 
   private static SynodClient client(List<PeerAddress> nodes) {

@@ -134,7 +134,7 @@ public final class TortureCommand implements Tool {
     Optional<String> obstacle = inside ? Optional.empty() : Sandbox.obstacle();
     boolean sandbox = obstacle.isEmpty();
     if (machine != null) {
-      MachineWorkload.load(machine);
+      MachineServer.load(machine);
       if (earlier != null) {
         throw CommandFailedException.usage("--upgrade-from: not possible with --machine");
       }

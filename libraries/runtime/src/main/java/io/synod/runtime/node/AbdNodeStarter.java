@@ -46,7 +46,7 @@ public final class AbdNodeStarter {
   private final LoopTimers timers = new LoopTimers(clock);
   private final EventLoop loop;
   private final CallbackExecutor callbacks;
-  private final CompletionBatch completions;
+  private final CallerFutures completions;
   private final CertificateWatch certificate;
 
   private AbdNodeStarter(NodeAssembly assembly, Optional<Executor> callers) {
@@ -57,7 +57,7 @@ public final class AbdNodeStarter {
     this.loop = new EventLoop(
         "synod-" + self, timers, config.get(RuntimeSettings.SPIN).toNanos());
     this.callbacks = new CallbackExecutor("node " + self, "synod-" + self, callers);
-    this.completions = new CompletionBatch(callbacks, loop);
+    this.completions = new CallerFutures(callbacks, loop);
   }
 
   /**

@@ -24,10 +24,10 @@ final class BackupReader {
   /** Reads the header. */
   static BackupReader open(InputStream backup) throws StorageException {
     InputStream plain = uncompressed(backup);
-    int version = BackupHeader.readVersion(plain);
-    BackupHeader header = BackupHeader.readRest(plain);
-    return new BackupReader(header, version == BackupHeader.WITHOUT_FRAMES
-        ? plain : BackupFrames.unpack(header.bytes(), plain));
+    int version = BackupFormat.readVersion(plain);
+    BackupHeader header = BackupFormat.readRest(plain);
+    return new BackupReader(header, version == BackupFormat.WITHOUT_FRAMES
+        ? plain : BackupFrames.unpack(BackupFormat.bytes(header), plain));
   }
 
   private static InputStream uncompressed(InputStream backup) throws StorageException {

@@ -23,7 +23,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +60,7 @@ public final class BackupRestorer {
     BackupHeader header = reader.header();
     refuse(config, header);
     NewDirectory.fill(config.data(),
-        unfinished -> write(assembly.with(at(config, unfinished)), machine, reader));
+        unfinished -> write(assembly.with(NewStore.at(config, unfinished)), machine, reader));
     return header;
   }
 
@@ -92,13 +91,6 @@ public final class BackupRestorer {
     if (!errors.isEmpty()) {
       throw new InvalidConfigurationException(errors);
     }
-  }
-
-  /** The same configuration with another data directory. */
-  static NodeConfig at(NodeConfig config, Path data) {
-    return new NodeConfig(config.node(), config.cluster(), config.members(),
-        config.initialConfiguration(), config.listen(), data, config.variant(), config.settings(),
-        config.modules(), config.quorums(), config.passives(), config.values(), config.warnings());
   }
 
   private static void write(NodeAssembly assembly, StateMachine machine, BackupReader backup)

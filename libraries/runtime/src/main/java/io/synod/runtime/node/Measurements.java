@@ -27,7 +27,8 @@ final class Measurements {
   private static final long MAX_ROUND_TRIP_NANOS = 10_000_000_000L;
 
   private final List<NodeObserver> observers;
-  private final AtomicReference<SubmitRequest> followed = new AtomicReference<>();
+  /** Only its identity matters. */
+  private final AtomicReference<Object> followed = new AtomicReference<>();
   /** When this node voted in an instance, and when the vote was on disk; by the last digits. */
   private final AtomicLongArray voted;
   private final AtomicLongArray forced;
@@ -66,7 +67,7 @@ final class Measurements {
   }
 
   /** A command is submitted, on any thread. */
-  void submitted(SubmitRequest request) {
+  void submitted(Object request) {
     if (isOn() && followed.get() == null) {
       long now = System.nanoTime();
       if (followed.compareAndSet(null, request)) {
@@ -77,18 +78,18 @@ final class Measurements {
   }
 
   /** The loop takes a command. */
-  void started(SubmitRequest request) {
+  void started(Object request) {
     if (followed.get() == request) {
       started = System.nanoTime();
     }
   }
 
   /** The command gets no outcome, or none that shows its way. */
-  void dropped(SubmitRequest request) {
+  void dropped(Object request) {
     followed.compareAndSet(request, null);
   }
 
-  void answered(SubmitRequest request, Outcome outcome) {
+  void answered(Object request, Outcome outcome) {
     if (followed.get() != request) {
       return;
     }

@@ -82,7 +82,7 @@ public final class NewClusterFounder implements AutoCloseable {
     ReadOnlyEnvironment environment = new ReadOnlyEnvironment(machine, Storage::snapshots);
     AssembledNode assembled = null;
     try {
-      assembled = NodeAssembly.of(BackupRestorer.at(config, copy.directory())).compose(environment);
+      assembled = NodeAssembly.of(NewStore.at(config, copy.directory())).compose(environment);
       if (assembled.storage().fresh()) {
         throw new StorageException("there is no store in " + config.data());
       }

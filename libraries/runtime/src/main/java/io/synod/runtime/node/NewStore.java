@@ -16,6 +16,7 @@ import io.synod.quorum.MajorityPlugin;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.store.Journals;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 
 /** Writes the store of the first member of a cluster that begins with existing data. */
@@ -67,5 +68,12 @@ final class NewStore {
       }
     }
     Journals.force(storage.journal());
+  }
+
+  /** The same configuration with another data directory. */
+  static NodeConfig at(NodeConfig config, Path data) {
+    return new NodeConfig(config.node(), config.cluster(), config.members(),
+        config.initialConfiguration(), config.listen(), data, config.variant(), config.settings(),
+        config.modules(), config.quorums(), config.passives(), config.values(), config.warnings());
   }
 }

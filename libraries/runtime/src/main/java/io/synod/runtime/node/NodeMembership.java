@@ -41,7 +41,7 @@ final class NodeMembership implements Membership {
 
   /** The other parts that it uses. */
   record MembershipServices(
-      LoopTimers timers, Clock clock, CompletionBatch completions,
+      LoopTimers timers, Clock clock, CallerFutures completions,
       Function<Configuration, QuorumSystem> quorums,
       NodeConfig config) {}
 

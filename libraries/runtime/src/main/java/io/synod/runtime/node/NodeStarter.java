@@ -39,7 +39,7 @@ public final class NodeStarter {
   private final EventLoop loop;
   private final ProcessEnvironment environment;
   private final CallbackExecutor callbacks;
-  private final CompletionBatch completions;
+  private final CallerFutures completions;
   private final Measurements measurements;
   private final CertificateWatch certificate;
 
@@ -60,7 +60,7 @@ public final class NodeStarter {
         !observers.isEmpty() ? new MeasuredMachine(machine, measurements) : machine;
     this.environment = new ProcessEnvironment(self, measured, loop, timers, clock,
         callbacks.watchdog(), config.data(), measurements);
-    this.completions = new CompletionBatch(callbacks, loop);
+    this.completions = new CallerFutures(callbacks, loop);
   }
 
   /**

@@ -7,7 +7,7 @@ import io.synod.node.NodeCore;
 /** The end of a turn: first the core, then disk and network, then the callers. */
 record NodeTurn(
     NodeCore core, DurabilityRule effects, ClientGateway clients, NodeNotifier notifier,
-    CompletionBatch completions)
+    CallerFutures completions)
     implements EventLoop.Turn {
   @Override
   public boolean pending() {

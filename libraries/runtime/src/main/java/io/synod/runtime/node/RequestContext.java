@@ -22,7 +22,7 @@ final class RequestContext {
 
   private final EventLoop loop;
   private final ReplicatedStateMachine machine;
-  private final CompletionBatch completions;
+  private final CallerFutures completions;
   private final CallbackExecutor callbacks;
   private final Limits limits;
   private final Measurements measurements;
@@ -31,7 +31,7 @@ final class RequestContext {
 
   /** {@code outage} says on the loop why commands cannot be decided now. */
   RequestContext(
-      EventLoop loop, ReplicatedStateMachine machine, CompletionBatch completions,
+      EventLoop loop, ReplicatedStateMachine machine, CallerFutures completions,
       CallbackExecutor callbacks, Limits limits, Measurements measurements,
       Supplier<Optional<String>> outage) {
     this.measurements = measurements;
@@ -104,7 +104,7 @@ final class RequestContext {
   }
 
   /** Loop thread only. */
-  CompletionBatch completions() {
+  CallerFutures completions() {
     return completions;
   }
 

@@ -37,14 +37,14 @@ final class Shutdown {
 
   private final NodeId self;
   private final EventLoop loop;
-  private final CompletionBatch completions;
+  private final CallerFutures completions;
   private final Resources resources;
   private final AtomicBoolean orderly = new AtomicBoolean();
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
   private final CompletableFuture<Optional<Throwable>> done = new CompletableFuture<>();
   private final CountDownLatch released = new CountDownLatch(1);
 
-  Shutdown(NodeId self, EventLoop loop, CompletionBatch completions, Resources resources) {
+  Shutdown(NodeId self, EventLoop loop, CallerFutures completions, Resources resources) {
     this.self = self;
     this.loop = loop;
     this.completions = completions;

@@ -27,7 +27,7 @@ class BackupReaderTest {
   }
 
   private static byte[] backup(byte[] snapshot) throws IOException {
-    return HEADER.before(new ByteArrayInputStream(snapshot)).readAllBytes();
+    return BackupFormat.pack(HEADER, new ByteArrayInputStream(snapshot)).readAllBytes();
   }
 
   private static byte[] gzip(byte[] bytes) throws IOException {
@@ -61,7 +61,7 @@ class BackupReaderTest {
 
   @Test
   void theFirstVersionIsRead() throws IOException {
-    byte[] header = HEADER.bytes();
+    byte[] header = BackupFormat.bytes(HEADER);
     byte[] old = ByteBuffer.allocate(header.length + 9).put(header).put(snapshot(9))
         .putInt(Long.BYTES, 1).array();
 
@@ -86,7 +86,7 @@ class BackupReaderTest {
   @Test
   void afterAMissingFrameNoByteIsPassedOn() throws IOException {
     byte[] backup = backup(snapshot(100_000));
-    int start = HEADER.bytes().length;
+    int start = BackupFormat.bytes(HEADER).length;
     InputStream content = BackupReader.open(new ByteArrayInputStream(
         ByteBuffer.allocate(backup.length - FRAME).put(backup, 0, start)
             .put(backup, start + FRAME, backup.length - start - FRAME).array())).content();

@@ -85,7 +85,7 @@ class EventLoopTest {
   void aCallbackThatBlocksDoesNotHoldBackItsTasks() throws Exception {
     start(() -> {});
     try (CallbackExecutor callbacks = new CallbackExecutor("test", "test", Optional.empty())) {
-      CompletionBatch batch = new CompletionBatch(callbacks, loop);
+      CallerFutures batch = new CallerFutures(callbacks, loop);
       CountDownLatch ran = new CountDownLatch(1);
       batch.run(() -> {
         await().until(() -> loop.thread() == null); // it sleeps

@@ -191,7 +191,7 @@ public final class BallotHistory implements Observer {
   private void begin(Phase1c phase1c) {
     BallotView view = new BallotView(phase1c, quorums.of(phase1c), stores);
     readsMeet.computeIfAbsent(
-        phase1c.era(), era -> ReadWriteCommit.readsMeet(quorums.of(phase1c)));
+        phase1c.era(), era -> LeaderQuorums.readsMeet(quorums.of(phase1c)));
     views.put(phase1c.ballot(), view);
     open.add(view);
     lastView = view;

@@ -8,6 +8,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.model.Phase1c;
 import io.synod.api.model.QuorumSystem;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -75,5 +76,21 @@ final class LeaderQuorums {
       }
     }
     return system.excluding(recovered);
+  }
+
+  /** Whether any two read quorums intersect. */
+  static boolean readsMeet(QuorumSystem quorums) {
+    List<NodeId> acceptors = quorums.acceptors();
+    for (int set = 0; set < 1 << acceptors.size(); set++) {
+      TreeSet<NodeId> some = new TreeSet<>();
+      TreeSet<NodeId> others = new TreeSet<>();
+      for (int i = 0; i < acceptors.size(); i++) {
+        (((set >> i) & 1) == 1 ? some : others).add(acceptors.get(i));
+      }
+      if (quorums.isReadQuorum(some) && quorums.isReadQuorum(others)) {
+        return false;
+      }
+    }
+    return true;
   }
 }

@@ -23,7 +23,7 @@ public final class Oracles {
     addEras(all, reporter, new ConfigurationHistory(ledger, Reconfigurations.inLog()));
     all.add(ledger);
     all.add(new DecidedIsChosen(reporter, ledger));
-    addLayers(all, reporter, ledger, ReadWriteCommit.readsMeet(initialQuorums));
+    addLayers(all, reporter, ledger, LeaderQuorums.readsMeet(initialQuorums));
     addClients(all, reporter);
     return List.copyOf(all);
   }

@@ -3,12 +3,9 @@ package io.synod.testkit.oracle;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Era;
 import io.synod.api.model.NodeId;
-import io.synod.api.model.QuorumSystem;
 import io.synod.api.register.Phase1Outcome;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
@@ -32,22 +29,6 @@ public final class ReadWriteCommit extends Oracle {
     super(reporter);
     this.ledger = ledger;
     this.readsMeet = readsMeet;
-  }
-
-  /** Whether any two read quorums intersect. */
-  static boolean readsMeet(QuorumSystem quorums) {
-    List<NodeId> acceptors = quorums.acceptors();
-    for (int set = 0; set < 1 << acceptors.size(); set++) {
-      TreeSet<NodeId> some = new TreeSet<>();
-      TreeSet<NodeId> others = new TreeSet<>();
-      for (int i = 0; i < acceptors.size(); i++) {
-        (((set >> i) & 1) == 1 ? some : others).add(acceptors.get(i));
-      }
-      if (quorums.isReadQuorum(some) && quorums.isReadQuorum(others)) {
-        return false;
-      }
-    }
-    return true;
   }
 
   @Override

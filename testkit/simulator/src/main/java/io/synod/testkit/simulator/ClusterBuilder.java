@@ -41,16 +41,16 @@ final class ClusterBuilder {
 
   /** Era 0 of a cluster with that many nodes. */
   static Configuration initial(Variant variant, int count) {
-    if (variant.hasWitnesses()) {
+    if (VariantTraits.of(variant).hasWitnesses()) {
       return initial(variant, withWitnesses(variant, ids(count)));
     }
-    int mainAcceptors = variant.hasAuxiliaries() ? count / 2 + 1 : count;
+    int mainAcceptors = VariantTraits.of(variant).hasAuxiliaries() ? count / 2 + 1 : count;
     List<Seat> seats = new ArrayList<>();
     for (NodeId id : ids(count)) {
       Seat seat = Seat.of(id, new PeerAddress(id.name(), 1));
-      seats.add(variant.hasPassive() ? seat.as(Role.PROPOSER)
+      seats.add(VariantTraits.of(variant).hasPassive() ? seat.as(Role.PROPOSER)
           : seats.size() < mainAcceptors ? seat : seat.as(Role.AUXILIARY));
-      if (variant.hasPassive()) {
+      if (VariantTraits.of(variant).hasPassive()) {
         seats.add(passive(variant, id.name().substring(1)));
       }
     }

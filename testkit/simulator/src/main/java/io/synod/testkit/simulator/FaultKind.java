@@ -155,19 +155,6 @@ public enum FaultKind {
    */
   NARROW_LINKS;
 
-  /** The kinds that happen after the others have ended; a run has at most one of them. */
-  static Set<FaultKind> lasting() {
-    return EnumSet.range(STAYS_DOWN, OUTAGE);
-  }
-
-  /**
-   * The kinds that need passive acceptors; they are enabled only if the first acceptors are
-   * passive.
-   */
-  static Set<FaultKind> ofPassives() {
-    return EnumSet.range(PASSIVE_FAILING, PASSIVE_CUT_OFF);
-  }
-
   /** The name for the command line. */
   public String label() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');

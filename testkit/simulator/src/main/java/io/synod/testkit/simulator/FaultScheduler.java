@@ -30,13 +30,13 @@ final class FaultScheduler implements NodeWatcher {
     this.disks = targets.disks;
     this.context = new FaultContext(simulator, nodes, targets.counts,
         targets.budget, options::injects, wrongClocks(options, nodes.size()));
-    this.on = drawn(options.faults, options.variant.hasPassive());
+    this.on = drawn(options.faults, VariantTraits.of(options.variant).hasPassive());
     lasting(options).ifPresent(on::add);
     this.links = new LinkFaults(context, network);
     this.storage = new StorageFaults(context, disks, network, targets.copies);
     this.families = List.of(
         new MessageFaults(context, network), links, new CrashFaults(context),
-        new TimingFaults(context, targets.drift, !options.variant.mayLeadAlone()), storage,
+        new TimingFaults(context, targets.drift, !VariantTraits.of(options.variant).mayLeadAlone()), storage,
         new LeaseFaults(context, network, targets.drift, targets.leaseRead),
         new PassiveFaults(context, targets.passives), new CommandFaults(context),
         new SettingsFaults(context, targets.variant, options.processes));
@@ -50,7 +50,7 @@ final class FaultScheduler implements NodeWatcher {
    */
   private static int wrongClocks(SimulationOptions options, int nodes) {
     int minority = (nodes - 1) / 2;
-    return options.variant.mayLeadAlone() ? Math.min(1, nodes - 1)
+    return VariantTraits.of(options.variant).mayLeadAlone() ? Math.min(1, nodes - 1)
         : options.reconfigure ? Math.min(1, minority) : minority;
   }
 
@@ -69,8 +69,8 @@ final class FaultScheduler implements NodeWatcher {
     Set<FaultKind> drawn = EnumSet.noneOf(FaultKind.class);
     // A separate stream, so that runs without passive acceptors do not change.
     SeededRandom passives = context.simulator().stream("faults of passive acceptors");
-    for (FaultKind kind : EnumSet.complementOf(EnumSet.copyOf(FaultKind.lasting()))) {
-      boolean ofPassives = FaultKind.ofPassives().contains(kind);
+    for (FaultKind kind : EnumSet.complementOf(EnumSet.copyOf(FaultGroups.lasting()))) {
+      boolean ofPassives = FaultGroups.ofPassives().contains(kind);
       boolean wanted = kind == FaultKind.LEASE_CUT ? cutsLeases(context.simulator())
           : kind == FaultKind.NARROW_LINKS
           || kind == FaultKind.FAILING_SNAPSHOT || kind == FaultKind.CLOCK_SET
@@ -91,9 +91,9 @@ final class FaultScheduler implements NodeWatcher {
    */
   private Optional<FaultKind> lasting(SimulationOptions options) {
     SeededRandom random = context.simulator().stream("lasting fault");
-    boolean wanted = random.nextBoolean() || options.variant.mayHaveOneLeft();
-    return !wanted || options.script != null || options.variant.sharesMemory() ? Optional.empty()
-        : random.shuffled(FaultKind.lasting()).stream().filter(options.faults::contains)
+    boolean wanted = random.nextBoolean() || VariantTraits.of(options.variant).mayHaveOneLeft();
+    return !wanted || options.script != null || VariantTraits.of(options.variant).sharesMemory() ? Optional.empty()
+        : random.shuffled(FaultGroups.lasting()).stream().filter(options.faults::contains)
             .findFirst();
   }
 

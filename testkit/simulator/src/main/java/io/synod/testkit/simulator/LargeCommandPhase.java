@@ -16,7 +16,7 @@ import java.util.function.BooleanSupplier;
  * ({@code BytesPerDecidedByte}).
  */
 final class LargeCommandPhase {
-  static final long BYTES_PER_SECOND = 250_000;
+  private static final long BYTES_PER_SECOND = LinkFaults.WIDEST;
   /** Changes of members and elections that the end of the faults has caused are over by then. */
   private static final long SETTLING = 3 * EventSimulator.SECOND;
   /** The command goes to the leader, to the acceptors, and from there to a learner. */
@@ -45,7 +45,7 @@ final class LargeCommandPhase {
     settle(run.passives().timeLimit());
     List<SimulatedNode> members = run.reconfigurer().members();
     SimulatedNode through = members.get(random.nextInt(members.size()));
-    int size = run.variant().hasWitnesses() ? SimulatedObjects.LARGEST_COMMAND
+    int size = VariantTraits.of(run.variant()).hasWitnesses() ? SimulatedObjects.LARGEST_COMMAND
         : drawSize(largestCommand(run.variant().settings()));
     LocalSubmitter program = run.workload().submitter(through.index());
     long acknowledged = program.acknowledged();

@@ -67,7 +67,7 @@ final class LastingFaultPhase {
   /** Returns the acceptor that gets its vote back, if that is the change. */
   private Optional<NodeId> beginChange() {
     int which = random.nextInt(4);
-    if (which < 2 && run.variant().mayHaveOneLeft()) {
+    if (which < 2 && VariantTraits.of(run.variant()).mayHaveOneLeft()) {
       return letOneReturn();
     } else if (which > 0 && operatorActs) {
       run.reconfigurer().request();

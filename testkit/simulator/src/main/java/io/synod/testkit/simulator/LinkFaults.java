@@ -11,6 +11,7 @@ final class LinkFaults implements FaultInjector {
   private static final long LASTS = 2 * EventSimulator.SECOND;
   /** In bytes a second. */
   private static final long NARROWEST = 20_000;
+  static final long WIDEST = 250_000;
   /** About the default election time-out. */
   private static final long FLAP = 300 * EventSimulator.MILLI;
 
@@ -60,7 +61,7 @@ final class LinkFaults implements FaultInjector {
     context.count(FaultKind.NARROW_LINKS);
     int node = context.anyIndex();
     int only = random.nextBoolean() ? context.anyIndex() : -1;
-    narrow(node, only, random.nextLong(NARROWEST, LargeCommandPhase.BYTES_PER_SECOND));
+    narrow(node, only, random.nextLong(NARROWEST, WIDEST));
     context.later(random.exponential(LASTS), () -> narrow(node, only, 0));
   }
 

@@ -10,12 +10,10 @@ import io.synod.api.MayGrow;
 public enum MessageChange {
   /** The message is lost. */
   LOSE,
-  /** The message arrives {@value #DELAY_MILLIS} ms later, and others may overtake it. */
+  /** The message arrives 5 ms later, and others may overtake it. */
   DELAY,
   /** The message arrives a second time. */
   REPEAT,
   /** The receiver crashes instead of handling the message. */
-  CRASH;
-
-  static final int DELAY_MILLIS = 5;
+  CRASH
 }

@@ -13,6 +13,9 @@ import java.util.Optional;
  * has the number that a trace shows.
  */
 final class MessageChanges implements Observer {
+  /** What {@link MessageChange#DELAY} adds. */
+  static final long DELAY = 5 * EventSimulator.MILLI;
+
   private final Map<Long, MessageChange> changes;
   private long sent;
 

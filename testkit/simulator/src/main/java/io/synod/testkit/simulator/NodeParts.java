@@ -180,14 +180,6 @@ public final class NodeParts {
     return with(variant.with(new AlteredPlugins.Broadcast(variant.broadcast(), change)));
   }
 
-  /** Reports what happens between the layers to the oracles. */
-  NodeParts observed() {
-    return register(inner -> new ObservedRegister(inner, world))
-        .consensus(inner -> new ObservedConsensus(inner, world))
-        .election((context, inner) -> new ObservedElection(inner, world))
-        .broadcast(inner -> new ObservedBroadcast(inner, world));
-  }
-
   /** Wraps the complete node. */
   public NodeParts process(UnaryOperator<NodeProcess> change) {
     Function<NodeProcess, NodeProcess> both = around.andThen(change);

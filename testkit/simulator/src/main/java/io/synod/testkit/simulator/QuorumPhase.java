@@ -81,7 +81,7 @@ final class QuorumPhase {
   /** With a master, the disconnected nodes could still change the configuration. */
   private void part(Set<NodeId> connected, List<SimulatedNode> others) {
     for (SimulatedNode other : others) {
-      if (variant.hasMaster()) {
+      if (VariantTraits.of(variant).hasMaster()) {
         other.pause(Long.MAX_VALUE / 2);
       }
       nodes.stream().filter(node -> connected.contains(node.id()))
@@ -113,8 +113,8 @@ final class QuorumPhase {
 
   /** The classic mode reads for each command, and under other elections leaders give up sooner. */
   private boolean mayKeepLeader(Configuration configuration) {
-    return variant.election().name().equals("omega") && !variant.hasMaster()
-        && !variant.countsCrashes() && configuration.passive().isEmpty()
+    return variant.election().name().equals("omega") && !VariantTraits.of(variant).hasMaster()
+        && !VariantTraits.of(variant).countsCrashes() && configuration.passive().isEmpty()
         && configuration.mode().equals(Optional.of(ConsensusMode.FAST));
   }
 
@@ -127,7 +127,7 @@ final class QuorumPhase {
     QuorumSystem quorums = variant.quorums(configuration);
     Set<NodeId> left = new TreeSet<>(connected);
     left.retainAll(quorums.acceptors());
-    boolean replaced = variant.tolerance(configuration).removesFailedAcceptors(configuration);
+    boolean replaced = VariantTraits.of(variant).tolerance(configuration).removesFailedAcceptors(configuration);
     boolean leads = variant.election().fixedLeader(variant.settings())
         .filter(id -> quorums.acceptors().contains(id) && !left.contains(id)).isEmpty();
     return leads && keptLeader.map(left::contains).orElseGet(() -> quorums.isReadQuorum(left))

@@ -138,7 +138,7 @@ final class Reconfigurer implements ReconfigurationClient.Listener {
     boolean alone = other && authorities.nextBoolean();
     return before -> {
       boolean master =
-          (before.authority().orElse(variant.authority()) == Authority.MASTER) != other;
+          (before.authority().orElse(VariantTraits.of(variant).authority()) == Authority.MASTER) != other;
       Configuration after =
           alone && before.acceptors().size() > 2 ? before : drawn.applyTo(before);
       if (other) {
@@ -146,7 +146,7 @@ final class Reconfigurer implements ReconfigurationClient.Listener {
             : after.authority(Authority.LOG);
       }
       after = !master && after.quorum().equals(ALL) ? after.quorum(MajorityPlugin.NAME) : after;
-      if (!variant.tolerance(after).tolerates(
+      if (!VariantTraits.of(variant).tolerance(after).tolerates(
           after, variant.quorums(after), Set.of(after.acceptors().get(0)))) {
         throw new IllegalArgumentException("it would not tolerate a failure");
       }
@@ -177,19 +177,19 @@ final class Reconfigurer implements ReconfigurationClient.Listener {
 
   /** Where leaders make learners and give their votes back, they must leave these alone. */
   private boolean addsLearner() {
-    return variant.mayHaveOneLeft() && learners.chance(LEARNERS);
+    return VariantTraits.of(variant).mayHaveOneLeft() && learners.chance(LEARNERS);
   }
 
   private Change.SetWithQuorum drawnMembers() {
     List<NodeId> pool = new ArrayList<>(nodes.stream().map(SimulatedNode::id).toList());
-    int fewest = changesVariant ? 3 : variant.fewestNodes();
+    int fewest = changesVariant ? 3 : VariantTraits.of(variant).fewestNodes();
     int size = Math.min(pool.size(), fewest + random.nextInt(pool.size()));
     TreeSet<NodeId> chosen = new TreeSet<>();
     while (chosen.size() < size) {
       chosen.add(pool.remove(random.nextInt(pool.size())));
     }
-    List<Seat> seats = variant.hasWitnesses() ? ClusterBuilder.withWitnesses(variant, chosen)
-        : variant.hasPassive() ? withDisks(seats(chosen)) : seats(chosen);
+    List<Seat> seats = VariantTraits.of(variant).hasWitnesses() ? ClusterBuilder.withWitnesses(variant, chosen)
+        : VariantTraits.of(variant).hasPassive() ? withDisks(seats(chosen)) : seats(chosen);
     if (!pool.isEmpty() && addsLearner()) {
       seats.add(seat(pool.get(learners.nextInt(pool.size())), Role.LEARNER));
     }
@@ -199,7 +199,7 @@ final class Reconfigurer implements ReconfigurationClient.Listener {
     Change.SetWithQuorum own =
         new Change.SetWithQuorum(seats, variant.quorum().spec(variant.settings()));
     return bears(wanted) ? wanted
-        : variant.mayHaveOneLeft() || variant.countsCrashes() || bears(own) ? own
+        : VariantTraits.of(variant).mayHaveOneLeft() || VariantTraits.of(variant).countsCrashes() || bears(own) ? own
         : new Change.SetWithQuorum(seats, "majority");
   }
 
@@ -214,10 +214,10 @@ final class Reconfigurer implements ReconfigurationClient.Listener {
 
   /** Usually the first quorum system, sometimes another one. */
   private String quorums(Set<NodeId> members) {
-    if (variant.hasAuxiliaries()) {
+    if (VariantTraits.of(variant).hasAuxiliaries()) {
       return initial.quorum();
     }
-    if (variant.countsCrashes()) {
+    if (VariantTraits.of(variant).countsCrashes()) {
       return "diskless:crashes=" + (1 + random.nextInt((members.size() - 1) / 2));
     }
     // Among fewer than three, only the variant's own quorums tolerate a failure.
@@ -250,7 +250,7 @@ final class Reconfigurer implements ReconfigurationClient.Listener {
   }
 
   private List<Seat> seats(Set<NodeId> members) {
-    int mainAcceptors = variant.hasAuxiliaries() ? members.size() / 2 + 1 : members.size();
+    int mainAcceptors = VariantTraits.of(variant).hasAuxiliaries() ? members.size() / 2 + 1 : members.size();
     List<Seat> seats = new ArrayList<>();
     for (NodeId id : members) {
       Role role = seats.size() < mainAcceptors ? Role.ACCEPTOR : Role.AUXILIARY;

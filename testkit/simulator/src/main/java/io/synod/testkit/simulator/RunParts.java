@@ -24,7 +24,7 @@ record RunParts(
 
   /** Whether {@code synod explain} promises progress in this configuration without these. */
   boolean tolerates(Configuration configuration, Set<NodeId> failed) {
-    return variant.tolerance(configuration)
+    return VariantTraits.of(variant).tolerance(configuration)
         .tolerates(configuration, variant.quorums(configuration), failed);
   }
 

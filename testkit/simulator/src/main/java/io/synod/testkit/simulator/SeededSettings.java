@@ -48,7 +48,7 @@ final class SeededSettings {
       drawn = drawn.with(BroadcastSettings.BATCH_COUNT, 1 + random.nextInt(3));
     }
     int crashes = (nodes - 1) / 2;
-    if (variant.countsCrashes() && crashes > 0 && !drawn.settings().has(DisklessPlugin.CRASHES)) {
+    if (VariantTraits.of(variant).countsCrashes() && crashes > 0 && !drawn.settings().has(DisklessPlugin.CRASHES)) {
       drawn = drawn.with(DisklessPlugin.CRASHES, 1 + random.nextInt(crashes));
     }
     return drawn;

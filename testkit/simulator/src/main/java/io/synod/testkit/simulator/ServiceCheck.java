@@ -96,7 +96,7 @@ final class ServiceCheck {
 
   private boolean continues() {
     long end = simulator.now() + MAX;
-    int needed = run.variant().hasWitnesses() ? FILL_A_WITNESS : 0;
+    int needed = VariantTraits.of(run.variant()).hasWitnesses() ? FILL_A_WITNESS : 0;
     int steady = 0;
     long first = run.workload().acknowledged();
     while (simulator.now() < end && simulator.violations().isEmpty()) {

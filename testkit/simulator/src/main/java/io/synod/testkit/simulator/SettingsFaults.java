@@ -65,7 +65,7 @@ final class SettingsFaults implements FaultInjector {
     int drawn = random.nextInt(6);
     return switch (named && drawn == 1 ? 0 : drawn) {
       case 0 -> file(variant.with(new VolatileRegisterPlugin()), true);
-      case 1 -> file(variant.with(variant.authority() == Authority.MASTER
+      case 1 -> file(variant.with(VariantTraits.of(variant).authority() == Authority.MASTER
           ? new LogReconfigPlugin() : new MasterReconfigPlugin()), true);
       case 2 -> file(variant.with(LeaseSettings.DURATION,
           variant.settings().get(LeaseSettings.DURATION).dividedBy(10)), false);
@@ -78,7 +78,7 @@ final class SettingsFaults implements FaultInjector {
   private Variant withOtherElection() {
     List<Plugins.Election> all = new ArrayList<>(List.of(new OmegaPlugin(), new LowestIdPlugin(),
         new RoundTripPlugin(), new FixedPlugin()));
-    if (!variant.mayHaveOneLeft()) {
+    if (!VariantTraits.of(variant).mayHaveOneLeft()) {
       all.add(new LeaseElectionPlugin());
     }
     return variant.with(all.get(random.nextInt(all.size())))

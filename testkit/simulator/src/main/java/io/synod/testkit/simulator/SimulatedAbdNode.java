@@ -13,9 +13,9 @@ final class SimulatedAbdNode implements NodeProcess {
   private final AbdReplica registers;
   private final KnownConfigurations eras;
 
-  private SimulatedAbdNode(NodeParts parts) {
+  private SimulatedAbdNode(AlteredParts parts) {
     this.registers = new AbdReplica(
-        parts.context(), parts.quorums(parts.context().initialConfiguration()));
+        parts.context(), parts.variant().quorums(parts.context().initialConfiguration()));
     this.eras = KnownConfigurations.initial(parts.context().initialConfiguration());
   }
 
@@ -29,7 +29,7 @@ final class SimulatedAbdNode implements NodeProcess {
 
       @Override
       public NodeProcess create(NodeInputs world) {
-        NodeParts parts = alteration.apply(NodeParts.of(variant, world));
+        AlteredParts parts = AlteredParts.of(variant, world, alteration);
         return parts.finished(new SimulatedAbdNode(parts));
       }
     };

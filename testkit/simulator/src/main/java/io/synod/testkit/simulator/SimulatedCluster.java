@@ -197,7 +197,7 @@ public final class SimulatedCluster<M extends StateMachine> {
     Application application =
         new Application(machine, model, commands, queries, state, null);
     Variant configured = SimulatedPlugins.compose(variant, keys, bindings);
-    if (configured.sharesMemory()) {
+    if (VariantTraits.of(configured).sharesMemory()) {
       throw new IllegalArgumentException(
           "abd keeps registers and replicates no state machine; choose one of " + Variants.names());
     }

@@ -93,7 +93,7 @@ final class SimulatedNetwork {
     switch (change) {
       case LOSE -> simulator.observer().lost(from, to, message, "loss");
       case DELAY -> deliver(from, to, message,
-          delay + MessageChange.DELAY_MILLIS * EventSimulator.MILLI);
+          delay + MessageChanges.DELAY);
       case REPEAT -> {
         deliver(from, to, message, delay);
         deliverCopy(from, to, lastBytes, delay + EventSimulator.MILLI);

@@ -202,7 +202,7 @@ final class SimulatedNode implements SimulatedEffects.Outlet {
 
   private NodeInputs inputs() {
     NodeRun own = nodeRun;
-    passiveDriver = new PassiveAcceptorDriver(
+    passiveDriver = PassiveProxies.create(
         spec.passives(), own, () -> own == nodeRun && process != null,
         (from, message) -> event(() -> take(from, message)));
     SimulatedSnapshots snapshots =
@@ -447,7 +447,7 @@ final class SimulatedNode implements SimulatedEffects.Outlet {
     if (target >= 0) {
       network.send(index, target, message);
     } else {
-      passiveDriver.onMessage(to, message);
+      PassiveProxies.send(passiveDriver, to, message);
     }
   }
 

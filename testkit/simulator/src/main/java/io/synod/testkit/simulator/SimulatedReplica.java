@@ -41,7 +41,7 @@ final class SimulatedReplica implements NodeProcess {
 
   /** Creates nodes of that variant with some parts changed. */
   static Factory factory(Variant variant, Alteration alteration) {
-    if (variant.sharesMemory()) {
+    if (VariantTraits.of(variant).sharesMemory()) {
       return SimulatedAbdNode.factory(variant, alteration);
     }
     return new Factory() {
@@ -52,13 +52,13 @@ final class SimulatedReplica implements NodeProcess {
 
       @Override
       public NodeProcess create(NodeInputs world) {
-        NodeParts parts = alteration.apply(NodeParts.of(variant, world)).observed();
+        AlteredParts parts = AlteredParts.of(variant, world, alteration).observed();
         NodeInputs inputs = parts.world();
-        ProtocolStack layers = parts.variant().layers().create(parts.context(), new LayerInputs(
+        ProtocolStack layers = VariantTraits.of(parts.variant()).layers().create(parts.context(), new LayerInputs(
             variant.register().stable(), inputs.master(), inputs.machine(), inputs.snapshots()));
         NodeCore core = new NodeCore(layers);
         core.settings(settingsOf(variant, parts.context().settings()));
-        core.passives(inputs.passives().of(
+        core.passives(PassiveProxies.compose(inputs.passives(),
             parts.context(), context -> new LogReconfigPlugin().create(context)));
         return parts.finished(new SimulatedReplica(core, layers));
       }

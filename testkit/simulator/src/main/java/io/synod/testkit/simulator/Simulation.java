@@ -91,7 +91,7 @@ public final class Simulation {
    */
   public Simulation changeVariant(boolean change) {
     Variant variant = options.variant;
-    if (change && (variant.hasAuxiliaries() || variant.hasPassive() || variant.sharesMemory()
+    if (change && (VariantTraits.of(variant).hasAuxiliaries() || VariantTraits.of(variant).hasPassive() || VariantTraits.of(variant).sharesMemory()
         || !variant.register().stable()
         || variant.election().name().equals(LeaseElectionPlugin.NAME))) {
       throw new IllegalArgumentException("the simulator cannot change " + variant.name()
@@ -209,7 +209,7 @@ public final class Simulation {
   public SimulationReport run() {
     ClusterSizes.require(options.variant, options.nodes);
     try {
-      return options.variant.sharesMemory()
+      return VariantTraits.of(options.variant).sharesMemory()
           ? new AbdSimulationRun(options).run() : new SimulationRun(options).run();
     } catch (RuntimeException | Error e) {
       throw new IllegalStateException("the simulator itself failed with variant "

@@ -73,7 +73,7 @@ final class SimulationRun {
     this.copies = new OldCopyRejected(findings, findings::loseData);
     this.deadlines = new DeadlinesKept(
         findings, simulator::now, variant.settings().get(LeaseSettings.DRIFT),
-        variant.mayLeadAlone());
+        VariantTraits.of(variant).mayLeadAlone());
     this.observer = new Observers(observers(variant.quorums(initial)));
     this.application = options.application.apply(17 + simulator.stream("commands").nextInt(200));
     this.machines = MachineObservers.oracles(findings, application.model());
@@ -94,7 +94,7 @@ final class SimulationRun {
     this.parts = new RunParts(simulator, variant, nodes, workload, reconfigurer, eras, faults,
         networkFaults, passives, master, copies, findings);
     master.onRequest(eras::masterAsked);
-    if (variant.mayHaveOneLeft()) {
+    if (VariantTraits.of(variant).mayHaveOneLeft()) {
       faults.budget().onlyWhile(parts::tolerates);
       faults.budget().votesAgain(this::isReplaced);
     }
@@ -102,9 +102,9 @@ final class SimulationRun {
 
   /** Limits the losses of votes to those that the variant survives. */
   private FaultBudget budget(Configuration initial, int size) {
-    boolean changes = options.reconfigure || variant.hasPassive() || variant.mayHaveOneLeft();
+    boolean changes = options.reconfigure || VariantTraits.of(variant).hasPassive() || VariantTraits.of(variant).mayHaveOneLeft();
     // Quorums that a user has chosen may need every acceptor.
-    boolean fragile = !variant.mayHaveOneLeft() && !variant.countsCrashes()
+    boolean fragile = !VariantTraits.of(variant).mayHaveOneLeft() && !VariantTraits.of(variant).countsCrashes()
         && !variant.quorum().name().equals("majority")
         && ToleratedFailures.tolerates(variant.quorums(initial), Set.of()) == 0;
     QuorumSystem quorums =
@@ -113,7 +113,7 @@ final class SimulationRun {
         variant.election().fixedLeader(variant.settings())
             .<QuorumSystem>map(leader -> new QuorumsContaining(quorums, leader)).orElse(quorums),
         processes.stable());
-    if (variant.countsCrashes()) {
+    if (VariantTraits.of(variant).countsCrashes()) {
       budget.votesAgain(reconfigurer::votes);
     }
     return budget;
@@ -151,10 +151,10 @@ final class SimulationRun {
    * of nodes, or for many nodes. If two machines are enough, half of the runs have two.
    */
   private static int size(Variant variant, SeededRandom random) {
-    if (variant.fewestNodes() == 2 && random.nextBoolean()) {
+    if (VariantTraits.of(variant).fewestNodes() == 2 && random.nextBoolean()) {
       return 2;
     }
-    return variant.countsCrashes() ? 3 + random.nextInt(5) : 3 + 2 * random.nextInt(2);
+    return VariantTraits.of(variant).countsCrashes() ? 3 + random.nextInt(5) : 3 + 2 * random.nextInt(2);
   }
 
   private List<Observer> observers(QuorumSystem initialQuorums) {
@@ -162,14 +162,14 @@ final class SimulationRun {
     if (options.trace != null) {
       all.add(recorder());
     }
-    if (variant.mayLeadAlone()) {
+    if (VariantTraits.of(variant).mayLeadAlone()) {
       all.add(new ClocksSetWhileRunning(nodes));
     }
     all.add(firsts);
     all.add(copies);
     all.add(eras);
     all.add(new AutomationUndoesOnlyItsOwn(findings, eras));
-    if (variant.hasAuxiliaries() && !variant.hasWitnesses()) {
+    if (VariantTraits.of(variant).hasAuxiliaries() && !VariantTraits.of(variant).hasWitnesses()) {
       all.add(new AuxiliaryStaysSmall(findings, eras, simulator::now));
     }
     all.addAll(Oracles.all(findings, ledger, initialQuorums));
@@ -249,7 +249,7 @@ final class SimulationRun {
     parts.heal();
     network.heal();
     Optional<LastingFaultPhase> lasting = faults.on().stream()
-        .filter(FaultKind.lasting()::contains).findFirst()
+        .filter(FaultGroups.lasting()::contains).findFirst()
         .map(kind -> new LastingFaultPhase(parts, kind, options.reconfigure));
     lasting.filter(LastingFaultPhase::beginsAtOnce).ifPresent(LastingFaultPhase::run);
     boolean converged = converges();

@@ -1,6 +1,5 @@
 package io.synod.testkit.simulator;
 
-import io.synod.api.model.Authority;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.QuorumSystem;
 import io.synod.api.plugin.Plugin;
@@ -9,13 +8,7 @@ import io.synod.api.plugin.Quorums;
 import io.synod.api.plugin.RenamedKeys;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
-import io.synod.election.lease.LeaseElectionPlugin;
-import io.synod.node.LayerPlugins;
 import io.synod.node.LeaderPreference;
-import io.synod.quorum.DisklessPlugin;
-import io.synod.quorum.Tolerance;
-import io.synod.reconfig.change.ChangeSettings;
-import io.synod.reconfig.master.MasterSettings;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -64,23 +57,8 @@ public record Variant(
     return quorums().apply(configuration);
   }
 
-  private Quorums quorums() {
+  Quorums quorums() {
     return new Quorums(named -> named.equals(quorum.name()) ? quorum : otherQuorums.apply(named));
-  }
-
-  /** What creates the layers of its nodes. */
-  LayerPlugins layers() {
-    return new LayerPlugins(quorums(), reconfig, register, consensus, election, broadcast);
-  }
-
-  /** Whether there are passive acceptors. */
-  boolean hasPassive() {
-    return !passive.equals("none");
-  }
-
-  /** Whether all nodes are main acceptors, and the auxiliaries are passive. */
-  boolean hasWitnesses() {
-    return hasPassive() && hasAuxiliaries();
   }
 
   /** A copy with another register. */
@@ -97,7 +75,8 @@ public record Variant(
         settings);
   }
 
-  Variant with(Plugins.Election other) {
+  /** A copy with another election. */
+  public Variant with(Plugins.Election other) {
     return new Variant(
         name, passive, register, consensus, other, broadcast, quorum, reconfig, otherQuorums,
         settings);
@@ -122,54 +101,6 @@ public record Variant(
     return new Variant(
         name, passive, register, consensus, election, broadcast, other, reconfig, otherQuorums,
         settings);
-  }
-
-  /** Whether half of the first acceptors are auxiliaries (Cheap Paxos). */
-  boolean hasAuxiliaries() {
-    return quorum.name().equals("cheap");
-  }
-
-  /** Whether a configuration master decides changes (Vertical Paxos), or may come to. */
-  boolean hasMaster() {
-    return authority() == Authority.MASTER || !settings.get(MasterSettings.SERVERS).isEmpty();
-  }
-
-  /** The authority of the first era. */
-  Authority authority() {
-    return reconfig.name().equals(Authority.MASTER.label()) ? Authority.MASTER : Authority.LOG;
-  }
-
-  /** Whether a single acceptor may be the only one with all votes. */
-  boolean mayHaveOneLeft() {
-    return hasAuxiliaries() || hasMaster();
-  }
-
-  /** The fewest nodes that tolerate a failure. */
-  int fewestNodes() {
-    return hasWitnesses() || authority() == Authority.MASTER ? 2 : 3;
-  }
-
-  /** The failures that {@code synod explain} says it survives in an era with that configuration. */
-  Tolerance tolerance(Configuration configuration) {
-    return new Tolerance(
-        election.fixedLeader(settings), election.name().equals(LeaseElectionPlugin.NAME),
-        configuration.authority().orElse(authority()) == Authority.MASTER
-            && !settings.get(ChangeSettings.MASTER_FAILURE_TIMEOUT).isZero());
-  }
-
-  /** Whether one process may lead after a restart while it reaches no other. */
-  boolean mayLeadAlone() {
-    return hasPassive() || mayHaveOneLeft();
-  }
-
-  /** Whether the quorums depend on the number of crashed nodes (variant {@code diskless}). */
-  boolean countsCrashes() {
-    return quorum.name().equals(DisklessPlugin.NAME);
-  }
-
-  /** Whether nodes have atomic registers instead of a log; they use its quorums and settings. */
-  boolean sharesMemory() {
-    return VariantMarks.keepsRegisters(this);
   }
 
   List<Plugin> plugins() {

@@ -161,9 +161,9 @@ class RegisterPropertiesTest {
   @Test
   void theQuorumsDetermineWhetherReadsIntersect() {
     List<NodeId> three = List.of(Recorded.N1, Recorded.N2, Recorded.N3);
-    assertThat(ReadWriteCommit.readsMeet(new MajorityPlugin().create(three, Settings.DEFAULTS)))
+    assertThat(LeaderQuorums.readsMeet(new MajorityPlugin().create(three, Settings.DEFAULTS)))
         .isTrue();
-    assertThat(ReadWriteCommit.readsMeet(new WriteAllPlugin().create(three, Settings.DEFAULTS)))
+    assertThat(LeaderQuorums.readsMeet(new WriteAllPlugin().create(three, Settings.DEFAULTS)))
         .isFalse();
   }
 

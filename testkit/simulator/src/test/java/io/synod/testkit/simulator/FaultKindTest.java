@@ -38,7 +38,7 @@ class FaultKindTest {
 
   /** The variant to which it can happen. */
   private static Variant variant(FaultKind kind) {
-    return FaultKind.ofPassives().contains(kind)
+    return FaultGroups.ofPassives().contains(kind)
         ? new Variants().diskPaxos() : new Variants().multiPaxos();
   }
 

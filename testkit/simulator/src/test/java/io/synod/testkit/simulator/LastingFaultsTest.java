@@ -26,7 +26,7 @@ class LastingFaultsTest {
 
   private static Stream<Arguments> faults() {
     return Stream.of("cheap-paxos", Variants.WITNESS, "vertical-paxos").flatMap(variant ->
-        Stream.concat(FaultKind.lasting().stream(), Stream.of(
+        Stream.concat(FaultGroups.lasting().stream(), Stream.of(
             FaultKind.WIPED_DISK, FaultKind.BIT_FLIP, FaultKind.SECTOR_ERROR, FaultKind.OLD_COPY,
             FaultKind.CLOCK_SET)).map(kind -> Arguments.of(variant, kind)));
   }

@@ -15,7 +15,7 @@ import java.util.random.RandomGenerator;
  * Each is tried once in a round, the one that was left longest ago first. Given addresses are never
  * forgotten, because a name may lead to another node later; those of former members come last.
  */
-final class NodeList {
+final class NodePicker {
   private final List<PeerAddress> given;
   private final RandomGenerator random;
   /** The present address comes first, and moves to the end when it is left. */
@@ -25,7 +25,7 @@ final class NodeList {
   private Era newestEra = Era.ZERO;
   private List<PeerAddress> newest = List.of();
 
-  NodeList(List<PeerAddress> given, RandomGenerator random) {
+  NodePicker(List<PeerAddress> given, RandomGenerator random) {
     this.given = given;
     this.random = random;
     this.order = new ArrayList<>(given.stream().distinct().toList());

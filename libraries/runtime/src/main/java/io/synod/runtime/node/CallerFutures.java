@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p>Callbacks often submit the next command. The loop wakes up once for all of them: otherwise the
  * first command would get an instance of its own, and the others would have to wait for it.
  */
-final class CompletionBatch {
+final class CallerFutures {
   private static final long BASE_SIZE = 64;
 
   private final CallbackExecutor callbacks;
@@ -23,7 +23,7 @@ final class CompletionBatch {
   private final AtomicLong waiting = new AtomicLong();
   private Batch batch = new Batch();
 
-  CompletionBatch(CallbackExecutor callbacks, EventLoop loop) {
+  CallerFutures(CallbackExecutor callbacks, EventLoop loop) {
     this.loop = loop;
     this.callbacks = callbacks;
   }

@@ -1,0 +1,42 @@
+package io.synod.testkit.simulator;
+
+import io.synod.api.plugin.NodeContext;
+
+/** The parts of a node after an {@link Alteration}, with what users must not see of them. */
+public final class AlteredParts {
+  private final NodeParts parts;
+
+  private AlteredParts(NodeParts parts) {
+    this.parts = parts;
+  }
+
+  public static AlteredParts of(Variant variant, NodeInputs world, Alteration alteration) {
+    return new AlteredParts(alteration.apply(NodeParts.of(variant, world)));
+  }
+
+  /** Reports what happens between the layers to the oracles. */
+  public AlteredParts observed() {
+    NodeInputs world = parts.world();
+    return new AlteredParts(parts.register(inner -> new ObservedRegister(inner, world))
+        .consensus(inner -> new ObservedConsensus(inner, world))
+        .election((context, inner) -> new ObservedElection(inner, world))
+        .broadcast(inner -> new ObservedBroadcast(inner, world)));
+  }
+
+  public Variant variant() {
+    return parts.variant();
+  }
+
+  public NodeInputs world() {
+    return parts.world();
+  }
+
+  public NodeContext context() {
+    return parts.context();
+  }
+
+  /** The process inside the wrappers of the alteration. */
+  public NodeProcess finished(NodeProcess process) {
+    return parts.finished(process);
+  }
+}
