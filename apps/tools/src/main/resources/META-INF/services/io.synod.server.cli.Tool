@@ -5,4 +5,4 @@ io.synod.tools.sim.SimCommand
 io.synod.tools.history.HistoryCommand
 io.synod.tools.torture.TortureCommand
 io.synod.tools.play.PlayCommand
-io.synod.tools.variants.CompareCommand
+io.synod.tools.compare.CompareCommand

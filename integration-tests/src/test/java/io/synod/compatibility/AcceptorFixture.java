@@ -22,7 +22,7 @@ import io.synod.api.passive.PassiveAcceptorStore;
 import io.synod.api.passive.ProcessBlock;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.storage.DurableRecord;
-import io.synod.replication.LogEntry;
+import io.synod.replication.log.LogEntry;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;

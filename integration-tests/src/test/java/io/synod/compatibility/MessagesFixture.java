@@ -10,7 +10,7 @@ import io.synod.api.message.Message;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.transport.MessageCodec;
 import io.synod.codec.KryoCodec;
-import io.synod.replication.LogFormatUpgrade;
+import io.synod.replication.log.LogFormatUpgrade;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.net.URL;

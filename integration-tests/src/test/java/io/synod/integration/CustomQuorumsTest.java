@@ -2,6 +2,8 @@ package io.synod.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.integration.harness.ChildProcess;
+import io.synod.integration.harness.Examples;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

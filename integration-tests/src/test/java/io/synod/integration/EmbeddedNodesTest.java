@@ -14,6 +14,8 @@ import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.client.ClientSettings;
 import io.synod.client.SynodClient;
+import io.synod.integration.harness.ChildProcess;
+import io.synod.integration.harness.ReplicaLog;
 import io.synod.tools.cluster.Directories;
 import io.synod.tools.cluster.LocalCluster;
 import io.synod.tools.cluster.SynodStarter;

@@ -12,6 +12,8 @@ import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.client.ClientSettings;
 import io.synod.client.SynodClient;
+import io.synod.integration.harness.ChildProcess;
+import io.synod.integration.harness.ReplicaLog;
 import io.synod.runtime.config.Catalog;
 import io.synod.runtime.config.ConfigurationInputs;
 import io.synod.runtime.config.InvalidConfigurationException;

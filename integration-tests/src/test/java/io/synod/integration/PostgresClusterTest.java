@@ -2,6 +2,8 @@ package io.synod.integration;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.synod.integration.harness.Cluster;
+import io.synod.integration.harness.Incrementers;
 import io.synod.testkit.servers.PostgresServer;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,9 +1,12 @@
 package io.synod.integration;
 
-import static io.synod.integration.ShellWords.quoted;
+import static io.synod.integration.harness.ShellWords.quoted;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.synod.integration.harness.ChildProcess;
+import io.synod.integration.harness.Cluster;
+import io.synod.integration.harness.Examples;
 import io.synod.tools.cluster.ServerProcess;
 import java.nio.file.Path;
 import java.util.List;

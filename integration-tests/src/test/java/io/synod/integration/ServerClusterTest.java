@@ -3,6 +3,10 @@ package io.synod.integration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.synod.integration.harness.ChildProcess;
+import io.synod.integration.harness.Cluster;
+import io.synod.integration.harness.Incrementers;
+import io.synod.integration.harness.RedisBenchmark;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -2,6 +2,8 @@ package io.synod.replication;
 
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.Limits;
+import io.synod.replication.log.LogEntry;
+import io.synod.replication.log.LogPosition;
 import java.util.Map;
 
 /** One log entry of each kind. Releases have stored their bytes: add samples, but change none. */

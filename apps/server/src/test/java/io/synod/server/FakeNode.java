@@ -19,7 +19,7 @@ import io.synod.api.replication.ReadOutcome;
 import io.synod.api.replication.StateComparison;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotInfo;
-import io.synod.runtime.node.ProcessResources;
+import io.synod.runtime.node.monitor.ProcessResources;
 import io.synod.server.kv.KeyValueMachine;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;

@@ -1,8 +1,8 @@
 package io.synod.compatibility.surface;
 
-import io.synod.server.admin.AdminResponse;
 import io.synod.server.admin.AdminServer;
 import io.synod.server.cli.JsonLine;
+import io.synod.server.http.AdminResponse;
 import java.lang.reflect.Method;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

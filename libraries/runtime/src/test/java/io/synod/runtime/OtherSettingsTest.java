@@ -10,7 +10,7 @@ import io.synod.api.replication.Outcome;
 import io.synod.api.storage.StorageException;
 import io.synod.runtime.config.ConfigurationInputs;
 import io.synod.runtime.config.NodeConfig;
-import io.synod.runtime.node.NewClusterFounder;
+import io.synod.runtime.node.backup.NewClusterFounder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

@@ -9,7 +9,7 @@ import io.synod.api.replication.Outcome;
 import io.synod.api.storage.StorageException;
 import io.synod.runtime.config.ConfigurationInputs;
 import io.synod.runtime.config.NodeConfig;
-import io.synod.runtime.node.NewClusterFounder;
+import io.synod.runtime.node.backup.NewClusterFounder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

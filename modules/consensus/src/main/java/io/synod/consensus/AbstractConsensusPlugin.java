@@ -9,7 +9,7 @@ import io.synod.api.register.RoundBasedRegister;
 import java.util.Optional;
 
 /** Creates the proposer for both options, which differ only in the mode. */
-abstract class AbstractConsensusPlugin implements Plugins.Consensus {
+public abstract class AbstractConsensusPlugin implements Plugins.Consensus {
   private final ConsensusMode mode;
 
   AbstractConsensusPlugin(ConsensusMode mode) {

@@ -10,7 +10,7 @@ import java.util.TreeSet;
  * storage. More processes never crash than the nf that do. Line numbers are those of the figure. In
  * production: {@code io.synod.quorum.DisklessQuorums}, {@code
  * io.synod.register.proposer.QuorumRegister.storeLost} and {@code
- * io.synod.node.LostStoreNotifier}.
+ * io.synod.node.store.LostStoreNotifier}.
  */
 public final class Figure15RegisterWithoutStableStorage implements Register {
   /** [READ, k, newrd]. */

@@ -19,7 +19,7 @@ import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
-import io.synod.replication.ReplicationSettings;
+import io.synod.replication.limits.ReplicationSettings;
 import io.synod.testkit.fake.FakeSnapshots;
 import io.synod.testkit.fake.LayerHarness;
 import io.synod.testkit.fake.ListMachine;

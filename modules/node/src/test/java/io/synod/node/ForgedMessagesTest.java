@@ -1,9 +1,5 @@
 package io.synod.node;
 
-import io.synod.testkit.fake.LayerHarness;
-import io.synod.testkit.fake.FakeSnapshots;
-import io.synod.testkit.fake.ListMachine;
-import io.synod.replication.LogEntry;
 import static io.synod.testkit.fake.LayerHarness.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -73,6 +69,10 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Outcome;
 import io.synod.api.storage.DurableRecord;
+import io.synod.replication.log.LogEntry;
+import io.synod.testkit.fake.FakeSnapshots;
+import io.synod.testkit.fake.LayerHarness;
+import io.synod.testkit.fake.ListMachine;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,13 @@
 package io.synod.node;
 
+import static io.synod.testkit.fake.LayerHarness.N1;
+import static io.synod.testkit.fake.LayerHarness.N2;
+import static io.synod.testkit.fake.LayerHarness.N3;
+import static io.synod.testkit.fake.LayerHarness.STORE;
+import static io.synod.testkit.fake.LayerHarness.bytes;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.synod.api.effect.Snapshots;
 import io.synod.api.event.AcceptorsNeeded;
 import io.synod.api.membership.ChangeOutcome;
@@ -23,8 +31,9 @@ import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.transport.PeerAddress;
-import io.synod.replication.ApplyFailedException;
-import io.synod.replication.ReplicationSettings;
+import io.synod.node.store.StoreRefusedException;
+import io.synod.replication.apply.ApplyFailedException;
+import io.synod.replication.limits.ReplicationSettings;
 import io.synod.testkit.fake.FakeSnapshots;
 import io.synod.testkit.fake.ForbiddenPlaces;
 import io.synod.testkit.fake.LayerHarness;
@@ -40,13 +49,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
-import static io.synod.testkit.fake.LayerHarness.N1;
-import static io.synod.testkit.fake.LayerHarness.N2;
-import static io.synod.testkit.fake.LayerHarness.N3;
-import static io.synod.testkit.fake.LayerHarness.STORE;
-import static io.synod.testkit.fake.LayerHarness.bytes;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 
 /** A whole node of real layers, without threads. */

@@ -26,6 +26,7 @@ import io.synod.api.replication.Outcome;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.DurableRecord.Learned;
 import io.synod.api.storage.DurableRecord.RecentStarts;
+import io.synod.node.store.StoreRefusedException;
 import io.synod.testkit.fake.FakeSnapshots;
 import io.synod.testkit.fake.LayerHarness;
 import io.synod.testkit.fake.ListMachine;

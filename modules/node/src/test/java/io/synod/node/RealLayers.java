@@ -20,7 +20,7 @@ import io.synod.testkit.fake.Majorities;
 import java.util.function.Function;
 
 /** A node of the real layers that are the default, over a world in memory. */
-final class RealLayers {
+public final class RealLayers {
   private RealLayers() {}
 
   static NodeCore core(
@@ -28,7 +28,7 @@ final class RealLayers {
     return new NodeCore(layers(context, stable, machine, snapshots));
   }
 
-  static ProtocolStack layers(
+  public static ProtocolStack layers(
       NodeContext context, boolean stable, StateMachine machine, Snapshots snapshots) {
     Function<Configuration, QuorumSystem> quorums = Majorities.of(context);
     StableRegisterPlugin registers = new StableRegisterPlugin();

@@ -18,7 +18,7 @@ import io.synod.api.replication.StateComparison;
 import io.synod.api.replication.StateComparison.Verdict;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.SnapshotContent;
-import io.synod.replication.ReplicationSettings;
+import io.synod.replication.limits.ReplicationSettings;
 import io.synod.testkit.fake.FakeSnapshots;
 import io.synod.testkit.fake.LayerHarness;
 import io.synod.testkit.fake.ListMachine;

@@ -1,9 +1,5 @@
 package io.synod.node;
 
-import io.synod.testkit.fake.LayerHarness;
-import io.synod.testkit.fake.FakeSnapshots;
-import io.synod.testkit.fake.ListMachine;
-import io.synod.replication.LogEntry;
 import static io.synod.testkit.fake.LayerHarness.N1;
 import static io.synod.testkit.fake.LayerHarness.N2;
 import static io.synod.testkit.fake.LayerHarness.STORE;
@@ -25,6 +21,10 @@ import io.synod.api.model.Value;
 import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Outcome;
 import io.synod.api.storage.DurableRecord;
+import io.synod.replication.log.LogEntry;
+import io.synod.testkit.fake.FakeSnapshots;
+import io.synod.testkit.fake.LayerHarness;
+import io.synod.testkit.fake.ListMachine;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

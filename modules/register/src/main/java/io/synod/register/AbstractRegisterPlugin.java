@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /** Creates the acceptor and the register for both options, which differ only in the kind. */
-abstract class AbstractRegisterPlugin implements Plugins.Register {
+public abstract class AbstractRegisterPlugin implements Plugins.Register {
   private final AcceptorKind kind;
 
   AbstractRegisterPlugin(AcceptorKind kind) {

@@ -1,6 +1,10 @@
 package io.synod.replication;
 
 import io.synod.api.plugin.NodeContext;
+import io.synod.replication.limits.StallWatch;
+import io.synod.replication.log.LeaderForwarder;
+import io.synod.replication.log.LogEntry;
+import io.synod.replication.session.OwnSession;
 
 /**
  * Notices when commands make no progress: those of this node's callers, and those that other nodes

@@ -1,5 +1,10 @@
 package io.synod.replication;
 
+import io.synod.replication.apply.Applier;
+import io.synod.replication.log.LeaderForwarder;
+import io.synod.replication.log.LogEntry;
+import io.synod.replication.session.Session;
+import io.synod.replication.session.SessionTable;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -9,7 +14,7 @@ import java.util.function.LongSupplier;
  * Writes the entries that keep a session open while its owner is connected to this node and sends
  * no commands: at most four in each session timeout, unless one is lost.
  */
-final class KeepAlive {
+public final class KeepAlive {
   /** An entry that has not been applied after this part of the timeout is sent again. */
   private static final int RESEND_PART = 16;
 
@@ -27,7 +32,7 @@ final class KeepAlive {
   }
 
   /** The owner of that session is connected. An unknown session causes no entry. */
-  void keep(long number) {
+  public void keep(long number) {
     Session session = applier.sessions().get(number);
     if (session != null && isDue(session) && !sent.contains(number)
         && forwarder.offer(LogEntry.keepAlive(number))) {

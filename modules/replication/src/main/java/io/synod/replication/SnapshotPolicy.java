@@ -7,6 +7,8 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.api.storage.SnapshotInfo;
+import io.synod.replication.apply.UserCode;
+import io.synod.replication.limits.ReplicationSettings;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 

@@ -1,6 +1,10 @@
 package io.synod.replication;
 
 import io.synod.api.replication.Outcome;
+import io.synod.replication.apply.Applier;
+import io.synod.replication.session.ClientSessions;
+import io.synod.replication.session.OwnSession;
+import io.synod.replication.session.PendingSessions;
 
 /** Passes each result of the {@link Applier} to the caller at this node that waits for it. */
 record WaitingCallers(

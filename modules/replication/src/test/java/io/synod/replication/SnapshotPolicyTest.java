@@ -12,6 +12,7 @@ import io.synod.api.plugin.Settings;
 import io.synod.api.storage.DurableRecord.Checkpoint;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.api.storage.SnapshotInfo;
+import io.synod.replication.limits.ReplicationSettings;
 import io.synod.testkit.fake.FakeSnapshots;
 import io.synod.testkit.fake.LayerHarness;
 import java.io.IOException;

@@ -283,14 +283,14 @@ public final class ActiveConfiguration {
   }
 
   /** Whether that initial member says that its first store still has to meet the others. */
-  boolean isFounding(NodeId id) {
+  public boolean isFounding(NodeId id) {
     return configurations.current().equals(Era.ZERO) && saysWithoutVote.test(id)
         && configurations.activeConfiguration().member(id)
             .filter(member -> member.role().votes() && !replaced(member)).isPresent();
   }
 
   /** Whether a suspended member knows the active era, and has not said that it cannot vote yet. */
-  boolean couldVote(NodeId id) {
+  public boolean couldVote(NodeId id) {
     return recorded(id, configurations.active()) && !saysWithoutVote.test(id);
   }
 
@@ -302,7 +302,7 @@ public final class ActiveConfiguration {
   }
 
   /** Whether a node has sent a report within that time. */
-  boolean isAlive(NodeId id, long withinNanos) {
+  public boolean isAlive(NodeId id, long withinNanos) {
     return id.equals(context.self())
         || broadcast.sinceLastHeard(id).orElse(Long.MAX_VALUE) <= withinNanos;
   }

@@ -4,7 +4,7 @@ import io.synod.api.membership.ChangeOutcome;
 import java.util.Optional;
 
 /** Who wants a change of configuration, as the {@link ReconfigurationCoordinator} sees it. */
-interface ChangeRequest {
+public interface ChangeRequest {
   /** Why a change is made. It goes before those of earlier kinds, unless they are proposed. */
   enum Kind {
     /** Automation gives a vote back. */

@@ -152,7 +152,7 @@ public final class ReconfigurationCoordinator {
    * @param wanted the new configuration; a member whose store is lost gets its vote for the
    *     store that answers under its id now
    */
-  void change(Era expected, Configuration wanted, ChangeRequest request) {
+  public void change(Era expected, Configuration wanted, ChangeRequest request) {
     if (runningYieldsTo(request.kind())) {
       Change yields = running;
       release(yields);
@@ -178,7 +178,7 @@ public final class ReconfigurationCoordinator {
   }
 
   /** Whether a change of that kind would begin now. */
-  boolean canStart(ChangeRequest.Kind kind, Configuration wanted) {
+  public boolean canStart(ChangeRequest.Kind kind, Configuration wanted) {
     return (running == null || runningYieldsTo(kind))
         && mayFollow(wanted) && validationError(wanted).isEmpty();
   }
@@ -375,7 +375,7 @@ public final class ReconfigurationCoordinator {
   }
 
   /** The request was withdrawn before the change was proposed. */
-  void cancel(ChangeRequest request) {
+  public void cancel(ChangeRequest request) {
     if (running != null && running.request == request && running.stage instanceof Preparing) {
       end(running, new ChangeOutcome.Refused("it was cancelled"));
       advance();

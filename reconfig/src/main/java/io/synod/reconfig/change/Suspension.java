@@ -12,8 +12,8 @@ import io.synod.api.model.Role;
  * in the configuration file.
  */
 public final class Suspension {
-  static final String CHEAP = "cheap";
-  static final String ALL = "all";
+  public static final String CHEAP = "cheap";
+  public static final String ALL = "all";
 
   /** For a member whose store the leader has never met. A learner's store is never compared. */
   private static final Incarnation UNKNOWN = new Incarnation(1);
@@ -48,13 +48,13 @@ public final class Suspension {
   }
 
   /** That acceptor as a suspended member. */
-  static Member suspend(Member acceptor) {
+  public static Member suspend(Member acceptor) {
     Incarnation store = acceptor.incarnation().isStore() ? acceptor.incarnation() : UNKNOWN;
     return new Member(acceptor.id(), store, acceptor.acceptor(), Role.LEARNER);
   }
 
   /** That suspended member as an acceptor, with the store that it has when the change is made. */
-  static Member restore(Member learner) {
+  public static Member restore(Member learner) {
     return new Member(learner.id(), learner.incarnation(), learner.acceptor(), Role.ACCEPTOR);
   }
 }

@@ -9,6 +9,8 @@ import io.synod.api.node.NodeResources;
 import io.synod.api.node.NodeStatus;
 import io.synod.api.storage.SnapshotInfo;
 import io.synod.quorum.FailureCases;
+import io.synod.server.http.AdminResponse;
+import io.synod.server.http.HttpRoutes;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.synod.server.admin;
 import io.synod.api.node.Node;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
+import io.synod.server.http.HttpPort;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -8,6 +8,8 @@ import io.synod.api.membership.Seat;
 import io.synod.api.model.ConsensusMode;
 import io.synod.api.model.Era;
 import io.synod.api.model.NodeId;
+import io.synod.server.http.Json;
+import io.synod.server.http.JsonBody;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,7 +26,7 @@ import java.util.Set;
  */
 public record ChangeRequest(Optional<Era> expected, Change change) {
   /** All releases begin that refusal with these words. */
-  static final String UNKNOWN_KIND = "unknown kind of change '";
+  public static final String UNKNOWN_KIND = "unknown kind of change '";
 
   private static final String EXAMPLE = "{\"kind\":\"replace\",\"id\":\"n2\","
       + "\"seats\":[\"n4@host:7374\"],\"expectedEra\":0}";

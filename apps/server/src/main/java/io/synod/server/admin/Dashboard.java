@@ -4,6 +4,7 @@ import io.netty.channel.EventLoop;
 import io.synod.api.membership.DiskState;
 import io.synod.api.membership.MembershipStatus.MemberStatus;
 import io.synod.api.model.NodeId;
+import io.synod.server.http.EventStream;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -7,6 +7,8 @@ import io.synod.api.membership.Membership;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeStatus;
+import io.synod.server.http.AdminRequest;
+import io.synod.server.http.AdminResponse;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;

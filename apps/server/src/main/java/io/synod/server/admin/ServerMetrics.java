@@ -10,6 +10,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeObserver;
 import io.synod.metrics.NodeMetrics;
+import io.synod.server.http.AdminResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletionStage;
 

@@ -3,6 +3,7 @@ package io.synod.server.admin;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
 import io.synod.api.replication.StateComparison;
+import io.synod.server.http.AdminResponse;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;

@@ -17,7 +17,7 @@
  * </pre>
  *
  * <p>A POST needs the content type {@code application/json}, also without a body. Requests that
- * another web page may have sent are rejected ({@link io.synod.server.admin.RequestCheck}).
+ * another web page may have sent are rejected ({@link io.synod.server.http.RequestCheck}).
  *
  * <p>Status codes: 200 done, 400 wrong request, 403 from a foreign host or web page, 409 refused
  * with the reason, 413 body too large, 415 not JSON, 503 nothing was done, 504 the outcome is

@@ -1,7 +1,7 @@
 package io.synod.server.backup;
 
 import io.synod.runtime.node.BackupHeader;
-import io.synod.server.admin.AdminConnection;
+import io.synod.server.admin.client.AdminConnection;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.IoErrors;

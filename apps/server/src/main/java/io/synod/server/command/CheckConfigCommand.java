@@ -1,6 +1,6 @@
 package io.synod.server.command;
 
-import io.synod.node.LeaderPreference;
+import io.synod.node.leader.LeaderPreference;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.Origin;

@@ -5,7 +5,7 @@ import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Slot;
-import io.synod.node.LeaderPreference;
+import io.synod.node.leader.LeaderPreference;
 import io.synod.quorum.FailureCases;
 import io.synod.runtime.config.CompositionProperties;
 import io.synod.runtime.config.InvalidConfigurationException;

@@ -1,7 +1,7 @@
 package io.synod.server.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.synod.server.admin.AdminConnection;
+import io.synod.server.admin.client.AdminConnection;
 import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.Table;
 import java.time.Duration;

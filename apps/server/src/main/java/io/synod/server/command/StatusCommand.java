@@ -1,8 +1,8 @@
 package io.synod.server.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.synod.server.admin.AdminClient;
-import io.synod.server.admin.AdminConnection;
+import io.synod.server.admin.client.AdminClient;
+import io.synod.server.admin.client.AdminConnection;
 import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.FailureTable;
 import io.synod.server.cli.SetupTable;

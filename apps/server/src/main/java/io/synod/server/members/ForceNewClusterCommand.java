@@ -6,7 +6,7 @@ import io.synod.node.SurvivorState;
 import io.synod.reconfig.master.MasterSettings;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.RuntimeSettings;
-import io.synod.runtime.node.NewClusterFounder;
+import io.synod.runtime.node.backup.NewClusterFounder;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.JsonLine;

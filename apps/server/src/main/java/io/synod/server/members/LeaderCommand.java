@@ -2,8 +2,8 @@ package io.synod.server.members;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.synod.api.model.NodeId;
-import io.synod.server.admin.AdminClient;
-import io.synod.server.admin.AdminConnection;
+import io.synod.server.admin.client.AdminClient;
+import io.synod.server.admin.client.AdminConnection;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.JsonLine;

@@ -1,7 +1,7 @@
 package io.synod.server.resp;
 
 import io.synod.api.plugin.Settings;
-import io.synod.replication.ReplicationSettings;
+import io.synod.replication.limits.ReplicationSettings;
 import io.synod.server.ServerSettings;
 import java.nio.charset.StandardCharsets;
 

@@ -1,7 +1,7 @@
 package io.synod.server.resp;
 
 import io.netty.buffer.ByteBuf;
-import io.synod.replication.ReplicationSettings;
+import io.synod.replication.limits.ReplicationSettings;
 import io.synod.security.ClientCertificate;
 import io.synod.security.Role;
 import io.synod.server.ServerSettings;

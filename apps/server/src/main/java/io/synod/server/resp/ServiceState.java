@@ -5,7 +5,7 @@ import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeStatus;
-import io.synod.runtime.node.HeapWatch;
+import io.synod.runtime.node.monitor.HeapWatch;
 import java.util.Optional;
 import java.util.stream.Collectors;
 

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
 import io.synod.server.FakeNode;
+import io.synod.server.admin.client.AdminClient;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;

@@ -16,6 +16,7 @@ import io.synod.api.transport.PeerAddress;
 import io.synod.server.FakeMembership;
 import io.synod.server.FakeNode;
 import io.synod.server.ServerSettings;
+import io.synod.server.admin.client.AdminClient;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.Socket;

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Map;
 
 /** The options of a measurement. */
-record BenchPlan(
+public record BenchPlan(
     String variant, int nodes, List<Integer> outstanding, int payload, int seconds, int rounds,
     boolean durable, Via via, boolean reads, Path directory) {
-  static final String CLUSTER = "bench";
+  public static final String CLUSTER = "bench";
 
   /** How commands are submitted. */
   enum Via {
@@ -21,17 +21,17 @@ record BenchPlan(
     client
   }
 
-  String system() {
+  public String system() {
     return "synod-" + VariantNames.wellKnown(variant == null ? Variant.DEFAULT : variant)
         + (via == Via.client ? "-client" : "");
   }
 
   /** How long each load runs before it is measured. */
-  long warmUpMillis() {
+  public long warmUpMillis() {
     return Math.max(1_000, seconds * 1_000L / 3);
   }
 
-  Map<String, String> keys() {
+  public Map<String, String> keys() {
     Map<String, String> keys = new LinkedHashMap<>();
     if (variant != null) {
       keys.put("synod.variant", variant);

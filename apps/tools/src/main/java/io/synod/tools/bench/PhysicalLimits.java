@@ -70,7 +70,7 @@ public final class PhysicalLimits {
     return median(roundTrips);
   }
 
-  double sum() {
+  public double sum() {
     return forceMicros() + roundTripMicros();
   }
 

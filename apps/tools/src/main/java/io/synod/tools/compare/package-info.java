@@ -1,5 +1,2 @@
-/**
- * {@code synod bench --peers}: measures Synod and other systems in turn, each in its own process
- * with the same flags. The other systems are built from {@code apps/benchmarks/}.
- */
+/** The command {@code compare}: variants side by side, as they should be and as measured. */
 package io.synod.tools.compare;

@@ -8,7 +8,7 @@ import io.synod.api.model.Phase1c;
 import io.synod.api.model.QuorumSystem;
 import io.synod.api.model.Value;
 import io.synod.api.storage.DurableRecord;
-import io.synod.replication.LogEntry;
+import io.synod.replication.log.LogEntry;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

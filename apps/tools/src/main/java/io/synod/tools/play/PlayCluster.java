@@ -9,7 +9,7 @@ import io.synod.api.node.Node;
 import io.synod.api.node.NodeStatus;
 import io.synod.api.plugin.Slot;
 import io.synod.election.omega.OmegaPlugin;
-import io.synod.replication.ReplicationSettings;
+import io.synod.replication.limits.ReplicationSettings;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.Variant;
 import io.synod.tools.cluster.LocalCluster;

@@ -2,9 +2,9 @@ package io.synod.tools.play;
 
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.synod.node.variant.VariantText;
-import io.synod.server.admin.AdminRequest;
-import io.synod.server.admin.AdminResponse;
-import io.synod.server.admin.HttpRoutes;
+import io.synod.server.http.AdminRequest;
+import io.synod.server.http.AdminResponse;
+import io.synod.server.http.HttpRoutes;
 import io.synod.testkit.diagram.Diagram;
 import io.synod.testkit.diagram.DiagramRange;
 import io.synod.testkit.simulator.MessageChange;

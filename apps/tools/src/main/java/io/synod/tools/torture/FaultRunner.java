@@ -1,7 +1,18 @@
 package io.synod.tools.torture;
 
-import io.synod.tools.torture.Fault.Loses;
-import io.synod.tools.torture.Fault.Need;
+import io.synod.tools.torture.cluster.TortureCluster;
+import io.synod.tools.torture.cluster.TorturePlan;
+import io.synod.tools.torture.cluster.Usage;
+import io.synod.tools.torture.fault.Fault;
+import io.synod.tools.torture.fault.Fault.Loses;
+import io.synod.tools.torture.fault.Fault.Need;
+import io.synod.tools.torture.fault.Health;
+import io.synod.tools.torture.fault.MemberChanges;
+import io.synod.tools.torture.fault.Repair;
+import io.synod.tools.torture.fault.Scene;
+import io.synod.tools.torture.report.HeapGrowth;
+import io.synod.tools.torture.report.Timeline;
+import io.synod.tools.torture.workload.LoadMeter;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

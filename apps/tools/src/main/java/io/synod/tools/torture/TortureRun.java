@@ -1,5 +1,18 @@
 package io.synod.tools.torture;
 
+import io.synod.tools.torture.cluster.TortureCluster;
+import io.synod.tools.torture.cluster.TorturePlan;
+import io.synod.tools.torture.fault.FaultChoice;
+import io.synod.tools.torture.fault.Scene;
+import io.synod.tools.torture.network.Network;
+import io.synod.tools.torture.report.NodeWatch;
+import io.synod.tools.torture.report.Timeline;
+import io.synod.tools.torture.workload.CheckResult;
+import io.synod.tools.torture.workload.KeyValueWorkload;
+import io.synod.tools.torture.workload.Load;
+import io.synod.tools.torture.workload.LoadMeter;
+import io.synod.tools.torture.workload.MachineWorkload;
+import io.synod.tools.torture.workload.Workload;
 import java.io.IOException;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.synod.runtime.config;
 
-import io.synod.runtime.config.FileEntries.Entry;
-import io.synod.runtime.config.FileEntries.Form;
+import io.synod.runtime.config.file.FileEntries.Entry;
+import io.synod.runtime.config.file.FileEntries.Form;
 import java.util.List;
 
 /**
@@ -9,13 +9,13 @@ import java.util.List;
  *
  * @param key the name as it was written, which may be an old one
  */
-record Given(String key, Entry entry, Origin origin) {
+public record Given(String key, Entry entry, Origin origin) {
   Given(String key, String text, Origin origin) {
     this(key, new Entry(text, origin.where(), Form.PLAIN, List.of()), origin);
   }
 
   /** Before its references are replaced. */
-  String text() {
+  public String text() {
     return entry.text();
   }
 }

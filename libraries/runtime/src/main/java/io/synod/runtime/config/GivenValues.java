@@ -5,7 +5,13 @@ import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import io.synod.api.plugin.Slot;
 import io.synod.api.plugin.VariantNames;
-import io.synod.runtime.config.FileEntries.Form;
+import io.synod.runtime.config.check.Doubts;
+import io.synod.runtime.config.file.FileEntries.Form;
+import io.synod.runtime.config.text.KeyNames;
+import io.synod.runtime.config.text.SafeText;
+import io.synod.runtime.config.text.SettingText;
+import io.synod.runtime.config.text.SpellingHints;
+import io.synod.runtime.config.text.ValueText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -16,8 +22,9 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /** Turns the texts that have won by precedence into values of their settings. */
-final class GivenValues {
-  static final String NO_VALUE = "the value is empty, so the default counts; give a value, or"
+public final class GivenValues {
+  public static final String NO_VALUE =
+      "the value is empty, so the default counts; give a value, or"
       + " remove the key";
 
   private final Catalog catalog;

@@ -4,7 +4,7 @@ import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import io.synod.broadcast.BroadcastSettings;
 import io.synod.register.proposer.RegisterSettings;
-import io.synod.replication.ReplicationSettings;
+import io.synod.replication.limits.ReplicationSettings;
 import java.util.Map;
 import java.util.stream.Stream;
 

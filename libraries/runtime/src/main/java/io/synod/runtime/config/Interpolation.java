@@ -1,5 +1,7 @@
 package io.synod.runtime.config;
 
+import io.synod.runtime.config.file.FileEntries;
+import io.synod.runtime.config.text.SafeText;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
@@ -10,9 +12,10 @@ import java.util.function.Function;
  * their values, and uses the default in {@code ${…:-default}} if there is none. Two dollars before
  * the brace stand for one, and begin no reference. Used for one text.
  */
-final class Interpolation {
-  static final int MAX_LENGTH = 1 << 16;
-  static final String TOO_LONG = "too long: a value may have at most " + MAX_LENGTH + " characters";
+public final class Interpolation {
+  public static final int MAX_LENGTH = 1 << 16;
+  public static final String TOO_LONG = "too long: a value may have at most " + MAX_LENGTH
+      + " characters";
   private static final int MAX_REFERENCES = 1_000;
 
   private final Map<String, String> environment;
@@ -42,7 +45,8 @@ final class Interpolation {
    * @param keys the text of a key; null if there is no such key
    * @throws IllegalArgumentException if a reference has no value, or the result is too long
    */
-  static String fill(String text, Map<String, String> environment, Function<String, String> keys) {
+  public static String fill(
+      String text, Map<String, String> environment, Function<String, String> keys) {
     Interpolation interpolation = new Interpolation(environment, keys);
     interpolation.append(text);
     return interpolation.filled.toString();

@@ -9,6 +9,7 @@ import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import io.synod.api.plugin.Slot;
 import io.synod.api.transport.PeerAddress;
+import io.synod.runtime.config.text.SpellingHints;
 import io.synod.security.SecuritySettings;
 import java.nio.file.Path;
 import java.util.Collections;

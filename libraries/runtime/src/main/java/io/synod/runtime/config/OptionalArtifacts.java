@@ -1,5 +1,6 @@
 package io.synod.runtime.config;
 
+import io.synod.runtime.config.text.SpellingHints;
 import java.util.Collection;
 import java.util.Map;
 

@@ -6,6 +6,7 @@ import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
 import io.synod.reconfig.change.ChangeSettings;
+import io.synod.runtime.config.check.CommandLimit;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;

@@ -6,6 +6,8 @@ import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import io.synod.api.plugin.Slot;
+import io.synod.runtime.config.check.ConfigurationChecks;
+import io.synod.runtime.config.check.FrameLimit;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;

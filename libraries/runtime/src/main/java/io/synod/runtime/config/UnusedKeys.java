@@ -7,7 +7,7 @@ import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import io.synod.api.plugin.Slot;
-import io.synod.node.LeaderPreference;
+import io.synod.node.leader.LeaderPreference;
 import io.synod.reconfig.master.MasterSettings;
 import io.synod.runtime.injection.PluginInjector;
 import java.util.ArrayList;

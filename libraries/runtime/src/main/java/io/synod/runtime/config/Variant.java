@@ -1,8 +1,9 @@
 package io.synod.runtime.config;
 
 import io.synod.api.plugin.VariantNames;
-import io.synod.node.VariantDefaults;
+import io.synod.node.variant.VariantDefaults;
 import io.synod.node.variant.VariantResolver;
+import io.synod.runtime.config.text.SpellingHints;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,10 +2,11 @@ package io.synod.runtime.config;
 
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Slot;
-import io.synod.node.VariantDefaults;
 import io.synod.node.variant.ComposedVariant;
+import io.synod.node.variant.VariantDefaults;
 import io.synod.node.variant.VariantFiles;
 import io.synod.node.variant.VariantResolver;
+import io.synod.runtime.config.text.SettingText;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

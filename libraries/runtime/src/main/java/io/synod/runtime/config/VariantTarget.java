@@ -9,6 +9,8 @@ import io.synod.api.plugin.Slot;
 import io.synod.api.plugin.VariantNames;
 import io.synod.node.variant.UnknownVariantException;
 import io.synod.node.variant.VariantText;
+import io.synod.runtime.config.check.ConfigurationChecks;
+import io.synod.runtime.config.text.SettingText;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

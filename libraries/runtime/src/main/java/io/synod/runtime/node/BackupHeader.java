@@ -3,6 +3,8 @@ package io.synod.runtime.node;
 import io.synod.api.MayGrow;
 import io.synod.api.model.InstanceId;
 import io.synod.api.storage.StorageException;
+import io.synod.runtime.node.backup.BackupFormat;
+import io.synod.runtime.node.backup.BackupReader;
 import java.io.InputStream;
 
 /**

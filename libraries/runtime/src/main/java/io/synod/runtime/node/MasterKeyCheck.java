@@ -8,7 +8,7 @@ import io.synod.runtime.master.MasterServers;
 import java.util.Optional;
 
 /** Asks the configuration master whether it has the key of a cluster, before a node runs. */
-final class MasterKeyCheck {
+public final class MasterKeyCheck {
   private MasterKeyCheck() {}
 
   /**
@@ -16,7 +16,7 @@ final class MasterKeyCheck {
    * master, or if the master does not answer: the node checks again when it runs. Blocks for a few
    * seconds for each server, and writes nothing.
    */
-  static Optional<String> refusal(NodeConfig config) {
+  public static Optional<String> refusal(NodeConfig config) {
     return hasKey(config).filter(has -> has).map(has -> "the configuration master has the key "
         + MasterKey.of(config.settings(), config.cluster()).name() + " for another cluster: set "
         + MasterSettings.KEY.key() + " to an unused key for all nodes of the new cluster");

@@ -3,7 +3,7 @@ package io.synod.runtime.node;
 import io.synod.api.model.Release;
 import io.synod.api.plugin.Slot;
 import io.synod.election.omega.OmegaPlugin;
-import io.synod.node.NodeSettings;
+import io.synod.node.settings.NodeSettings;
 import io.synod.register.readlease.LeaseSettings;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.RuntimeSettings;

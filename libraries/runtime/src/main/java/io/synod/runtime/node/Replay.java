@@ -7,6 +7,7 @@ import io.synod.api.storage.StorageException;
 import io.synod.api.transport.MessageCodec;
 import io.synod.codec.KryoCodec;
 import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.node.io.ProcessOutput;
 import io.synod.security.SafeLog;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Slot;
+import io.synod.runtime.config.text.SettingText;
+import io.synod.runtime.config.text.SpellingHints;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.plugin.Settings;
 import io.synod.broadcast.BroadcastSettings;
-import io.synod.replication.ReplicationSettings;
+import io.synod.replication.limits.ReplicationSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

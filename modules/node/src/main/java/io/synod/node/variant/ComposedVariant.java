@@ -1,7 +1,6 @@
 package io.synod.node.variant;
 
 import io.synod.api.plugin.Slot;
-import io.synod.node.VariantDefaults;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;

@@ -3,7 +3,6 @@ package io.synod.node.variant;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Slot;
 import io.synod.api.plugin.VariantNames;
-import io.synod.node.VariantDefaults;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

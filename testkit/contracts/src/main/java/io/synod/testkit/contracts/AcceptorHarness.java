@@ -16,7 +16,7 @@ import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
 import io.synod.api.register.LocalAcceptor;
 import io.synod.api.storage.DurableRecord;
-import io.synod.node.PluginHost;
+import io.synod.node.plugin.PluginHost;
 import io.synod.reconfig.log.LogReconfigPlugin;
 import java.util.ArrayList;
 import java.util.List;

@@ -15,7 +15,7 @@ import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.register.LocalAcceptor;
 import io.synod.api.register.RoundBasedRegister;
 import io.synod.api.storage.DurableRecord;
-import io.synod.node.PluginHost;
+import io.synod.node.plugin.PluginHost;
 import io.synod.testkit.simulator.Variant;
 import java.util.ArrayList;
 import java.util.List;

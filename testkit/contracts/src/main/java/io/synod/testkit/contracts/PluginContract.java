@@ -10,7 +10,7 @@ import io.synod.api.plugin.InstalledPlugins;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Slot;
-import io.synod.node.VariantDefaults;
+import io.synod.node.variant.VariantDefaults;
 import io.synod.runtime.injection.ApplicationBindings;
 import io.synod.runtime.injection.PluginInjector;
 import io.synod.runtime.injection.PluginOptions;

@@ -19,7 +19,7 @@ import io.synod.api.plugin.Quorums;
 import io.synod.api.plugin.Settings;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.DurableRecord.PluginRecord;
-import io.synod.node.PluginHost;
+import io.synod.node.plugin.PluginHost;
 import io.synod.quorum.ExplicitPlugin;
 import io.synod.quorum.FlexiblePlugin;
 import io.synod.quorum.GridPlugin;

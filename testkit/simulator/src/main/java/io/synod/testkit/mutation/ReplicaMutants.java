@@ -9,7 +9,7 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.api.replication.StateMachine;
-import io.synod.replication.ReplicationSettings;
+import io.synod.replication.limits.ReplicationSettings;
 import io.synod.testkit.decorator.ForwardingMachine;
 import io.synod.testkit.decorator.ForwardingProcess;
 import io.synod.testkit.decorator.ForwardingReplica;

@@ -4,12 +4,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
 /** Shows bytes in readable form. */
-final class Bytes {
+public final class Bytes {
   private static final int SHOWN = 40;
 
   private Bytes() {}
 
-  static String text(byte[] bytes) {
+  public static String text(byte[] bytes) {
     int shown = Math.min(SHOWN, bytes.length);
     String rest = shown < bytes.length ? "... of " + bytes.length + " bytes" : "";
     for (int i = 0; i < shown; i++) {

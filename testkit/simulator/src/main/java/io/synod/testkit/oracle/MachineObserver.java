@@ -40,7 +40,7 @@ public interface MachineObserver {
 
   /** Two hashes that must be equal. */
   record Hashes(long expected, long found) {
-    boolean differ() {
+    public boolean differ() {
       return expected != found;
     }
   }

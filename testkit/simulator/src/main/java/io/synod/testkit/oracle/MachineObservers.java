@@ -1,6 +1,11 @@
 package io.synod.testkit.oracle;
 
 import io.synod.api.replication.StateMachine;
+import io.synod.testkit.oracle.machine.QueryChangesNothing;
+import io.synod.testkit.oracle.machine.SameResult;
+import io.synod.testkit.oracle.machine.SequentialModel;
+import io.synod.testkit.oracle.machine.SnapshotEquivalence;
+import io.synod.testkit.oracle.machine.StateByInstance;
 import java.util.List;
 import java.util.function.Supplier;
 

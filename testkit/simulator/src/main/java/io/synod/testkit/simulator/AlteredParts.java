@@ -1,6 +1,10 @@
 package io.synod.testkit.simulator;
 
 import io.synod.api.plugin.NodeContext;
+import io.synod.testkit.simulator.layer.ObservedBroadcast;
+import io.synod.testkit.simulator.layer.ObservedConsensus;
+import io.synod.testkit.simulator.layer.ObservedElection;
+import io.synod.testkit.simulator.layer.ObservedRegister;
 
 /** The parts of a node after an {@link Alteration}, with what users must not see of them. */
 public final class AlteredParts {

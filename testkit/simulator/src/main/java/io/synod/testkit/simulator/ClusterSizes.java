@@ -1,6 +1,7 @@
 package io.synod.testkit.simulator;
 
 import io.synod.api.model.Configuration;
+import io.synod.testkit.simulator.run.ClusterBuilder;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -26,7 +27,7 @@ public final class ClusterSizes {
   }
 
   /** The fitting number that is nearest to this one; this one if none fits. */
-  static int nearest(Variant variant, int wanted) {
+  public static int nearest(Variant variant, int wanted) {
     return IntStream.rangeClosed(2, MOST).boxed()
         .sorted(Comparator.comparing((Integer size) -> Math.abs(size - wanted))
             .thenComparing(Comparator.reverseOrder()))

@@ -17,6 +17,8 @@ import io.synod.api.register.LocalAcceptor;
 import io.synod.api.register.RoundBasedRegister;
 import io.synod.api.replication.StateMachine;
 import io.synod.passive.sharedstorage.LockTimings;
+import io.synod.testkit.simulator.layer.AlteredPlugins;
+import io.synod.testkit.simulator.passive.PassiveAcceptorMutation;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;

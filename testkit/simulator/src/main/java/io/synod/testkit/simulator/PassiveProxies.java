@@ -5,6 +5,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.testkit.oracle.NodeRun;
+import io.synod.testkit.simulator.passive.SimulatedPassiveAcceptors;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;

@@ -1,10 +1,15 @@
 package io.synod.testkit.simulator;
 
-import io.synod.testkit.oracle.OldCopyRejected;
+import io.synod.testkit.oracle.ballot.OldCopyRejected;
+import io.synod.testkit.simulator.network.NetworkFaults;
+import io.synod.testkit.simulator.node.SimulatedMaster;
+import io.synod.testkit.simulator.node.SimulatedNode;
+import io.synod.testkit.simulator.passive.SimulatedPassiveAcceptors;
+import io.synod.testkit.simulator.world.EventSimulator;
 import java.util.List;
 
 /** Fixed events of a run, instead of the changes that the seed would draw. */
-interface RunScript {
+public interface RunScript {
   /** Called before the nodes start; plans events in virtual time. */
   void begin(EventSimulator simulator, List<SimulatedNode> nodes);
 

@@ -3,6 +3,11 @@ package io.synod.testkit.simulator;
 import io.synod.api.transport.MessageCodec;
 import io.synod.election.lease.LeaseElectionPlugin;
 import io.synod.testkit.oracle.Observer;
+import io.synod.testkit.simulator.machine.Application;
+import io.synod.testkit.simulator.node.SimulatedReplica;
+import io.synod.testkit.simulator.run.AbdSimulationRun;
+import io.synod.testkit.simulator.run.SimulationRun;
+import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.trace.TraceEvent;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -91,7 +96,8 @@ public final class Simulation {
    */
   public Simulation changeVariant(boolean change) {
     Variant variant = options.variant;
-    if (change && (VariantTraits.of(variant).hasAuxiliaries() || VariantTraits.of(variant).hasPassive() || VariantTraits.of(variant).sharesMemory()
+    if (change && (VariantTraits.of(variant).hasAuxiliaries()
+        || VariantTraits.of(variant).hasPassive() || VariantTraits.of(variant).sharesMemory()
         || !variant.register().stable()
         || variant.election().name().equals(LeaseElectionPlugin.NAME))) {
       throw new IllegalArgumentException("the simulator cannot change " + variant.name()

@@ -3,6 +3,10 @@ package io.synod.testkit.simulator;
 import io.synod.api.transport.MessageCodec;
 import io.synod.codec.KryoCodec;
 import io.synod.testkit.oracle.Observer;
+import io.synod.testkit.simulator.machine.Application;
+import io.synod.testkit.simulator.machine.KeyValueHistory;
+import io.synod.testkit.simulator.node.SimulatedReplica;
+import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.trace.TraceEvent;
 import java.util.EnumSet;
 import java.util.List;
@@ -17,7 +21,7 @@ import java.util.function.Supplier;
  * All settings of a run with their defaults. Only {@link #with} changes them, on a new copy. A new
  * option needs one field here and one method in {@link Simulation}.
  */
-final class SimulationOptions implements Cloneable {
+public final class SimulationOptions implements Cloneable {
   final Variant variant;
   Function<Variant, NodeProcess.Factory> processes = SimulatedReplica::factory;
   Supplier<MessageCodec> codec = KryoCodec::new;
@@ -45,7 +49,7 @@ final class SimulationOptions implements Cloneable {
   }
 
   /** Whether the fault with that name is allowed. */
-  boolean injects(String name) {
+  public boolean injects(String name) {
     return onlyFaults == null || onlyFaults.contains(name);
   }
 
@@ -58,5 +62,81 @@ final class SimulationOptions implements Cloneable {
     } catch (CloneNotSupportedException e) {
       throw new AssertionError("it is cloneable", e);
     }
+  }
+
+  public SimulationOptions withFaults(Set<FaultKind> kinds) {
+    return with(copy -> copy.faults = kinds);
+  }
+
+  public Variant variant() {
+    return variant;
+  }
+
+  public Function<Variant, NodeProcess.Factory> processes() {
+    return processes;
+  }
+
+  public Supplier<MessageCodec> codec() {
+    return codec;
+  }
+
+  public long seed() {
+    return seed;
+  }
+
+  public int nodes() {
+    return nodes;
+  }
+
+  public double seconds() {
+    return seconds;
+  }
+
+  public Set<FaultKind> faults() {
+    return faults;
+  }
+
+  public boolean reconfigure() {
+    return reconfigure;
+  }
+
+  public boolean changesVariant() {
+    return changesVariant;
+  }
+
+  public int candidates() {
+    return candidates;
+  }
+
+  public int clients() {
+    return clients;
+  }
+
+  public long thinkNanos() {
+    return thinkNanos;
+  }
+
+  public List<Observer> observers() {
+    return observers;
+  }
+
+  public IntFunction<Application> application() {
+    return application;
+  }
+
+  public Map<Long, MessageChange> messages() {
+    return messages;
+  }
+
+  public Consumer<TraceEvent> trace() {
+    return trace;
+  }
+
+  public RunScript script() {
+    return script;
+  }
+
+  public boolean restarts() {
+    return restarts;
   }
 }

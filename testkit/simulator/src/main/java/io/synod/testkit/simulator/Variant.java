@@ -8,7 +8,7 @@ import io.synod.api.plugin.Quorums;
 import io.synod.api.plugin.RenamedKeys;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
-import io.synod.node.LeaderPreference;
+import io.synod.node.leader.LeaderPreference;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;

@@ -27,7 +27,7 @@ public final class VariantMarks {
     return variant.name().equals(Variants.ABD) || variant.settings().get(REGISTERS);
   }
 
-  static boolean isOwn(Variant variant) {
+  public static boolean isOwn(Variant variant) {
     return variant.settings().get(OWN);
   }
 }

@@ -16,65 +16,69 @@ public record VariantTraits(Variant variant) {
   }
 
   /** What creates the layers of its nodes. */
-  LayerPlugins layers() {
-    return new LayerPlugins(variant.quorums(), variant.reconfig(), variant.register(), variant.consensus(), variant.election(), variant.broadcast());
+  public LayerPlugins layers() {
+    return new LayerPlugins(variant.quorums(), variant.reconfig(), variant.register(),
+        variant.consensus(), variant.election(), variant.broadcast());
   }
 
   /** Whether there are passive acceptors. */
-  boolean hasPassive() {
+  public boolean hasPassive() {
     return !variant.passive().equals("none");
   }
 
   /** Whether all nodes are main acceptors, and the auxiliaries are passive. */
-  boolean hasWitnesses() {
+  public boolean hasWitnesses() {
     return hasPassive() && hasAuxiliaries();
   }
 
   /** Whether half of the first acceptors are auxiliaries (Cheap Paxos). */
-  boolean hasAuxiliaries() {
+  public boolean hasAuxiliaries() {
     return variant.quorum().name().equals("cheap");
   }
 
   /** Whether a configuration master decides changes (Vertical Paxos), or may come to. */
-  boolean hasMaster() {
-    return authority() == Authority.MASTER || !variant.settings().get(MasterSettings.SERVERS).isEmpty();
+  public boolean hasMaster() {
+    return authority() == Authority.MASTER
+        || !variant.settings().get(MasterSettings.SERVERS).isEmpty();
   }
 
   /** The authority of the first era. */
-  Authority authority() {
-    return variant.reconfig().name().equals(Authority.MASTER.label()) ? Authority.MASTER : Authority.LOG;
+  public Authority authority() {
+    return variant.reconfig().name().equals(Authority.MASTER.label()) ? Authority.MASTER
+        : Authority.LOG;
   }
 
   /** Whether a single acceptor may be the only one with all votes. */
-  boolean mayHaveOneLeft() {
+  public boolean mayHaveOneLeft() {
     return hasAuxiliaries() || hasMaster();
   }
 
   /** The fewest nodes that tolerate a failure. */
-  int fewestNodes() {
+  public int fewestNodes() {
     return hasWitnesses() || authority() == Authority.MASTER ? 2 : 3;
   }
 
   /** The failures that {@code synod explain} says it survives in an era with that configuration. */
-  Tolerance tolerance(Configuration configuration) {
+  public Tolerance tolerance(Configuration configuration) {
     return new Tolerance(
-        variant.election().fixedLeader(variant.settings()), variant.election().name().equals(LeaseElectionPlugin.NAME),
+        variant.election().fixedLeader(variant.settings()),
+        variant.election().name().equals(LeaseElectionPlugin.NAME),
         configuration.authority().orElse(authority()) == Authority.MASTER
             && !variant.settings().get(ChangeSettings.MASTER_FAILURE_TIMEOUT).isZero());
   }
 
   /** Whether one process may lead after a restart while it reaches no other. */
-  boolean mayLeadAlone() {
+  public boolean mayLeadAlone() {
     return hasPassive() || mayHaveOneLeft();
   }
 
   /** Whether the quorums depend on the number of crashed nodes (variant {@code diskless}). */
-  boolean countsCrashes() {
+  public boolean countsCrashes() {
     return variant.quorum().name().equals(DisklessPlugin.NAME);
   }
 
   /** Whether nodes have atomic registers instead of a log; they use its quorums and settings. */
-  boolean sharesMemory() {
+  public boolean sharesMemory() {
     return VariantMarks.keepsRegisters(variant);
   }
 }

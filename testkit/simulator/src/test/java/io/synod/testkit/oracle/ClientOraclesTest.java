@@ -5,6 +5,11 @@ import static io.synod.testkit.oracle.Recorded.L2;
 import static io.synod.testkit.oracle.Recorded.at;
 
 import io.synod.api.replication.ReadMode;
+import io.synod.testkit.oracle.machine.Durability;
+import io.synod.testkit.oracle.machine.ExactlyOnce;
+import io.synod.testkit.oracle.machine.Linearizability;
+import io.synod.testkit.oracle.machine.RejectedNotDone;
+import io.synod.testkit.oracle.machine.ReplicaDeterminism;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

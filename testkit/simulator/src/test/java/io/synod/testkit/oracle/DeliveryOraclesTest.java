@@ -7,6 +7,9 @@ import static io.synod.testkit.oracle.Recorded.restarted;
 import static io.synod.testkit.oracle.Recorded.value;
 
 import io.synod.api.model.Value;
+import io.synod.testkit.oracle.layer.Agreement;
+import io.synod.testkit.oracle.layer.TotalOrder;
+import io.synod.testkit.oracle.layer.Validity;
 import org.junit.jupiter.api.Test;
 
 /**

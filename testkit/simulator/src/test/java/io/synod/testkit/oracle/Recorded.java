@@ -10,24 +10,25 @@ import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
 import io.synod.api.model.Value;
+import io.synod.testkit.oracle.history.BallotHistory;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 
 /** Collects what oracles report, and makes the parts of fabricated runs. */
-final class Recorded implements ViolationReporter {
-  static final NodeId N1 = NodeId.of("n1");
-  static final NodeId N2 = NodeId.of("n2");
-  static final NodeId N3 = NodeId.of("n3");
-  static final NodeRun L1 = new NodeRun(N1, new Incarnation(11), 1, true);
-  static final NodeRun L2 = new NodeRun(N2, new Incarnation(12), 1, true);
+public final class Recorded implements ViolationReporter {
+  public static final NodeId N1 = NodeId.of("n1");
+  public static final NodeId N2 = NodeId.of("n2");
+  public static final NodeId N3 = NodeId.of("n3");
+  public static final NodeRun L1 = new NodeRun(N1, new Incarnation(11), 1, true);
+  public static final NodeRun L2 = new NodeRun(N2, new Incarnation(12), 1, true);
   static final NodeRun L3 = new NodeRun(N3, new Incarnation(13), 1, true);
-  static final Configuration THREE = new Configuration(
+  public static final Configuration THREE = new Configuration(
       List.of(Member.initial("n1", "a:1"), Member.initial("n2", "b:1"),
           Member.initial("n3", "c:1")), "majority");
-  static final Ballot LOW = new Ballot(1, N1, 0);
-  static final Ballot HIGH = new Ballot(2, N2, 0);
+  public static final Ballot LOW = new Ballot(1, N1, 0);
+  public static final Ballot HIGH = new Ballot(2, N2, 0);
 
   private final List<String> properties = new ArrayList<>();
   private final List<String> facts = new ArrayList<>();
@@ -38,25 +39,25 @@ final class Recorded implements ViolationReporter {
     facts.add(first + " | " + second);
   }
 
-  void green() {
+  public void green() {
     assertThat(facts).isEmpty();
   }
 
   /** Exactly this oracle has reported, and its facts name this. */
-  void red(Class<? extends Oracle> oracle, String named) {
+  public void red(Class<? extends Oracle> oracle, String named) {
     assertThat(properties).containsOnly(oracle.getSimpleName());
     assertThat(facts.get(0)).contains(named);
   }
 
-  static Value value(int number) {
+  public static Value value(int number) {
     return Value.of(new byte[] {1, (byte) number});
   }
 
-  static InstanceId at(long number) {
+  public static InstanceId at(long number) {
     return InstanceId.of(number);
   }
 
-  static NodeRun restarted(NodeRun run) {
+  public static NodeRun restarted(NodeRun run) {
     return new NodeRun(run.node(), run.incarnation(), run.number() + 1, run.stable());
   }
 

@@ -3,6 +3,9 @@ package io.synod.testkit.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.model.NodeId;
+import io.synod.testkit.simulator.node.SimulatedNode;
+import io.synod.testkit.simulator.world.EventSimulator;
+import io.synod.testkit.simulator.world.SeededRandom;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;

@@ -13,6 +13,8 @@ import io.synod.api.storage.DurableRecord;
 import io.synod.reconfig.change.ReconfigurationClient;
 import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.oracle.Observer;
+import io.synod.testkit.simulator.node.SimulatedNode;
+import io.synod.testkit.simulator.world.EventSimulator;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

@@ -7,6 +7,8 @@ import io.synod.api.model.NodeId;
 import io.synod.register.readlease.LeaseSettings;
 import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.oracle.Observer;
+import io.synod.testkit.simulator.node.SimulatedNode;
+import io.synod.testkit.simulator.world.EventSimulator;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,12 +1,14 @@
 package io.synod.testkit.simulator;
 
-import io.synod.reconfig.change.ChangeSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.Member;
 import io.synod.quorum.DisklessPlugin;
+import io.synod.reconfig.change.ChangeSettings;
+import io.synod.testkit.simulator.node.SimulatedNode;
+import io.synod.testkit.simulator.world.EventSimulator;
 import java.util.EnumSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package io.synod.testkit.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.replication.ReplicationSettings;
+import io.synod.replication.limits.ReplicationSettings;
 import io.synod.testkit.mutation.Mutants;
 import io.synod.testkit.oracle.Violation;
 import java.time.Duration;

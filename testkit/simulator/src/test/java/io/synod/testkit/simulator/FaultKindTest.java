@@ -8,6 +8,7 @@ import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
 import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.oracle.Observer;
+import io.synod.testkit.simulator.fault.FaultGroups;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;

@@ -3,6 +3,7 @@ package io.synod.testkit.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.testkit.mutation.Mutants;
+import io.synod.testkit.simulator.fault.FaultGroups;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;

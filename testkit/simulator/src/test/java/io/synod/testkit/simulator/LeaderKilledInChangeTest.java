@@ -8,6 +8,8 @@ import io.synod.api.membership.Seat;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.reconfig.change.ReconfigurationClient;
+import io.synod.testkit.simulator.node.SimulatedNode;
+import io.synod.testkit.simulator.world.EventSimulator;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -2,6 +2,8 @@ package io.synod.testkit.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.testkit.simulator.fault.PartitionPattern;
+import io.synod.testkit.simulator.node.SimulatedNode;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;

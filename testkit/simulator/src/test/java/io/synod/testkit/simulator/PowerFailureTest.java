@@ -9,6 +9,8 @@ import io.synod.api.model.Role;
 import io.synod.reconfig.change.ChangeSettings;
 import io.synod.testkit.decorator.ForwardingProcess;
 import io.synod.testkit.mutation.Mutants;
+import io.synod.testkit.simulator.passive.SimulatedObjects;
+import io.synod.testkit.simulator.world.EventSimulator;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.function.Consumer;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.api.membership.Change;
 import io.synod.api.membership.Seat;
 import io.synod.api.model.Role;
+import io.synod.testkit.simulator.network.LinkSet;
 import java.util.EnumSet;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

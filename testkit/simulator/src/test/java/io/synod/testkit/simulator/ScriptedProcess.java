@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** Persists and sends on request and restores its snapshot at a start; decides nothing. */
-final class ScriptedProcess implements NodeProcess {
-  final NodeInputs world;
-  final List<Long> recovered = new ArrayList<>();
+public final class ScriptedProcess implements NodeProcess {
+  public final NodeInputs world;
+  public final List<Long> recovered = new ArrayList<>();
   private final Optional<NodeId> leader;
 
   ScriptedProcess(NodeInputs world, Optional<NodeId> leader) {
@@ -24,7 +24,7 @@ final class ScriptedProcess implements NodeProcess {
   }
 
   /** Processes that all trust that node; each one made is added to {@code made}. */
-  static NodeProcess.Factory factory(List<ScriptedProcess> made, Optional<NodeId> leader) {
+  public static NodeProcess.Factory factory(List<ScriptedProcess> made, Optional<NodeId> leader) {
     return new NodeProcess.Factory() {
       @Override
       public boolean stable() {
@@ -41,7 +41,7 @@ final class ScriptedProcess implements NodeProcess {
   }
 
   /** Persists so many records and sends a message that waits for none of them. */
-  void persist(int records) {
+  public void persist(int records) {
     for (int i = 0; i < records; i++) {
       world.context().effects().persist(new DurableRecord.EpochStarted(recovered.size() + i + 1));
     }

@@ -8,6 +8,7 @@ import io.synod.codec.KryoCodec;
 import io.synod.testkit.decorator.ForwardingProcess;
 import io.synod.testkit.shrink.Shrinker;
 import io.synod.testkit.shrink.Shrunk;
+import io.synod.testkit.simulator.node.SimulatedReplica;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;

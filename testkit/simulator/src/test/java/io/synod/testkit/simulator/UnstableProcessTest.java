@@ -2,6 +2,8 @@ package io.synod.testkit.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.testkit.simulator.node.SimulatedNode;
+import io.synod.testkit.simulator.world.EventSimulator;
 import java.util.EnumSet;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;

@@ -15,6 +15,8 @@ import io.synod.testkit.diagram.Diagram;
 import io.synod.testkit.diagram.DiagramRange;
 import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.oracle.Observer;
+import io.synod.testkit.simulator.node.SimulatedNode;
+import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.trace.TraceEvent;
 import java.io.IOException;
 import java.net.URI;

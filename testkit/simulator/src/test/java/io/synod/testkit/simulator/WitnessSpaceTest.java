@@ -7,6 +7,7 @@ import io.synod.api.message.RegisterMessage.Accepted;
 import io.synod.api.model.NodeId;
 import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.oracle.Observer;
+import io.synod.testkit.simulator.world.EventSimulator;
 import java.util.EnumSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -8,7 +8,7 @@ import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
-import io.synod.tools.compare.Setup;
+import io.synod.tools.bench.peers.Setup;
 import java.nio.file.Path;
 import java.util.List;
 import org.agrona.concurrent.NoOpLock;

@@ -1,7 +1,7 @@
 package io.synod.benchmarks.aeron;
 
-import io.synod.tools.compare.ComparedSystem;
-import io.synod.tools.compare.Setup;
+import io.synod.tools.bench.peers.ComparedSystem;
+import io.synod.tools.bench.peers.Setup;
 
 /** Provides Aeron Cluster. */
 public final class AeronProvider implements ComparedSystem.Provider {

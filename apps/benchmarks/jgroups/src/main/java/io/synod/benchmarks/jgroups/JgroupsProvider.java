@@ -1,7 +1,7 @@
 package io.synod.benchmarks.jgroups;
 
-import io.synod.tools.compare.ComparedSystem;
-import io.synod.tools.compare.Setup;
+import io.synod.tools.bench.peers.ComparedSystem;
+import io.synod.tools.bench.peers.Setup;
 
 /** Provides jgroups-raft over TCP, with its log in files. */
 public final class JgroupsProvider implements ComparedSystem.Provider {

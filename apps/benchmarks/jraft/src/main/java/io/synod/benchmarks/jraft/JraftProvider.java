@@ -1,7 +1,7 @@
 package io.synod.benchmarks.jraft;
 
-import io.synod.tools.compare.ComparedSystem;
-import io.synod.tools.compare.Setup;
+import io.synod.tools.bench.peers.ComparedSystem;
+import io.synod.tools.bench.peers.Setup;
 
 /** Provides SOFAJRaft with its default settings. */
 public final class JraftProvider implements ComparedSystem.Provider {

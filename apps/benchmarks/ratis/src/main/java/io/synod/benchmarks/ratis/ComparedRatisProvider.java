@@ -1,7 +1,7 @@
 package io.synod.benchmarks.ratis;
 
-import io.synod.tools.compare.ComparedSystem;
-import io.synod.tools.compare.Setup;
+import io.synod.tools.bench.peers.ComparedSystem;
+import io.synod.tools.bench.peers.Setup;
 import java.io.IOException;
 
 /** Provides Apache Ratis over gRPC for {@code synod bench --peers}. */

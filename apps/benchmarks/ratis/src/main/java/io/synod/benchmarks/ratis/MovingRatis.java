@@ -1,7 +1,7 @@
 package io.synod.benchmarks.ratis;
 
 import io.synod.api.replication.Outcome;
-import io.synod.tools.bench.ReconfigurableSystem;
+import io.synod.tools.bench.move.ReconfigurableSystem;
 import io.synod.tools.cluster.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package io.synod.benchmarks.ratis;
 
-import io.synod.tools.bench.ReconfigurableSystem;
+import io.synod.tools.bench.move.ReconfigurableSystem;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -1,0 +1,126 @@
+package io.synod.tools.bench.peers;
+
+import io.synod.server.cli.JsonLine;
+import io.synod.tools.cluster.NodeLogs;
+import io.synod.tools.load.ClosedLoop;
+import io.synod.tools.load.StolenTime;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.ServiceLoader;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The process that measures one system under several loads and prints one line for each: {@code
+ * OneSystem NAME NODES SECONDS DIRECTORY DURABLE OUTSTANDINGxPAYLOAD...}.
+ */
+public final class OneSystem {
+  /** The JVM needs some 15 seconds to compile the code of a system completely. */
+  private static final long WARM_UP_MILLIS = 18_000;
+  private static final long SETTLE_MILLIS = 1_000;
+  private static final int APPLY_SECONDS = 60;
+  static final int ATTEMPTS = 3;
+
+  private final ComparedSystem system;
+  private final int nodes;
+  private final ScheduledExecutorService later = ClosedLoop.retries();
+  private long answered;
+
+  private OneSystem(ComparedSystem system, int nodes) {
+    this.system = system;
+    this.nodes = nodes;
+  }
+
+  /** Ends the process explicitly, because libraries may leave threads. */
+  public static void main(String[] args) throws Exception {
+    NodeLogs.errorsOnly();
+    int nodes = Integer.parseInt(args[1]);
+    long millis = TimeUnit.SECONDS.toMillis(Integer.parseInt(args[2]));
+    List<Load> loads = Stream.of(args).skip(5).map(Load::of).toList();
+    PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
+    Setup setup = new Setup(nodes, Path.of(args[3]), Boolean.parseBoolean(args[4]));
+    try (ComparedSystem system = provider(args[0]).start(setup)) {
+      OneSystem one = new OneSystem(system, nodes);
+      for (Load load : loads) {
+        one.run(load, WARM_UP_MILLIS / loads.size());
+      }
+      for (Load load : loads) {
+        Attempt measured = one.measure(load, millis);
+        one.awaitEqual();
+        line(load, measured).print(out);
+      }
+    }
+    System.exit(0);
+  }
+
+  private static ComparedSystem.Provider provider(String name) {
+    return Stream.concat(Stream.of(new SynodSystem.Offer()),
+            ServiceLoader.load(ComparedSystem.Provider.class).stream()
+                .map(ServiceLoader.Provider::get))
+        .filter(offer -> offer.name().equals(name)).findFirst().orElseThrow();
+  }
+
+  private record Attempt(ClosedLoop.Stretch stretch, double stolenPercent) {}
+
+  /** The least disturbed attempt, whatever its result is. */
+  private Attempt measure(Load load, long millis) throws InterruptedException {
+    Attempt best = run(load, millis);
+    for (int i = 1; i < ATTEMPTS && best.stolenPercent > StolenTime.MAX_PERCENT; i++) {
+      Attempt next = run(load, millis);
+      best = next.stolenPercent < best.stolenPercent ? next : best;
+    }
+    return best;
+  }
+
+  private Attempt run(Load load, long millis) throws InterruptedException {
+    ClosedLoop loop =
+        new ClosedLoop(system::submit, load.outstanding(), load.payload(), later);
+    loop.begin();
+    answered += loop.measure(SETTLE_MILLIS).nanos().getTotalCount();
+    StolenTime before = StolenTime.now();
+    ClosedLoop.Stretch measured = loop.measure(millis);
+    double stolen = StolenTime.now().percentSince(before);
+    answered += measured.nanos().getTotalCount();
+    loop.end();
+    return new Attempt(measured, stolen);
+  }
+
+  private static JsonLine line(Load load, Attempt attempt) {
+    ClosedLoop.Stretch measured = attempt.stretch;
+    return new JsonLine()
+        .put("load", load.text())
+        .put("throughput", measured.throughput())
+        .put("p50Micros", measured.micros(50))
+        .put("p99Micros", measured.micros(99))
+        .put("p999Micros", measured.micros(99.9))
+        .put("cpuMicrosPerCommand", measured.cpuMicrosPerCommand())
+        .put("stolenPercent", attempt.stolenPercent)
+        .put("failed", measured.failed());
+  }
+
+  /**
+   * Waits until every replica has applied all answered commands, and all replicas the same number.
+   */
+  private void awaitEqual() throws InterruptedException {
+    long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(APPLY_SECONDS);
+    CountDownLatch never = new CountDownLatch(1);
+    List<Long> applied = applied();
+    while (applied.stream().distinct().count() > 1 || applied.get(0) < answered) {
+      if (System.nanoTime() - until > 0) {
+        throw new IllegalStateException("the replicas have applied " + applied + " commands, but "
+            + answered + " were answered");
+      }
+      never.await(10, TimeUnit.MILLISECONDS);
+      applied = applied();
+    }
+  }
+
+  private List<Long> applied() {
+    return IntStream.range(0, nodes).mapToObj(system::applied).toList();
+  }
+}

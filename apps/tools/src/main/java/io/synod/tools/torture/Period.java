@@ -1,9 +1,0 @@
-package io.synod.tools.torture;
-
-/** A time of this process, in nanoseconds. */
-record Period(long from, long to) {
-  /** Whether a call was in progress at any moment of this period. */
-  boolean touches(long invoked, long returned) {
-    return invoked - to < 0 && returned - from > 0;
-  }
-}

@@ -1,0 +1,285 @@
+package io.synod.tools.torture.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.synod.api.membership.Seat;
+import io.synod.api.model.NodeId;
+import io.synod.api.model.Role;
+import io.synod.api.transport.PeerAddress;
+import io.synod.server.admin.client.AdminClient;
+import io.synod.server.cli.CommandFailedException;
+import io.synod.server.command.ClusterLayout;
+import io.synod.tools.cluster.MasterGroup;
+import io.synod.tools.cluster.ServerProcess;
+import io.synod.tools.cluster.SynodStarter;
+import io.synod.tools.torture.network.Network;
+import io.synod.tools.torture.network.Programs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The servers n1, n2, …: first the initial members, then one that is no member at first. The thread
+ * of the faults starts and ends them; any thread may ask for their state.
+ */
+public final class TortureCluster implements AutoCloseable {
+  public static final String NAME = "torture";
+  public static final int SEGMENT_BYTES = 256 << 10;
+  /** How many commands may wait at a node. */
+  public static final int MAX_WAITING = 50;
+  private static final Duration STATUS = Duration.ofSeconds(2);
+
+  private final TorturePlan plan;
+  private final Network network;
+  private final ClusterLayout layout;
+  public final Path directory;
+  private final List<NodeDisk> disks = new ArrayList<>();
+  private final Optional<MasterGroup> masters;
+  private final Helper helper;
+  private final AcceptorPlaces acceptors;
+  private final ServerProcess[] processes;
+  private final AdminClient[] admins;
+  private final Set<Integer> upgraded = ConcurrentHashMap.newKeySet();
+  /** The nodes whose directories were emptied by an operator. */
+  private final Set<Integer> replaced = ConcurrentHashMap.newKeySet();
+
+  public TortureCluster(TorturePlan plan, Network network, Path directory, boolean realDisks)
+      throws IOException, InterruptedException {
+    this.plan = plan;
+    this.network = network;
+    this.directory = directory;
+    this.layout = new ClusterLayout(plan.subject().variant(), plan.nodes());
+    this.processes = new ServerProcess[plan.nodes() + 1];
+    this.admins = new AdminClient[processes.length];
+    for (int i = 0; i < processes.length; i++) {
+      disks.add(new NodeDisk(directory, id(i), realDisks));
+      admins[i] = AdminClient.of(network.place(i).admin());
+    }
+    masters = plan.subject().needsMaster() ? Optional.of(MasterGroup.start(
+        directory.resolve("masters"), new SynodStarter())) : Optional.empty();
+    Optional<String> witness = plan.subject().witness();
+    helper = masters.isPresent() ? Helper.master(masters.get(), network.host())
+        : witness.isEmpty() ? Helper.NONE
+        : Helper.witness(witness.get(), directory.resolve("witness"), network.host());
+    acceptors = new AcceptorPlaces(layout, directory.resolve("acceptors"), network.host());
+  }
+
+  public static String id(int node) {
+    return "n" + (node + 1);
+  }
+
+  static int index(String id) {
+    return Integer.parseInt(id.substring(1)) - 1;
+  }
+
+  public int size() {
+    return processes.length;
+  }
+
+  /** A node as a change of members names it. */
+  public Seat seat(int node) {
+    return Seat.of(NodeId.of(id(node)), PeerAddress.parse(network.place(node).member()))
+        .as(layout.role(node));
+  }
+
+  /** The places of the passive acceptors, if the variant has some. */
+  public AcceptorPlaces acceptors() {
+    return acceptors;
+  }
+
+  /** The cluster that stores the configurations, if the variant has one. */
+  public Optional<MasterGroup> masters() {
+    return masters;
+  }
+
+  /** The way to the witness or the master, if there is one. */
+  public Helper helper() {
+    return helper;
+  }
+
+  public NodeDisk disk(int node) {
+    return disks.get(node);
+  }
+
+  /**
+   * Deletes the files of a node, which must not run. After a fault, the node must refuse this. Only
+   * an operator may tell it to start; it may restart before a change gives it a vote.
+   */
+  public void empty(int node, boolean byOperator) throws IOException {
+    disk(node).empty();
+    if (byOperator) {
+      replaced.add(node);
+    } else {
+      replaced.remove(node);
+    }
+  }
+
+  /** Starts a server with the files that it has. Does not wait for it. */
+  public void start(int node) throws IOException {
+    start(node, Map.of());
+  }
+
+  /** The same with further variables of the environment. */
+  public synchronized void start(int node, Map<String, String> environment) throws IOException {
+    Map<String, String> keys = new TreeMap<>(Map.of(
+        // Small, so that new segments, snapshots, their transfers and overload are frequent.
+        "synod.storage.file.segment", "" + SEGMENT_BYTES, "synod.snapshot.every-bytes", "128K",
+        "synod.broadcast.retain-bytes", "64K",
+        "synod.replication.max-data", "16M", "synod.replication.max-waiting", "" + MAX_WAITING,
+        "synod.resp.timeout", "3s", "synod.membership.timeout", "20s"));
+    if (replaced.contains(node)) {
+      keys.put("synod.storage.new-incarnation", "true");
+    }
+    keys.putAll(plan.subject().keysOfVariant());
+    keys.putAll(helper.keys());
+    keys.putAll(plan.subject().keys());
+    Network.Place place = network.place(node);
+    keys.put("synod.variant", plan.subject().variant().base());
+    keys.put("synod.node", id(node));
+    keys.put("synod.cluster", NAME);
+    keys.put("synod.listen", place.listen());
+    keys.put("synod.members", Stream.of(IntStream.range(0, plan.nodes()).mapToObj(this::seat),
+        acceptors.seats().stream(), helper.seats().stream()).flatMap(seats -> seats)
+        .map(Seat::toString).collect(Collectors.joining(",")));
+    keys.put("synod.data", disk(node).data().toString());
+    keys.put("synod.resp.listen", place.redis());
+    keys.put("synod.admin.listen", place.admin());
+    Path file = directory.resolve(id(node) + ".properties");
+    Files.write(file, keys.entrySet().stream().map(e -> e.getKey() + "=" + e.getValue()).toList());
+    List<String> command = new ArrayList<>(network.inside(node));
+    command.addAll(plan.subject().server(hasEarlierRelease(node)
+        ? plan.earlier().orElseThrow() : System.getProperty("java.class.path"), file));
+    Map<String, String> variables = new TreeMap<>(helper.environment());
+    // Only this machine reaches the nodes. A release without this key ignores the variable.
+    variables.put("SYNOD_SECURITY", "none");
+    variables.putAll(environment);
+    processes[node] = ServerProcess.start(directory, command, variables);
+  }
+
+  /** Whether a server runs the release from which it will be upgraded. */
+  public boolean hasEarlierRelease(int node) {
+    return plan.earlier().isPresent() && !upgraded.contains(node);
+  }
+
+  /** Stops a server in an orderly way, and starts it with this release. Does not wait for it. */
+  public void upgrade(int node) throws IOException, InterruptedException {
+    process(node).terminate();
+    process(node).exitCode(plan.timeLimit().time().toMillis());
+    kill(List.of(node));
+    upgraded.add(node);
+    start(node);
+  }
+
+  /** Ends servers with SIGKILL, all at the same time. */
+  public synchronized void kill(List<Integer> nodes) {
+    nodes.forEach(node -> processes[node].kill());
+    nodes.forEach(node -> processes[node].close());
+  }
+
+  /** Sends a signal, such as STOP. */
+  public void signal(int node, String name) {
+    Programs.run("sh", "-c", "kill -" + name + " " + process(node).pid());
+  }
+
+  public synchronized ServerProcess process(int node) {
+    return processes[node];
+  }
+
+  public boolean isAlive(int node) {
+    ServerProcess process = process(node);
+    return process != null && process.isAlive();
+  }
+
+  /** What a server uses; empty if it does not run. */
+  public Optional<Usage> usage(int node) {
+    return isAlive(node) ? Usage.of(process(node).pid(), disk(node).data()) : Optional.empty();
+  }
+
+  /** The reason that a server gave for its end, or the end of its log. */
+  public String lastWords(int node) {
+    List<String> lines = process(node).err().lines().toList();
+    return lines.stream().filter(line -> line.startsWith("synod: ")).findFirst()
+        .orElse(lines.isEmpty() ? "no message" : lines.get(lines.size() - 1));
+  }
+
+  /** The answer of a node to a request of an operator; empty if it does not answer soon. */
+  public Optional<JsonNode> get(int node, String path) {
+    if (!isAlive(node)) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(admins[node].get(path, STATUS));
+    } catch (CommandFailedException e) {
+      return Optional.empty();
+    }
+  }
+
+  public AdminClient admin(int node) {
+    return admins[node];
+  }
+
+  /** The status that knows the newest era, so that a node that was removed does not count. */
+  public Optional<JsonNode> newestStatus() {
+    return IntStream.range(0, size()).mapToObj(i -> get(i, "/status")).flatMap(Optional::stream)
+        .max(Comparator.comparingLong(status -> status.path("era").asLong()));
+  }
+
+  /** The nodes that are members now, as this status says. */
+  public static List<Integer> members(JsonNode status) {
+    return members(status, role -> true);
+  }
+
+  /** The members that keep the data, as this status says. Only these serve clients. */
+  public static List<Integer> replicas(JsonNode status) {
+    return members(status, Role::learns);
+  }
+
+  /** The nodes that are members with these roles, as this status says. */
+  public static List<Integer> members(JsonNode status, Predicate<Role> wanted) {
+    List<Integer> members = new ArrayList<>();
+    for (JsonNode member : status.path("members")) {
+      if (member.path("id").asText().matches("n[0-9]+")
+          && wanted.test(Role.valueOf(member.path("role").asText().toUpperCase(Locale.ROOT)))) {
+        members.add(index(member.path("id").asText()));
+      }
+    }
+    return members;
+  }
+
+  /** The addresses for Redis clients. */
+  public List<PeerAddress> redis() {
+    return IntStream.range(0, size())
+        .mapToObj(i -> PeerAddress.parse(network.place(i).redis())).toList();
+  }
+
+  /** The addresses for the Java client. */
+  public List<PeerAddress> clients() {
+    return IntStream.range(0, size())
+        .mapToObj(i -> PeerAddress.parse(network.place(i).listen())).toList();
+  }
+
+  @Override
+  public synchronized void close() {
+    for (ServerProcess process : processes) {
+      if (process != null) {
+        process.close();
+      }
+    }
+    disks.forEach(NodeDisk::close);
+    helper.close();
+    acceptors.close();
+  }
+}

@@ -1,0 +1,2 @@
+/** The kinds of faults, and the repairs after them. */
+package io.synod.tools.torture.fault;

@@ -1,0 +1,81 @@
+package io.synod.tools.torture.network;
+
+import io.synod.tools.cluster.FreePorts;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * All nodes at the loopback interface, each of them behind a proxy. The proxies hold back the
+ * bytes of interrupted connections.
+ */
+public final class ProxyNetwork implements Network {
+  private static final String HOST = "127.0.0.1";
+  private static final int PORTS = 4;
+  private static final long DELAY_MILLIS = 100;
+
+  private final List<Integer> ports;
+  private final List<NodeProxy> proxies = new ArrayList<>();
+  private final Links links;
+
+  public ProxyNetwork(int nodes) {
+    ports = FreePorts.find(PORTS * nodes);
+    links = new Links(nodes);
+    for (int i = 0; i < nodes; i++) {
+      proxies.add(new NodeProxy(i, port(i, 1), port(i, 0), links));
+    }
+  }
+
+  private int port(int node, int which) {
+    return ports.get(PORTS * node + which);
+  }
+
+  @Override
+  public Place place(int node) {
+    return new Place(address(node, 0), address(node, 1), address(node, 2), address(node, 3));
+  }
+
+  private String address(int node, int which) {
+    return HOST + ":" + port(node, which);
+  }
+
+  @Override
+  public String host() {
+    return HOST;
+  }
+
+  @Override
+  public List<String> inside(int node) {
+    return List.of();
+  }
+
+  @Override
+  public void cut(int from, int to) {
+    links.cut(from, to, true);
+  }
+
+  @Override
+  public void join(int from, int to) {
+    links.cut(from, to, false);
+  }
+
+  @Override
+  public void slow(int node) {
+    links.delay(node, DELAY_MILLIS);
+  }
+
+  @Override
+  public void limit(int node, int bytesPerSecond) {
+    links.limit(node, bytesPerSecond);
+  }
+
+  @Override
+  public void fast(int node) {
+    links.delay(node, 0);
+    links.limit(node, Links.UNLIMITED);
+  }
+
+  @Override
+  public void close() {
+    proxies.forEach(NodeProxy::close);
+  }
+}

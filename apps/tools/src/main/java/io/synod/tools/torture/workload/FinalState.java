@@ -1,0 +1,93 @@
+package io.synod.tools.torture.workload;
+
+import io.synod.api.replication.ReadMode;
+import io.synod.api.transport.PeerAddress;
+import io.synod.testkit.linearizability.Operation;
+import io.synod.tools.torture.cluster.TortureCluster;
+import io.synod.tools.torture.workload.KeyRing.Kind;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Reads what the cluster has at the end. */
+final class FinalState {
+  private static final int KEYS_PER_READ = 100;
+  private static final int READER = -1;
+  private static final Duration ANSWER = Duration.ofSeconds(10);
+  private static final long PAUSE_MILLIS = 200;
+
+  private final List<PeerAddress> nodes;
+  private final Duration timeLimit;
+
+  /** The addresses of the nodes for the Java client. */
+  FinalState(List<PeerAddress> nodes, Duration timeLimit) {
+    this.nodes = nodes;
+    this.timeLimit = timeLimit;
+  }
+
+  /** One more read of every key that clients have used; empty if the cluster does not answer. */
+  Optional<List<Operation>> read(List<Operation> history) {
+    List<String> keys = history.stream().map(Operation::key).distinct().sorted().toList();
+    List<Operation> reads = new ArrayList<>();
+    try (Session session =
+        new JavaSession(TortureCluster.NAME, nodes, ReadMode.LINEARIZABLE, timeLimit)) {
+      for (int i = 0; i < keys.size(); i += KEYS_PER_READ) {
+        List<String> some = keys.subList(i, Math.min(keys.size(), i + KEYS_PER_READ));
+        long invoked = System.nanoTime();
+        Answer answer = session.call(
+            Stream.concat(Stream.of("MGET"), some.stream()).toArray(String[]::new));
+        if (!(answer instanceof Answer.Done done)) {
+          return Optional.empty();
+        }
+        List<?> values = (List<?>) done.value();
+        for (int j = 0; j < some.size(); j++) {
+          reads.add(Operation.read(READER, some.get(j), value(some.get(j), values.get(j)), invoked,
+              System.nanoTime()));
+        }
+      }
+    }
+    return Optional.of(reads);
+  }
+
+  private static Object value(String key, Object reply) {
+    String kind = key.substring(0, key.indexOf('-')).toUpperCase(Locale.ROOT);
+    return LoadClient.value(Kind.valueOf(kind), reply);
+  }
+
+  /**
+   * The digest of the state of each member, or why a member did not tell it; these texts differ.
+   * Waits until all are equal, because commands with an unknown outcome may still arrive.
+   */
+  Map<String, String> digests(List<Integer> members) throws InterruptedException {
+    long until = System.nanoTime() + timeLimit.toNanos();
+    CountDownLatch never = new CountDownLatch(1);
+    Map<String, String> digests = digestsNow(members);
+    while (digests.values().stream().distinct().count() > 1 && until - System.nanoTime() > 0
+        && !never.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS)) {
+      digests = digestsNow(members);
+    }
+    return digests;
+  }
+
+  private Map<String, String> digestsNow(List<Integer> members) {
+    Map<String, String> digests = new TreeMap<>();
+    Duration answerTime = timeLimit.compareTo(ANSWER) < 0 ? timeLimit : ANSWER;
+    for (int node : members) {
+      try (Session session = new JavaSession(TortureCluster.NAME,
+          List.of(nodes.get(node)), ReadMode.STALE, answerTime)) {
+        Answer answer = session.call("DIGEST");
+        String id = TortureCluster.id(node);
+        digests.put(id, answer instanceof Answer.Done done ? done.value().toString()
+            : "unknown state of " + id + ": " + answer);
+      }
+    }
+    return digests;
+  }
+}

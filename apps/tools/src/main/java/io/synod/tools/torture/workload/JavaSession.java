@@ -1,0 +1,87 @@
+package io.synod.tools.torture.workload;
+
+import io.synod.api.model.InstanceId;
+import io.synod.api.plugin.Settings;
+import io.synod.api.replication.Outcome;
+import io.synod.api.replication.ReadMode;
+import io.synod.api.replication.ReadOutcome;
+import io.synod.api.transport.PeerAddress;
+import io.synod.client.ClientSettings;
+import io.synod.client.SynodClient;
+import io.synod.server.kv.KvCodec;
+import io.synod.server.kv.Operation;
+import java.io.ByteArrayInputStream;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import redis.clients.jedis.Protocol;
+import redis.clients.jedis.PushConsumerChainImpl;
+import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.util.RedisInputStream;
+
+/** The Java client, which repeats a command until it knows the answer. */
+final class JavaSession implements Session {
+  private final SynodClient client;
+  private final ReadMode readMode;
+
+  JavaSession(String cluster, List<PeerAddress> nodes, ReadMode readMode, Duration timeLimit) {
+    this.client = SynodClient.builder(cluster).nodes(nodes)
+        .settings(Settings.DEFAULTS.with(ClientSettings.REQUEST_TIMEOUT, timeLimit)
+            .with(ClientSettings.LEARN_MEMBERS, false)) // a test chooses the nodes that it asks
+        .build();
+    this.readMode = readMode;
+  }
+
+  @Override
+  public Answer call(String... command) {
+    byte[] encoded = encode(command);
+    if (Operation.valueOf(command[0]).kind() != Operation.Kind.WRITE) {
+      return read(encoded);
+    }
+    return submit(encoded);
+  }
+
+  @Override
+  public Answer transaction(List<String[]> commands) {
+    return submit(KvCodec.encode(Operation.MULTI,
+        commands.stream().map(JavaSession::encode).toArray(byte[][]::new)));
+  }
+
+  private static byte[] encode(String... command) {
+    return KvCodec.encode(Operation.valueOf(command[0]),
+        Arrays.copyOfRange(command, 1, command.length));
+  }
+
+  private Answer read(byte[] query) {
+    ReadOutcome outcome =
+        client.read(readMode, InstanceId.NONE, query).toCompletableFuture().join();
+    return outcome instanceof ReadOutcome.Answer answer
+        ? answer(answer.result()) : new Answer.Rejected(outcome.toString());
+  }
+
+  private Answer submit(byte[] command) {
+    Outcome outcome = client.submit(command).toCompletableFuture().join();
+    if (outcome instanceof Outcome.Applied applied) {
+      return answer(applied.result());
+    } else if (outcome instanceof Outcome.Rejected rejected) {
+      return new Answer.Rejected(rejected.toString());
+    }
+    return new Answer.Unknown(outcome.toString());
+  }
+
+  /** The results of the key-value machine are replies of Redis. */
+  private static Answer answer(byte[] reply) {
+    try {
+      return new Answer.Done(RedisSession.text(
+          Protocol.read(new RedisInputStream(new ByteArrayInputStream(reply)),
+              PushConsumerChainImpl.of())));
+    } catch (JedisDataException e) {
+      return new Answer.Rejected(e.getMessage());
+    }
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}

@@ -1,0 +1,134 @@
+package io.synod.tools.torture.workload;
+
+import io.synod.api.replication.ReadMode;
+import io.synod.testkit.linearizability.HistoryFile;
+import io.synod.testkit.linearizability.Operation;
+import io.synod.tools.torture.cluster.TortureCluster;
+import io.synod.tools.torture.cluster.TorturePlan;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+
+/** Registers, texts, counters and accounts in the key-value service. */
+public final class KeyValueWorkload implements Workload {
+  /** Longer than the servers wait for an answer. */
+  private static final int ANSWER_MILLIS = 6_000;
+  /** Redis or Java, with linearizable reads or with reads under leases. */
+  private static final int KINDS = 4;
+  /** Nobody expects an answer after a fault that the variant does not survive. */
+  private static final Duration SHORT = Duration.ofSeconds(10);
+
+  private final TorturePlan plan;
+  private final TortureCluster cluster;
+  private final LoadMeter meter;
+  private final KeyRing keys = new KeyRing();
+  private final ClientHistory history = new ClientHistory();
+  private final List<Period> withoutLeases = new ArrayList<>();
+  /** The operations whose effects {@link #end} shows. */
+  private List<Operation> before = List.of();
+  private List<Operation> end = List.of();
+
+  public KeyValueWorkload(TorturePlan plan, TortureCluster cluster, LoadMeter meter) {
+    this.plan = plan;
+    this.cluster = cluster;
+    this.meter = meter;
+  }
+
+  @Override
+  public Runnable client(int number, CountDownLatch stop) {
+    return new LoadClient(
+        number, onlyReads(number), session(number), keys, history, meter, stop,
+        plan.seed() + number);
+  }
+
+  /**
+   * On a node that is cut off, a client soon waits for the answer to a change. So only clients
+   * without changes can get many answers there, which must not be stale.
+   */
+  private static boolean onlyReads(int client) {
+    return client % KINDS == 1 || client % (2 * KINDS) == 2 * KINDS - 1;
+  }
+
+  /**
+   * Every second client speaks the Redis protocol, and every other pair reads under leases. Java
+   * clients begin at a random node, the others at different ones.
+   */
+  private Session session(int client) {
+    ReadMode mode = readMode(client);
+    return client % 2 == 0
+        ? new RedisSession(
+            cluster.redis(), client / KINDS + client % KINDS, mode.name(), ANSWER_MILLIS)
+        : new JavaSession(
+            TortureCluster.NAME, cluster.clients(), mode, Duration.ofMillis(ANSWER_MILLIS));
+  }
+
+  private static ReadMode readMode(int client) {
+    return client % KINDS < 2 ? ReadMode.LINEARIZABLE : ReadMode.LEASE;
+  }
+
+  @Override
+  public void ignoreLeases(Period period) {
+    withoutLeases.add(period);
+  }
+
+  private boolean mayBeStale(Operation operation) {
+    return operation.kind() == Operation.Kind.READ
+        && readMode(operation.client()) == ReadMode.LEASE && withoutLeases.stream()
+            .anyMatch(period -> period.touches(operation.invoked(), operation.returned()));
+  }
+
+  @Override
+  public Optional<String> refusal(int node) {
+    try (Session session =
+        new RedisSession(List.of(cluster.redis().get(node)), 0, "linearizable", ANSWER_MILLIS)) {
+      Answer answer = session.call("SET", "health", TortureCluster.id(node));
+      return answer instanceof Answer.Done ? Optional.empty() : Optional.of(answer.toString());
+    }
+  }
+
+  /** The value does not stay, because it would be in all later snapshots. */
+  @Override
+  public Optional<Answer> writeLarge(int bytes, Duration timeLimit) {
+    try (Session session =
+        new JavaSession(TortureCluster.NAME, cluster.clients(), ReadMode.LINEARIZABLE, timeLimit)) {
+      return Optional.of(session.transaction(List.of(
+          new String[] {"SET", "large", "x".repeat(bytes)}, new String[] {"DEL", "large"})));
+    }
+  }
+
+  /** Also reads every key once more. */
+  @Override
+  public List<String> compare(List<Integer> members) throws InterruptedException {
+    before = history.operations();
+    FinalState state = new FinalState(cluster.clients(), plan.timeLimit().time());
+    Optional<List<Operation>> reads = state.read(before);
+    if (reads.isEmpty()) {
+      return List.of("the cluster does not answer at the end");
+    }
+    end = reads.get();
+    Map<String, String> digests = state.digests(members);
+    return digests.values().stream().distinct().count() == 1 ? List.of()
+        : List.of("the replicas differ: " + digests);
+  }
+
+  @Override
+  public CheckResult check() throws IOException {
+    List<Operation> all = new ArrayList<>(history.operations());
+    boolean more = all.size() > before.size();
+    all.removeIf(this::mayBeStale);
+    all.addAll(end);
+    if (more) {
+      new FinalState(cluster.clients(), SHORT).read(before).ifPresent(all::addAll);
+    }
+    HistoryFile.write(cluster.directory.resolve("history.jsonl"), all);
+    HistoryCheck check = HistoryCheck.of(before, history.rejected(), end, all);
+    List<String> findings = new ArrayList<>(check.findings());
+    history.wrongTotals().stream().findFirst().ifPresent(findings::add);
+    return new CheckResult(check.acknowledged(), check.missing(), check.repeated(),
+        check.linearizable(), findings);
+  }
+}

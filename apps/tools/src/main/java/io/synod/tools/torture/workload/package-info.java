@@ -1,0 +1,2 @@
+/** The clients, and the checks of their answers. */
+package io.synod.tools.torture.workload;

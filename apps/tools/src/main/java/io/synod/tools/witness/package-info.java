@@ -1,2 +1,0 @@
-/** Measures two machines and a bucket against three ordinary members. */
-package io.synod.tools.witness;

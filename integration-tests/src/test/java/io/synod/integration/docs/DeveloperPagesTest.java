@@ -1,0 +1,70 @@
+package io.synod.integration.docs;
+
+import static io.synod.integration.harness.ShellWords.quoted;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.integration.harness.ShellWords;
+import io.synod.integration.packaging.PublishedArtifacts;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The pages about programs that use the library, after the README's {@code mvn install}. */
+class DeveloperPagesTest extends PageTest {
+  private static final String MEMBERS = "n1@127.0.0.1:7371,n2@127.0.0.1:7372,n3@127.0.0.1:7373";
+
+  @TempDir
+  private static Path home;
+  private static String ownRepository;
+
+  /** Builds a copy of the sources into a Maven repository of the test's own. */
+  @BeforeAll
+  static void install() throws IOException {
+    Path repository = new PublishedArtifacts(home).repository();
+    ownRepository = "mvn() { command mvn -Dmaven.repo.local=" + quoted(repository) + " \"$@\"; }";
+    try (ReaderShell builder = new ReaderShell(home)) {
+      builder.run(List.of(ownRepository, "rm -r " + quoted(repository) + "/io/synod",
+          "mkdir sources && cd sources",
+          "tar -C " + ShellWords.root() + " --exclude target --exclude .git -c . | tar -x",
+          "mvn install -DskipTests"));
+    }
+  }
+
+  @BeforeEach
+  void useTheRepository() {
+    shell.run(ownRepository);
+  }
+
+  @Test
+  void aNewProjectRunsATypedServiceOnThreeNodes() {
+    shell.write(
+        "pom.xml", DocumentedCommands.below("docs/artifacts.md", "## A new project", "xml"));
+    shell.write("shop.properties", Section.TYPED.code("properties"));
+    shell.run("mkdir -p src/main/java && cp " + ShellWords.root() + "/examples/embedding/src/main"
+        + "/java/io/synod/examples/embedding/{Shop,Inventory}.java src/main/java");
+    shell.run(Section.TYPED.commands());
+    shell.awaitOutput(Pattern.compile("8 reserved, 2 free"), 1);
+  }
+
+  @Test
+  void aServerUsesThePluginsOfAnotherProject() {
+    shell.run("mkdir examples/third-party && cp -r " + ShellWords.root()
+        + "/examples/third-party/{pom.xml,src} examples/third-party/");
+    assertThat(shell.run(Section.PLUGINS.commands())).contains("plain-files", "highest");
+  }
+
+  @Test
+  void threeSpringApplicationsCount() {
+    shell.run("cd " + quoted(home) + "/sources && export SYNOD_MEMBERS=" + MEMBERS);
+    List<String> commands = Section.SPRING.commands("curl", "curl --silent");
+    int last = commands.size() - 1;
+    shell.run(commands.subList(0, last));
+    shell.awaitOutput(Pattern.compile("Started CounterApplication"), 3);
+    assertThat(shell.run(commands.get(last))).containsPattern("(?m)^1$");
+  }
+}

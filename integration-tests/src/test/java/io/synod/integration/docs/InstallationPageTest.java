@@ -1,0 +1,119 @@
+package io.synod.integration.docs;
+
+import static io.synod.integration.harness.ShellWords.quoted;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.synod.integration.harness.Examples;
+import io.synod.integration.harness.RedisBenchmark;
+import io.synod.integration.harness.ShellWords;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The Debian package under systemd, and the container image. Needs root, podman, and the archive of
+ * a Debian system that {@code .ci/debian-image} creates. That system also takes the place of the
+ * base image, so that the test needs no registry in the internet.
+ */
+class InstallationPageTest extends PageTest {
+  private static final Path DEBIAN = Examples.root().resolve("target/debian.tar");
+  private static final String MACHINE = "podman exec machine ";
+
+  @BeforeAll
+  static void buildPackages(@TempDir Path home) {
+    assumeTrue(Files.exists(DEBIAN) && "root".equals(System.getProperty("user.name")),
+        "run .ci/debian-image and this test as root");
+    RedisBenchmark.assumeInstalled("podman");
+    RedisBenchmark.assumeInstalled("runc");
+    try (ReaderShell builder = new ReaderShell(home)) {
+      builder.run(ShellWords.root() + "/operations/build-packages");
+    }
+  }
+
+  /** The images and containers of the test are separate from those of the user. */
+  @BeforeEach
+  void importDebian() {
+    shell.write("storage.conf", List.of("[storage]", "driver = 'overlay'",
+        "graphroot = '" + directory + "/images'", "runroot = '" + directory + "/run'"));
+    shell.write("containers.conf", List.of("[engine]", "runtime = 'runc'", "[containers]",
+        "netns = 'none'", "default_ulimits = ['nofile=4096:4096', 'nproc=4096:4096']"));
+    shell.run(List.of(
+        "export CONTAINERS_STORAGE_CONF=\"$PWD/storage.conf\"",
+        "export CONTAINERS_CONF=\"$PWD/containers.conf\"",
+        "mkdir target && cp -r " + ShellWords.root() + "/target/packages target",
+        "cp -r " + ShellWords.root() + "/operations .",
+        "podman import --quiet " + quoted(DEBIAN) + " localhost/debian"));
+  }
+
+  @AfterEach
+  void removeContainers() {
+    shell.run("podman --root \"$PWD/images\" --runroot \"$PWD/run\" rm --all --force --time 0;"
+        + " umount images/overlay || true");
+  }
+
+  @Test
+  void systemdRunsThePackageAlsoWithCertificates() {
+    // Without this capability systemd would ignore the restrictions of the unit.
+    shell.run("podman run --detach --name machine --cap-add SYS_ADMIN --workdir /packages"
+        + " --volume \"$PWD/target/packages:/packages\" --timeout 600 localhost/debian /sbin/init");
+    shell.runUntil(MACHINE + "systemctl is-system-running --wait", "running");
+    shell.run(List.of("./synod keys init", "./synod keys node n1",
+        "./synod keys user --role write --password bob", "cp -r keys target/packages"));
+    shell.run(Section.DEBIAN.commands("VERSION", "*", ".+", MACHINE + "sh -c '$0'"));
+    String redis = MACHINE + "redis-cli -p 63''71 "; // the shell must not replace this port
+    shell.runUntil(redis + "set greeting hello", "OK");
+    assertThat(shell.run(
+        MACHINE + "stat -c '%a %G' /etc/default/synod /etc/synod/synod.properties"))
+        .contains("600 root", "640 synod");
+
+    shell.run(MACHINE + "sed -i -e '$a synod.keys = /etc/synod/n1'"
+        + " -e '$a synod.users = /etc/synod/users' /etc/synod/synod.properties");
+    shell.run(MACHINE + "systemctl restart synod");
+    shell.runUntil(
+        redis + "--tls --cacert keys/ca.crt --user bob --pass PASSWORD get greeting", "hello");
+    assertThat(shell.run(MACHINE + "journalctl -u synod"))
+        .contains("ready node=n1").doesNotContain("Failed with result");
+
+    aBusyPortDelaysTheStartAndDataMayBeAnywhere(redis);
+
+    shell.run(MACHINE + "apt purge --yes synod");
+    shell.run("! " + MACHINE + "systemctl is-active synod");
+    shell.run(MACHINE + "test -d /var/lib/synod/data");
+  }
+
+  private void aBusyPortDelaysTheStartAndDataMayBeAnywhere(String redis) {
+    shell.run(List.of(MACHINE + "systemctl stop synod",
+        MACHINE + "cp -a /var/lib/synod/data /mnt/a",
+        MACHINE + "sed -i 's,^synod.data.*,synod.data = /mnt/a,' /etc/synod/synod.properties",
+        MACHINE + "systemd-run --unit other systemd-socket-activate -l 127.0.0.1:63''71 true"));
+    shell.runUntil(MACHINE + "journalctl -u other", "Listening");
+    shell.run(MACHINE + "systemctl start synod");
+    shell.runUntil(MACHINE + "journalctl -u synod", "in use");
+    shell.run(MACHINE + "systemctl stop other");
+    shell.runUntil(
+        redis + "--tls --cacert keys/ca.crt --user bob --pass PASSWORD get greeting", "hello");
+  }
+
+  @Test
+  void theImageRunsANodeAndIsPushedToARegistry() {
+    RedisBenchmark.assumeInstalled("docker-registry");
+    shell.write("registry.yml", List.of("version: 0.1", "storage: {inmemory: {}}",
+        "http: {addr: '127.0.0.1:5000'}"));
+    shell.run(List.of("docker-registry serve registry.yml >registry.log 2>&1 &",
+        "podman tag localhost/debian $(sed -n 's/^FROM //p' apps/packaging/Containerfile)",
+        "export SYNOD_MEMBERS=n1@127.0.0.1:7371 SYNOD_LISTEN=127.0.0.1:7371"
+            + " SYNOD_RESP_LISTEN=127.0.0.1:6371 SYNOD_ADMIN_LISTEN=127.0.0.1:8371"));
+    assertThat(shell.run(Section.CONTAINER.commands("run (.*)",
+        "run --timeout 600 --env 'SYNOD_*' $1 &", "build", "build --network none --quiet",
+        "registry.example.com", "--tls-verify=false 127.0.0.1:5000"))).contains("ready node=n1");
+    assertThat(shell.run("redis-cli -p 6371 set greeting hello")).contains("OK");
+    assertThat(shell.run("podman exec --latest ls /opt/synod/cache")).contains(".jsa.complete");
+    assertThat(directory.resolve("target/synod.tar")).isNotEmptyFile();
+  }
+}

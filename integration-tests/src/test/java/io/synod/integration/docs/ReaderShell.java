@@ -1,0 +1,162 @@
+package io.synod.integration.docs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.synod.integration.harness.ChildProcess;
+import io.synod.integration.harness.Examples;
+import io.synod.integration.harness.RedisBenchmark;
+import io.synod.integration.harness.ShellWords;
+import io.synod.tools.cluster.FreePorts;
+import io.synod.tools.cluster.ServerProcess;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A shell in which a reader of the documentation runs its commands one after the other. The
+ * directory has {@code ./synod} and the example cluster. Each port of the examples is replaced by a
+ * free one. Closing the shell ends the servers.
+ */
+final class ReaderShell implements AutoCloseable {
+  private static final Pattern PORT = Pattern.compile("\\b([678]37[1-6]|808[1-3]|7401|5000)\\b");
+  private static final Pattern PASSWORD = Pattern.compile("the password of \\w+ is (\\S+)");
+  private static final Pattern REFUSED = Pattern.compile(
+      "(?m)^(ERR|NOAUTH|WRONGPASS|TIMEOUT|UNAVAILABLE|Could not connect|Error:).*");
+  private static final Pattern SERVER = Pattern.compile(".*(\\./synod|podman run) .*&");
+  private static final Pattern READY = Pattern.compile("(?m)^(ready node=|ready: disks|open http)");
+  private static final String DONE = "@exit ";
+  /** Some commands build a project and run its tests. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(15);
+  private static final Duration POLL = Duration.ofMillis(100);
+
+  private final Map<String, Integer> ports = new LinkedHashMap<>();
+  private final Path output;
+  private final Process shell;
+  private final Writer keyboard;
+  private int servers;
+  private int commands;
+
+  ReaderShell(Path directory) {
+    RedisBenchmark.assumeInstalled("redis-cli");
+    try {
+      prepare(directory);
+      output = directory.resolve("output");
+      shell = new ProcessBuilder("bash").directory(directory.toFile())
+          .redirectErrorStream(true).redirectOutput(output.toFile()).start();
+      keyboard = shell.outputWriter(StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void prepare(Path directory) throws IOException {
+    for (String example : List.of("examples/cluster", "examples/geo")) {
+      Path copy = Files.createDirectories(directory.resolve(example));
+      try (Stream<Path> files = Files.list(Examples.root().resolve(example))) {
+        for (Path file : files.toList()) {
+          Files.writeString(
+              copy.resolve(file.getFileName()), withFreePorts(Files.readString(file)));
+        }
+      }
+    }
+    String java = ServerProcess.command(List.of(Path.of("plugins/*"))).stream()
+        .map(ShellWords::quoted).collect(Collectors.joining(" "));
+    Path synod = Files.writeString(directory.resolve("synod"), "#!/bin/sh\nexec "
+        + java.replace("'-cp'", "$SYNOD_JAVA_OPTS -cp") + " \"$@\"\n");
+    assertThat(synod.toFile().setExecutable(true)).isTrue();
+  }
+
+  private String withFreePorts(String text) {
+    return PORT.matcher(text).replaceAll(port -> ports.computeIfAbsent(
+        port.group(), unused -> FreePorts.find(1).get(0)).toString());
+  }
+
+  /**
+   * Runs the commands, and returns what they have printed. A reader waits until a server is ready,
+   * and each command must succeed.
+   */
+  String run(List<String> lines) {
+    assertThat(lines).isNotEmpty();
+    return lines.stream().map(this::run).collect(Collectors.joining());
+  }
+
+  /** Runs one command, and returns what it has printed. */
+  String run(String line) {
+    int before = output().length();
+    // No command may read the next lines as its input.
+    type("{ " + withFreePorts(withPassword(line)) + "\n} </dev/null\n"
+        + "printf '\\n" + DONE + "%s\\n' $?\n");
+    commands++;
+    servers += SERVER.matcher(line).matches() ? 1 : 0;
+    await().atMost(TIMEOUT).pollInterval(POLL)
+        .until(() -> count(DONE) == commands || !shell.isAlive());
+    awaitOutput(READY, servers);
+    String printed = output().substring(before);
+    assertThat(printed).as(line).contains(DONE + "0").doesNotContainPattern(REFUSED);
+    return printed;
+  }
+
+  /** Waits until commands in the background have printed this pattern so many times. */
+  void awaitOutput(Pattern pattern, int times) {
+    await().atMost(ChildProcess.TIMEOUT).pollDelay(Duration.ZERO).pollInterval(POLL)
+        .untilAsserted(() -> assertThat(pattern.matcher(output()).results().count())
+            .as("%s in %s", pattern, output()).isGreaterThanOrEqualTo(times));
+  }
+
+  /** Repeats a command until it prints this text. */
+  void runUntil(String line, String text) {
+    await().atMost(ChildProcess.TIMEOUT).pollInterval(POLL)
+        .untilAsserted(() -> assertThat(run(line)).contains(text));
+  }
+
+  /** Creates a file as with an editor. */
+  void write(String file, List<String> lines) {
+    run("cat > " + file + " <<'END'\n" + String.join("\n", lines) + "\nEND");
+  }
+
+  /** The documentation has PASSWORD instead of the one that was printed. */
+  private String withPassword(String line) {
+    Matcher printed = PASSWORD.matcher(output());
+    return printed.find() ? line.replace("PASSWORD", printed.group(1)) : line;
+  }
+
+  private long count(String begin) {
+    return output().lines().filter(line -> line.startsWith(begin)).count();
+  }
+
+  private String output() {
+    try {
+      return Files.readString(output);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void type(String text) {
+    try {
+      keyboard.write(text);
+      keyboard.flush();
+    } catch (IOException e) {
+      throw new UncheckedIOException("the shell has ended: " + output(), e);
+    }
+  }
+
+  @Override
+  public void close() {
+    shell.descendants().forEach(ProcessHandle::destroyForcibly);
+    shell.destroyForcibly();
+    shell.onExit().join();
+  }
+}

@@ -1,0 +1,93 @@
+package io.synod.integration.docs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * The parts of the documentation that have commands. {@link DocumentedCommandsTest} fails if one is
+ * missing here, or if no test uses it.
+ */
+enum Section {
+  TRY_IT("README.md", "## Try it"),
+  WITNESS_DEMO("README.md", "## Two machines are enough"),
+  CLUSTER("README.md", "## Start a cluster"),
+  FAULTS("docs/fault-tests.md", "# Fault tests with real processes"),
+  FAULTS_IN_UPGRADE("docs/fault-tests.md", "## Test an upgrade"),
+  FAULTS_IN_OWN_MACHINE("docs/fault-tests.md", "## Test your own state machine"),
+  FIGURES("docs/figures.md", "# The measurements of the paper, repeated"),
+  DEBIAN("docs/installation.md", "## Debian and Ubuntu"),
+  CONTAINER("docs/installation.md", "## Container"),
+  KUBERNETES("docs/installation.md", "## Kubernetes"),
+  COMPLETION("docs/installation.md", "## Completion in the shell"),
+  METRICS("docs/monitoring.md", "# Monitoring"),
+  OPEN_TELEMETRY("docs/monitoring.md", "## Traces"),
+  REPLACE_MEMBER("docs/operations.md", "### Replace a member"),
+  MOVE_CLUSTER("docs/operations.md", "### Move the whole cluster"),
+  LIMITS("docs/operations.md", "## Change limits"),
+  BACKUP("docs/operations.md", "## Backup"),
+  VERIFY("docs/operations.md", "## Compare the states"),
+  LOST_DISK("docs/operations.md", "## Lost disk"),
+  SKIP_COMMAND("docs/operations.md", "## A command that no replica can apply"),
+  LOST_MAJORITY("docs/operations.md", "## Lost majority"),
+  PASSIVE_ACCEPTORS("docs/passive.md", "## Move a running cluster"),
+  DISK_SERVER("docs/passive.md", "## Disks"),
+  BENCH_PEERS("docs/performance.md", "## Compared with other systems"),
+  BENCH_PARTS("docs/performance.md", "## Where the time goes"),
+  BENCH_SCALING("docs/performance.md", "## Scaling"),
+  BENCH_MOVE("docs/performance.md", "## Changes of members"),
+  BENCH_READS("docs/performance.md", "## Reads"),
+  BENCH_RECOVERY("docs/performance.md", "## Recovery"),
+  PLAYGROUND("docs/playground.md", "# The playground"),
+  PLUGINS("docs/plugins.md", "## Use it"),
+  SECURE_CLUSTER("docs/security.md", "## Start a cluster with TLS and passwords"),
+  SIMULATE("docs/simulation.md", "## Run it"),
+  SIMULATE_OWN("docs/simulation.md", "## Simulate your own configuration"),
+  DIAGRAM("docs/simulation.md", "## Look at a run"),
+  TRACE("docs/simulation.md", "## Traces"),
+  SABOTAGE("docs/simulation.md", "## Sabotage"),
+  SPRING("docs/spring.md", "# Spring Boot"),
+  HISTORY("docs/testing.md", "## Check a history of any system"),
+  TYPED("docs/typed.md", "## Run it"),
+  ABD("docs/variants/abd.md", "# `abd`"),
+  OWN_EXPLAIN("docs/variants/own.md", "## Explain it"),
+  OWN_SIMULATE("docs/variants/own.md", "## Simulate it"),
+  OWN_COMPARE("docs/variants/own.md", "## Compare it"),
+  OWN_CLUSTER("docs/variants/own.md", "## Run it"),
+  OWN_MODULE("docs/variants/own.md", "## Add a module of your own"),
+  OWN_CHANGE("docs/variants/own.md", "## Move the cluster to your module"),
+  WITNESS("docs/witness.md", "## Set it up"),
+  LOST_WITNESS("docs/witness.md", "## What happens when something fails"),
+  BENCH_WITNESS("docs/witness.md", "## What it costs");
+
+  final String page;
+  final String heading;
+
+  Section(String page, String heading) {
+    this.page = page;
+    this.heading = heading;
+  }
+
+  /**
+   * All commands, without their comments.
+   *
+   * @param replacements pairs of a pattern, which must occur, and its replacement: for placeholders
+   *     such as names of hosts, and to make long runs shorter
+   */
+  List<String> commands(String... replacements) {
+    String text =
+        String.join("\n", DocumentedCommands.below(page, heading)).replaceAll(" +#.*", "");
+    for (int i = 0; i < replacements.length; i += 2) {
+      Pattern pattern = Pattern.compile(replacements[i], Pattern.MULTILINE);
+      assertThat(text).as("%s, %s", page, heading).containsPattern(pattern);
+      text = pattern.matcher(text).replaceAll(replacements[i + 1]);
+    }
+    return text.lines().toList();
+  }
+
+  /** The lines of the blocks in another language. */
+  List<String> code(String language) {
+    return DocumentedCommands.below(page, heading, language);
+  }
+}

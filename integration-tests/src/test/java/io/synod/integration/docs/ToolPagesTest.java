@@ -1,0 +1,90 @@
+package io.synod.integration.docs;
+
+import static io.synod.integration.harness.ShellWords.quoted;
+import static java.util.regex.Matcher.quoteReplacement;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.integration.harness.PreviousRelease;
+import io.synod.integration.harness.RedisBenchmark;
+import io.synod.integration.harness.ShellWords;
+import io.synod.integration.torture.TestedTickets;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The pages about demos, simulations, fault tests and benchmarks. Long runs are made shorter. */
+class ToolPagesTest extends PageTest {
+  private static final String[] FEW_SEEDS =
+      {"(--sim-seconds \\d+ )?--seeds 1-\\d+", "--seeds 1-1 --sim-seconds 2"};
+  private static final String[] ONE_SECOND = {"--(rounds|seconds) \\d+", "--$1 1"};
+  private static final String ONE_FAULT = " --faults kill";
+
+  @BeforeEach
+  void allowAHeapForWholeClusters() {
+    shell.run("export SYNOD_JAVA_OPTS='-Xmx2g -Djava.awt.headless=true'");
+  }
+
+  @Test
+  void theDemosRunAndTheirHistoryIsLinearizable() {
+    shell.run(Section.TRY_IT.commands("demo$", "$0 --seconds 3 --keep demo", "play$", "$0 &"));
+    shell.run(Section.WITNESS_DEMO.commands());
+    shell.run(Section.ABD.commands(FEW_SEEDS));
+    shell.run(Section.PLAYGROUND.commands("$", " &"));
+    shell.run("cp demo/history.jsonl .");
+    assertThat(shell.run(Section.HISTORY.commands())).contains("linearizable");
+  }
+
+  @Test
+  void simulationsFindOnlySabotage() {
+    RedisBenchmark.assumeInstalled("jq");
+    shell.run(Section.SIMULATE.commands(FEW_SEEDS));
+    shell.run(Section.DIAGRAM.commands());
+    assertThat(directory.resolve("run.html")).isNotEmptyFile();
+    assertThat(shell.run(Section.TRACE.commands())).containsPattern("(?m)^[\\d.]+ n\\d ");
+    assertThat(shell.run(Section.SABOTAGE.commands("votes-forgotten", "$0; test \\$? = 1",
+        "1-200", "1-1 --sim-seconds 1; test \\$? -le 1")))
+        .containsPattern("vote-before-force.* multi-paxos .*DurableBeforeAnswer");
+  }
+
+  @Test
+  void aQuorumSystemInAJarIsSimulated() {
+    shell.write("Half.java", Section.SIMULATE_OWN.code("java"));
+    shell.run("mkdir -p apps/tools/target/quick/lib && cp " + ShellWords.root()
+        + "/api/target/synod-api-*.jar apps/tools/target/quick/lib");
+    shell.run(Section.SIMULATE_OWN.commands(FEW_SEEDS));
+  }
+
+  @Test
+  void faultTestsHaveNoFinding() {
+    shell.run(Section.FAULTS.commands("torture$", "$0" + ONE_FAULT, "--minutes 5", "",
+        "all --minutes 60", "cheap-paxos" + ONE_FAULT));
+    shell.run(Section.FAULTS_IN_OWN_MACHINE.commands(
+        "com.example.TestedRaffle", TestedTickets.class.getName() + ONE_FAULT));
+    shell.run(Section.FAULTS_IN_UPGRADE.commands(
+        "'.*'", quoteReplacement(quoted(PreviousRelease.classPath())) + ONE_FAULT));
+  }
+
+  @Test
+  void benchmarksReportAndDraw() {
+    shell.run(Section.BENCH_PARTS.commands(ONE_SECOND));
+    shell.run(Section.BENCH_MOVE.commands(ONE_SECOND));
+    shell.run(Section.BENCH_READS.commands(ONE_SECOND));
+    shell.run(Section.BENCH_WITNESS.commands(ONE_SECOND));
+    shell.run(Section.BENCH_RECOVERY.commands("$", " --seconds 1"));
+    shell.run(Section.BENCH_SCALING.commands("--seconds \\d+", "--seconds 1 --only nodes"));
+    shell.run(Section.FIGURES.commands(
+        "figures$", "$0 --figure 27 --messages 100,200 --processes 3",
+        "3,5 --seconds 5", "3 --seconds 1"));
+    assertThat(List.of("parts.png", "bench-scaling.png", "figures/README.md"))
+        .allSatisfy(file -> assertThat(directory.resolve(file)).isNotEmptyFile());
+  }
+
+  /** Only the real launcher builds the other systems. */
+  @Test
+  void aComparisonMeasuresAnotherSystem() {
+    assertThat(shell.run(Section.BENCH_PEERS.commands(
+        "^\\.", quoteReplacement(ShellWords.root()),
+        "--peers .*", "--peers=jgroups --outstanding 64 --seconds 1"))).contains("jgroups");
+    assertThat(directory.resolve("bench-peers.png")).isNotEmptyFile();
+  }
+}

@@ -1,0 +1,112 @@
+package io.synod.integration.harness;
+
+import static org.awaitility.Awaitility.await;
+
+import io.synod.testkit.servers.S3Server;
+import io.synod.tools.cluster.ServerProcess;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** The command line in a JVM of its own, which never outlives the JVM of the tests. */
+public final class ChildProcess implements AutoCloseable {
+  /** Long enough for a machine that is busy with other things; nothing waits for it to pass. */
+  public static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+  /** The result of a command. */
+  public record Result(int exit, String out, String err) {
+    /** The JSON object of {@code --json}. */
+    public String lastLine() {
+      List<String> lines = out.lines().toList();
+      return lines.isEmpty() ? "" : lines.get(lines.size() - 1);
+    }
+
+    /** What the command itself says on stderr, without the log. */
+    public List<String> sentences() {
+      return err.lines().filter(line -> line.startsWith("synod: ")).toList();
+    }
+  }
+
+  private final ServerProcess process;
+
+  private ChildProcess(ServerProcess process) {
+    this.process = process;
+  }
+
+  /** Starts a command in a directory, where its output is kept too. */
+  public static ChildProcess start(Path directory, String... arguments) {
+    return start(directory, List.of(), arguments);
+  }
+
+  /** The same with other people's plugins on the class path. */
+  public static ChildProcess start(Path directory, List<Path> plugins, String... arguments) {
+    return new ChildProcess(ServerProcess.start(
+        directory, ServerProcess.command(plugins, arguments), Map.of(
+            "AWS_ACCESS_KEY_ID", S3Server.KEY, "AWS_SECRET_ACCESS_KEY", S3Server.SECRET)));
+  }
+
+  /** The same with a heap of that size, such as {@code 64m}. */
+  static ChildProcess startWithHeap(Path directory, String heap, String... arguments) {
+    List<String> command = new ArrayList<>(ServerProcess.command(List.of(), arguments));
+    command.addAll(command.indexOf("-cp"), List.of("-Xmx" + heap, "-XX:+ExitOnOutOfMemoryError"));
+    return new ChildProcess(ServerProcess.start(directory, command, Map.of()));
+  }
+
+  /** The same with another release. */
+  public static ChildProcess startRelease(Path directory, String classPath, String... arguments) {
+    return new ChildProcess(ServerProcess.start(
+        directory, ServerProcess.command(classPath, arguments), Map.of()));
+  }
+
+  /** Runs a command to its end. */
+  public static Result run(Path directory, String... arguments) {
+    try (ChildProcess child = start(directory, arguments)) {
+      return child.result();
+    }
+  }
+
+  public boolean isAlive() {
+    return process.isAlive();
+  }
+
+  /** Waits for the line that says that all ports listen. */
+  public String awaitReady() {
+    await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(50))
+        .until(() -> process.readyLine().isPresent() || !process.isAlive());
+    return process.readyLine().orElseThrow(() -> new AssertionError("not ready: " + result()));
+  }
+
+  /** Waits for the end. */
+  public Result result() {
+    try {
+      int exit = process.exitCode(TIMEOUT.toMillis()).orElseThrow(
+          () -> new AssertionError("still runs after " + TIMEOUT + ": " + process.err()));
+      return new Result(exit, process.out(), process.err());
+    } catch (InterruptedException e) {
+      throw new IllegalStateException("interrupted", e);
+    }
+  }
+
+  /** The output on stderr so far. */
+  public String log() {
+    return process.err();
+  }
+
+  /** SIGTERM, and waits for the end. */
+  public Result terminate() {
+    process.terminate();
+    return result();
+  }
+
+  /** SIGKILL. */
+  void signalKill() {
+    process.kill();
+  }
+
+  @Override
+  public void close() {
+    process.close();
+  }
+}

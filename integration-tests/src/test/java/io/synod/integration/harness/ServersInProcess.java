@@ -1,0 +1,199 @@
+package io.synod.integration.harness;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.synod.api.membership.Seat;
+import io.synod.api.model.NodeId;
+import io.synod.security.Keys;
+import io.synod.server.Main;
+import io.synod.server.admin.client.AdminClient;
+import io.synod.server.command.ConfigurationLoader;
+import io.synod.server.command.RunningServer;
+import io.synod.tools.cluster.FreePorts;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.Certificate;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Collectors;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+import picocli.CommandLine;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
+
+/**
+ * Servers and the command line in this JVM, as {@code synod} runs them: with files, sockets and,
+ * if wanted, certificates. The nodes are named n1, n2 and so on.
+ */
+public final class ServersInProcess implements AutoCloseable {
+  private static final Duration ANSWER = Duration.ofSeconds(15);
+  /** Stopped nodes must get their ports back, so no other cluster of this JVM may find them. */
+  private static final Set<Integer> TAKEN = ConcurrentHashMap.newKeySet();
+
+  private final Path directory;
+  private final Map<NodeId, Machine> machines = new ConcurrentSkipListMap<>();
+  private final Map<NodeId, RunningServer> running = new TreeMap<>();
+  private final CommandLine line = Main.commandLine();
+  private final Optional<SSLSocketFactory> tls;
+
+  private final Map<String, AdminClient> admins = new ConcurrentHashMap<>();
+  private volatile boolean clientsUseTls;
+
+  private record Machine(int peer, int resp, int admin) {}
+
+  /** The exit code of a command, and all that it has printed. */
+  public record Result(int exit, String text) {
+    public String succeeded() {
+      assertThat(exit).as(text).isZero();
+      return text;
+    }
+
+    public String refused() {
+      assertThat(exit).as(text).isNotZero();
+      return text;
+    }
+  }
+
+  public ServersInProcess(Path directory, boolean secure) throws IOException {
+    this.directory = directory;
+    if (secure) {
+      keys("init");
+      keys("user", "--role", "admin", "alice");
+    }
+    this.tls = secure
+        ? Optional.of(Keys.open(keysOf("alice")).context().getSocketFactory()) : Optional.empty();
+    this.clientsUseTls = secure;
+  }
+
+  /** Whether later connections of clients and commands use TLS, if there are certificates. */
+  public void clientsUseTls(boolean use) {
+    clientsUseTls = use;
+    admins.clear();
+  }
+
+  public void keys(String... arguments) {
+    List<String> all = new ArrayList<>(List.of("keys"));
+    all.addAll(List.of(arguments));
+    all.addAll(List.of("--dir", directory.resolve("keys").toString()));
+    run(all).succeeded();
+  }
+
+  private Path keysOf(String owner) {
+    return directory.resolve("keys").resolve(owner);
+  }
+
+  /** The value of a key that names the certificate of that owner; empty without TLS. */
+  public String keysSetting(String owner) {
+    return tls.isPresent() ? keysOf(owner).toString() : "";
+  }
+
+  /** Gives the next node its ports and its certificate. */
+  public Seat newMachine() {
+    NodeId id = NodeId.of("n" + (machines.size() + 1));
+    machines.put(id, new Machine(freePort(), freePort(), freePort()));
+    if (tls.isPresent()) {
+      keys("node", id.name());
+    }
+    return Seat.parse(id + "@127.0.0.1:" + machines.get(id).peer());
+  }
+
+  public static int freePort() {
+    int port = FreePorts.find(1).get(0);
+    return TAKEN.add(port) ? port : freePort();
+  }
+
+  public Path file(NodeId id) {
+    return directory.resolve(id + ".properties");
+  }
+
+  public Path data(NodeId id) {
+    return directory.resolve("data").resolve(id.name());
+  }
+
+  public String resp(NodeId id) {
+    return "127.0.0.1:" + machines.get(id).resp();
+  }
+
+  String admin(NodeId id) {
+    return "127.0.0.1:" + machines.get(id).admin();
+  }
+
+  /** Writes the file of a node, with these further keys. */
+  public void configure(Seat seat, Map<String, String> more) throws IOException {
+    NodeId id = seat.id();
+    Map<String, String> keys = new TreeMap<>(more);
+    keys.putAll(Map.of("synod.node", id.name(), "synod.data", data(id).toString(),
+        "synod.listen", seat.acceptor().getAuthority(), "synod.resp.listen", resp(id),
+        "synod.admin.listen", admin(id), "synod.keys", keysSetting(id.name())));
+    Files.writeString(file(id), keys.entrySet().stream()
+        .map(key -> key.getKey() + " = " + key.getValue() + "\n").collect(Collectors.joining()));
+  }
+
+  public void start(NodeId id, Map<String, String> overrides) throws Exception {
+    running.put(id, RunningServer.start(ConfigurationLoader.required(file(id), overrides)));
+  }
+
+  public void stop(NodeId id) {
+    running.remove(id).close();
+  }
+
+  /** Runs {@code synod} with these arguments. */
+  public Result run(List<String> arguments) {
+    StringWriter text = new StringWriter();
+    PrintWriter out = new PrintWriter(text, true);
+    int exit = line.setOut(out).setErr(out).execute(arguments.toArray(String[]::new));
+    return new Result(exit, "synod " + String.join(" ", arguments) + "\n" + text);
+  }
+
+  /** Runs a command that talks to the admin port of that node. */
+  public Result at(NodeId id, String command, String... arguments) {
+    List<String> all = new ArrayList<>(List.of(command, "--server", admin(id)));
+    if (clientsUseTls) {
+      all.addAll(List.of("--keys", keysSetting("alice")));
+    }
+    all.addAll(List.of(arguments));
+    return run(all);
+  }
+
+  /** Fails unless the answer is 200. */
+  public JsonNode get(NodeId id, String path) {
+    return admins.computeIfAbsent(admin(id), address -> clientsUseTls
+        ? AdminClient.of(address, keysOf("alice")) : AdminClient.of(address)).get(path, ANSWER);
+  }
+
+  /** What that node shows to a client that connects now. */
+  public Certificate certificate(NodeId id) throws IOException {
+    // A new context, because a resumed session has the certificate of the first one.
+    try (SSLSocket socket = (SSLSocket) Keys.open(keysOf("alice")).context().getSocketFactory()
+        .createSocket("127.0.0.1", machines.get(id).resp())) {
+      return socket.getSession().getPeerCertificates()[0];
+    }
+  }
+
+  // The options that replace the deprecated ones cannot use PEM files.
+  @SuppressWarnings("deprecation")
+  public Jedis redis(NodeId id) {
+    return new Jedis(new HostAndPort("localhost", machines.get(id).resp()),
+        DefaultJedisClientConfig.builder().serverDefaultProtocol().ssl(clientsUseTls)
+            .sslSocketFactory(tls.orElse(null)).timeoutMillis((int) ANSWER.toMillis()).build());
+  }
+
+  @Override
+  public void close() {
+    running.values().parallelStream().forEach(RunningServer::close);
+    running.clear();
+  }
+}

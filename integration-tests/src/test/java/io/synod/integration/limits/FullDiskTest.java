@@ -1,0 +1,137 @@
+package io.synod.integration.limits;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.synod.integration.harness.ChildProcess;
+import io.synod.integration.harness.Cluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisDataException;
+
+/** Servers whose data directories are small file systems; needs the right to mount them. */
+@Tag("slow")
+@Tag("realtime")
+class FullDiskTest {
+  private static final int FILLER = 36 << 20;
+  private static final String VALUE = "v".repeat(100_000);
+
+  @TempDir
+  private Path directory;
+  private Cluster cluster;
+
+  @BeforeEach
+  void mount() throws Exception {
+    cluster = new Cluster(directory, Map.of());
+    for (int i = 0; i < Cluster.SIZE; i++) {
+      Path data = Files.createDirectories(cluster.data(i));
+      assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=48m", "none", data.toString()),
+          "no right to mount a file system");
+    }
+    cluster.startMissing();
+  }
+
+  @AfterEach
+  void unmount() throws Exception {
+    cluster.close();
+    for (int i = 0; i < Cluster.SIZE; i++) {
+      run("umount", cluster.data(i).toString());
+    }
+  }
+
+  private static boolean run(String... command) throws Exception {
+    try {
+      return new ProcessBuilder(command).redirectErrorStream(true)
+          .redirectOutput(ProcessBuilder.Redirect.DISCARD).start().waitFor() == 0;
+    } catch (IOException e) {
+      return false; // there is no such program
+    }
+  }
+
+  private void occupy(int node, int bytes) throws IOException {
+    Files.write(cluster.data(node).resolve("other-file"), new byte[bytes]);
+  }
+
+  private void free(int node) throws IOException {
+    Files.delete(cluster.data(node).resolve("other-file"));
+  }
+
+  private boolean accepts(int node) {
+    try (Jedis redis = cluster.redis(node)) {
+      redis.set("key", VALUE);
+      return true;
+    } catch (JedisDataException e) {
+      assertThat(e).hasMessageContaining("free some space");
+      return false;
+    }
+  }
+
+  private void awaitRejected() {
+    await().atMost(ChildProcess.TIMEOUT).until(() ->
+        IntStream.range(0, Cluster.SIZE).noneMatch(this::accepts));
+  }
+
+  private void assertReads() {
+    for (int i = 0; i < Cluster.SIZE; i++) {
+      try (Jedis redis = cluster.redis(i)) {
+        assertThat(redis.get("key")).isEqualTo(VALUE);
+      }
+    }
+  }
+
+  @Test
+  void theJournalOfANodeDoesNotFillItsDisk() {
+    for (int i = 0; i < 1000; i++) {
+      if (!accepts(0)) {
+        await().atMost(ChildProcess.TIMEOUT).until(() -> accepts(0));
+      }
+    }
+    cluster.kill(0, 1, 2);
+    cluster.startMissing();
+    assertReads();
+  }
+
+  @Test
+  void aLeaderWithAFullDiskIsReplaced() throws Exception {
+    int full = cluster.awaitLeader();
+    occupy(full, FILLER);
+    await().atMost(ChildProcess.TIMEOUT).until(() -> cluster.awaitLeader() != full);
+    int other = cluster.awaitLeader();
+    await().atMost(ChildProcess.TIMEOUT).until(() -> accepts(other));
+    assertReads();
+  }
+
+  @Test
+  void withFullDisksOnlyReadsAreServed() throws Exception {
+    await().atMost(ChildProcess.TIMEOUT).until(() -> accepts(0));
+    for (int i = 0; i < Cluster.SIZE; i++) {
+      occupy(i, FILLER);
+    }
+    awaitRejected();
+    assertReads();
+    for (int i = 0; i < Cluster.SIZE; i++) {
+      int node = i;
+      await().atMost(ChildProcess.TIMEOUT).until(() -> !cluster.isReady(node));
+    }
+    cluster.kill(0, 1, 2);
+    cluster.startMissing();
+    assertReads();
+    awaitRejected();
+
+    for (int i = 0; i < Cluster.SIZE; i++) {
+      free(i);
+    }
+    await().atMost(ChildProcess.TIMEOUT).until(() ->
+        IntStream.range(0, Cluster.SIZE).allMatch(this::accepts));
+  }
+}

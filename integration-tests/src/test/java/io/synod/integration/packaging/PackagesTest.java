@@ -1,0 +1,127 @@
+package io.synod.integration.packaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.synod.integration.harness.ChildProcess;
+import io.synod.integration.harness.RedisBenchmark;
+import io.synod.integration.harness.ShellWords;
+import io.synod.tools.cluster.FreePorts;
+import io.synod.tools.cluster.ServerProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.Jedis;
+
+/** What {@code apps/packaging/build-packages} creates. */
+@Tag("slow")
+@Tag("realtime")
+class PackagesTest {
+  private static final long BUILD_MILLIS = 600_000;
+
+  @TempDir
+  private static Path directory;
+  private static String packages;
+
+  @BeforeAll
+  static void build() throws Exception {
+    run(ShellWords.root() + "/operations/build-packages");
+    packages = ShellWords.root() + "/target/packages";
+  }
+
+  private static String run(String command) throws InterruptedException {
+    try (ServerProcess shell =
+        ServerProcess.start(directory, List.of("bash", "-c", command), Map.of())) {
+      assertThat(shell.exitCode(BUILD_MILLIS)).as(command + shell.err()).hasValue(0);
+      return shell.out();
+    }
+  }
+
+  /** Unpacks the archive into a new directory. */
+  private static Path unpack(String name) throws Exception {
+    Path home = Files.createDirectory(directory.resolve(name));
+    run("tar -C " + name + " -xzf " + packages + "/synod-*.tar.gz --strip-components=1");
+    return home;
+  }
+
+  @Test
+  void theArchiveStartsAServerWhoseSecondStartUsesTheStoredClasses() throws Exception {
+    Path home = unpack("classes");
+    List<Integer> ports = FreePorts.find(3);
+    setAndStop(home, ports, "first", Map.of());
+    Path loaded = directory.resolve("loaded");
+    setAndStop(home, ports, "second", Map.of("SYNOD_JAVA_OPTS", "-Xlog:class+load:file=" + loaded));
+    List<String> ours = Files.readAllLines(loaded).stream()
+        .filter(line -> line.contains(" io.synod.") && !line.contains("$$Lambda")).toList();
+    assertThat(ours.stream().filter(line -> line.contains("shared objects file")).count())
+        .isGreaterThan(ours.size() * 9L / 10);
+  }
+
+  @Test
+  void theArchiveOfPluginsAddsRocksDbAsTheReadmeSays() throws Exception {
+    Path home = unpack("rocksdb");
+    assertThat(home.resolve("README.md")).content().contains("synod_plugins-VERSION.tar.gz");
+    assertThat(run("cd rocksdb; ! SYNOD_STORAGE=rocksdb bin/synod check-config conf/* 2>&1"))
+        .contains("synod_plugins");
+    run("tar -C rocksdb -xzf " + packages + "/synod_plugins-*.tar.gz");
+    setAndStop(home, FreePorts.find(3), "first",
+        Map.of("SYNOD_STORAGE", "rocksdb", "SYNOD_JAVA_OPTS", "-Xmx2g -XX:+UseZGC"));
+    assertThat(home.resolve("data")).isDirectoryRecursivelyContaining("glob:**/CURRENT");
+  }
+
+  /** Starts a server with the configuration of the package, uses it, and stops it. */
+  private static void setAndStop(
+      Path home, List<Integer> ports, String key, Map<String, String> environment)
+      throws Exception {
+    String address = "127.0.0.1:";
+    List<String> command = List.of("bin/synod", "server", "--config", "conf/synod.properties",
+        "-D", "synod.listen=" + address + ports.get(0),
+        "-D", "synod.members=n1@" + address + ports.get(0),
+        "-D", "synod.resp.listen=" + address + ports.get(1),
+        "-D", "synod.admin.listen=" + address + ports.get(2));
+    try (ServerProcess server = ServerProcess.start(home, command, environment)) {
+      await().atMost(ChildProcess.TIMEOUT)
+          .until(() -> server.readyLine().isPresent() || !server.isAlive());
+      try (Jedis redis = new Jedis("127.0.0.1", ports.get(1))) {
+        assertThat(redis.set(key, "value")).as(server.err()).isEqualTo("OK");
+        assertThat(redis.get("first")).isEqualTo("value");
+      }
+      server.terminate();
+      assertThat(server.exitCode(ChildProcess.TIMEOUT.toMillis())).as(server.err()).isPresent();
+    }
+  }
+
+  @Test
+  void theDebianPackageHasTheProgramItsServiceAndItsConfiguration() throws Exception {
+    RedisBenchmark.assumeInstalled("dpkg-deb");
+    Path root = Files.createDirectory(directory.resolve("debian"));
+    run("dpkg-deb -R " + packages + "/synod_*.deb debian");
+    assertThat(run("debian/usr/bin/synod --version")).contains("0.");
+    assertThat(Files.readString(root.resolve("etc/synod/synod.properties")))
+        .contains("synod.data = /var/lib/synod/data");
+    assertThat(run("debian/usr/bin/synod check-config debian/etc/synod/synod.properties"))
+        .isNotEmpty();
+    String service = Files.readString(root.resolve("lib/systemd/system/synod.service"));
+    assertThat(program(service)).isExecutable();
+    assertThat(Files.readAllLines(root.resolve("DEBIAN/conffiles")))
+        .allSatisfy(file -> assertThat(root.resolve(file.substring(1))).exists());
+  }
+
+  @Test
+  void othersCannotReadTheFilesOfTheDebianPackageThatMayHaveTheToken() throws Exception {
+    RedisBenchmark.assumeInstalled("dpkg-deb");
+    assertThat(run("dpkg-deb -c " + packages + "/synod_*.deb | grep '^-.* [.]/etc/'").lines())
+        .hasSize(2).allMatch(file -> file.matches("-rw-.----- root/root .*"));
+  }
+
+  private static Path program(String service) throws IOException {
+    String path = service.replaceAll("(?s).*ExecStart=/(\\S+).*", "$1");
+    return directory.resolve("debian").resolve(path).toRealPath();
+  }
+}

@@ -1,0 +1,157 @@
+package io.synod.integration.packaging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.examples.embedding.Counter;
+import io.synod.integration.harness.ChildProcess;
+import io.synod.integration.harness.Examples;
+import io.synod.tools.cluster.FreePorts;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.jar.JarFile;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a project gets that depends on the published artifacts. Needs the jars of this build. */
+@Tag("realtime")
+class PublishedArtifactsTest {
+  private static final int MAX_JARS = 30;
+  private static final long MAX_BYTES = 12_000_000;
+
+  @TempDir
+  private static Path directory;
+  private static PublishedArtifacts artifacts;
+  private static List<Path> application;
+
+  @BeforeAll
+  static void resolve() throws Exception {
+    artifacts = new PublishedArtifacts(directory);
+    application = artifacts.classPath("synod");
+  }
+
+  @Test
+  void anApplicationReceivesOnlyTheJarsThatItNeeds() throws IOException {
+    long bytes = 0;
+    for (Path jar : application) {
+      bytes += Files.size(jar);
+    }
+    assertThat(application).hasSizeLessThanOrEqualTo(MAX_JARS);
+    assertThat(bytes).isLessThanOrEqualTo(MAX_BYTES);
+    assertThat(application).extracting(jar -> jar.getFileName().toString())
+        .noneMatch(name -> name.matches(
+            "(h2|postgresql|junit|opentest4j|mockito|assertj|commons-|netty-|jackson|rocksdb).*"))
+        .filteredOn(name -> name.startsWith("guava-")).singleElement()
+        .isEqualTo(guavaOfThisBuild());
+  }
+
+  private static String guavaOfThisBuild() throws IOException {
+    String pom = Files.readString(Examples.root().resolve("pom.xml"));
+    return "guava-" + pom.replaceAll("(?s).*<guava.version>(.*?)</guava.version>.*", "$1") + ".jar";
+  }
+
+  @Test
+  void aNodeRunsOnThisClassPathWithTheFlagsOfTheDocumentation() throws Exception {
+    String[] flags = Files.readString(Examples.root().resolve("docs/artifacts.md"))
+        .replaceAll("(?s).*## Flags for the JVM.*?```text(.*?)```.*", "$1").strip().split("\\s+");
+    assertThat(counter("file", flags)).contains("Applied").doesNotContain("WARNING");
+  }
+
+  @Test
+  void aMissingOptionalArtifactIsNamed() throws Exception {
+    assertThat(counter("rocksdb")).contains("add the dependency io.synod:synod-storage-rocksdb");
+  }
+
+  /** The output of the README's program with one node. */
+  private static String counter(String storage, String... flags) throws Exception {
+    Path configuration = Files.writeString(directory.resolve(storage + ".yaml"), """
+        synod:
+          node: n1
+          members: n1@127.0.0.1:%d
+          data: %s
+          storage: %s
+        """.formatted(FreePorts.find(1).get(0), directory.resolve("data-" + storage), storage));
+    Path program = directory.resolve("program");
+    Path file = program.resolve(Counter.class.getName().replace('.', '/') + ".class");
+    if (!Files.exists(file)) {
+      Files.createDirectories(file.getParent());
+      try (InputStream code = Counter.class.getResourceAsStream("Counter.class")) {
+        Files.copy(code, file);
+      }
+    }
+    return java(Stream.concat(Stream.of(flags), Stream.of("-cp",
+        joined(application) + ":" + program, Counter.class.getName(), configuration.toString()))
+        .toArray(String[]::new));
+  }
+
+  @Tag("slow")
+  @Test
+  void allArtifactsAreModulesWithoutDuplicateClasses() throws Exception {
+    // Spring has its own copy of a library of Guice, which the starter leaves out.
+    List<Path> all = artifacts.classPath(artifacts.modules().keySet().stream()
+        .filter(name -> !name.contains("spring")).toArray(String[]::new));
+    Map<String, Path> classes = new HashMap<>();
+    Map<String, String> twice = new TreeMap<>();
+    for (Path jar : all) {
+      try (JarFile file = new JarFile(jar.toFile())) {
+        file.stream().map(Object::toString)
+            .filter(name -> name.endsWith(".class") && !name.startsWith("META-INF/")
+                && !name.equals("module-info.class"))
+            .forEach(name -> {
+              Path other = classes.put(name, jar);
+              if (other != null) {
+                twice.put(name, other + " and " + jar);
+              }
+            });
+      }
+    }
+    assertThat(twice).isEmpty();
+    assertThat(java("-p", joined(all), "--validate-modules")).doesNotContain("java.lang.module.");
+  }
+
+  @Test
+  void theBomNamesAllArtifacts() throws IOException {
+    String bom = Files.readString(Examples.root().resolve("libraries/bom/pom.xml"));
+    assertThat(bom.lines().filter(line -> line.contains("<dependency>"))
+        .map(line -> line.replaceAll(".*<artifactId>(.*)</artifactId>.*", "$1")))
+        .containsExactlyElementsOf(artifacts.modules().keySet());
+  }
+
+  @Test
+  void theDocumentationNamesAllArtifacts() throws IOException {
+    // The others are parts of these.
+    List<String> parts = List.of(
+        "synod-core", "synod-figures", "synod-runtime", "synod-transport-netty");
+    assertThat(Files.readString(Examples.root().resolve("docs/artifacts.md")))
+        .contains(artifacts.modules().keySet().stream().filter(name -> !parts.contains(name))
+            .map(name -> "`" + name + "`").toList());
+  }
+
+  private static String joined(List<Path> jars) {
+    return jars.stream().map(Path::toString).collect(Collectors.joining(":"));
+  }
+
+  private static String java(String... arguments) throws Exception {
+    Path out = Files.createTempFile(directory, "java", ".out");
+    List<String> command = new ArrayList<>(
+        List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+    command.addAll(List.of(arguments));
+    Process process = new ProcessBuilder(command).redirectErrorStream(true)
+        .redirectOutput(out.toFile()).start();
+    if (!process.waitFor(ChildProcess.TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+      process.destroyForcibly();
+    }
+    return Files.readString(out);
+  }
+}

@@ -1,0 +1,134 @@
+package io.synod.integration.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.synod.compatibility.Release;
+import io.synod.integration.harness.ChildProcess;
+import io.synod.integration.harness.Cluster;
+import io.synod.integration.harness.Incrementers;
+import io.synod.integration.harness.PreviousRelease;
+import io.synod.replication.log.LogFormatUpgrade;
+import io.synod.tools.cluster.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import redis.clients.jedis.Jedis;
+
+/** A cluster of an earlier release gets this one, node by node and under load. */
+@Tag("slow")
+@Tag("realtime")
+class UpgradeTest {
+  private static final int CLIENTS = 4;
+  private static final int SOME = 200;
+  private static final int LATEST = LogFormatUpgrade.SUPPORTED;
+
+  @TempDir
+  private Path directory;
+
+  /** The first release that must work together with all later ones, and the newest one. */
+  static Stream<String> releases() {
+    return Stream.of("a8a64b76", Release.newest().commit()).distinct();
+  }
+
+  @ParameterizedTest
+  @MethodSource("releases")
+  void multiPaxosIsUpgraded(String commit) throws Exception {
+    try (RollingUpgrade upgrade = new RollingUpgrade(directory, commit, 3, "", Map.of())) {
+      upgrade.begin();
+      upgrade.end();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("releases")
+  void cheapPaxosAndItsWitnessAreUpgraded(String commit) throws Exception {
+    String address = "127.0.0.1:" + FreePorts.find(1).get(0);
+    String[] diskServer = {"disk-server", "--listen", address,
+        "--data", Files.createDirectory(directory.resolve("disks")).toString()};
+    try (ChildProcess old =
+            ChildProcess.startRelease(directory, PreviousRelease.classPath(commit), diskServer);
+        RollingUpgrade upgrade = new RollingUpgrade(directory, commit, 2,
+            ",witness@disk://" + address + "/witness=auxiliary",
+            Map.of("synod.variant", "cheap-paxos"))) {
+      upgrade.begin();
+      old.terminate();
+      try (ChildProcess current = ChildProcess.start(directory, diskServer)) {
+        upgrade.restartFirstNode();
+        upgrade.end();
+        assertThat(current.isAlive()).as(current.log()).isTrue();
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("releases")
+  void verticalPaxosAndItsMasterAreUpgraded(String commit) throws Exception {
+    try (Cluster master = new Cluster(Files.createDirectory(directory.resolve("master")), Map.of());
+        RollingUpgrade upgrade = new RollingUpgrade(directory, commit, 2, "",
+            Map.of("synod.variant", "vertical-paxos",
+                "synod.master.servers", "127.0.0.1:" + master.respPort(0)))) {
+      Map<String, String> alone = Map.of("synod.members", master.seat(0));
+      master.launchRelease(0, PreviousRelease.classPath(commit), alone).awaitReady();
+      upgrade.begin();
+      assertThat(master.node(0).terminate().exit()).isZero();
+      master.launch(0, alone).awaitReady();
+      upgrade.restartFirstNode();
+      upgrade.end();
+    }
+  }
+
+  @Test
+  void anUpgradeToANewFormatOfTheLogLosesNoCommand() throws IOException {
+    String previous = PreviousRelease.classPath();
+    try (Cluster cluster = new Cluster(directory, Map.of())) {
+      for (int i = 0; i < Cluster.SIZE; i++) {
+        cluster.launchRelease(i, previous, Map.of());
+      }
+      for (int i = 0; i < Cluster.SIZE; i++) {
+        cluster.node(i).awaitReady();
+      }
+      cluster.awaitLeader();
+      try (Incrementers load = new Incrementers(cluster, "upgrade", CLIENTS)) {
+        load.awaitMore(SOME);
+        for (int i = 0; i < Cluster.SIZE; i++) {
+          assertThat(format(cluster, i)).isLessThan(2);
+          assertThat(cluster.node(i).terminate().exit()).isZero();
+          cluster.start(i);
+          load.awaitMore(SOME);
+        }
+        for (int i = 0; i < Cluster.SIZE; i++) {
+          int node = i;
+          await().atMost(ChildProcess.TIMEOUT).until(() -> format(cluster, node) == LATEST);
+        }
+        load.awaitMore(SOME);
+        load.endAndCheck();
+      }
+      try (Jedis redis = cluster.redis(0)) {
+        redis.set("new", "command");
+        assertThat(redis.getDel("new")).as("a command of format 2").isEqualTo("command");
+      }
+      cluster.awaitAgreement();
+      aPreviousReleaseIsRefused(cluster, previous);
+    }
+  }
+
+  private static int format(Cluster cluster, int node) throws IOException {
+    return cluster.status(node).path("logFormat").asInt();
+  }
+
+  private static void aPreviousReleaseIsRefused(Cluster cluster, String previous) {
+    cluster.node(2).terminate();
+    ChildProcess.Result old = cluster.launchRelease(2, previous, Map.of()).result();
+    assertThat(old.exit()).isEqualTo(1);
+    assertThat(old.err())
+        .contains("the log has format " + LATEST, "start this node with the release");
+  }
+}

@@ -1,0 +1,75 @@
+package io.synod.runtime.node.backup;
+
+import io.synod.api.model.InstanceId;
+import io.synod.api.model.Release;
+import io.synod.api.storage.StorageException;
+import io.synod.runtime.node.BackupHeader;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.io.UncheckedIOException;
+
+/** The bytes of a backup: magic number, version, {@link BackupHeader}, then the frames. */
+public final class BackupFormat {
+  private static final long MAGIC = 0x53594e4f_44424b50L;
+  private static final int VERSION = 2;
+  /** The snapshot follows the header as it is, without checksums. */
+  static final int WITHOUT_FRAMES = 1;
+
+  private BackupFormat() {}
+
+  public static int readVersion(InputStream backup) throws StorageException {
+    DataInputStream in = new DataInputStream(backup);
+    long magic;
+    int version;
+    try {
+      magic = in.readLong();
+      version = in.readInt();
+    } catch (IOException e) {
+      throw noBackup(e);
+    }
+    if (magic != MAGIC) {
+      throw new NoBackupException("this is not a backup of Synod", null);
+    } else if (version < WITHOUT_FRAMES || version > VERSION) {
+      throw new StorageException(Release.current().cannotRead("the backup", version, VERSION));
+    }
+    return version;
+  }
+
+  public static BackupHeader readRest(InputStream backup) throws StorageException {
+    DataInputStream in = new DataInputStream(backup);
+    try {
+      return new BackupHeader(in.readUTF(), InstanceId.of(in.readLong()));
+    } catch (IOException | IllegalArgumentException e) {
+      throw noBackup(e);
+    }
+  }
+
+  private static StorageException noBackup(Exception cause) {
+    return new NoBackupException("this is not a backup of Synod, or it is damaged", cause);
+  }
+
+  /** The backup: the header, then the snapshot. Closing the stream closes the snapshot. */
+  public static InputStream pack(BackupHeader header, InputStream snapshot) {
+    return new SequenceInputStream(
+        new ByteArrayInputStream(bytes(header)), BackupFrames.pack(bytes(header), snapshot));
+  }
+
+  static byte[] bytes(BackupHeader header) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    DataOutputStream out = new DataOutputStream(bytes);
+    try {
+      out.writeLong(MAGIC);
+      out.writeInt(VERSION);
+      out.writeUTF(header.cluster());
+      out.writeLong(header.last().number());
+    } catch (IOException e) {
+      throw new UncheckedIOException("an array takes all bytes", e);
+    }
+    return bytes.toByteArray();
+  }
+}

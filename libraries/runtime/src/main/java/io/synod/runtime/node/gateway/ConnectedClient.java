@@ -1,0 +1,121 @@
+package io.synod.runtime.node.gateway;
+
+import io.synod.api.message.ClientMessage;
+import io.synod.api.transport.ClientReceiver.ClientLink;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** One connection of a client. Loop thread only, unless a method says otherwise. */
+final class ConnectedClient {
+  private static final long LOOKS_IN_A_ROW_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  private final ClientLink link;
+  private final Map<Long, SessionReplies> sessions = new LinkedHashMap<>();
+  private final AtomicLong requested = new AtomicLong();
+  private final List<ClientMessage> replies = new ArrayList<>();
+  private final ClientPings pings = new ClientPings();
+  private volatile boolean gone;
+  private ClientMessage.Members told;
+  private long replyBytes;
+  private boolean open = true;
+  private long sentBytes;
+  private long taken;
+  private long takenNanos;
+  private long lookedNanos;
+
+  ConnectedClient(ClientLink link) {
+    this.link = link;
+  }
+
+  ClientLink link() {
+    return link;
+  }
+
+  /** The listeners for the commands of each session. */
+  Map<Long, SessionReplies> sessions() {
+    return sessions;
+  }
+
+  /** Bytes of its requests that wait for the loop or for an answer. May be used on any thread. */
+  AtomicLong requested() {
+    return requested;
+  }
+
+  /** May be used on any thread. */
+  ClientPings pings() {
+    return pings;
+  }
+
+  /** Whether the client reads these members and lacks them; from now on they count as told. */
+  boolean learns(ClientMessage.Members members) {
+    if (!pings.hasGreeted() || members.equals(told)) {
+      return false;
+    }
+    told = members;
+    return true;
+  }
+
+  /** The connection is closed, which a busy loop learns much later. May be called on any thread. */
+  void disconnected() {
+    gone = true;
+  }
+
+  boolean isDisconnected() {
+    return gone;
+  }
+
+  boolean isOpen() {
+    return open;
+  }
+
+  /** Closes the connection; nothing more is sent. */
+  void close() {
+    open = false;
+    replies.clear();
+    replyBytes = 0;
+  }
+
+  /**
+   * Adds a reply, which is sent at the end of the turn. Returns whether it is the first one of this
+   * turn.
+   */
+  boolean reply(ClientMessage message) {
+    replies.add(message);
+    replyBytes += message.size();
+    return replies.size() == 1;
+  }
+
+  void sendReplies() {
+    for (int i = 0; i < replies.size(); i++) {
+      link.send(replies.get(i));
+    }
+    replies.clear();
+    pings.inQuery(false);
+    sentBytes += replyBytes;
+    replyBytes = 0;
+  }
+
+  /** Bytes of answers that the client has not received yet. */
+  long unsent() {
+    return open ? replyBytes + link.waiting() : 0;
+  }
+
+  /**
+   * How long the client has received nothing although answers wait, according to several calls in a
+   * row.
+   */
+  long silentNanos(long now) {
+    long takenNow = sentBytes - link.waiting();
+    boolean firstLook = now - lookedNanos > LOOKS_IN_A_ROW_NANOS;
+    if (firstLook || takenNow != taken || unsent() == 0) {
+      taken = takenNow;
+      takenNanos = now;
+    }
+    lookedNanos = now;
+    return now - takenNanos;
+  }
+}

@@ -1,0 +1,199 @@
+package io.synod.runtime.node.io;
+
+import io.synod.api.effect.MessageHandler;
+import io.synod.api.message.Message;
+import io.synod.api.model.Incarnation;
+import io.synod.api.model.InstanceId;
+import io.synod.api.model.Member;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.NodeContext;
+import io.synod.api.plugin.Plugins;
+import io.synod.api.register.PassiveAcceptors;
+import io.synod.api.transport.Transport;
+import io.synod.codec.KryoCodec;
+import io.synod.passive.PassiveAcceptorProxy;
+import io.synod.reconfig.log.LogReconfigPlugin;
+import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.config.PassiveMembers;
+import io.synod.runtime.node.monitor.Measurements;
+import io.synod.security.SafeLog;
+import java.net.URI;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * The passive acceptors that this node uses, each with its own thread. Loop thread only. Their
+ * answers enter the queue like messages of peers.
+ */
+public final class PassiveAcceptorThreads implements PassiveAcceptors, AutoCloseable {
+  private static final SafeLog LOG = SafeLog.of(PassiveAcceptorThreads.class);
+
+  private static final long MAX_NANOS_TO_END = Duration.ofSeconds(1).toNanos();
+
+  private final NodeConfig config;
+  private final PassiveMembers allowed;
+  private final NodeContext context;
+  private final MessageHandler node;
+  private final Function<MessageHandler, Transport.PeerReceiver> inboxes;
+  private final Measurements measurements;
+  private final SecureRandom random = new SecureRandom();
+  private final Map<NodeId, PassiveAcceptorThread> threads = new TreeMap<>();
+  private final Map<NodeId, Long> unusedBytes = new TreeMap<>();
+  private InstanceId durableHere = InstanceId.NONE;
+  private InstanceId durableAtAll = InstanceId.NONE;
+  private InstanceId durableAtMost = InstanceId.NONE;
+
+  /** {@code inboxes} returns a receiver that passes messages to a handler, on the loop. */
+  public PassiveAcceptorThreads(NodeConfig config, NodeContext context, MessageHandler node,
+      Function<MessageHandler, Transport.PeerReceiver> inboxes, Measurements measurements) {
+    this.config = config;
+    this.allowed = new PassiveMembers(config);
+    this.context = context;
+    this.node = node;
+    this.inboxes = inboxes;
+    this.measurements = measurements;
+  }
+
+  @Override
+  public Optional<String> refused(Member member) {
+    return allowed.refused(member);
+  }
+
+  @Override
+  public Optional<String> failure(NodeId id) {
+    return Optional.ofNullable(threads.get(id)).flatMap(PassiveAcceptorThread::failure);
+  }
+
+  @Override
+  public void members(List<Member> known) {
+    threads.values().removeIf(thread -> {
+      boolean gone = !known.contains(thread.member());
+      if (gone) {
+        thread.close();
+        unusedBytes.remove(thread.member().id());
+      }
+      return gone;
+    });
+    for (Member member : known) {
+      if (!threads.containsKey(member.id())) {
+        begin(member);
+      }
+    }
+  }
+
+  private void begin(Member member) {
+    Optional<String> error = refused(member);
+    if (error.isPresent()) {
+      LOG.warn("{}; the node does not open it", error.get());
+      return;
+    }
+    NodeId id = member.id();
+    var plugin = (Plugins.Passive) config.passives().get(member.acceptor().getScheme());
+    Transport.PeerReceiver inbox = inboxes.apply(new Answers(member.acceptor()));
+    PassiveAcceptorProxy passiveAcceptorProxy = new PassiveAcceptorProxy(
+        context, id, own -> new LogReconfigPlugin().create(own),
+        message -> inbox.onMessage(id, message));
+    PassiveAcceptorThread thread = new PassiveAcceptorThread(
+        "synod-" + context.self() + "-" + id, member, passiveAcceptorProxy,
+        () -> plugin.open(
+            member.acceptor(), new Plugins.PassiveClient(
+                config.cluster(), context.self(), id, Incarnation.random(random)),
+            new KryoCodec(), config.settings(), PassiveAcceptorThreads::startHelper),
+        plugin.voteBytes(),
+        answered -> measurements.tell(
+            observer -> observer.passiveAcceptorUsed(id, answered)));
+    thread.durablePrefix(durableAtAll, durableAtMost, durableHere);
+    threads.put(id, thread);
+    unusedBytes.put(id, allowed.unusedBytes(member));
+    thread.start();
+  }
+
+  /** For a test of a store; the thread that opens the store waits for the task. */
+  private static void startHelper(Runnable task) {
+    Thread helper = new Thread(task, Thread.currentThread().getName() + "-test");
+    helper.setDaemon(true);
+    helper.start();
+  }
+
+  /**
+   * Drops answers from an address that the member has left. A change of members would take them
+   * for those of the new store, and give the vote to the old one.
+   */
+  private final class Answers implements MessageHandler {
+    private final URI address;
+
+    Answers(URI address) {
+      this.address = address;
+    }
+
+    @Override
+    public void onMessage(NodeId from, Message message) {
+      PassiveAcceptorThread current = threads.get(from);
+      if (current == null || current.member().acceptor().equals(address)) {
+        node.onMessage(from, message);
+      }
+    }
+
+    @Override
+    public void endOfTurn() {}
+  }
+
+  @Override
+  public void durablePrefix(InstanceId atAll, InstanceId atMost) {
+    durableAtAll = atAll;
+    durableAtMost = atMost;
+    threads.values().forEach(thread -> thread.durablePrefix(atAll, atMost, durableHere));
+  }
+
+  @Override
+  public void ownPrefix(InstanceId upTo) {
+    durableHere = upTo;
+  }
+
+  @Override
+  public long room() {
+    return threads.values().stream()
+        .mapToLong(thread -> thread.room() - unusedBytes.get(thread.member().id())).min()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  boolean has(NodeId id) {
+    return threads.containsKey(id);
+  }
+
+  /** If {@code to} is a passive acceptor, passes the message to it and returns true. */
+  boolean take(NodeId to, Message message) {
+    PassiveAcceptorThread thread = threads.get(to);
+    if (thread == null) {
+      return false;
+    }
+    thread.onMessage(message);
+    return true;
+  }
+
+  /**
+   * Waits for exchanges that are in progress, and interrupts those that take long, so that nothing
+   * is written later. It does not wait forever.
+   */
+  @Override
+  public void close() {
+    threads.values().forEach(PassiveAcceptorThread::close);
+    stillRunning().forEach(PassiveAcceptorThread::interrupt);
+    for (PassiveAcceptorThread thread : stillRunning()) {
+      LOG.warn("the node closes although passive acceptor {} at {} has not answered",
+          thread.member().id(), thread.member().displayAddress());
+    }
+    threads.clear();
+  }
+
+  /** Blocks until the threads have ended, or their time is over. */
+  private List<PassiveAcceptorThread> stillRunning() {
+    long deadline = System.nanoTime() + MAX_NANOS_TO_END;
+    return threads.values().stream().filter(thread -> !thread.ended(deadline)).toList();
+  }
+}

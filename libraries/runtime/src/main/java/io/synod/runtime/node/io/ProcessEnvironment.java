@@ -1,0 +1,133 @@
+package io.synod.runtime.node.io;
+
+import io.synod.api.effect.Clock;
+import io.synod.api.effect.Effects;
+import io.synod.api.effect.EventLog;
+import io.synod.api.effect.Snapshots;
+import io.synod.api.effect.Timers;
+import io.synod.api.model.NodeId;
+import io.synod.api.reconfig.CompareAndSetRegister;
+import io.synod.api.replication.StateMachine;
+import io.synod.api.storage.Storage;
+import io.synod.api.storage.StorageException;
+import io.synod.api.transport.Transport;
+import io.synod.callbacks.Watchdog;
+import io.synod.reconfig.master.MasterSettings;
+import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.master.MasterKey;
+import io.synod.runtime.master.MasterServers;
+import io.synod.runtime.node.loop.EventLoop;
+import io.synod.runtime.node.loop.LoopTimers;
+import io.synod.runtime.node.monitor.DiskSpace;
+import io.synod.runtime.node.monitor.Measurements;
+import io.synod.runtime.node.snapshot.SnapshotThread;
+import io.synod.runtime.wiring.NodeEnvironment;
+import io.synod.runtime.wiring.NodeLog;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.random.RandomGenerator;
+
+/**
+ * What the layers of a real node get: the clock, randomness, loop, disk and network of this
+ * process.
+ */
+public final class ProcessEnvironment implements NodeEnvironment {
+  private final NodeId self;
+  private final StateMachine machine;
+  private final EventLoop loop;
+  private final LoopTimers timers;
+  private final Clock clock;
+  private final Watchdog watchdog;
+  private final Path data;
+  private final Measurements measurements;
+  private final SecureRandom random = new SecureRandom();
+  private ProcessOutput output;
+  private SnapshotThread snapshots;
+  private DiskSpace space;
+  private RespMasterRegister masterRegister;
+
+  public ProcessEnvironment(
+      NodeId self, StateMachine machine, EventLoop loop, LoopTimers timers, Clock clock,
+      Watchdog watchdog, Path data, Measurements measurements) {
+    this.data = data;
+    this.measurements = measurements;
+    this.self = self;
+    this.machine = machine;
+    this.loop = loop;
+    this.timers = timers;
+    this.clock = clock;
+    this.watchdog = watchdog;
+  }
+
+  @Override
+  public Clock clock() {
+    return clock;
+  }
+
+  @Override
+  public Timers timers() {
+    return timers;
+  }
+
+  @Override
+  public EventLog eventLog() {
+    return NodeLog.of(self, line -> measurements.tell(observer -> observer.warned(line)));
+  }
+
+  @Override
+  public RandomGenerator random() {
+    return random;
+  }
+
+  @Override
+  public StateMachine machine() {
+    return machine;
+  }
+
+  @Override
+  public Effects effects(Storage storage, Transport transport) {
+    output = new ProcessOutput(self, storage, transport, loop::post);
+    return output.effects();
+  }
+
+  @Override
+  public Snapshots snapshots(Storage storage) throws StorageException {
+    space = DiskSpace.of(self, storage, data);
+    snapshots = new SnapshotThread(
+        "synod-" + self, storage.snapshots(), space, watchdog, loop::post);
+    return snapshots;
+  }
+
+  @Override
+  public CompareAndSetRegister master(NodeConfig config) {
+    if (config.get(MasterSettings.SERVERS).isEmpty()) {
+      return CompareAndSetRegister.NONE;
+    }
+    masterRegister = new RespMasterRegister("synod-" + self + "-master",
+        new MasterServers(config.settings()), MasterKey.of(config.settings(), config.cluster()),
+        loop::post);
+    return masterRegister;
+  }
+
+  /** Closes the connection to the configuration master. */
+  public void closeMasterRegister() {
+    if (masterRegister != null) {
+      masterRegister.close();
+    }
+  }
+
+  /** Available after the layers were created. */
+  public ProcessOutput output() {
+    return output;
+  }
+
+  /** Available after the layers were created. */
+  public DiskSpace space() {
+    return space;
+  }
+
+  /** Available after the layers were created; null if creating them failed earlier. */
+  public SnapshotThread snapshots() {
+    return snapshots;
+  }
+}

@@ -1,0 +1,184 @@
+package io.synod.runtime.node.io;
+
+import io.synod.api.message.Message;
+import io.synod.api.model.NodeId;
+import io.synod.api.storage.DurableRecord;
+import io.synod.api.storage.Journal;
+import io.synod.api.storage.Storage;
+import io.synod.api.storage.StorageException;
+import io.synod.api.transport.Transport;
+import io.synod.codec.KryoCodec;
+import io.synod.node.DurabilityRule;
+import io.synod.runtime.node.loop.LoopTask;
+import io.synod.runtime.node.monitor.Measurements;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * The journal and the network of a node. {@link DurabilityRule} decides what is written and sent
+ * when. Messages to passive acceptors go to their threads. Where only messages to other nodes wait
+ * for a force, the journal's thread gives them to the transport, which saves a turn of the event
+ * loop. Event loop only, except for the end of a force.
+ */
+public final class ProcessOutput implements DurabilityRule.Output {
+  private static final long NONE = -1;
+
+  private final Journal journal;
+  private final Transport transport;
+  private final KryoCodec codec = new KryoCodec();
+  private final Consumer<LoopTask> poster;
+  private final DurabilityRule effects;
+  private final ForceTimes times = new ForceTimes();
+  private Measurements measurements = Measurements.NONE;
+  private PassiveAcceptorThreads passives;
+  private Predicate<NodeId> sendsTo = id -> true;
+  private long checkpoint = NONE;
+  /** Written by the journal's thread. */
+  private volatile long forced;
+
+  /** With {@code poster}, which puts a task into the queue of the event loop, from any thread. */
+  public ProcessOutput(
+      NodeId self, Storage storage, Transport transport, Consumer<LoopTask> poster) {
+    this(self, storage.journal(), storage.durable(), transport, poster);
+  }
+
+  ProcessOutput(
+      NodeId self, Journal journal, boolean durable, Transport transport,
+      Consumer<LoopTask> poster) {
+    this.journal = journal;
+    this.transport = transport;
+    this.poster = poster;
+    this.effects = new DurabilityRule(self, durable, this);
+  }
+
+  /** Sets who is told of records and forces. Set once, before the start. */
+  public void measure(Measurements these) {
+    measurements = these;
+  }
+
+  /** Sets the threads of passive acceptors. Set once, before the start. */
+  public void passives(PassiveAcceptorThreads those) {
+    passives = those;
+  }
+
+  /** Drops messages to nodes outside this set from now on. */
+  public void sendsTo(Predicate<NodeId> those) {
+    sendsTo = those;
+  }
+
+  /** What the algorithms of the node use. */
+  public DurabilityRule effects() {
+    return effects;
+  }
+
+  /** A record was replayed: a checkpoint makes older records unnecessary. */
+  public void recovered(DurableRecord record, long position) {
+    if (record.startsSegment()) {
+      checkpoint = position;
+    }
+  }
+
+  @Override
+  public void append(DurableRecord record) throws StorageException {
+    if (record instanceof DurableRecord.Voted votes) {
+      measurements.voted(votes.first(), votes.values().size());
+    }
+    if (record.startsSegment()) {
+      checkpoint = journal.appendCheckpoint(codec.encodeRecord(record));
+    } else {
+      journal.appendParts(codec.encodeRecordInParts(record));
+    }
+  }
+
+  @Override
+  public void send(NodeId to, Message message) {
+    boolean taken = passives != null && passives.take(to, message);
+    if (!taken && sendsTo.test(to)) {
+      transport.send(to, message);
+    }
+  }
+
+  @Override
+  public void sendAhead(NodeId to, Message message) {
+    if (sendsTo.test(to)) {
+      transport.sendAhead(to, message);
+    }
+  }
+
+  @Override
+  public void flush() {
+    transport.flush();
+  }
+
+  /** Empty for passive acceptors, because they would act on the messages at once. */
+  @Override
+  public Optional<Runnable> prepare(List<NodeId> receivers, List<Message> messages) {
+    return receivers.stream().allMatch(to -> sendsTo.test(to) && !isPassive(to))
+        ? transport.prepare(receivers, messages) : Optional.empty();
+  }
+
+  private boolean isPassive(NodeId id) {
+    return passives != null && passives.has(id);
+  }
+
+  @Override
+  public void force(DurabilityRule.Sync sync) {
+    times.begins(System.nanoTime());
+    journal.sync(new Force(sync));
+  }
+
+  /** Whether the disk has taken much longer than usual in the last seconds. Thread-safe. */
+  public boolean isDiskSlow() {
+    return times.areSlow(System.nanoTime());
+  }
+
+  @Override
+  public long forced() {
+    return forced;
+  }
+
+  @Override
+  public void deleteBeforeCheckpoint() throws StorageException {
+    if (checkpoint != NONE) {
+      journal.dropBefore(checkpoint);
+    }
+  }
+
+  /** One force, and its result on the event loop. */
+  private final class Force implements Journal.SyncListener, LoopTask {
+    private final DurabilityRule.Sync sync;
+    private final Runnable measured = measurements.forcing();
+    private StorageException failure;
+
+    Force(DurabilityRule.Sync sync) {
+      this.sync = sync;
+    }
+
+    @Override
+    public void durable(long position) {
+      times.ends(System.nanoTime());
+      measured.run();
+      boolean more = sync.onDisk();
+      forced = sync.records();
+      if (more) {
+        poster.accept(this);
+      }
+    }
+
+    @Override
+    public void failed(StorageException cause) {
+      failure = cause;
+      poster.accept(this);
+    }
+
+    @Override
+    public void run() throws StorageException {
+      if (failure != null) {
+        throw failure;
+      }
+      sync.release();
+    }
+  }
+}

@@ -1,0 +1,118 @@
+package io.synod.runtime.node.io;
+
+import io.synod.api.effect.Clock;
+import io.synod.api.effect.Effects;
+import io.synod.api.effect.EventLog;
+import io.synod.api.effect.PluginServices;
+import io.synod.api.effect.Snapshots;
+import io.synod.api.effect.Timers;
+import io.synod.api.message.Message;
+import io.synod.api.model.NodeId;
+import io.synod.api.reconfig.CompareAndSetRegister;
+import io.synod.api.replication.StateMachine;
+import io.synod.api.storage.DurableRecord;
+import io.synod.api.storage.SnapshotStore;
+import io.synod.api.storage.Storage;
+import io.synod.api.storage.StorageException;
+import io.synod.api.transport.Transport;
+import io.synod.callbacks.Watchdog;
+import io.synod.node.plugin.PluginHost;
+import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.node.loop.SystemClock;
+import io.synod.runtime.node.monitor.DiskSpace;
+import io.synod.runtime.node.snapshot.SnapshotThread;
+import io.synod.runtime.wiring.NodeEnvironment;
+import java.security.SecureRandom;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+
+/**
+ * What the layers get if a store is only inspected: they read it, write nothing and send nothing.
+ */
+public final class ReadOnlyEnvironment implements NodeEnvironment {
+  private final StateMachine machine;
+  private final Function<Storage, SnapshotStore> source;
+  private final SecureRandom random = new SecureRandom();
+  private final Watchdog watchdog = new Watchdog("synod-survivor-watch");
+  private SnapshotThread snapshots;
+
+  /** {@code source} has the snapshot that is read. */
+  public ReadOnlyEnvironment(StateMachine machine, Function<Storage, SnapshotStore> source) {
+    this.machine = machine;
+    this.source = source;
+  }
+
+  @Override
+  public Clock clock() {
+    return new SystemClock();
+  }
+
+  @Override
+  public Timers timers() {
+    return (delayNanos, task) -> () -> {};
+  }
+
+  @Override
+  public EventLog eventLog() {
+    return line -> {};
+  }
+
+  @Override
+  public RandomGenerator random() {
+    return random;
+  }
+
+  @Override
+  public CompareAndSetRegister master(NodeConfig config) {
+    return CompareAndSetRegister.NONE;
+  }
+
+  @Override
+  public StateMachine machine() {
+    return machine;
+  }
+
+  @Override
+  public Effects effects(Storage storage, Transport transport) {
+    return new Nothing();
+  }
+
+  @Override
+  public Snapshots snapshots(Storage storage) throws StorageException {
+    snapshots = new SnapshotThread("synod-survivor", source.apply(storage),
+        DiskSpace.unlimited(storage.identity().node()), watchdog, done -> {});
+    return snapshots;
+  }
+
+  public void close() {
+    watchdog.close();
+    if (snapshots != null) {
+      snapshots.close();
+    }
+  }
+
+  /** Ignores everything: there is no network, and the inspected store must not change. */
+  private static final class Nothing implements Effects {
+    private final PluginHost plugins = new PluginHost();
+
+    @Override
+    public void persist(DurableRecord record) {}
+
+    @Override
+    public void sendAfterSync(NodeId to, Message message) {}
+
+    @Override
+    public void sendNow(NodeId to, Message message) {}
+
+    @Override
+    public void afterSync(Runnable then) {}
+
+    @Override
+    public PluginServices plugins() {
+      return plugins;
+    }
+
+    @Override
+    public void dropBeforeCheckpoint() {}
+  }
+}

@@ -1,0 +1,113 @@
+package io.synod.runtime.node.listener;
+
+import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.Era;
+import io.synod.api.model.InstanceId;
+import io.synod.api.node.NodeListener;
+import io.synod.api.reconfig.ConfigurationSource;
+import io.synod.api.replication.ReadMode;
+import io.synod.api.replication.ReadOutcome;
+import io.synod.callbacks.CallbackExecutor;
+import io.synod.node.NodeCore;
+import io.synod.runtime.node.listener.ListenerCalls.State;
+import io.synod.security.ClientCertificate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Compares the state of the node after each turn, and tells the listeners. Loop thread only. */
+public final class NodeNotifier {
+  private final TotalOrderBroadcast broadcast;
+  private final ConfigurationSource configurations;
+  private final NodeCore core;
+  private final CallbackExecutor callbacks;
+  private final List<ListenerCalls> listeners = new ArrayList<>();
+  /** Their last calls may still run; those of a listener that is added again must follow them. */
+  private final List<ListenerCalls> removed = new ArrayList<>();
+  private State state;
+  private boolean caughtUp;
+  private volatile Configuration active;
+
+  public NodeNotifier(
+      TotalOrderBroadcast broadcast, ConfigurationSource configurations,
+      NodeCore core, CallbackExecutor callbacks) {
+    this.broadcast = broadcast;
+    this.configurations = configurations;
+    this.core = core;
+    this.callbacks = callbacks;
+  }
+
+  public void add(NodeListener listener) {
+    if (state == null) {
+      awaitIndex();
+    }
+    if (listeners.isEmpty()) {
+      state = current(); // nobody has followed it
+    }
+    ListenerCalls added = removed.stream().filter(calls -> calls.isFor(listener)).findFirst()
+        .orElseGet(() -> new ListenerCalls(callbacks, listener));
+    removed.remove(added);
+    listeners.add(added);
+    added.offer(state);
+  }
+
+  /** The index of a linearizable read covers everything that was acknowledged before. */
+  private void awaitIndex() {
+    core.machine().read(ReadMode.LINEARIZABLE, InstanceId.NONE, null, outcome -> {
+      if (outcome instanceof ReadOutcome.Answer) {
+        caughtUp = true;
+      } else {
+        awaitIndex(); // no leader was known
+      }
+    });
+  }
+
+  public void remove(NodeListener listener) {
+    List<ListenerCalls> found = listeners.stream().filter(calls -> calls.isFor(listener)).toList();
+    listeners.removeAll(found);
+    found.forEach(ListenerCalls::remove);
+    removed.addAll(found);
+  }
+
+  /** Whether that node was a member after the last turn. Any thread. */
+  public boolean isMember(String id) {
+    Configuration known = active;
+    return known != null && ClientCertificate.isMember(id, known);
+  }
+
+  public void endOfTurn() {
+    active = configurations.activeConfiguration();
+    if (!removed.isEmpty()) {
+      removed.removeIf(ListenerCalls::isIdle);
+    }
+    if (listeners.isEmpty()) {
+      return;
+    }
+    Optional<Long> led = core.leaderToken();
+    if (led.isEmpty() && broadcast.leading()) {
+      broadcast.proposeLogTime(); // proposes an entry, whose instance gives the token
+    }
+    Era era = configurations.active();
+    if (!led.equals(state.led()) || !era.equals(state.era()) || caughtUp != state.caughtUp()) {
+      tell(current());
+    }
+  }
+
+  /** The node has stopped, so it does not lead any more. */
+  public void ended() {
+    if (state != null) {
+      tell(state.withoutLead());
+    }
+  }
+
+  private State current() {
+    Era era = configurations.active();
+    return new State(core.leaderToken(), era, configurations.configuration(era), caughtUp);
+  }
+
+  private void tell(State now) {
+    state = now;
+    listeners.forEach(listener -> listener.offer(now));
+  }
+}

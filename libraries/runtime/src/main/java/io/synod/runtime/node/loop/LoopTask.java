@@ -1,0 +1,20 @@
+package io.synod.runtime.node.loop;
+
+import io.synod.api.storage.StorageException;
+
+/** A task in the loop's queue. */
+public interface LoopTask {
+  /** The weight of a task without content. */
+  int BASE_WEIGHT = 64;
+
+  /** Runs the task on the loop. Any exception stops the node. */
+  void run() throws StorageException;
+
+  /** Called instead of {@link #run} if the loop has ended. On any thread. */
+  default void abandoned() {}
+
+  /** The bytes that count for the limit of the queue; the same at every call. */
+  default int weight() {
+    return 0;
+  }
+}

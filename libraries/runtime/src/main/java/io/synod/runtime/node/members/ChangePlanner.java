@@ -1,0 +1,183 @@
+package io.synod.runtime.node.members;
+
+import io.synod.api.membership.ChangePlan;
+import io.synod.api.membership.ChangePlan.FaultTolerance;
+import io.synod.api.membership.MembershipStatus;
+import io.synod.api.membership.MembershipStatus.MemberStatus;
+import io.synod.api.model.Authority;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.Incarnation;
+import io.synod.api.model.InstanceId;
+import io.synod.api.model.Member;
+import io.synod.api.model.NodeId;
+import io.synod.api.model.QuorumSystem;
+import io.synod.api.model.Role;
+import io.synod.quorum.Tolerance;
+import io.synod.quorum.ToleratedFailures;
+import io.synod.reconfig.change.ConfigurationRules;
+import io.synod.reconfig.change.PlanInput;
+import io.synod.runtime.config.PassiveMembers;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/** Computes what a change of members would do, without doing it. May be used on any thread. */
+final class ChangePlanner {
+  private final Function<Configuration, QuorumSystem> quorums;
+  private final PassiveMembers places;
+  private final PlanInput facts;
+  private final List<String> refusals = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
+
+  ChangePlanner(
+      Function<Configuration, QuorumSystem> quorums, PassiveMembers places, PlanInput facts) {
+    this.quorums = quorums;
+    this.places = places;
+    this.facts = facts;
+  }
+
+  /** Adds reasons for a refusal, and warnings, that the facts do not show. */
+  ChangePlanner also(List<String> moreRefusals, List<String> moreWarnings) {
+    refusals.addAll(moreRefusals);
+    warnings.addAll(moreWarnings);
+    return this;
+  }
+
+  /** The plan for a change to that configuration. */
+  ChangePlan plan(Configuration after) {
+    MembershipStatus status = facts.status();
+    Configuration before = status.configuration();
+    status.pending().ifPresent(p -> refusals.add(
+        "another change is not finished: era " + status.latestDecided() + " is not active yet"));
+    status.change().ifPresent(c -> refusals.add("another change is not finished: " + c));
+    TreeSet<NodeId> joining = joining(before, after);
+    after.passive().stream().filter(member -> joining.contains(member.id()))
+        .forEach(member -> places.refused(member).ifPresent(refusals::add));
+    refuseIfSame(before, after, joining);
+    FaultTolerance now = faultTolerance(before, Set.of());
+    FaultTolerance then = isValid(before, after) ? faultTolerance(after, joining)
+        : new FaultTolerance(after, -1, List.of(), List.of());
+    FaultTolerance weaker = then.tolerates() < now.tolerates() ? then : now;
+    judge(now, then, after);
+    return new ChangePlan(
+        status.latestDecided(), now, weaker, then, copies(after, joining), refusals, warnings);
+  }
+
+  private boolean isValid(Configuration before, Configuration after) {
+    Optional<String> error =
+        new ConfigurationRules(quorums, facts.hasMaster()).validationError(before, after);
+    error.ifPresent(refusals::add);
+    return error.isEmpty();
+  }
+
+  /** New members, members with a new address, and members whose new store gets a vote. */
+  private TreeSet<NodeId> joining(Configuration before, Configuration after) {
+    TreeSet<NodeId> joining = new TreeSet<>();
+    for (Member member : after.members()) {
+      Optional<Member> known = before.member(member.id());
+      boolean learned = known.isPresent() && known.get().acceptor().equals(member.acceptor());
+      boolean newStore = member.role().votes() && !facts.status().votes(member.id())
+          && memberStatus(member.id()).filter(MemberStatus::isHeard).isPresent();
+      if (!learned || newStore || mayHaveNewStore(member, known)) {
+        joining.add(member.id());
+      }
+    }
+    return joining;
+  }
+
+  /**
+   * For a member that is replaced by itself, where no missing vote shows a new store: a proposer
+   * has none, and an auxiliary in reserve does not report.
+   */
+  private boolean mayHaveNewStore(Member member, Optional<Member> known) {
+    Optional<MemberStatus> status = memberStatus(member.id());
+    boolean otherStore = member.role() == Role.PROPOSER
+        && !known.map(Member::incarnation).equals(status.flatMap(MemberStatus::store));
+    return member.incarnation().equals(Incarnation.PRESENT)
+        && (otherStore || status.filter(MemberStatus::reserve).isPresent());
+  }
+
+  private void refuseIfSame(Configuration before, Configuration after, Set<NodeId> joining) {
+    if (joining.isEmpty() && before.sameMembers(after)) {
+      refusals.add("this would change nothing: members, stores, quorums and mode are already");
+    }
+  }
+
+  /** New members count as available, because the change waits for them. */
+  private FaultTolerance faultTolerance(Configuration configuration, Set<NodeId> joining) {
+    TreeSet<NodeId> silent = new TreeSet<>(configuration.acceptors());
+    silent.removeIf(id -> joining.contains(id) || isVoting(id));
+    boolean master =
+        configuration.authority().map(Authority.MASTER::equals).orElse(facts.hasMaster());
+    boolean replaced = silent.isEmpty()
+        && new Tolerance(Optional.empty(), false, master).removesFailedAcceptors(configuration);
+    List<NodeId> loss = replaced ? configuration.acceptors()
+        : ToleratedFailures.smallestLoss(quorums.apply(configuration), silent);
+    return new FaultTolerance(configuration, loss.size() - 1, List.copyOf(silent), loss,
+        configuration.passive().stream().filter(member -> confirmsRestart(member, joining))
+            .map(Member::id).toList());
+  }
+
+  /** The status shows what a witness does; for a new one, its plugin says what it will do. */
+  private boolean confirmsRestart(Member member, Set<NodeId> joining) {
+    boolean isNew =
+        joining.contains(member.id()) || !facts.status().configuration().isAuxiliary(member.id());
+    return places.confirmsRestart(member)
+        && (isNew || memberStatus(member.id()).filter(MemberStatus::confirmsRestart).isPresent());
+  }
+
+  private boolean isVoting(NodeId id) {
+    return memberStatus(id).filter(MemberStatus::isVoting).isPresent();
+  }
+
+  private Optional<MemberStatus> memberStatus(NodeId id) {
+    return facts.status().memberStatuses().stream().filter(s -> s.id().equals(id)).findFirst();
+  }
+
+  private void judge(FaultTolerance now, FaultTolerance then, Configuration after) {
+    if (refusals.isEmpty() && then.smallestLoss().isEmpty()) {
+      refusals.add("the service would stop: " + then.silent()
+          + " do not answer or have no vote, and the other acceptors are not a quorum");
+    }
+    if (now.smallestLoss().isEmpty()) {
+      refusals.add("the service has stopped: " + now.silent()
+          + " do not answer or have no vote, and the other acceptors are not a quorum");
+    }
+    if (then.tolerates() == 0 && now.tolerates() > 0) {
+      warnings.add("the new configuration tolerates no failure: the loss of " + then.smallestLoss()
+          + " stops the service");
+    }
+    if (after.acceptors().size() % 2 == 0 && after.quorum().equals("majority")) {
+      warnings.add("an even number of acceptors does not help: with one fewer, the cluster"
+          + " tolerates as many failures");
+    }
+  }
+
+  private List<ChangePlan.SnapshotTransfer> copies(Configuration after, Set<NodeId> joining) {
+    List<ChangePlan.SnapshotTransfer> copies = new ArrayList<>();
+    for (NodeId id : joining) {
+      if (after.member(id).filter(m -> m.role() == Role.AUXILIARY).isEmpty()) {
+        copies.add(copy(id));
+      }
+    }
+    return copies;
+  }
+
+  /**
+   * The size of a snapshot and of the log after it; or, if the decisions are still kept, their
+   * size.
+   */
+  private ChangePlan.SnapshotTransfer copy(NodeId id) {
+    InstanceId has = memberStatus(id).flatMap(MemberStatus::decided).orElse(InstanceId.NONE);
+    long missing = Math.max(0, facts.decided().minus(has));
+    if (has.next().before(facts.retained())) {
+      return new ChangePlan.SnapshotTransfer(id, facts.snapshotBytes() + facts.logBytes(), missing);
+    }
+    long logged = Math.max(1, facts.decided().minus(facts.snapshot()));
+    return new ChangePlan.SnapshotTransfer(id,
+        facts.logBytes() * Math.min(missing, logged) / logged, missing);
+  }
+}

@@ -1,0 +1,209 @@
+package io.synod.runtime.node.members;
+
+import io.synod.api.effect.Clock;
+import io.synod.api.membership.Cancellation;
+import io.synod.api.membership.Change;
+import io.synod.api.membership.ChangeOutcome;
+import io.synod.api.membership.ChangePlan;
+import io.synod.api.membership.Membership;
+import io.synod.api.membership.MembershipStatus;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.Era;
+import io.synod.api.model.NodeId;
+import io.synod.api.model.QuorumSystem;
+import io.synod.api.node.NodeStatus;
+import io.synod.node.NodeCore;
+import io.synod.reconfig.change.PlanInput;
+import io.synod.reconfig.change.ReconfigurationClient;
+import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.config.PassiveMembers;
+import io.synod.runtime.node.loop.LoopTimers;
+import io.synod.runtime.node.request.CallerFutures;
+import io.synod.runtime.node.request.LoopQuery;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/** Passes requests about members from any thread to the loop. */
+public final class NodeMembership implements Membership {
+  private static final long CHECK_NANOS = Duration.ofMillis(10).toNanos();
+  private static final long TRANSFER_NANOS = Duration.ofSeconds(10).toNanos();
+
+  /** Runs a question on the loop. */
+  public interface LoopCaller {
+    /** The stage fails if the node has stopped. */
+    <T> CompletionStage<T> ask(Consumer<LoopQuery<T>> body);
+  }
+
+  /** The other parts that it uses. */
+  public record MembershipServices(
+      LoopTimers timers, Clock clock, CallerFutures completions,
+      Function<Configuration, QuorumSystem> quorums,
+      NodeConfig config) {}
+
+  private final LoopCaller caller;
+  private final NodeCore core;
+  private final MembershipServices services;
+
+  public NodeMembership(LoopCaller caller, NodeCore core, MembershipServices services) {
+    this.caller = caller;
+    this.core = core;
+    this.services = services;
+  }
+
+  @Override
+  public CompletionStage<MembershipStatus> status() {
+    return caller.ask(query -> query.answer(core.membershipStatus()));
+  }
+
+  @Override
+  public CompletionStage<ChangePlan> plan(Change change) {
+    Objects.requireNonNull(change, "change");
+    if (change instanceof Change.Variant variant) {
+      return lookUp(variant).thenCompose(found -> facts().thenCompose(f -> plan(found.get(), f)));
+    }
+    return facts().thenApply(f -> planner(f).plan(change.applyTo(f.status().configuration())));
+  }
+
+  private CompletionStage<PlanInput> facts() {
+    return caller.ask(query -> query.answer(core.planInput()));
+  }
+
+  /**
+   * Reads files, so it uses neither the caller's thread nor the one that answers commands. The
+   * supplier throws the refusal, if there is one.
+   */
+  private CompletionStage<Supplier<VariantChange>> lookUp(Change.Variant variant) {
+    return CompletableFuture.supplyAsync(() -> {
+      try {
+        VariantChange change = new VariantChange(services.config, variant);
+        return () -> change;
+      } catch (IllegalArgumentException e) {
+        return () -> {
+          throw e;
+        };
+      }
+    }, task -> new Thread(task, "synod-" + services.config.node() + "-variant").start());
+  }
+
+  private CompletionStage<ChangePlan> plan(VariantChange change, PlanInput facts) {
+    Configuration before = facts.status().configuration();
+    Configuration after = change.applyTo(before);
+    return caller.<List<String>>ask(
+        query -> core.reconfiguration().inspection().check(after, query::answer))
+        .thenApply(why -> planner(facts).also(why, change.warnings(before, after)).plan(after));
+  }
+
+  private ChangePlanner planner(PlanInput facts) {
+    return new ChangePlanner(services.quorums, new PassiveMembers(services.config), facts);
+  }
+
+  @Override
+  public CompletionStage<ChangeOutcome> change(Change change, Consumer<String> progress) {
+    return change(Optional.empty(), change, progress);
+  }
+
+  @Override
+  public CompletionStage<ChangeOutcome> change(
+      Era expected, Change change, Consumer<String> progress) {
+    return change(Optional.of(expected), change, progress);
+  }
+
+  private CompletionStage<ChangeOutcome> change(
+      Optional<Era> expected, Change change, Consumer<String> progress) {
+    Objects.requireNonNull(change, "change");
+    Objects.requireNonNull(progress, "progress");
+    if (change instanceof Change.Variant variant) {
+      return lookUp(variant).thenCompose(found -> status().thenCompose(
+          status -> changeVariant(expected, variant.text(), found, status, progress)));
+    }
+    return request(expected, change.text(), change::applyTo, progress);
+  }
+
+  /** A leader of an earlier release could not say why it refuses, so this node checks first. */
+  private CompletionStage<ChangeOutcome> changeVariant(
+      Optional<Era> expected, String what, Supplier<VariantChange> found, MembershipStatus status,
+      Consumer<String> progress) {
+    try {
+      VariantChange change = found.get();
+      Configuration after = change.applyTo(status.configuration());
+      return caller.<List<String>>ask(
+          query -> core.reconfiguration().inspection().check(after, query::answer))
+          .thenCompose(why -> why.isEmpty()
+              ? request(expected, what, change::applyTo, progress)
+              : refused(String.join("; ", why) + "; nothing was changed"));
+    } catch (IllegalArgumentException e) {
+      return refused(e.getMessage());
+    }
+  }
+
+  private static CompletionStage<ChangeOutcome> refused(String why) {
+    return CompletableFuture.completedStage(new ChangeOutcome.Refused(why));
+  }
+
+  private CompletionStage<ChangeOutcome> request(
+      Optional<Era> expected, String what, UnaryOperator<Configuration> change,
+      Consumer<String> progress) {
+    return caller.ask(query ->
+        core.membership().change(expected, what, change, new ReconfigurationClient.Listener() {
+          @Override
+          public void doing(String what) {
+            services.completions.run(() -> progress.accept(what));
+          }
+
+          @Override
+          public void done(ChangeOutcome outcome) {
+            query.answer(outcome);
+          }
+        }));
+  }
+
+  @Override
+  public CompletionStage<Cancellation> cancel() {
+    return caller.ask(query -> core.cancelChanges(query::answer));
+  }
+
+  @Override
+  public CompletionStage<NodeId> transferLeadership(NodeId to) {
+    Objects.requireNonNull(to, "to");
+    return caller.ask(query -> {
+      NodeStatus status = core.status();
+      Configuration members = status.configuration();
+      if (members.member(to).isEmpty()) {
+        query.refuse(new IllegalArgumentException(
+            to + " is not a member; the members are " + members.ids()));
+      } else if (!members.mayLead(to)) {
+        query.refuse(new IllegalArgumentException(
+            to + " may not lead: acceptors of era " + status.era() + " are "
+                + members.acceptors()));
+      } else if (!members.mayLead(status.node())) {
+        query.refuse(new IllegalArgumentException(
+            status.node() + " is not an acceptor of era " + status.era() + " and cannot transfer"
+                + " the leadership; ask one of " + members.acceptors()));
+      } else {
+        core.succession().prefer(to);
+        awaitLeader(query, to, services.clock.nanos() + TRANSFER_NANOS);
+      }
+    });
+  }
+
+  private void awaitLeader(LoopQuery<NodeId> query, NodeId to, long deadline) {
+    Optional<NodeId> leader = core.status().leader();
+    if (leader.equals(Optional.of(to))) {
+      query.answer(to);
+    } else if (services.clock.nanos() - deadline >= 0) {
+      query.refuse(new IllegalStateException(to + " does not lead after "
+          + TRANSFER_NANOS / 1_000_000_000 + " s; the leader is "
+          + leader.map(NodeId::name).orElse("unknown") + ". Is " + to + " up?"));
+    } else {
+      services.timers.after(CHECK_NANOS, () -> awaitLeader(query, to, deadline));
+    }
+  }
+}

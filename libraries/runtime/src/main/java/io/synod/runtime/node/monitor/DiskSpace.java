@@ -1,0 +1,154 @@
+package io.synod.runtime.node.monitor;
+
+import io.synod.api.model.NodeId;
+import io.synod.api.storage.Storage;
+import io.synod.replication.SnapshotPolicy;
+import io.synod.security.SafeLog;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+
+/**
+ * Decides whether the disk of a node has space for more commands. The last part of the disk is kept
+ * for the node's own records: the space that the journal allocates at once, and 16 MB or an eighth
+ * of a small file system. So the node continues and serves reads until there is space again. May be
+ * used on any thread. It reads the free space at most four times a second, and counts the commands
+ * accepted since.
+ */
+public final class DiskSpace {
+  private static final SafeLog LOG = SafeLog.of(DiskSpace.class);
+  private static final long RESERVE = 16L << 20;
+  private static final int PART = 8;
+  /** The log, as much again in the next snapshot, and what is decided while that is written. */
+  private static final int COPIES_OF_LOG = 3;
+  private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+  private final NodeId self;
+  private final LongSupplier free;
+  private final long growth;
+  private final long reserve;
+  private final AtomicLong lookedAt = new AtomicLong(System.nanoTime() - CHECK_NANOS);
+  /** Bytes of commands accepted since the last reading, and between the two last readings. */
+  private final AtomicLong accepted = new AtomicLong();
+  private volatile long acceptedBefore;
+  private volatile long left = Long.MAX_VALUE;
+  private volatile boolean full;
+  /** The reason why the cluster accepts no commands, if it does not. */
+  private volatile Optional<String> refusedByCluster = Optional.empty();
+
+  /**
+   * For a file system of {@code total} bytes.
+   *
+   * @param growth the bytes that the journal allocates at once
+   */
+  DiskSpace(NodeId self, long total, long growth, LongSupplier free) {
+    this.self = self;
+    this.free = free;
+    this.growth = growth;
+    this.reserve = growth + Math.min(RESERVE, total / PART);
+  }
+
+  /** For the store in this directory. Storage that does not survive the process is never full. */
+  public static DiskSpace of(NodeId self, Storage storage, Path directory) {
+    if (!storage.durable()) {
+      return unlimited(self);
+    }
+    try {
+      return new DiskSpace(self, Files.getFileStore(directory).getTotalSpace(), storage.growth(),
+          () -> directory.toFile().getUsableSpace());
+    } catch (IOException e) {
+      LOG.warn("[{}] the free space of {} cannot be read ({}): the node will not reject writes"
+          + " before the disk is full. Watch the free space yourself",
+          self, directory, e.getMessage());
+      return unlimited(self);
+    }
+  }
+
+  public static DiskSpace unlimited(NodeId self) {
+    return new DiskSpace(self, 0, 0, () -> Long.MAX_VALUE);
+  }
+
+  /** Whether the free space is less than the node keeps for its own records. */
+  public boolean isFull() {
+    long last = lookedAt.get();
+    long now = System.nanoTime();
+    if (now - last >= CHECK_NANOS && lookedAt.compareAndSet(last, now)) {
+      check();
+    }
+    return full;
+  }
+
+  private void check() {
+    acceptedBefore = accepted.getAndSet(0);
+    left = free.getAsLong();
+    boolean now = left < reserve;
+    if (now && !full) {
+      LOG.warn("[{}] the disk is almost full ({} bytes free): the node rejects writes until {}"
+          + " bytes are free, and still serves reads. Free some space", self, left, reserve);
+    } else if (!now && full) {
+      LOG.info("[{}] the disk has free space again: the node accepts writes", self);
+    }
+    full = now;
+  }
+
+  /**
+   * The reason why a command of this size is not accepted now. If empty, the command is accepted
+   * and its bytes are counted.
+   */
+  Optional<String> refusal(long bytes) {
+    if (!isFull() && refusedByCluster.isPresent()) {
+      return refusedByCluster;
+    }
+    // One command always fits: otherwise a disk could refuse writes for ever without being full.
+    long unwritten = acceptedBefore + accepted.get();
+    if (full || unwritten > 0 && left - reserve < unwritten + bytes) {
+      return Optional.of("the disk of " + self + " is almost full; free some space there");
+    }
+    accepted.addAndGet(bytes);
+    return Optional.empty();
+  }
+
+  /**
+   * Sets the reason why the cluster accepts no commands, such as the full disk of another member.
+   */
+  public void refusedByCluster(Optional<String> why) {
+    refusedByCluster = why;
+  }
+
+  /** How long the log may become before a snapshot replaces it and the one of this size. */
+  public long forLog(long snapshotBytes) {
+    return isFull() ? 0 : Math.max(0, (left - reserve - snapshotBytes) / COPIES_OF_LOG);
+  }
+
+  /** Whether registers should rewrite their journal now: space is short, and the copy fits. */
+  public boolean isShortForRewrite(long outdatedBytes, long liveBytes) {
+    return outdatedBytes >= Math.max(forLog(liveBytes), SnapshotPolicy.leastGain(liveBytes))
+        && left - liveBytes >= 2 * growth;
+  }
+
+  /**
+   * The reason why a snapshot of this size must not be written, because the journal would have no
+   * space.
+   */
+  public Optional<String> refusalReason(long bytes) {
+    return refusalUnlessLeft(bytes, growth);
+  }
+
+  /**
+   * The same for the next piece of a snapshot that is being written. Its checkpoint has just made
+   * the journal allocate, so less must be left: giving up now would only lose that space.
+   */
+  public Optional<String> refusalOfPiece(long bytes) {
+    return refusalUnlessLeft(bytes, growth / 4);
+  }
+
+  private Optional<String> refusalUnlessLeft(long bytes, long least) {
+    long now = free.getAsLong();
+    return now - bytes >= least ? Optional.empty() : Optional.of("the disk of " + self + " has "
+        + now + " bytes free, which is too little for a snapshot; free some space there");
+  }
+}

@@ -1,0 +1,70 @@
+package io.synod.runtime.node.monitor;
+
+import io.synod.api.node.NodeResources;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Measures the directory of a node, which need not exist. Any thread. */
+public final class ProcessResources implements NodeResources {
+  private final Path directory;
+  private final Supplier<Optional<Instant>> certificateEnd;
+
+  /** For the node with this directory. */
+  public ProcessResources(Path directory, Supplier<Optional<Instant>> certificateEnd) {
+    this.directory = directory;
+    this.certificateEnd = certificateEnd;
+  }
+
+  @Override
+  public OptionalLong dataBytes() {
+    if (!isKept()) {
+      return OptionalLong.empty();
+    }
+    return OptionalLong.of(sizeOfAll(directory));
+  }
+
+  @Override
+  public OptionalLong freeDiskBytes() {
+    try {
+      return isKept() ? OptionalLong.of(Files.getFileStore(directory).getUsableSpace())
+          : OptionalLong.empty();
+    } catch (IOException e) {
+      return OptionalLong.empty();
+    }
+  }
+
+  @Override
+  public Optional<Instant> certificateEnd() {
+    return certificateEnd.get();
+  }
+
+  private boolean isKept() {
+    return !directory.toString().isEmpty() && Files.isDirectory(directory);
+  }
+
+  /** Leaves out what cannot be read, such as {@code lost+found} or a file that was just deleted. */
+  private static long sizeOfAll(Path parent) {
+    try (Stream<Path> files = Files.list(parent)) {
+      return files.mapToLong(ProcessResources::size).sum();
+    } catch (IOException | UncheckedIOException e) {
+      return 0;
+    }
+  }
+
+  private static long size(Path file) {
+    try {
+      return Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS) ? sizeOfAll(file)
+          : Files.size(file);
+    } catch (IOException e) {
+      return 0;
+    }
+  }
+}

@@ -1,0 +1,126 @@
+package io.synod.runtime.node.request;
+
+import io.synod.api.replication.Outcome;
+import io.synod.api.replication.ReadOutcome;
+import io.synod.callbacks.CallbackExecutor;
+import io.synod.runtime.node.loop.EventLoop;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The stages that one turn of the loop completes, given to the user's executor as one batch. Loop
+ * thread only, unless a method says otherwise.
+ *
+ * <p>Callbacks often submit the next command. The loop wakes up once for all of them: otherwise the
+ * first command would get an instance of its own, and the others would have to wait for it.
+ */
+public final class CallerFutures {
+  private static final long BASE_SIZE = 64;
+
+  private final CallbackExecutor callbacks;
+  private final EventLoop loop;
+  private final AtomicLong waiting = new AtomicLong();
+  private Batch batch = new Batch();
+
+  public CallerFutures(CallbackExecutor callbacks, EventLoop loop) {
+    this.loop = loop;
+    this.callbacks = callbacks;
+  }
+
+  /** Bytes of results whose callbacks have not run yet. May be called on any thread. */
+  long waiting() {
+    return waiting.get();
+  }
+
+  /** The same, including the results of the current turn. */
+  long waitingWithTurn() {
+    return waiting.get() + batch.bytes;
+  }
+
+  public <T> void add(CompletableFuture<T> stage, T value) {
+    batch.stages.add(stage);
+    batch.values.add(value);
+    batch.bytes += size(value);
+  }
+
+  private static long size(Object value) {
+    if (value instanceof Outcome.Applied applied) {
+      return BASE_SIZE + applied.result().length;
+    }
+    return value instanceof ReadOutcome.Answer answer ? BASE_SIZE + answer.result().length
+        : BASE_SIZE;
+  }
+
+  public void fail(CompletableFuture<?> stage, Throwable cause) {
+    batch.stages.add(stage);
+    batch.values.add(new Failed(cause));
+  }
+
+  /** Adds a task that runs in order with the stages. */
+  public void run(Runnable task) {
+    batch.stages.add(null);
+    batch.values.add(task);
+  }
+
+  public void handOver() {
+    if (batch.stages.isEmpty()) {
+      return;
+    }
+    Batch full = batch;
+    batch = new Batch();
+    waiting.addAndGet(full.bytes);
+    if (full.size() > 1) {
+      loop.expectTasks();
+    }
+    callbacks.run(full);
+  }
+
+  private record Failed(Throwable cause) {}
+
+  private final class Batch implements CallbackExecutor.Batch {
+    private final List<CompletableFuture<?>> stages = new ArrayList<>();
+    private final List<Object> values = new ArrayList<>();
+    private long bytes;
+
+    @Override
+    public int size() {
+      return stages.size();
+    }
+
+    @Override
+    public void run(int index) {
+      boolean last = index == size() - 1;
+      if (last) {
+        waiting.addAndGet(-bytes);
+      } else if (index == 0) {
+        loop.collect();
+      }
+      try {
+        call(index);
+      } finally {
+        if (last && index > 0) {
+          loop.collected();
+        }
+      }
+    }
+
+    private void call(int index) {
+      if (stages.get(index) == null) {
+        ((Runnable) values.get(index)).run();
+      } else {
+        complete(stages.get(index), values.get(index));
+      }
+    }
+
+    @SuppressWarnings("unchecked") // add() got the value with a stage of its type
+    private static void complete(CompletableFuture<?> stage, Object value) {
+      if (value instanceof Failed failed) {
+        stage.completeExceptionally(failed.cause);
+      } else {
+        ((CompletableFuture<Object>) stage).complete(value);
+      }
+    }
+  }
+}

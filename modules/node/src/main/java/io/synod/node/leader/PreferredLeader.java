@@ -1,0 +1,200 @@
+package io.synod.node.leader;
+
+import io.synod.api.effect.PluginMessages;
+import io.synod.api.election.LeaderSupport;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.InstanceId;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.NodeContext;
+import io.synod.api.plugin.ProtocolStack;
+import io.synod.node.peers.ConnectedPeers;
+import io.synod.node.plugin.PluginHost;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Moves the leadership to the best member of the {@link LeaderPreference}, above any election. Each
+ * listed member reports to the leader while it is fit to lead. Only the leader acts: it transfers
+ * the leadership to a better member whose reports have had no gap for long enough.
+ *
+ * <p>Both must give that member the same rank. So each transfer lowers the rank that the leader has
+ * in its own list, and different lists cannot pass the leadership around. Loop thread only.
+ */
+public final class PreferredLeader {
+  private static final String CHANNEL = "synod.prefer";
+  private static final long TICK_NANOS = Duration.ofMillis(200).toNanos();
+  /** A member has caught up if it has applied what was decided so many ticks ago. */
+  private static final int LAG_TICKS = 5;
+
+  private final ProtocolStack layers;
+  private final NodeContext context;
+  private final PluginMessages messages;
+  private final ConnectedPeers peers;
+  private final BooleanSupplier healthy;
+  private final BooleanSupplier changing;
+  private final LeaderPreference preference;
+  private final Map<NodeId, Contender> contenders = new TreeMap<>();
+  private final Deque<InstanceId> decided = new ArrayDeque<>();
+  private final Set<NodeId> warned = new TreeSet<>();
+  private long ticks;
+  /** Null before the first leader. */
+  private Term term;
+  /** The member that this leader has asked for, until another node leads; usually null. */
+  private NodeId asked;
+  /** Creating the quorums of a configuration can be expensive. Null at first. */
+  private Support support;
+
+  private record Term(NodeId leader, long since) {}
+
+  private record Support(Configuration configuration, LeaderSupport needed) {}
+
+  /**
+   * Does nothing before {@link #start}.
+   *
+   * @param healthy whether the store and the disk of this node allow it to lead
+   * @param changing whether this node is changing the members, or waits for a slow link
+   */
+  public PreferredLeader(
+      ProtocolStack layers, PluginHost plugins, ConnectedPeers peers, BooleanSupplier healthy,
+      BooleanSupplier changing) {
+    this.layers = layers;
+    this.context = layers.context();
+    this.messages = plugins.messages(CHANNEL, this::onReport);
+    this.peers = peers;
+    this.healthy = healthy;
+    this.changing = changing;
+    this.preference = LeaderPreference.of(context.settings());
+    long waitNanos = context.settings().nanos(LeaderPreference.AFTER);
+    preference.order().forEach(id -> contenders.put(id, new Contender(waitNanos)));
+  }
+
+  public void start() {
+    if (contenders.isEmpty()) {
+      return;
+    }
+    preference.order().stream().filter(id -> !active().mayLead(id)).forEach(id -> context.log()
+        .warn(LeaderPreference.PREFER.key() + " names " + id + ", which is no member that may lead"
+            + " as far as this node knows; it is skipped until it is one"));
+    tick();
+  }
+
+  private void tick() {
+    context.timers().after(TICK_NANOS, this::tick);
+    ticks++;
+    decided.add(layers.broadcast().decided());
+    if (decided.size() > LAG_TICKS + 1) {
+      decided.remove();
+    }
+    if (leads()) {
+      Set<NodeId> candidates = layers.election().candidates();
+      preference.order().stream().filter(id -> !candidates.contains(id))
+          .forEach(id -> contenders.get(id).reset());
+      dueSuccessor().ifPresent(this::transferTo);
+    } else if (contenders.containsKey(context.self()) && isFit()) {
+      layers.election().leader().ifPresent(this::report);
+    }
+  }
+
+  private boolean isFit() {
+    Configuration active = active();
+    if (!active.mayLead(context.self()) || !healthy.getAsBoolean()) {
+      return false;
+    }
+    if (support == null || !support.configuration().equals(active)) {
+      support = new Support(active,
+          LeaderSupport.of(layers.quorums(), layers.configurations().decidedByLog(active))
+              .apply(active));
+    }
+    Set<NodeId> heard = new TreeSet<>(active.ids());
+    heard.removeIf(id -> !active.mayLead(id) || !id.equals(context.self()) && !peers.hears(id));
+    return support.needed().elects(heard);
+  }
+
+  /** A report has its number, the last delivered instance, and the sender's own rank. */
+  private void report(NodeId leader) {
+    messages.sendNow(leader, ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES).putLong(ticks)
+        .putLong(layers.broadcast().delivered().number()).putInt(rankAmongMembers(context.self()))
+        .array());
+  }
+
+  private void onReport(NodeId from, byte[] bytes) {
+    ByteBuffer report = ByteBuffer.wrap(bytes);
+    long number = report.getLong();
+    long delivered = report.getLong();
+    int rank = report.getInt();
+    if (!leads() || !active().mayLead(from)) {
+      return;
+    }
+    if (!contenders.containsKey(from) || rank != rankAmongMembers(from)) {
+      if (warned.add(from)) {
+        context.log().warn(from + " has another " + LeaderPreference.PREFER.key() + " than this"
+            + " node, which has " + preference.order() + "; so the leadership does not move to "
+            + from + ". Give all nodes the same list");
+      }
+    } else if (delivered >= decided.element().number()) {
+      contenders.get(from).reported(number, context.clock().nanos());
+    }
+  }
+
+  /** Names that cannot lead do not count, so lists may differ in them. */
+  private int rankAmongMembers(NodeId id) {
+    return (int) preference.order().subList(0, preference.rank(id)).stream()
+        .filter(active()::mayLead).count();
+  }
+
+  /** Waits for the best member that is steady, so that the leadership moves only once. */
+  private Optional<NodeId> dueSuccessor() {
+    long now = context.clock().nanos();
+    return preference.order().stream()
+        .filter(id -> preference.prefers(id, context.self()))
+        .filter(id -> contenders.get(id).isSteady(now)).findFirst()
+        .filter(id -> contenders.get(id).isDue(now) && !changing.getAsBoolean());
+  }
+
+  private void transferTo(NodeId successor) {
+    if (successor.equals(asked)) {
+      contenders.get(successor).lost(0);
+    }
+    asked = successor;
+    contenders.values().forEach(Contender::reset);
+    context.log().info("handing leadership to " + successor + ", because "
+        + LeaderPreference.PREFER.key() + " ranks it higher, and it is healthy and has caught up");
+    layers.election().transferTo(successor);
+  }
+
+  /** This node follows that leader now, perhaps again. */
+  public void onLeader(NodeId leader) {
+    long now = context.clock().nanos();
+    contenders.values().forEach(Contender::reset);
+    if (term != null && term.leader().equals(leader)) {
+      return;
+    }
+    if (term != null && preference.prefers(term.leader(), leader)) {
+      contenders.get(term.leader()).lost(now - term.since());
+    }
+    term = new Term(leader, now);
+    asked = null;
+  }
+
+  /** The best listed one of these members that is fit now, for a leader that stops. */
+  Optional<NodeId> bestOf(Set<NodeId> candidates) {
+    return preference.order().stream().filter(candidates::contains)
+        .filter(id -> contenders.get(id).isFit(context.clock().nanos())).findFirst();
+  }
+
+  private boolean leads() {
+    return layers.election().leader().equals(Optional.of(context.self()));
+  }
+
+  private Configuration active() {
+    return layers.configurations().activeConfiguration();
+  }
+}

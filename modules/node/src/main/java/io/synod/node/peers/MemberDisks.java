@@ -1,0 +1,143 @@
+package io.synod.node.peers;
+
+import io.synod.api.membership.DiskState;
+import io.synod.api.message.BroadcastMessage.NodeProgress;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.InstanceId;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.NodeContext;
+import io.synod.api.plugin.ProtocolStack;
+import io.synod.node.finding.Finding;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Knows the state of the members' disks, and which have no space for more commands. Commands need
+ * space at the leader and at a write quorum; a leader without space transfers leadership to another
+ * member. So does a leader whose disk does not answer. Loop thread only.
+ */
+public final class MemberDisks {
+  /** A disk can be slow for a moment, and a new leader costs a moment, too. */
+  private static final long HANGS_NANOS = Duration.ofSeconds(5).toNanos();
+
+  private final NodeContext context;
+  private final ProtocolStack layers;
+  private final Notices notices;
+  private final ConnectedPeers peers;
+  private Supplier<DiskState> disk = () -> DiskState.GOOD;
+  private Consumer<Optional<String>> refusal = why -> {};
+  private Supplier<Optional<String>> heap = Optional::empty;
+  private Optional<String> clusterFull = Optional.empty();
+  private DiskState state = DiskState.GOOD;
+  private long changedAt;
+
+  public MemberDisks(
+      NodeContext context, ProtocolStack layers, Notices notices, ConnectedPeers peers) {
+    this.context = context;
+    this.layers = layers;
+    this.notices = notices;
+    this.peers = peers;
+  }
+
+  /**
+   * Set once, before the start.
+   *
+   * @param ownDisk the state of this node's disk
+   * @param refused receives the reason why the cluster has no space for commands; empty if it
+   *     has
+   */
+  public void own(Supplier<DiskState> ownDisk, Consumer<Optional<String>> refused) {
+    disk = ownDisk;
+    refusal = refused;
+  }
+
+  /** Set once, before the start: says why this node has no memory for commands, if it has none. */
+  public void ownHeap(Supplier<Optional<String>> full) {
+    heap = full;
+  }
+
+  /** Why this node rejects commands for lack of space. */
+  public Optional<Finding> problem() {
+    Optional<String> own = !isFull() ? heap.get() : Optional.of("the disk of " + context.self()
+        + " is almost full; free some space there, or enlarge the file system");
+    return clusterFull.map(why -> rejecting(Finding.Kind.CLUSTER_FULL, why))
+        .or(() -> own.map(why -> rejecting(Finding.Kind.NO_SPACE, why)));
+  }
+
+  private static Finding rejecting(Finding.Kind kind, String why) {
+    return new Finding(kind, "this node rejects writes, and still serves reads: " + why);
+  }
+
+  /** Whether the disk of this node is almost full. */
+  public boolean isFull() {
+    return state == DiskState.FULL;
+  }
+
+  /** The state of a member's disk, as far as this node knows it. */
+  public DiskState of(NodeId id) {
+    return id.equals(context.self()) ? state : notices.disk(id);
+  }
+
+  public void endOfTurn() {
+    DiskState now = disk.get();
+    if (state != now) {
+      state = now;
+      changedAt = context.clock().nanos();
+      notices.tell();
+      check();
+    }
+  }
+
+  /** Called every second, and after each change. */
+  public void check() {
+    Configuration active = layers.configurations().activeConfiguration();
+    if (state == DiskState.SLOW && context.clock().nanos() - changedAt >= HANGS_NANOS) {
+      leave(active);
+    }
+    TreeSet<NodeId> without = new TreeSet<>(active.acceptors());
+    without.removeIf(id -> of(id) != DiskState.FULL);
+    if (without.isEmpty()) {
+      refuse(Optional.empty());
+      return;
+    }
+    TreeSet<NodeId> others = new TreeSet<>(active.acceptors());
+    others.removeAll(without);
+    boolean enough = layers.quorums().apply(active).isWriteQuorum(others);
+    if (isFull() && enough) {
+      transferToOneOf(others, active);
+    }
+    boolean refuses = !enough || layers.election().leader().filter(without::contains).isPresent();
+    refuse(refuses ? Optional.of("the disks of these members are almost full: " + without
+        + "; free some space there") : Optional.empty());
+  }
+
+  private void refuse(Optional<String> why) {
+    clusterFull = why;
+    refusal.accept(why);
+  }
+
+  /**
+   * Other acceptors cannot replace the disk of the leader: each new ballot needs its promise on
+   * disk, which in the classic mode means each instance.
+   */
+  private void leave(Configuration active) {
+    TreeSet<NodeId> others = new TreeSet<>(active.learners());
+    others.removeIf(id -> of(id) != DiskState.GOOD);
+    transferToOneOf(others, active);
+  }
+
+  /** Also if this node is only elected: without its disk it cannot end phase 1. */
+  private void transferToOneOf(Set<NodeId> others, Configuration active) {
+    if (layers.election().leader().equals(Optional.of(context.self()))) {
+      others.stream().filter(id -> active.mayLead(id) && peers.hears(id))
+          .max(Comparator.comparing(id -> layers.broadcast().progressOf(id)
+              .map(NodeProgress::decided).orElse(InstanceId.NONE)))
+          .ifPresent(layers.election()::transferTo);
+    }
+  }
+}

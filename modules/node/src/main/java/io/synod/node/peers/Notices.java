@@ -1,0 +1,98 @@
+package io.synod.node.peers;
+
+import io.synod.api.membership.DiskState;
+import io.synod.api.message.ReconfigMessage.Notice;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.Member;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.NodeContext;
+import io.synod.reconfig.change.ReconfigurationClient.Elsewhere;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * Temporary reports of members about themselves: a store without a vote, a full or slow disk,
+ * pending changes. A notice is valid for two seconds and is repeated; a member with nothing to
+ * report sends none. Loop thread only.
+ */
+public final class Notices {
+  /** Short enough that two notices may be lost. */
+  private static final long INTERVAL_NANOS = Duration.ofMillis(500).toNanos();
+  private static final long VALID_NANOS = Duration.ofSeconds(2).toNanos();
+
+  private final NodeContext context;
+  private final Supplier<Notice> own;
+  private final Supplier<Configuration> members;
+  private final Map<NodeId, Heard> heard = new TreeMap<>();
+  private Notice reported = new Notice(false, DiskState.GOOD, List.of());
+
+  private record Heard(Notice notice, long atNanos) {}
+
+  public Notices(NodeContext context, Supplier<Notice> own, Supplier<Configuration> members) {
+    this.context = context;
+    this.own = own;
+    this.members = members;
+  }
+
+  /** Starts to send notices regularly. */
+  public void start() {
+    tell();
+    context.timers().after(INTERVAL_NANOS, this::start);
+  }
+
+  /** Sends a notice at once, because something has changed. */
+  public void tell() {
+    Notice now = own.get();
+    boolean nothing = !now.withoutVote() && now.disk() == DiskState.GOOD
+        && now.changes().isEmpty();
+    if (nothing && now.equals(reported)) {
+      return;
+    }
+    reported = now;
+    for (Member member : members.get().members()) {
+      if (member.isProcess() && !member.id().equals(context.self())) {
+        context.effects().sendNow(member.id(), now);
+      }
+    }
+  }
+
+  /** Answers even with nothing to report: that node may have got an old notice late. */
+  public void onAskedBy(NodeId from) {
+    context.effects().sendNow(from, own.get());
+  }
+
+  public void onNotice(NodeId from, Notice notice) {
+    heard.put(from, new Heard(notice, context.clock().nanos()));
+  }
+
+  private boolean isRecent(Heard report) {
+    return context.clock().nanos() - report.atNanos() <= VALID_NANOS;
+  }
+
+  /** Whether that member has reported that its store has no vote. */
+  public boolean withoutVote(NodeId id) {
+    Heard report = heard.get(id);
+    return report != null && isRecent(report) && report.notice().withoutVote();
+  }
+
+  /** The state of that member's disk, as far as it has reported it. */
+  DiskState disk(NodeId id) {
+    Heard report = heard.get(id);
+    return report != null && isRecent(report) ? report.notice().disk() : DiskState.GOOD;
+  }
+
+  /** The pending changes that were requested at other nodes. */
+  public List<Elsewhere> changes() {
+    List<Elsewhere> all = new ArrayList<>();
+    heard.forEach((id, report) -> {
+      if (isRecent(report)) {
+        report.notice().changes().forEach(change -> all.add(new Elsewhere(id, change)));
+      }
+    });
+    return all;
+  }
+}

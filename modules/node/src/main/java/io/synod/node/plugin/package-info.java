@@ -1,0 +1,5 @@
+/** The messages and records of plugins. */
+@Internal
+package io.synod.node.plugin;
+
+import io.synod.api.Internal;

@@ -1,0 +1,94 @@
+package io.synod.node.settings;
+
+import io.synod.api.election.LeaderSupport;
+import io.synod.api.election.WeakLeaderElection;
+import io.synod.api.membership.MemberSetup;
+import io.synod.api.model.Configuration;
+import io.synod.api.plugin.NodeContext;
+import io.synod.api.plugin.Plugin;
+import io.synod.api.plugin.Setting;
+import io.synod.api.plugin.Slot;
+import io.synod.node.leader.LeaderPreference;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The settings of a node that concern its store or its peers. None of them is a secret.
+ *
+ * @param values texts by key: those of {@link #valuesOf}, {@link #RELEASE} and {@link #TLS}
+ * @param readLease the longest read lease that the acceptor grants
+ * @param commonElection creates the election that all members use while their own ones differ
+ * @param masterHasKey whether the configuration master has this cluster's key; empty if no master
+ *     is configured or answers. May block; asked only at the first start of an older store
+ */
+public record NodeSettings(
+    SortedMap<String, String> values, Duration readLease, ElectionFactory commonElection,
+    Supplier<Optional<Boolean>> masterHasKey) {
+  /** The key for the release among the values. */
+  public static final String RELEASE = "release";
+  /** The key for the use of TLS among the values. */
+  public static final String TLS = "tls";
+
+  static final String REGISTER = Slot.REGISTER.key();
+  static final String RECONFIG = Slot.RECONFIG.key();
+  static final String READ_LEASE = "synod.lease.duration";
+
+  /** A store is used with one value of these. */
+  public static final List<String> FIXED = List.of(REGISTER, RECONFIG);
+  /** Nodes that differ in these cannot elect a leader together. */
+  static final List<String> OF_ELECTION =
+      List.of(Slot.ELECTION.key(), "synod.election.leader", "synod.election.lease");
+  /** A read lease relies on these being the same at the leader and the acceptors. */
+  static final List<String> OF_READ_LEASES = List.of(READ_LEASE, "synod.clock.drift-percent");
+
+  private static final List<String> OF_NO_PLUGIN = List.of(LeaderPreference.PREFER.key());
+
+  /** The keys that all members should have alike. */
+  static final List<String> COMPARED = Stream.of(FIXED, OF_ELECTION, OF_READ_LEASES,
+          OF_NO_PLUGIN, List.of(Slot.BROADCAST.key(), "synod.election.confirm",
+              "synod.master.servers", "synod.master.key"))
+      .flatMap(List::stream).toList();
+
+  /** Creates an election. */
+  public interface ElectionFactory {
+    /** See {@link io.synod.api.plugin.Plugins.Election#create}. */
+    WeakLeaderElection create(NodeContext context, Function<Configuration, LeaderSupport> support);
+  }
+
+  /** Copies the values. */
+  public NodeSettings {
+    values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
+  }
+
+  /**
+   * The names of these plugins, and those of {@code texts} that are compared and have an effect
+   * with them.
+   *
+   * @param texts the values of the node by key; may have any keys
+   */
+  public static SortedMap<String, String> valuesOf(
+      Map<Slot, ? extends Plugin> chosen, Map<String, String> texts) {
+    SortedMap<String, String> values = new TreeMap<>();
+    Stream.concat(OF_NO_PLUGIN.stream(), chosen.values().stream()
+            .flatMap(plugin -> plugin.settings().stream()).map(Setting::key))
+        .filter(key -> COMPARED.contains(key) && texts.containsKey(key))
+        .forEach(key -> values.put(key, texts.get(key)));
+    chosen.forEach((slot, plugin) -> values.put(slot.key(), plugin.name()));
+    return values;
+  }
+
+  /** What a node with these values runs. */
+  static MemberSetup setup(Map<String, String> values) {
+    return new MemberSetup(values.getOrDefault(Slot.STORAGE.key(), ""),
+        values.getOrDefault(Slot.TRANSPORT.key(), ""), values.getOrDefault(TLS, ""),
+        values.getOrDefault(Slot.ELECTION.key(), ""), values.getOrDefault(RELEASE, ""));
+  }
+}

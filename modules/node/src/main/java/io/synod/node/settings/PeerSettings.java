@@ -1,0 +1,132 @@
+package io.synod.node.settings;
+
+import io.synod.api.message.StoreCheckMessage.RunningSettings;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.Member;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.NodeContext;
+import io.synod.api.plugin.ProtocolStack;
+import io.synod.replication.log.LogFormatUpgrade;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * The settings of the other members. Settings change only with a restart, so a node that starts
+ * tells its own to each member until that member has answered with its own. This needs no leader
+ * and no quorum. Loop thread only.
+ */
+public final class PeerSettings {
+  /** The log format that added the messages about settings. */
+  public static final int FORMAT = 3;
+
+  /** A key with different values here and at a peer. */
+  record Difference(String key, String own, NodeId peer, String theirs) {}
+
+  private final ProtocolStack layers;
+  private final NodeContext context;
+  private final LogFormatUpgrade formats;
+  private final Predicate<NodeId> hears;
+  private final Function<Boolean, RunningSettings> own;
+  /** The last settings of each peer, which count also while it is down. */
+  private final Map<NodeId, Map<String, String>> known = new TreeMap<>();
+  private final Set<NodeId> answered = new TreeSet<>();
+  private final Set<NodeId> ofEarlierRelease = new TreeSet<>();
+
+  /** {@code own} makes the message with this node's settings, as a question or as an answer. */
+  PeerSettings(
+      ProtocolStack layers, LogFormatUpgrade formats, Predicate<NodeId> hears,
+      Function<Boolean, RunningSettings> own) {
+    this.layers = layers;
+    this.context = layers.context();
+    this.formats = formats;
+    this.hears = hears;
+    this.own = own;
+  }
+
+  /** Tells all members again. */
+  void tellAll() {
+    answered.clear();
+    others().forEach(this::tell);
+  }
+
+  /** Called every second. Auxiliaries stay idle, unless they are in contact anyway. */
+  void repeat() {
+    Configuration active = layers.configurations().activeConfiguration();
+    for (NodeId peer : others()) {
+      boolean idle = active.isAuxiliary(peer) || active.isAuxiliary(context.self());
+      if (!idle || !answered.contains(peer) && !ofEarlierRelease.contains(peer)
+          && hears.test(peer)) {
+        tell(peer);
+      }
+    }
+  }
+
+  /** Keeps asking for the format, since the peer may go back to an earlier release. */
+  void tell(NodeId peer) {
+    if (formats.peerReads(peer, FORMAT) && !answered.contains(peer)) {
+      context.effects().sendNow(peer, own.apply(true));
+    }
+  }
+
+  /** The peer has named the latest format that it reads. */
+  void onFormat(NodeId from, int version) {
+    if (version < FORMAT) {
+      known.remove(from);
+      answered.remove(from);
+      ofEarlierRelease.add(from);
+    } else {
+      ofEarlierRelease.remove(from);
+      if (!answered.contains(from)) {
+        tell(from);
+      }
+    }
+  }
+
+  void onMessage(NodeId from, RunningSettings theirs) {
+    known.put(from, theirs.values());
+    ofEarlierRelease.remove(from);
+    if (theirs.asks()) {
+      context.effects().sendNow(from, own.apply(false));
+    } else {
+      answered.add(from);
+    }
+  }
+
+  /** The settings of that node, if it has told them. */
+  Optional<Map<String, String>> of(NodeId peer) {
+    return Optional.ofNullable(known.get(peer));
+  }
+
+  /** The differences to all members. */
+  List<Difference> differences() {
+    return others().stream().flatMap(peer -> differences(peer).stream()).toList();
+  }
+
+  /** A key that only one of the two nodes uses is no difference; the choice of the plugin is. */
+  List<Difference> differences(NodeId peer) {
+    Map<String, String> ours = own.apply(false).values();
+    Map<String, String> theirs = known.getOrDefault(peer, Collections.emptyMap());
+    return NodeSettings.COMPARED.stream()
+        .filter(key -> ours.containsKey(key) && theirs.containsKey(key)
+            && !ours.get(key).equals(theirs.get(key)))
+        .map(key -> new Difference(key, ours.get(key), peer, theirs.get(key))).toList();
+  }
+
+  /** The members whose release tells no settings. */
+  List<NodeId> ofEarlierRelease() {
+    return others().stream().filter(ofEarlierRelease::contains).toList();
+  }
+
+  private List<NodeId> others() {
+    return layers.configurations().activeConfiguration().members().stream()
+        .filter(Member::isProcess).map(Member::id).filter(id -> !id.equals(context.self()))
+        .toList();
+  }
+}

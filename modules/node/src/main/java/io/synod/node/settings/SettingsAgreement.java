@@ -1,0 +1,274 @@
+package io.synod.node.settings;
+
+import io.synod.api.election.LeaderSupport;
+import io.synod.api.membership.MemberSetup;
+import io.synod.api.message.Message;
+import io.synod.api.message.RegisterMessage.ReadLeaseGranted;
+import io.synod.api.message.RegisterMessage.RequestReadLease;
+import io.synod.api.message.StoreCheckMessage.CommonHeartbeat;
+import io.synod.api.message.StoreCheckMessage.RunningSettings;
+import io.synod.api.message.StoreCheckMessage.SettingsMessage;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.NodeContext;
+import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.plugin.Slot;
+import io.synod.api.storage.DurableRecord;
+import io.synod.node.finding.Concerns;
+import io.synod.node.finding.MemberText;
+import io.synod.node.leader.CommonElection;
+import io.synod.node.peers.ConnectedPeers;
+import io.synod.node.settings.PeerSettings.Difference;
+import io.synod.node.store.StoreChecks;
+import io.synod.node.store.StoreRefusedException;
+import io.synod.replication.log.LogFormatUpgrade;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Keeps settings that differ from doing harm: between this start and the store, between this node
+ * and its peers, and between the file and the log. Differences between running nodes are normal
+ * while an operator changes them one by one; they are named, and what relies on equal values is
+ * replaced or suspended meanwhile. Does nothing until {@link #use} is called. Loop thread only.
+ */
+public final class SettingsAgreement {
+  private static final String OVER = "the members have the same settings again";
+  /** The log has each difference at once, and again if it lasts this long. */
+  private static final long REMIND_NANOS = Duration.ofMinutes(10).toNanos();
+  private static final int MAX_SHOWN_LENGTH = 200;
+
+  private final ProtocolStack layers;
+  private final NodeContext context;
+  private final CommonElection election;
+  private final LogFormatUpgrade formats;
+  private final StoreChecks store;
+  private final StoredSettings stored;
+  private final FormerReadLease formerLease;
+  private final PeerSettings peers;
+  private final IgnoredKeys ignored;
+  private NodeSettings own;
+  private List<Difference> differences = List.of();
+  private boolean leasesSuspended;
+
+  public SettingsAgreement(
+      ProtocolStack layers, CommonElection election, LogFormatUpgrade formats, StoreChecks store,
+      ConnectedPeers connected) {
+    this.layers = layers;
+    this.context = layers.context();
+    this.election = election;
+    this.formats = formats;
+    this.store = store;
+    this.stored = new StoredSettings(layers);
+    this.formerLease = new FormerReadLease(layers);
+    this.peers = new PeerSettings(layers, formats, connected::hears, this::message);
+    this.ignored = new IgnoredKeys(context);
+  }
+
+  public void use(NodeSettings settings, Concerns concerns) {
+    own = settings;
+    election.prepare(common -> settings.commonElection().create(common, this::support),
+        peer -> formats.peerReads(peer, PeerSettings.FORMAT));
+    concerns.warning(this::warning, OVER, REMIND_NANOS);
+    concerns.cause(this::warning);
+    concerns.cause(this::notCompared);
+  }
+
+  private LeaderSupport support(Configuration era) {
+    return LeaderSupport.of(layers.quorums(), layers.configurations().decidedByLog(era)).apply(era);
+  }
+
+  public void recover(DurableRecord record) {
+    stored.recover(record);
+  }
+
+  /**
+   * Called after the replay, before anything is written.
+   *
+   * @throws StoreRefusedException if the store was used with other settings
+   */
+  public void checkStore() {
+    if (own != null) {
+      stored.start(own);
+    }
+  }
+
+  public void start() {
+    if (own != null) {
+      if (layers.stable()) {
+        formerLease.start(stored, own.readLease());
+      }
+      ignored.members(layers.configurations().activeConfiguration());
+      peers.tellAll();
+    }
+  }
+
+  /** Called every second, and when another era is active. */
+  public void check() {
+    if (own == null) {
+      return;
+    }
+    ignored.quorumAndMode(layers.configurations().activeConfiguration());
+    stored.decidedReconfig().ifPresent(decided ->
+        ignored.compare(NodeSettings.RECONFIG, own.values().get(NodeSettings.RECONFIG), decided));
+    peers.repeat();
+    compare();
+  }
+
+  /**
+   * The founders have compared their settings before a new store is admitted, and no node can lead
+   * with a master that its cluster does not use.
+   */
+  public void endOfTurn() {
+    if (own != null && !stored.isRecorded()
+        && (stored.wasUsed() ? layers.broadcast().leading() : store.admission().isAdmitted())) {
+      record();
+    }
+  }
+
+  private void record() {
+    stored.record(own);
+    peers.tellAll();
+  }
+
+  public void checkpointed() {
+    stored.checkpointed();
+  }
+
+  /** Once an era names the source of configurations, the files may differ in it. */
+  private RunningSettings message(boolean asks) {
+    SortedMap<String, String> values = new TreeMap<>(own.values());
+    stored.decidedReconfig().ifPresent(decided -> values.remove(NodeSettings.RECONFIG));
+    return new RunningSettings(values, stored.isRecorded(), asks);
+  }
+
+  /** A node that is no member yet may only answer, so it compares when a member invites it. */
+  public void onAskedBy(NodeId from) {
+    if (own != null && !stored.isRecorded()) {
+      peers.tell(from);
+    }
+  }
+
+  public void onFormat(NodeId from, int version) {
+    if (own != null) {
+      peers.onFormat(from, version);
+      compare();
+    }
+  }
+
+  public void onMessage(NodeId from, SettingsMessage message) {
+    if (own == null) {
+      return;
+    }
+    if (message instanceof CommonHeartbeat heartbeat) {
+      election.onCommon(from, heartbeat);
+    } else if (message instanceof RunningSettings theirs) {
+      peers.onMessage(from, theirs);
+      election.forget(from);
+      if (theirs.stored() && !stored.isRecorded()) {
+        acceptWordOf(from);
+      }
+      compare();
+    }
+  }
+
+  /** This store has not recorded its settings, and that peer's has. */
+  private void acceptWordOf(NodeId peer) {
+    List<Difference> fixed = among(peers.differences(peer), NodeSettings.FIXED);
+    if (!fixed.isEmpty()) {
+      throw new StoreRefusedException("all members of a cluster need the same values, but "
+          + text(fixed) + ": correct the configuration and start again");
+    }
+    record();
+  }
+
+  private void compare() {
+    List<Difference> before = differences;
+    differences = peers.differences();
+    leasesSuspended = !among(differences, NodeSettings.OF_READ_LEASES).isEmpty();
+    if (!before.containsAll(differences)) {
+      warning().ifPresent(context.log()::warn);
+    } else if (differences.isEmpty() && !before.isEmpty()) {
+      context.log().info(OVER);
+    }
+    election.differs(electionsDiffer() && withoutCommonElection().isEmpty());
+  }
+
+  private boolean electionsDiffer() {
+    return takesPartInElections(context.self()) && among(differences, NodeSettings.OF_ELECTION)
+        .stream().map(Difference::peer).anyMatch(this::takesPartInElections);
+  }
+
+  /** Such a member would go on with its own election, and might choose another leader. */
+  private List<NodeId> withoutCommonElection() {
+    return peers.ofEarlierRelease().stream().filter(this::takesPartInElections).toList();
+  }
+
+  private boolean takesPartInElections(NodeId id) {
+    return !layers.configurations().activeConfiguration().isAuxiliary(id);
+  }
+
+  /** Whether this message of a peer, or of this node, must be ignored for the sake of leases. */
+  public boolean blocks(NodeId from, Message message) {
+    return formerLease.keepsOut(from, message) || leasesSuspended
+        && (message instanceof RequestReadLease || message instanceof ReadLeaseGranted);
+  }
+
+  /** What that node runs. */
+  public Optional<MemberSetup> setupOf(NodeId id) {
+    return (own != null && id.equals(context.self())
+        ? Optional.<Map<String, String>>of(own.values()) : peers.of(id)).map(NodeSettings::setup);
+  }
+
+  private Optional<String> warning() {
+    if (differences.isEmpty()) {
+      return Optional.empty();
+    }
+    List<NodeId> earlier = withoutCommonElection();
+    return Optional.of("the members have different settings: " + text(differences)
+        + (!electionsDiffer() ? "" : earlier.isEmpty() ? ". Meanwhile all elect with omega"
+            : ". They may find no common leader until " + MemberText.names(earlier)
+                + " is upgraded")
+        + (leasesSuspended ? ". Meanwhile LEASE reads ask a quorum" : "")
+        + ". Finish or undo the change: restart each member with the same values");
+  }
+
+  private Optional<String> notCompared() {
+    List<NodeId> earlier = peers.ofEarlierRelease();
+    return earlier.isEmpty() ? Optional.empty() : Optional.of("the release of "
+        + MemberText.names(earlier) + " does not tell its settings: check that "
+        + Slot.ELECTION.key() + " is the same at all members");
+  }
+
+  private static List<Difference> among(List<Difference> all, List<String> keys) {
+    return all.stream().filter(difference -> keys.contains(difference.key())).toList();
+  }
+
+  /** One clause for each key, with the members that have each value. */
+  private String text(List<Difference> all) {
+    Map<String, Map<String, List<NodeId>>> byKey = new TreeMap<>();
+    for (Difference each : all) {
+      Map<String, List<NodeId>> values =
+          byKey.computeIfAbsent(each.key(), key -> new LinkedHashMap<>());
+      values.putIfAbsent(each.own(), List.of(context.self()));
+      values.computeIfAbsent(each.theirs(), value -> new ArrayList<>()).add(each.peer());
+    }
+    List<String> clauses = new ArrayList<>();
+    byKey.forEach((key, values) -> clauses.add(key + " is " + values.entrySet().stream()
+        .map(value -> shown(value.getKey()) + " at " + MemberText.names(value.getValue()))
+        .collect(Collectors.joining(" and "))));
+    return String.join("; ", clauses);
+  }
+
+  private static String shown(String value) {
+    String line = value.replaceAll("\\p{Cc}", "?");
+    return line.isEmpty() ? "empty"
+        : line.length() > MAX_SHOWN_LENGTH ? line.substring(0, MAX_SHOWN_LENGTH) + "…" : line;
+  }
+}

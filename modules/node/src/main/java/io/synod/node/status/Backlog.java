@@ -1,0 +1,74 @@
+package io.synod.node.status;
+
+import io.synod.api.message.BroadcastMessage.NodeProgress;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.ProtocolStack;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Notices that this node lacks what another member had seconds ago, or what it had when this node
+ * came back. Its requests would wait, and the cluster cannot rely on it if another member stops.
+ * The leader is not the measure: a node that is behind can be elected. Loop thread only.
+ */
+final class Backlog {
+  /** The number of reports that are kept, one for each second. */
+  private static final int HISTORY = 5;
+
+  private final ProtocolStack layers;
+  private final Predicate<NodeId> heard;
+  private final ArrayDeque<Report> reports = new ArrayDeque<>();
+
+  private record Report(NodeId of, NodeProgress progress) {}
+
+  Backlog(ProtocolStack layers, Predicate<NodeId> heard) {
+    this.layers = layers;
+    this.heard = heard;
+  }
+
+  /** Called every second. Reports from before an outage say nothing about what was missed in it. */
+  void check(Optional<NodeId> leader) {
+    Optional<Report> best = best(leader);
+    if (leader.filter(id -> isSelf(id) || heard.test(id)).isEmpty() || best.isEmpty()) {
+      reports.clear();
+    } else {
+      reports.add(best.get());
+    }
+    if (reports.size() > HISTORY) {
+      reports.remove();
+    }
+  }
+
+  /** What this node lacks; empty if it keeps up. */
+  Optional<String> behind(NodeId leader) {
+    if (!isSelf(leader) && layers.broadcast().progressOf(leader).isEmpty()) {
+      return Optional.of("this node has no report of the leader " + leader + " yet");
+    }
+    return best(Optional.of(leader)).filter(now -> lacks(reports.isEmpty() ? now : reports.peek()))
+        .map(now -> "this node catches up: it has " + layers.broadcast().decided()
+            + " log entries and era " + layers.configurations().active() + ", " + now.of() + " has "
+            + now.progress().decided() + " and era " + now.progress().active()
+            + ". If this lasts, check its disk and network");
+  }
+
+  private boolean lacks(Report due) {
+    return layers.broadcast().decided().before(due.progress().decided())
+        || layers.configurations().active().compareTo(due.progress().active()) < 0;
+  }
+
+  /** The most advanced of the others that answer. The leader may be of an unknown era. */
+  private Optional<Report> best(Optional<NodeId> leader) {
+    return Stream.concat(layers.configurations().learners().stream(), leader.stream())
+        .filter(id -> !isSelf(id) && heard.test(id))
+        .flatMap(id -> layers.broadcast().progressOf(id).map(last -> new Report(id, last)).stream())
+        .max(Comparator.comparing((Report report) -> report.progress().active())
+            .thenComparing(report -> report.progress().decided()));
+  }
+
+  private boolean isSelf(NodeId id) {
+    return id.equals(layers.context().self());
+  }
+}

@@ -1,0 +1,163 @@
+package io.synod.node.status;
+
+import io.synod.api.membership.MembershipStatus;
+import io.synod.api.membership.MembershipStatus.MemberStatus;
+import io.synod.api.message.BroadcastMessage.NodeProgress;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.Era;
+import io.synod.api.model.InstanceId;
+import io.synod.api.model.KnownConfigurations;
+import io.synod.api.model.Member;
+import io.synod.api.model.NodeId;
+import io.synod.api.model.QuorumSystem;
+import io.synod.api.plugin.NodeContext;
+import io.synod.api.plugin.ProtocolStack;
+import io.synod.node.finding.MemberText;
+import io.synod.node.peers.ConnectedPeers;
+import io.synod.node.peers.MemberDisks;
+import io.synod.node.settings.SettingsAgreement;
+import io.synod.node.store.StoreChecks;
+import io.synod.reconfig.change.ActiveConfiguration;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * What this node knows about the members: which of them answer, which have a vote, and what to do
+ * about the others. Loop thread only.
+ */
+public final class MemberView {
+  private final NodeContext context;
+  private final ProtocolStack layers;
+  private final ActiveConfiguration eras;
+  private final StoreChecks store;
+  private final ConnectedPeers peers;
+  private final MemberDisks disks;
+  private final SettingsAgreement settings;
+
+  public MemberView(
+      ProtocolStack layers, ActiveConfiguration eras, StoreChecks store, ConnectedPeers peers,
+      MemberDisks disks, SettingsAgreement settings) {
+    this.context = layers.context();
+    this.layers = layers;
+    this.eras = eras;
+    this.store = store;
+    this.peers = peers;
+    this.disks = disks;
+    this.settings = settings;
+  }
+
+  /** Whether the active configuration names this node as an acceptor, but its store cannot vote. */
+  public boolean isWithoutVote() {
+    return !store.mayParticipate()
+        && active().member(context.self()).filter(m -> m.role().votes()).isPresent();
+  }
+
+  public Configuration active() {
+    return layers.configurations().activeConfiguration();
+  }
+
+  /** Why this node cannot talk to some of these, although they run. */
+  List<String> mismatches(Collection<NodeId> silent) {
+    return silent.stream().flatMap(id -> peers.incompatibility(id).stream()).toList();
+  }
+
+  /** What to do about members that do not answer. */
+  String advice(Collection<NodeId> silent) {
+    List<String> mismatches = mismatches(silent);
+    if (!mismatches.isEmpty()) {
+      return String.join(". ", mismatches) + ".";
+    }
+    List<NodeId> stores = silent.stream()
+        .filter(id -> active().member(id).filter(member -> !member.isProcess()).isPresent())
+        .toList();
+    List<NodeId> processes = silent.stream().filter(id -> !stores.contains(id)).toList();
+    String start = processes.isEmpty() ? "" : "Start " + MemberText.names(processes)
+        + ", or repair the network between the nodes. ";
+    String look = "The log says why this node cannot use " + MemberText.names(stores) + ".";
+    return stores.isEmpty() ? start.strip() : start + look;
+  }
+
+  boolean hasQuorum(Configuration active) {
+    return isQuorum(active, MemberStatus::isVoting);
+  }
+
+  boolean isQuorum(Configuration active, Predicate<MemberStatus> wanted) {
+    QuorumSystem quorums = layers.quorums().apply(active);
+    Set<NodeId> acceptors = new TreeSet<>(active.acceptors());
+    acceptors.removeIf(id -> !wanted.test(statusOf(id)));
+    return quorums.isReadQuorum(acceptors) && quorums.isWriteQuorum(acceptors);
+  }
+
+  /** The missing acceptors, with the reasons. */
+  String missing(Configuration active) {
+    List<String> all = new ArrayList<>();
+    Set<NodeId> silent = new TreeSet<>();
+    for (Member member : active.members()) {
+      MemberStatus status = statusOf(member.id());
+      if (member.role().votes() && !status.isVoting()) {
+        all.add(member.id() + " (" + why(member, status) + ")");
+        silent.add(member.id());
+      }
+    }
+    return "these acceptors are missing: " + String.join(", ", all) + ". " + advice(silent);
+  }
+
+  private String why(Member member, MemberStatus status) {
+    if (status.isHeard() && layers.broadcast().decided().equals(InstanceId.NONE)) {
+      return "its store is new and must first meet the other initial members";
+    } else if (status.isHeard()) {
+      return "its store has no vote: '" + MemberText.replaceByItself(member) + "' gives it one";
+    }
+    return status.silence().map(silence -> "no message for " + silence.toSeconds() + " s")
+        .orElse("no message since this node started");
+  }
+
+  /** The state of another node as far as this one knows it, or of this node. */
+  MemberStatus statusOf(NodeId id) {
+    boolean acceptor = active().member(id).filter(m -> m.role().votes()).isPresent();
+    if (id.equals(context.self())) {
+      return new MemberStatus(id, Optional.of(context.incarnation()),
+          Optional.of(layers.broadcast().decided()), Optional.of(layers.configurations().active()),
+          Optional.of(Duration.ZERO), acceptor && store.mayParticipate(), false, disks.of(id),
+          false, settings.setupOf(id));
+    }
+    Optional<NodeProgress> report = layers.broadcast().progressOf(id);
+    Optional<Duration> silence = layers.broadcast().sinceLastHeard(id).stream()
+        .mapToObj(Duration::ofNanos).findFirst();
+    boolean votes = acceptor && active().member(id).filter(eras::isWithoutVote).isEmpty();
+    return new MemberStatus(id, report.map(NodeProgress::incarnation),
+        report.map(NodeProgress::decided), report.map(NodeProgress::active), silence, votes,
+        isInReserve(id), disks.of(id), votes && store.isConfirmedBy(id), settings.setupOf(id));
+  }
+
+  /** Whether this node and the other one exchange no messages now, because one is an auxiliary. */
+  private boolean isInReserve(NodeId id) {
+    Configuration active = active();
+    boolean process = active.member(id).filter(Member::isProcess).isPresent();
+    return active.isAuxiliary(context.self()) || process && active.isAuxiliary(id)
+        && !peers.hasMissedCheck(id)
+        && active.acceptors().stream().filter(main -> !active.isAuxiliary(main))
+            .allMatch(main -> statusOf(main).isHeard());
+  }
+
+  /** The state of all members, of the pending change and of the nodes in {@code concerned}. */
+  public MembershipStatus status(Optional<String> change, Set<NodeId> concerned) {
+    KnownConfigurations known = layers.configurations().eras();
+    Era decided = known.latestDecided();
+    Optional<Configuration> pending = decided.compareTo(known.active()) > 0
+        ? layers.configurations().known(decided) : Optional.empty();
+    TreeSet<NodeId> ids = new TreeSet<>(active().ids());
+    pending.ifPresent(p -> ids.addAll(p.ids()));
+    ids.addAll(concerned);
+    ids.add(context.self());
+    return new MembershipStatus(
+        known.active(), active(), decided, pending, change,
+        ids.stream().map(this::statusOf).toList());
+  }
+}

@@ -1,0 +1,71 @@
+package io.synod.node.status;
+
+import io.synod.api.membership.MembershipStatus.MemberStatus;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.NodeId;
+import io.synod.node.finding.Finding;
+import io.synod.node.finding.MemberText;
+import io.synod.reconfig.change.Suspension;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/**
+ * The warnings about the members: with auxiliaries or a master, the service continues with one
+ * main acceptor only; a member runs, but cannot connect. Loop thread only.
+ */
+final class Risks {
+  private final MemberView members;
+  private final BooleanSupplier hasMaster;
+
+  Risks(MemberView members, BooleanSupplier hasMaster) {
+    this.members = members;
+    this.hasMaster = hasMaster;
+  }
+
+  /** Asked only while a leader works, because otherwise the problem names the missing members. */
+  List<Finding> all() {
+    Configuration active = members.active();
+    return Stream.of(oneDisk(active).or(() -> silentAuxiliaries(active)), mismatch(active))
+        .flatMap(Optional::stream).toList();
+  }
+
+  private Optional<Finding> mismatch(Configuration active) {
+    List<NodeId> silent =
+        active.ids().stream().filter(id -> !members.statusOf(id).isHeard()).toList();
+    return members.mismatches(silent).stream().findFirst().flatMap(text -> warning(text, ""));
+  }
+
+  private Optional<Finding> oneDisk(Configuration active) {
+    List<NodeId> away = new ArrayList<>(active.learners());
+    List<NodeId> storing = away.stream().filter(id -> members.statusOf(id).isVoting()).toList();
+    away.removeAll(storing);
+    boolean goesOn = !active.auxiliaries().isEmpty()
+        || hasMaster.getAsBoolean() && active.acceptors().size() == 1;
+    if (!goesOn || storing.size() != 1 || away.isEmpty()) {
+      return Optional.empty();
+    }
+    List<NodeId> returning = away.stream()
+        .filter(id -> active.acceptors().contains(id) || Suspension.of(active, id)).toList();
+    String names = MemberText.names(returning);
+    return warning("new writes are on one disk only, that of " + storing.get(0)
+        + (returning.isEmpty() ? ", because learners do not vote"
+            : ", until " + names + " votes again. Start " + names + " if it does not run"),
+        "new writes are on more than one disk again");
+  }
+
+  private Optional<Finding> silentAuxiliaries(Configuration active) {
+    List<NodeId> silent = active.auxiliaries().stream().map(members::statusOf)
+        .filter(status -> !status.isHeard() && !status.reserve()).map(MemberStatus::id).toList();
+    return silent.isEmpty() ? Optional.empty()
+        : warning(MemberText.names(silent) + " does not answer. The service continues, but it would"
+            + " stop if another member failed. The log of the nodes says why",
+            "the auxiliaries answer again");
+  }
+
+  private static Optional<Finding> warning(String text, String over) {
+    return Optional.of(new Finding(Finding.Kind.WARNING, text, over, Finding.GRACE_NANOS));
+  }
+}

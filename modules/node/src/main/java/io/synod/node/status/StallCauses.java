@@ -1,0 +1,189 @@
+package io.synod.node.status;
+
+import io.synod.api.membership.DiskState;
+import io.synod.api.membership.MembershipStatus.MemberStatus;
+import io.synod.api.message.RegisterMessage.Accepted;
+import io.synod.api.model.Ballot;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.Era;
+import io.synod.api.model.InstanceId;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.NodeContext;
+import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.register.PassiveAcceptors;
+import io.synod.node.finding.MemberText;
+import io.synod.replication.limits.ReplicationSettings;
+import io.synod.retransmission.LinkWatch;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Collects what this node knows that may explain why requests make no progress. It only improves a
+ * text: whether there is a problem does not depend on it. Loop thread only.
+ */
+public final class StallCauses {
+  /** The number of checks that are remembered, one for each second. */
+  private static final int HISTORY = 4;
+
+  private final NodeContext context;
+  private final ProtocolStack layers;
+  private final MemberView members;
+  private final Supplier<InstanceId> applied;
+  private final Map<NodeId, Accepted> lastVotes = new LinkedHashMap<>();
+  private final ArrayDeque<Sample> history = new ArrayDeque<>();
+  private PassiveAcceptors passives = PassiveAcceptors.NONE;
+
+  private record Sample(Ballot promised, InstanceId decided) {}
+
+  public StallCauses(ProtocolStack layers, MemberView members, Supplier<InstanceId> applied) {
+    this.context = layers.context();
+    this.layers = layers;
+    this.members = members;
+    this.applied = applied;
+  }
+
+  public void passives(PassiveAcceptors those) {
+    passives = those;
+  }
+
+  public void voted(NodeId acceptor, Accepted vote) {
+    lastVotes.put(acceptor, vote);
+  }
+
+  /** Called every second. */
+  void check() {
+    history.add(new Sample(layers.acceptor().promised(), layers.broadcast().decided()));
+    if (history.size() > HISTORY) {
+      history.remove();
+    }
+  }
+
+  /** Whether the others seem to decide commands, only not for this node. */
+  boolean othersGoOn() {
+    boolean grows = !history.isEmpty()
+        && history.peek().decided().before(layers.broadcast().decided());
+    return otherLeader().isPresent() && duel().isEmpty() && (grows || behind().isPresent());
+  }
+
+  /** The possible causes, the most specific first; never empty. */
+  List<String> all() {
+    List<String> causes = new ArrayList<>();
+    Stream.of(duel(), slowLinks(), pendingEra(), notVoted(), noRoom(), missingAcceptors(), behind(),
+        notApplied()).flatMap(Optional::stream).forEach(causes::add);
+    causes.addAll(disks());
+    causes.add(leader());
+    return causes;
+  }
+
+  private Optional<NodeId> otherLeader() {
+    return layers.election().leader()
+        .filter(id -> !id.equals(context.self()) && !layers.broadcast().leading());
+  }
+
+  private String leader() {
+    if (layers.broadcast().leading()) {
+      return "this node leads";
+    }
+    return otherLeader().map(id -> "the leader is " + id + ": see its /ready, and check the"
+            + " network between it and this node")
+        .orElse("this node should lead, but has not finished phase 1");
+  }
+
+  private Optional<String> duel() {
+    TreeSet<NodeId> leaders = new TreeSet<>();
+    int changes = 0;
+    Ballot before = null;
+    for (Sample sample : history) {
+      if (before != null && !before.sameLeader(sample.promised())) {
+        changes++;
+        leaders.add(sample.promised().proposer());
+      }
+      before = sample.promised();
+    }
+    return changes < 2 ? Optional.empty() : Optional.of("leaders depose each other (the last"
+        + " ballots were those of " + MemberText.names(leaders) + "): check the network between"
+        + " the members");
+  }
+
+  private Optional<String> slowLinks() {
+    List<NodeId> slow =
+        members.active().ids().stream().filter(LinkWatch.of(context)::isBusy).toList();
+    return slow.isEmpty() ? Optional.empty() : Optional.of(
+        "a large message is still under way between this node and " + MemberText.names(slow));
+  }
+
+  private Optional<String> pendingEra() {
+    Era era = layers.configurations().latestDecided();
+    if (era.compareTo(layers.configurations().active()) <= 0) {
+      return Optional.empty();
+    }
+    List<NodeId> silent = layers.configurations().known(era).stream()
+        .flatMap(pending -> pending.learners().stream())
+        .filter(id -> !members.statusOf(id).isHeard()).toList();
+    return Optional.of("the change to era " + era + " is decided, but not active"
+        + (silent.isEmpty() ? " (see 'synod members list')"
+            : ", and " + MemberText.names(silent) + " of its members does not answer"));
+  }
+
+  private Optional<String> notVoted() {
+    if (!layers.broadcast().leading() || layers.consensus().inFlight() == 0) {
+      return Optional.empty();
+    }
+    InstanceId next = layers.broadcast().decided().next();
+    List<NodeId> late = layers.configurations().known(layers.consensus().era()).stream()
+        .flatMap(era -> era.acceptors().stream())
+        .filter(id -> !lastVotes.containsKey(id) || lastVotes.get(id).upTo().before(next)).toList();
+    return late.isEmpty() ? Optional.empty()
+        : Optional.of("these acceptors have not voted for instance " + next + ": " + late);
+  }
+
+  private Optional<String> noRoom() {
+    if (layers.register().room() - layers.consensus().inFlightBytes()
+        < context.settings().get(ReplicationSettings.MAX_COMMAND)) {
+      return Optional.of("the auxiliaries are full: start the main acceptor that they replace, or"
+          + " make it a learner with 'synod members replace'");
+    }
+    long room = passives.room() - layers.consensus().inFlightBytes();
+    boolean full = layers.broadcast().leading()
+        && room < context.settings().get(ReplicationSettings.MAX_COMMAND);
+    return !full ? Optional.empty() : Optional.of("a passive acceptor is full: it has space for "
+        + Math.max(0, room) + " more bytes until the members have stored what it holds");
+  }
+
+  private Optional<String> missingAcceptors() {
+    Configuration active = members.active();
+    boolean all = active.acceptors().stream().map(members::statusOf)
+        .allMatch(MemberStatus::isVoting);
+    // Only the leader hears of passive acceptors and auxiliaries.
+    return all || otherLeader().isPresent() ? Optional.empty()
+        : Optional.of(members.missing(active).replaceFirst("\\.$", ""));
+  }
+
+  private Optional<String> behind() {
+    InstanceId own = layers.broadcast().decided();
+    return otherLeader().flatMap(id -> members.statusOf(id).decided()).filter(own::before)
+        .map(theirs -> "this node is " + theirs.minus(own) + " log entries behind the leader");
+  }
+
+  private Optional<String> notApplied() {
+    InstanceId done = applied.get();
+    return !done.before(layers.broadcast().decided()) ? Optional.empty()
+        : Optional.of("instance " + done.next() + " is decided, but not applied (see the log)");
+  }
+
+  private List<String> disks() {
+    return members.active().ids().stream().map(members::statusOf)
+        .filter(status -> status.disk() != DiskState.GOOD)
+        .map(status -> "the disk of " + status.id() + " is "
+            + status.disk().name().toLowerCase(Locale.ROOT))
+        .toList();
+  }
+}

@@ -1,0 +1,56 @@
+package io.synod.node.status;
+
+import io.synod.api.membership.MembershipStatus;
+import io.synod.api.model.InstanceId;
+import io.synod.api.node.NodeStatus;
+import io.synod.api.plugin.NodeContext;
+import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.storage.SnapshotInfo;
+import io.synod.reconfig.change.PlanInput;
+import io.synod.replication.Replica;
+import io.synod.replication.SnapshotPolicy;
+import java.util.Optional;
+
+/** Collects from the layers what a node reports about itself. */
+public final class StatusReport {
+  private final ProtocolStack layers;
+  private final Replica machine;
+  private final SnapshotPolicy policy;
+  private final Diagnosis diagnosis;
+
+  public StatusReport(
+      ProtocolStack layers, Replica machine, SnapshotPolicy policy, Diagnosis diagnosis) {
+    this.layers = layers;
+    this.machine = machine;
+    this.policy = policy;
+    this.diagnosis = diagnosis;
+  }
+
+  private Optional<SnapshotInfo> snapshot() {
+    return layers.snapshots().newest();
+  }
+
+  /** The state of the node, which has started {@code epoch} times. */
+  public NodeStatus status(long epoch, boolean voting) {
+    NodeContext context = layers.context();
+    var configurations = layers.configurations();
+    var broadcast = layers.broadcast();
+    return new NodeStatus(
+        context.self(), context.incarnation(), epoch, layers.election().leader(),
+        broadcast.leading(), voting, layers.acceptor().promised(), configurations.active(),
+        configurations.activeConfiguration(), broadcast.decided(),
+        machine.applied(), machine.commands(), broadcast.firstIndex(),
+        snapshot().map(SnapshotInfo::last).orElse(InstanceId.NONE), policy.problem(),
+        machine.waiting(), diagnosis.problem(), diagnosis.isLocal(), diagnosis.warning(),
+        machine.format());
+  }
+
+  /** The data for a plan of a change. */
+  public PlanInput planInput(MembershipStatus members) {
+    return new PlanInput(
+        members, layers.broadcast().decided(), layers.broadcast().firstIndex(),
+        snapshot().map(SnapshotInfo::last).orElse(InstanceId.NONE),
+        snapshot().map(SnapshotInfo::length).orElse(0L), policy.bytes(),
+        !layers.configurations().decidedByLog());
+  }
+}

@@ -1,0 +1,292 @@
+package io.synod.node.store;
+
+import io.synod.api.message.Message;
+import io.synod.api.message.StoreCheckMessage;
+import io.synod.api.message.StoreCheckMessage.LogDiffers;
+import io.synod.api.message.StoreCheckMessage.LogState;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.Incarnation;
+import io.synod.api.model.InstanceId;
+import io.synod.api.model.LogPoint;
+import io.synod.api.model.NodeId;
+import io.synod.api.model.QuorumSystem;
+import io.synod.api.plugin.NodeContext;
+import io.synod.api.plugin.ProtocolStack;
+import io.synod.node.store.StoreEvent.LogDiverged;
+import io.synod.node.store.StoreEvent.LogWaitChanged;
+import io.synod.replication.log.LogDigests;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * Compares the decided logs of the replicas. They differ only after data was lost and no node that
+ * knew this could be reached, for example when an old copy of a store was restored. Replicas
+ * regularly send each other digests of their logs, and the one with the longer log compares. A
+ * replica whose log differs from the log of a quorum stops; if no quorum has the same log, the
+ * differing replicas wait.
+ */
+final class LogComparison {
+  private static final long PERIOD_NANOS = Duration.ofMillis(200).toNanos();
+  /** After this time without a message, a peer may have continued with other nodes. */
+  private static final long VALID_NANOS = Duration.ofSeconds(1).toNanos();
+
+  private final ProtocolStack layers;
+  private final NodeContext context;
+  private final LogDigests log;
+  private final StartHistory starts;
+  private final PeerStores stores;
+  private final Consumer<StoreEvent> events;
+  private final Map<NodeId, Peer> peers = new TreeMap<>();
+  private final Set<NodeId> differing = new TreeSet<>();
+  /** Messages of nodes whose logs are not known well enough yet: the last message of each kind. */
+  private final Map<NodeId, List<Message>> postponed = new TreeMap<>();
+  private QuorumSystem quorums;
+  private List<NodeId> replicas = List.of();
+  private boolean running;
+  private boolean waits;
+
+  /** The last information about a peer. */
+  private static final class Peer {
+    private Incarnation store;
+    private long heardNanos;
+    /** The end of the peer's log, which could not be compared yet because this log is shorter. */
+    private LogPoint ahead;
+    /** The logs are equal up to this instance. */
+    private InstanceId sameUpTo = InstanceId.NONE;
+    /**
+     * The instance where its log was found to differ, and the nodes that have the same log as the
+     * peer there.
+     */
+    private InstanceId differsAt;
+    private Set<NodeId> side = new TreeSet<>();
+  }
+
+  LogComparison(
+      ProtocolStack layers, LogDigests log, StartHistory starts, PeerStores stores,
+      Consumer<StoreEvent> events) {
+    this.layers = layers;
+    this.context = layers.context();
+    this.log = log;
+    this.starts = starts;
+    this.stores = stores;
+    this.events = events;
+  }
+
+  /** Starts to compare. */
+  void start() {
+    running = true;
+    tick();
+  }
+
+  /** The members have changed. */
+  void members(Configuration configuration) {
+    quorums = configuration.passive().isEmpty() ? layers.quorums().apply(configuration) : null;
+    replicas = configuration.learners();
+  }
+
+  private void tick() {
+    context.timers().after(PERIOD_NANOS, this::tick);
+    if (replicas.contains(context.self())) { // an auxiliary sends nothing until it is asked
+      for (NodeId id : layers.configurations().learners()) {
+        if (!id.equals(context.self())) {
+          tell(id, false);
+        }
+      }
+    }
+    peers.forEach((id, peer) -> {
+      if (peer.ahead != null && log.knows(peer.ahead.instance())) {
+        compare(id, peer, peer.ahead);
+      }
+    });
+    for (NodeId id : differing) {
+      Peer peer = peers.get(id);
+      if (log.knows(peer.differsAt)) {
+        context.effects().sendNow(
+            id, new LogDiffers(log.at(peer.differsAt), List.copyOf(side(peer.differsAt))));
+      }
+    }
+    if (!differing.isEmpty()) {
+      judge();
+    }
+  }
+
+  /** The applied log that the message reports is on disk before it is sent. */
+  private void tell(NodeId to, boolean answer) {
+    context.effects().sendAfterSync(
+        to, new LogState(context.incarnation(), starts.last(), log.last(), answer));
+  }
+
+  /** Asks that node for the state of its log. */
+  void ask(NodeId peer) {
+    tell(peer, true);
+  }
+
+  /**
+   * Keeps a message until its sender has reported the state of its log. If the sender had to repeat
+   * the message instead, a node with a bad connection might never get an answer.
+   */
+  void postpone(NodeId peer, Message message) {
+    List<Message> messages = postponed.computeIfAbsent(peer, id -> new ArrayList<>());
+    messages.removeIf(earlier -> earlier.getClass() == message.getClass());
+    messages.add(message);
+    ask(peer);
+  }
+
+  /**
+   * The postponed messages of that node, to be handled now, if it has reported the state of its
+   * log.
+   */
+  List<Message> released(NodeId peer) {
+    List<Message> messages = isCurrent(peer) ? postponed.remove(peer) : null;
+    return messages == null ? List.of() : messages;
+  }
+
+  boolean hasPostponed(NodeId peer) {
+    return postponed.containsKey(peer);
+  }
+
+  /** Whether this node must not take part, because no quorum has the same log. */
+  boolean waits() {
+    return waits;
+  }
+
+  /** The nodes whose logs differ from this one. */
+  Set<NodeId> differing() {
+    return differing;
+  }
+
+  /** Whether the log of that node differs from this one. */
+  boolean differs(NodeId peer) {
+    return !differing.isEmpty() && differing.contains(peer);
+  }
+
+  /** Whether that node has reported the state of its log since this node started. */
+  boolean heard(NodeId peer) {
+    return peers.containsKey(peer);
+  }
+
+  /** Whether that report is recent. An empty log needs no comparison. */
+  boolean isCurrent(NodeId peer) {
+    if (!running || log.last().equals(LogPoint.EMPTY)) {
+      return true;
+    }
+    return heard(peer) && isCurrent(peers.get(peer));
+  }
+
+  private boolean isCurrent(Peer peer) {
+    return context.clock().nanos() - peer.heardNanos <= VALID_NANOS;
+  }
+
+  void onMessage(NodeId from, StoreCheckMessage.LogComparisonMessage message) {
+    if (message instanceof LogState state) {
+      onState(from, state);
+    } else if (message instanceof LogDiffers differs && heard(from)) {
+      onDiffers(from, differs);
+    }
+  }
+
+  private void onState(NodeId from, LogState state) {
+    if (state.answer()) {
+      tell(from, false);
+    }
+    stores.applied(from, state);
+    Peer peer = peers.computeIfAbsent(from, id -> new Peer());
+    if (!state.store().equals(peer.store)) {
+      peer.store = state.store();
+      same(from, peer, InstanceId.NONE);
+    }
+    peer.heardNanos = context.clock().nanos();
+    peer.ahead = null;
+    if (log.knows(state.applied().instance())) {
+      compare(from, peer, state.applied());
+    } else if (log.last().instance().before(state.applied().instance())) {
+      peer.ahead = state.applied();
+    }
+  }
+
+  private void compare(NodeId id, Peer peer, LogPoint point) {
+    peer.ahead = null;
+    if (log.has(point)) {
+      same(id, peer, point.instance());
+    } else {
+      differs(id, peer, point.instance());
+    }
+  }
+
+  private void same(NodeId id, Peer peer, InstanceId upTo) {
+    peer.sameUpTo = upTo;
+    peer.side = new TreeSet<>();
+    if (differing.remove(id)) {
+      judge();
+    }
+  }
+
+  private void differs(NodeId id, Peer peer, InstanceId at) {
+    peer.differsAt = at;
+    if (differing.add(id)) {
+      context.log().warn("the log of " + id + " differs from the one of this node at or before"
+          + " instance " + at + ": one of them has lost data, for example because an old copy was"
+          + " restored; they exchange nothing until it is known which log a quorum has");
+    }
+    judge();
+  }
+
+  private void onDiffers(NodeId from, LogDiffers message) {
+    Peer peer = peers.get(from);
+    if (log.knows(message.at().instance()) && !log.has(message.at())) {
+      peer.side = new TreeSet<>(message.alike());
+      differs(from, peer, message.at().instance());
+    }
+  }
+
+  /** This node and all reachable nodes that have the same log up to that instance. */
+  private Set<NodeId> side(InstanceId at) {
+    Set<NodeId> side = new TreeSet<>();
+    side.add(context.self());
+    peers.forEach((id, peer) -> {
+      if (!differing.contains(id) && !peer.sameUpTo.before(at) && isCurrent(peer)) {
+        side.add(id);
+      }
+    });
+    return side;
+  }
+
+  private void judge() {
+    boolean now = false;
+    for (NodeId id : differing) {
+      Peer peer = peers.get(id);
+      if (isQuorum(confirmed(peer.side))) {
+        events.accept(new LogDiverged(id, peer.differsAt));
+        return;
+      }
+      now |= !isQuorum(side(peer.differsAt));
+    }
+    if (now != waits) {
+      waits = now;
+      events.accept(new LogWaitChanged());
+    }
+  }
+
+  /**
+   * The members of {@code side} that have reported the same themselves: one message must not stop a
+   * node.
+   */
+  private Set<NodeId> confirmed(Set<NodeId> side) {
+    Set<NodeId> confirmed = new TreeSet<>(side);
+    confirmed.retainAll(differing);
+    return confirmed;
+  }
+
+  /** Two sets without a common member cannot both be quorums here. */
+  private boolean isQuorum(Set<NodeId> those) {
+    return quorums == null
+        ? 2 * replicas.stream().filter(those::contains).count() > replicas.size()
+        : quorums.isReadQuorum(those) && quorums.isWriteQuorum(those);
+  }
+}

@@ -1,0 +1,70 @@
+package io.synod.node.store;
+
+import io.synod.api.model.Incarnation;
+import io.synod.api.model.InstanceId;
+import io.synod.api.model.NodeId;
+import io.synod.replication.limits.ReplicationSettings;
+
+/**
+ * The node must not vote with this store. Either the store is empty or an old copy, and the node
+ * has made promises with a store that contained more. Or the node's configuration differs from that
+ * of the other first members. The message names the node, the peer that knows, and what to do.
+ */
+public final class StoreRefusedException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  private final boolean oldCopy;
+
+  private StoreRefusedException(String message, boolean oldCopy) {
+    super(message);
+    this.oldCopy = oldCopy;
+  }
+
+  public StoreRefusedException(String message) {
+    this(message, false);
+  }
+
+  /**
+   * The store is new, but {@code peer} has met another one under that id. {@code place} is the
+   * address of the node.
+   */
+  static StoreRefusedException emptied(
+      NodeId self, NodeId peer, Incarnation known, Incarnation store, String place) {
+    return new StoreRefusedException(otherStore(self, peer, known, store)
+        + ": restore the old directory. If it is lost, " + startOver(self, place));
+  }
+
+  static String otherStore(NodeId self, NodeId peer, Incarnation known, Incarnation store) {
+    String earlier = known.equals(Incarnation.FIRST_STORE) ? "an earlier store" : "store " + known;
+    return self + " was a member with " + earlier + " (so says " + peer
+        + "), but this store " + store + " is new and empty";
+  }
+
+  /** A peer has seen a later state of the store. {@code place} is the address of the node. */
+  static StoreRefusedException oldCopy(NodeId self, NodeId peer, Incarnation store, String place) {
+    return new StoreRefusedException("the data directory of " + self + " is an old copy: " + peer
+        + " has seen a later state of store " + store + ". Promises and votes are missing here, so"
+        + " it must not vote. Restore the latest directory if it still exists; otherwise empty it, "
+        + startOver(self, place), true);
+  }
+
+  /** {@code peer} reports that the log of a quorum differs from this node's log. */
+  static StoreRefusedException otherLog(NodeId self, NodeId peer, InstanceId at, String place) {
+    return new StoreRefusedException("the log of " + self
+        + " differs from that of a quorum (so says "
+        + peer + ") at or before instance " + at + ". Probably an old copy of another member was"
+        + " restored, and this data directory may have the only copy of acknowledged writes: keep"
+        + " it, and see 'Replicas that differ' in docs/operations.md. To continue without these"
+        + " writes, move the directory away, " + startOver(self, place), true);
+  }
+
+  private static String startOver(NodeId self, String place) {
+    return "start with " + ReplicationSettings.NEW_INCARNATION.key() + " = true, and then replace"
+        + " the member by itself: synod members replace " + self + " " + self + "@" + place;
+  }
+
+  /** Whether the data directory must be emptied or moved away before the node can start again. */
+  public boolean isOldCopy() {
+    return oldCopy;
+  }
+}

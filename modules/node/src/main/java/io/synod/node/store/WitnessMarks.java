@@ -1,0 +1,156 @@
+package io.synod.node.store;
+
+import io.synod.api.message.StoreCheckMessage.Mark;
+import io.synod.api.message.StoreCheckMessage.RequestMark;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.Member;
+import io.synod.api.model.NodeId;
+import io.synod.api.model.StoreMark;
+import io.synod.api.model.StoreStart;
+import io.synod.api.plugin.NodeContext;
+import io.synod.api.register.PassiveAcceptors;
+import io.synod.reconfig.change.ChangeSettings;
+import io.synod.retransmission.Retransmission;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
+/**
+ * Keeps the mark of this node's store at each witness, which is a passive auxiliary: its start,
+ * promise and durable position. A witness sees no answers of the store, so the node renews the mark
+ * itself: at its start, after each change of members, and every minute. Each round first reads the
+ * mark, which {@link RestartCheck} compares with the store. docs/witness.md says why this is safe.
+ */
+final class WitnessMarks {
+  private static final long RENEW_NANOS = Duration.ofMinutes(1).toNanos();
+  private static final long RESEND_NANOS = Duration.ofMillis(100).toNanos();
+  private static final long RESEND_MAX_NANOS = Duration.ofSeconds(1).toNanos();
+
+  private final NodeContext context;
+  private final Supplier<StoreMark> own;
+  private final Retransmission resend;
+  private final Map<NodeId, Stage> witnesses = new TreeMap<>();
+  /** The witnesses that have recorded this start, in any round since the members changed. */
+  private final Set<NodeId> marked = new TreeSet<>();
+  private PassiveAcceptors stores = PassiveAcceptors.NONE;
+  private long question;
+  private boolean started;
+  private boolean renews;
+
+  /** How far the current round is at one witness. */
+  private enum Stage {
+    ASKED,
+    /** It has no mark of this store, so it could not recognize an old copy. */
+    UNMARKED,
+    /** The store has everything that its mark says. */
+    COMPARED,
+    WRITING,
+    RECORDED
+  }
+
+  /** {@code own} is what the store has when all its records are on disk. */
+  WitnessMarks(NodeContext context, Supplier<StoreMark> own) {
+    this.context = context;
+    this.own = own;
+    this.resend = new Retransmission(
+        context.timers(), context.clock(), RESEND_NANOS, RESEND_MAX_NANOS, this::ask);
+  }
+
+  void passives(PassiveAcceptors those) {
+    stores = those;
+  }
+
+  /** The start is persisted; answers will repeat {@code asked}. */
+  void start(long asked) {
+    question = asked;
+    started = true;
+    beginRound();
+  }
+
+  /** The members have changed; a witness may be at another place under the same id. */
+  void members(Configuration configuration) {
+    witnesses.clear();
+    marked.clear();
+    configuration.passive().stream().map(Member::id).filter(configuration::isAuxiliary)
+        .forEach(id -> witnesses.put(id, Stage.ASKED));
+    beginRound();
+  }
+
+  private void beginRound() {
+    resend.stop();
+    if (!started || witnesses.isEmpty()) {
+      return;
+    }
+    witnesses.replaceAll((id, stage) -> Stage.ASKED);
+    resend.start();
+    ask();
+    if (!renews) {
+      renews = true;
+      context.timers().after(RENEW_NANOS, () -> {
+        renews = false;
+        beginRound();
+      });
+    }
+  }
+
+  private void ask() {
+    witnesses.forEach((id, stage) -> {
+      if (stage != Stage.RECORDED) {
+        context.effects().sendNow(id, new RequestMark(context.incarnation(), question));
+      }
+    });
+  }
+
+  boolean has(NodeId id) {
+    return witnesses.containsKey(id);
+  }
+
+  /** The witness has this mark, and the store is not older. */
+  void compared(NodeId witness, StoreMark known) {
+    if (witnesses.get(witness) != Stage.RECORDED) {
+      witnesses.put(
+          witness, known.start().equals(StoreStart.NONE) ? Stage.UNMARKED : Stage.COMPARED);
+    }
+  }
+
+  /**
+   * Writes the marks that are due.
+   *
+   * @param confirmed whether the store has passed its check. Until then a witness without a mark
+   *     gets none, because that mark would confirm an unchecked store at its next start
+   */
+  void record(boolean confirmed) {
+    witnesses.replaceAll((id, stage) -> {
+      if (stage != Stage.COMPARED && !(stage == Stage.UNMARKED && confirmed)) {
+        return stage;
+      }
+      context.effects().sendAfterSync(id, new Mark(question, own.get()));
+      return Stage.WRITING;
+    });
+  }
+
+  /** The witness has the current start. */
+  void recorded(NodeId witness) {
+    witnesses.put(witness, Stage.RECORDED);
+    marked.add(witness);
+    if (witnesses.values().stream().allMatch(Stage.RECORDED::equals)) {
+      resend.stop();
+    }
+  }
+
+  /** Whether a witness that has not failed has yet to compare its mark, or to record this start. */
+  boolean isAwaited() {
+    return witnesses.entrySet().stream().anyMatch(witness -> witness.getValue() != Stage.RECORDED
+        && witness.getValue() != Stage.UNMARKED && stores.failure(witness.getKey()).isEmpty());
+  }
+
+  /** The witnesses that count like a peer that has confirmed the store. */
+  Set<NodeId> confirming() {
+    return context.settings().get(ChangeSettings.WITNESS_CONFIRMS_RESTART) ? marked
+        : Collections.emptySet();
+  }
+}

@@ -1,0 +1,265 @@
+package io.synod.node.store;
+
+import static io.synod.testkit.fake.LayerHarness.N1;
+import static io.synod.testkit.fake.LayerHarness.N2;
+import static io.synod.testkit.fake.LayerHarness.N3;
+import static io.synod.testkit.fake.LayerHarness.STORE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.api.message.StoreCheckMessage.AnnounceStore;
+import io.synod.api.message.StoreCheckMessage.KnownStore;
+import io.synod.api.message.StoreCheckMessage.StoreLost;
+import io.synod.api.model.Incarnation;
+import io.synod.api.model.NodeId;
+import io.synod.api.model.QuorumSystem;
+import io.synod.api.plugin.Settings;
+import io.synod.api.storage.DurableRecord;
+import io.synod.quorum.ExplicitPlugin;
+import io.synod.quorum.FlexiblePlugin;
+import io.synod.quorum.MajorityPlugin;
+import io.synod.testkit.fake.LayerHarness;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+
+/** A new store votes only if no vote of an earlier store with its id can be missed. */
+class StoreAdmissionTest {
+  private static final Incarnation OTHER = new Incarnation(8);
+
+  private final LayerHarness harness = new LayerHarness();
+  private final List<String> reported = new ArrayList<>();
+
+  private StoreAdmission of(int nodes) {
+    return of(nodes, true);
+  }
+
+  private static List<NodeId> ids(int nodes) {
+    return IntStream.rangeClosed(1, nodes).mapToObj(i -> NodeId.of("n" + i)).toList();
+  }
+
+  private StoreAdmission of(int nodes, boolean remembered) {
+    return of(new MajorityPlugin().create(ids(nodes), Settings.DEFAULTS), remembered);
+  }
+
+  private StoreAdmission of(QuorumSystem initial, boolean remembered) {
+    return new StoreAdmission(
+        harness.context(Settings.DEFAULTS), initial, remembered, event -> {
+          if (event instanceof StoreEvent.Admitted) {
+            reported.add("admitted");
+          } else if (event instanceof StoreEvent.Refused refused) {
+            reported.add(refused.peer() + " knows " + refused.known());
+          } else {
+            reported.add("replaced");
+          }
+        });
+  }
+
+  private static void confirm(StoreAdmission admission, String peer) {
+    admission.onMessage(NodeId.of(peer), new KnownStore(STORE, STORE));
+  }
+
+  private boolean admitted() {
+    harness.forced();
+    return reported.contains("admitted");
+  }
+
+  @Test
+  void ofThreeBothOthersMustConfirm() {
+    StoreAdmission admission = of(3);
+    admission.start();
+    assertThat(harness.takeSent()).containsExactly(
+        new LayerHarness.Sent(N2, new AnnounceStore(STORE)),
+        new LayerHarness.Sent(N3, new AnnounceStore(STORE)));
+    confirm(admission, "n2");
+    confirm(admission, "n2");
+    assertThat(admitted()).as("n1's old store and n3 may have chosen something").isFalse();
+    confirm(admission, "n3");
+    assertThat(admitted()).isTrue();
+    assertThat(harness.timers()).isZero();
+  }
+
+  @Test
+  void ofFiveThreeOthersMustConfirm() {
+    StoreAdmission admission = of(5);
+    admission.start();
+    confirm(admission, "n2");
+    confirm(admission, "n3");
+    assertThat(admitted()).isFalse();
+    confirm(admission, "n5");
+    assertThat(admitted()).isTrue();
+  }
+
+  /** Four would do if no peer could lose its store: two of them could, and two have not met it. */
+  @Test
+  void ofSevenFiveOthersMustConfirm() {
+    StoreAdmission admission = of(7);
+    admission.start();
+    List.of("n2", "n3", "n4", "n5").forEach(peer -> confirm(admission, peer));
+    assertThat(admitted()).isFalse();
+    confirm(admission, "n7");
+    assertThat(admitted()).isTrue();
+  }
+
+  /** n2 and n3 are a quorum: one of them may be the last that knows an earlier store. */
+  @Test
+  void halfOfAWriteQuorumIsNotEnough() {
+    Settings sets = Settings.DEFAULTS.with(
+        ExplicitPlugin.READS, "n2+n3/n2+n5/n1+n3+n4+n5");
+    StoreAdmission admission = of(new ExplicitPlugin().create(ids(5), sets), true);
+    admission.start();
+    List.of("n3", "n4", "n5").forEach(peer -> confirm(admission, peer));
+    assertThat(admitted()).isFalse();
+    confirm(admission, "n2");
+    assertThat(admitted()).isTrue();
+  }
+
+  /** Two peers block every write quorum, but two others would do so for a later store. */
+  @Test
+  void withWriteQuorumsOfFourThreeOthersMustConfirm() {
+    Settings flexible = Settings.DEFAULTS.with(FlexiblePlugin.WRITE, 4);
+    StoreAdmission admission = of(new FlexiblePlugin().create(ids(5), flexible), true);
+    admission.start();
+    confirm(admission, "n2");
+    confirm(admission, "n3");
+    assertThat(admitted()).isFalse();
+    confirm(admission, "n4");
+    assertThat(admitted()).isTrue();
+  }
+
+  @Test
+  void theAdmissionIsOnDiskBeforeTheStoreVotes() {
+    StoreAdmission admission = of(3);
+    admission.start();
+    confirm(admission, "n2");
+    confirm(admission, "n3");
+    assertThat(harness.takePersisted()).containsExactly(new DurableRecord.StoreConfirmed());
+    assertThat(reported).isEmpty();
+    harness.forced();
+    assertThat(reported).containsExactly("admitted");
+  }
+
+  @Test
+  void aSingleMemberNeedsNoConfirmation() {
+    of(1).start();
+    assertThat(admitted()).isTrue();
+  }
+
+  @Test
+  void aPeerThatKnowsAnotherStorePreventsAdmission() {
+    StoreAdmission admission = of(5);
+    admission.start();
+    confirm(admission, "n2");
+    confirm(admission, "n3");
+    admission.onMessage(NodeId.of("n4"), new KnownStore(STORE, OTHER));
+    assertThat(reported).containsExactly("n4 knows 8");
+    confirm(admission, "n5");
+    assertThat(admitted()).isFalse();
+    assertThat(harness.timers()).as("nobody is asked again").isZero();
+  }
+
+  @Test
+  void withoutDurableStorageAllPeersMustConfirm() {
+    StoreAdmission admission = of(5, false);
+    admission.start();
+    confirm(admission, "n2");
+    confirm(admission, "n3");
+    confirm(admission, "n4");
+    assertThat(admitted()).as("those may have forgotten, and n5 may know").isFalse();
+    confirm(admission, "n5");
+    assertThat(admitted()).isTrue();
+  }
+
+  @Test
+  void aRefusedStoreContinuesToAnnounceItself() {
+    StoreAdmission admission = of(5, false);
+    admission.start();
+    admission.onMessage(NodeId.of("n4"), new KnownStore(STORE, OTHER));
+    assertThat(reported).containsExactly("n4 knows 8");
+    harness.takeSent();
+    harness.advance(200);
+    assertThat(harness.takeSent()).as("it goes on until enough know").isNotEmpty();
+    confirm(admission, "n2");
+    assertThat(reported).containsExactly("n4 knows 8", "replaced");
+    assertThat(harness.timers()).isZero();
+    confirm(admission, "n3");
+    confirm(admission, "n5");
+    assertThat(admitted()).isFalse();
+  }
+
+  @Test
+  void aPeerThatLostItsMemoryLearnsTheStoreAgain() {
+    StoreAdmission admission = of(3, false);
+    admission.start();
+    admission.onMessage(N2, new AnnounceStore(OTHER));
+    confirm(admission, "n2");
+    confirm(admission, "n3");
+    harness.forced();
+    harness.takeSent();
+    admission.onMessage(N2, new AnnounceStore(STORE));
+    assertThat(harness.takeSent()).containsExactly(
+        new LayerHarness.Sent(N2, new AnnounceStore(STORE)),
+        new LayerHarness.Sent(N2, new KnownStore(STORE, OTHER)));
+  }
+
+  @Test
+  void afterTheLossOfTheFirstStoreNoOtherBecomesTheFirst() {
+    StoreAdmission admission = of(3);
+    admission.onMessage(N2, new StoreLost(Incarnation.FIRST_STORE));
+    admission.onMessage(N2, new AnnounceStore(OTHER));
+    assertThat(harness.takeSent()).containsExactly(
+        new LayerHarness.Sent(N2, new KnownStore(OTHER, Incarnation.FIRST_STORE)));
+  }
+
+  @Test
+  void answersOfUnknownNodesOrToAnEarlierStoreDoNotCount() {
+    StoreAdmission admission = of(3);
+    admission.start();
+    admission.onMessage(N2, new KnownStore(OTHER, OTHER));
+    admission.onMessage(N2, new KnownStore(OTHER, STORE));
+    confirm(admission, "n9");
+    confirm(admission, "n3");
+    assertThat(admitted()).isFalse();
+    assertThat(reported).isEmpty();
+  }
+
+  @Test
+  void onlySilentPeersAreAskedAgain() {
+    StoreAdmission admission = of(3);
+    admission.start();
+    confirm(admission, "n2");
+    harness.takeSent();
+    harness.advance(200);
+    assertThat(harness.takeSent()).isNotEmpty().allMatch(sent -> sent.to().equals(N3));
+  }
+
+  @Test
+  void theFirstStoreOfAPeerIsRecordedBeforeTheAnswer() {
+    StoreAdmission admission = of(3);
+    admission.onMessage(N2, new AnnounceStore(OTHER));
+    assertThat(harness.takePersisted()).containsExactly(new DurableRecord.PeerStoreSeen(N2, OTHER));
+    assertThat(harness.takeSent())
+        .containsExactly(new LayerHarness.Sent(N2, new KnownStore(OTHER, OTHER)));
+    admission.onMessage(N2, new AnnounceStore(STORE));
+    admission.onMessage(N2, new AnnounceStore(OTHER));
+    assertThat(harness.takePersisted()).isEmpty();
+    assertThat(harness.takeSent()).containsExactly(
+        new LayerHarness.Sent(N2, new KnownStore(STORE, OTHER)),
+        new LayerHarness.Sent(N2, new KnownStore(OTHER, OTHER)));
+    admission.onMessage(NodeId.of("n9"), new AnnounceStore(OTHER));
+    assertThat(harness.takeSent()).as("a stranger").isEmpty();
+  }
+
+  @Test
+  void aStoreAdmittedBeforeARestartIsNotAskedAgain() {
+    StoreAdmission admission = of(3);
+    admission.recover(new DurableRecord.PeerStoreSeen(N2, OTHER));
+    admission.recover(new DurableRecord.StoreConfirmed());
+    assertThat(admission.isAdmitted()).isTrue();
+    assertThat(admission.seenStores()).containsEntry(N2, OTHER).doesNotContainKey(N1);
+    admission.start();
+    assertThat(reported).containsExactly("admitted");
+    assertThat(harness.takeSent()).isEmpty();
+  }
+}

@@ -1,0 +1,488 @@
+package io.synod.replication.apply;
+
+import io.synod.api.broadcast.Batch;
+import io.synod.api.model.InstanceId;
+import io.synod.api.model.Invariant;
+import io.synod.api.model.KnownConfigurations;
+import io.synod.api.model.Release;
+import io.synod.api.model.Value;
+import io.synod.api.replication.CommandRejectedException;
+import io.synod.api.replication.Limits;
+import io.synod.api.replication.Outcome;
+import io.synod.api.replication.Outcome.Rejected.Reason;
+import io.synod.api.replication.StateMachine;
+import io.synod.api.storage.SnapshotContent;
+import io.synod.legacy.OldLog;
+import io.synod.legacy.OldSnapshot;
+import io.synod.replication.limits.ReplicationSettings;
+import io.synod.replication.log.EntryCheck;
+import io.synod.replication.log.LogEntry;
+import io.synod.replication.log.LogFormatUpgrade;
+import io.synod.replication.log.LogKind;
+import io.synod.replication.log.LogPosition;
+import io.synod.replication.session.Session;
+import io.synod.replication.session.SessionTable;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.LongConsumer;
+
+/**
+ * Applies decided values to the state machine, and keeps the rest of the replicated state:
+ * sessions, limits and the log format. All of this depends on the log alone. {@code Replica} calls
+ * it, and the results go on to {@code WaitingCallers}.
+ */
+public final class Applier implements StateMachine.Context {
+  private static final int VERSION = 4;
+  /** Written while there is no {@link TokenFloor}, so that earlier releases can read it. */
+  private static final int WITHOUT_FLOOR = 3;
+  private static final int SPARES_SESSIONS_SINCE = 3;
+  private static final int MAX_REASON = 1_000;
+  private static final byte[] EMPTY = {};
+
+  private final StateMachine machine;
+  private final SessionTable sessions;
+  private final Callers callers;
+  private final long oldTimeoutMillis;
+  private final Batch.Visitor visitor = this::apply;
+  private LogKind kind = LogKind.EMPTY;
+  /** The sessions while the log is {@link LogKind#OLD}; otherwise null. */
+  private OldLog old;
+  private InstanceId applied = InstanceId.NONE;
+  private long commands;
+  private long notes;
+  private InstanceId instance = InstanceId.NONE;
+  private long timeMillis;
+  private Limits limits = Limits.DEFAULT;
+  private long limitsSet;
+  private int format = 1;
+  private TokenFloor tokens = TokenFloor.NONE;
+  private LongConsumer verifier = request -> {};
+  /** The position of the entry that is being applied, in its instance. */
+  private int index;
+  /** The state machine has not returned yet. */
+  private boolean applying;
+  private final TreeSet<LogPosition> skipped = new TreeSet<>();
+
+  /** Takes each result at once, so that no object and no list is needed to return it. */
+  public interface Callers {
+    void opened(long nonce, long session);
+
+    /** The log has decided a command, now or earlier. */
+    void answered(long session, long sequence, Outcome outcome);
+
+    void expired(long session);
+  }
+
+  /** {@code oldTimeoutMillis} is the session timeout of an {@link OldLog}. */
+  public Applier(
+      StateMachine machine, SessionTable sessions, Callers callers, long oldTimeoutMillis) {
+    this.oldTimeoutMillis = oldTimeoutMillis;
+    this.machine = machine;
+    this.sessions = sessions;
+    this.callers = callers;
+  }
+
+  @Override
+  public InstanceId instance() {
+    return instance;
+  }
+
+  @Override
+  public long timeMillis() {
+    return timeMillis;
+  }
+
+  @Override
+  public Limits limits() {
+    return limits;
+  }
+
+  /** Entries of a later kind have no effect. */
+  @Override
+  public int logFormat() {
+    return format;
+  }
+
+  @Override
+  public long tokenFloor() {
+    return tokens.value();
+  }
+
+  public TokenFloor tokens() {
+    return tokens;
+  }
+
+  /** This state becomes that of a new cluster. The old format has no place for the floor. */
+  public void beginCluster(long wallMillis) {
+    tokens = tokens.next(wallMillis, applied);
+    kind = LogKind.NUMBERED;
+    old = null;
+  }
+
+  /** Calls {@code listener} at each entry that asks for a hash of the state, with its number. */
+  public void onVerify(LongConsumer listener) {
+    verifier = listener;
+  }
+
+  /** Stops a node whose release cannot read the entries that may follow. */
+  private void raiseFormat(int version) {
+    if (version > LogFormatUpgrade.SUPPORTED) {
+      throw new IllegalStateException(tooOld(version) + " (instance " + instance + ")");
+    }
+    format = Math.max(format, version);
+  }
+
+  private static String tooOld(int version) {
+    return "the log has format " + version + ", but this release reads formats up to "
+        + LogFormatUpgrade.SUPPORTED + ": start this node with the release of the other nodes"
+        + " (this is " + Release.current() + ")";
+  }
+
+  /** How often the log has set the limits; 0 if they are the defaults. */
+  long limitsSet() {
+    return limitsSet;
+  }
+
+  public InstanceId applied() {
+    return applied;
+  }
+
+  /** How many commands the state machine has applied since the start. */
+  public long commands() {
+    return commands;
+  }
+
+  /** How many notes the state machine has applied since the start. */
+  long notes() {
+    return notes;
+  }
+
+  public SessionTable sessions() {
+    return sessions;
+  }
+
+  public void deliver(InstanceId at, Value value) {
+    Invariant.check(at.minus(applied) == 1, "instance %s delivered after %s", at, applied);
+    instance = at;
+    if (value.kind() == Value.Kind.BATCH && Batch.isWellFormed(value)) {
+      advanceTime(Math.max(timeMillis, Batch.timeMillis(value)));
+      if (kind != LogKind.NUMBERED) {
+        kind = kind.after(value);
+      }
+      if (kind == LogKind.OLD) {
+        applyOld(value);
+      } else {
+        old = null;
+        Batch.forEach(value, visitor);
+        sessions.expire(instance, timeMillis, limits.sessionTimeoutMillis());
+      }
+    }
+    applied = at;
+  }
+
+  private void advanceTime(long to) {
+    if (sparesIdleSessions()) {
+      sessions.rested(to - timeMillis, limits.sessionTimeoutMillis());
+    }
+    timeMillis = to;
+  }
+
+  /** Whether sessions outlast the time in which their owners had no reason to renew them. */
+  public boolean sparesIdleSessions() {
+    return format >= SPARES_SESSIONS_SINCE;
+  }
+
+  public LogKind kind() {
+    return kind;
+  }
+
+  private void applyOld(Value batch) {
+    if (old == null) {
+      old = new OldLog(oldTimeoutMillis, sessions.sweptAt());
+      sessions.clear(0); // as after a snapshot of the old log
+    }
+    old.apply(instance, timeMillis, batch, (at, context, command) -> {
+      index = at;
+      outcome(context, command);
+    });
+  }
+
+  /**
+   * An invalid entry has no effect. That depends on its bytes alone, so it is the same at every
+   * replica.
+   */
+  private void apply(int at, ByteBuffer bytes) {
+    if (!EntryCheck.isValid(bytes, format)) {
+      return;
+    }
+    index = at;
+    byte type = bytes.get();
+    switch (type) {
+      case LogEntry.COMMAND, LogEntry.TOO_LARGE -> command(type, bytes);
+      case LogEntry.OPEN -> open(bytes);
+      case LogEntry.KEEP_ALIVE -> keepAlive(bytes.getLong());
+      case LogEntry.NOTE -> note(bytes);
+      case LogEntry.LIMITS -> setLimits(bytes);
+      case LogEntry.VERIFY -> verifier.accept(bytes.getLong());
+      case LogEntry.FORMAT -> raiseFormat(bytes.getInt());
+      case LogEntry.SKIP -> checkSkipped(LogEntry.skip(bytes));
+      default -> throw Invariant.broken("entry of kind %s in instance %s", type, instance);
+    }
+  }
+
+  /** Exactly once: a command takes effect only if it is the next one of its session. */
+  private void command(byte type, ByteBuffer bytes) {
+    long number = bytes.getLong();
+    long sequence = bytes.getLong();
+    long answered = bytes.getLong();
+    Session session = sessions.get(number);
+    // The client has received answers to commands that this log does not contain, for example
+    // because the cluster was restored from a backup. Its session cannot continue.
+    if (session == null || answered - 1 > session.last()) {
+      callers.expired(number);
+      return;
+    }
+    session.touch(timeMillis);
+    session.answered(answered);
+    if (session.isNext(sequence)) {
+      Outcome outcome =
+          type == LogEntry.TOO_LARGE ? tooLarge(bytes.getLong()) : outcome(this, bytes);
+      session.answer(outcome);
+      sessions.limitResults(instance, limits.keptResultBytes());
+      callers.answered(number, sequence, outcome);
+    } else {
+      Outcome kept = session.kept(sequence);
+      if (kept != null) {
+        callers.answered(number, sequence, kept);
+      }
+    }
+  }
+
+  private void note(ByteBuffer note) {
+    applying = true;
+    try {
+      UserCode.applyNote(machine, note, instance);
+    } finally {
+      applying = false;
+    }
+    notes++;
+  }
+
+  private static Outcome tooLarge(long limit) {
+    return new Outcome.Rejected(Reason.TOO_LARGE, "the leader accepts commands of up to " + limit
+        + " bytes: give " + ReplicationSettings.MAX_COMMAND.key() + " the same value on all nodes");
+  }
+
+  private Outcome outcome(StateMachine.Context context, ByteBuffer command) {
+    if (!skipped.isEmpty() && skipped.contains(new LogPosition(instance, index))) {
+      return new Outcome.Rejected(
+          Reason.SKIPPED, "no replica could apply it; an operator told all to skip it");
+    }
+    byte[] result;
+    applying = true;
+    try {
+      result = machine.apply(context, command);
+      commands++;
+    } catch (CommandRejectedException e) {
+      return new Outcome.Rejected(Reason.STATE_MACHINE, shortened(e.getMessage()));
+    } catch (RuntimeException | Error e) {
+      throw new ApplyFailedException(new LogPosition(instance, index), e);
+    } finally {
+      applying = false;
+    }
+    if (result == null) {
+      return new Outcome.Applied(instance, EMPTY);
+    }
+    return result.length <= limits.resultBytes()
+        ? new Outcome.Applied(instance, result)
+        : new Outcome.ResultDropped(instance, "it had " + result.length + " bytes; the limit is "
+            + limits.resultBytes() + ", which 'synod limits set' changes");
+  }
+
+  /**
+   * The position of the command that is being applied. Also for another thread: it sees a call that
+   * has not returned for some time.
+   */
+  public Optional<String> applying() {
+    return applying ? Optional.of(new LogPosition(instance, index).described()) : Optional.empty();
+  }
+
+  private static String shortened(String reason) {
+    return reason == null ? ""
+        : reason.length() <= MAX_REASON ? reason : reason.substring(0, MAX_REASON);
+  }
+
+  /** A client repeats its request until the session is open. */
+  private void open(ByteBuffer entry) {
+    long nonce = entry.getLong();
+    long session = entry.getLong();
+    if (sessions.open(session, InstanceId.of(entry.getLong()), timeMillis)) {
+      callers.opened(nonce, session);
+    }
+  }
+
+  /**
+   * Takes effect only if the limits have not been set since the request was made, so duplicates
+   * have no effect.
+   */
+  private void setLimits(ByteBuffer entry) {
+    if (entry.getLong() == limitsSet) {
+      long timeoutBefore = limits.sessionTimeoutMillis();
+      limits = LogEntry.limits(entry);
+      limitsSet++;
+      if (sparesIdleSessions() && limits.sessionTimeoutMillis() < timeoutBefore) {
+        sessions.touchAll(timeMillis);
+      }
+      sessions.limitResults(instance, limits.keptResultBytes());
+    }
+  }
+
+  /** Skips that command when it is reached, which must be later than now. */
+  void skip(LogPosition position) {
+    skipped.add(position);
+  }
+
+  boolean skips(LogPosition position) {
+    return skipped.contains(position);
+  }
+
+  NavigableSet<LogPosition> skipped() {
+    return skipped;
+  }
+
+  /** A replica that reaches this entry without having skipped the command has applied it. */
+  private void checkSkipped(LogPosition position) {
+    if (position.instance().before(instance) && !skipped.contains(position)) {
+      throw new IllegalStateException("this replica has applied command " + position
+          + ", which the others have skipped, so its state is wrong: replace its data as after"
+          + " the loss of a disk (docs/operations.md)");
+    }
+  }
+
+  private void keepAlive(long number) {
+    Session session = sessions.get(number);
+    if (session == null) {
+      callers.expired(number);
+    } else {
+      session.touch(timeMillis);
+    }
+  }
+
+  /**
+   * Copies the replicated state of this class now; the state machine makes its own view.
+   *
+   * @param eras the eras that the log has decided so far
+   */
+  public SnapshotContent snapshot(KnownConfigurations eras) {
+    ByteArrayOutputStream head = new ByteArrayOutputStream();
+    try (DataOutputStream out = new DataOutputStream(head)) {
+      if (kind == LogKind.OLD) {
+        new OldSnapshot(applied, timeMillis, eras, old).writeTo(out);
+      } else {
+        writeHead(out, eras);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    SnapshotContent table = kind == LogKind.OLD ? out -> {} : sessions.snapshot();
+    SnapshotContent content = UserCode.snapshot(machine);
+    byte[] own = head.toByteArray();
+    return new SnapshotContent() {
+      @Override
+      public void writeTo(OutputStream out) throws IOException {
+        out.write(own);
+        table.writeTo(out);
+        content.writeTo(out);
+      }
+
+      @Override
+      public void release() {
+        content.release();
+      }
+    };
+  }
+
+  private void writeHead(DataOutputStream out, KnownConfigurations eras) throws IOException {
+    out.writeInt(tokenFloor() > 0 ? VERSION : WITHOUT_FLOOR);
+    out.writeInt(format);
+    out.writeLong(applied.number());
+    out.writeLong(timeMillis);
+    out.write(LogEntry.limits(limitsSet, limits));
+    eras.writeTo(out);
+    out.writeInt(skipped.size());
+    for (LogPosition position : skipped) {
+      out.writeLong(position.instance().number());
+      out.writeInt(position.index());
+    }
+    if (tokenFloor() > 0) {
+      tokens.writeTo(out);
+    }
+  }
+
+  /** As {@link #restore}, for the rest of an {@link OldSnapshot} up to {@code last}. */
+  public KnownConfigurations restoreOld(InputStream snapshot, InstanceId last) throws IOException {
+    DataInputStream in = new DataInputStream(snapshot);
+    OldSnapshot head = OldSnapshot.readFrom(in, last, oldTimeoutMillis);
+    applied = head.applied();
+    instance = applied;
+    timeMillis = head.timeMillis();
+    kind = head.log().wasUsed() ? LogKind.OLD : LogKind.EMPTY;
+    old = kind == LogKind.OLD ? head.log() : null;
+    sessions.clear(kind == LogKind.OLD ? 0 : head.log().sweptAt());
+    UserCode.restore(machine, in, applied);
+    return head.eras();
+  }
+
+  /** Replaces the whole state; returns the eras of the snapshot. */
+  public KnownConfigurations restore(InputStream snapshot) throws IOException {
+    DataInputStream in = new DataInputStream(snapshot);
+    KnownConfigurations eras;
+    try {
+      eras = readHead(in);
+    } catch (IllegalArgumentException | BufferUnderflowException e) {
+      throw new IOException("the snapshot is damaged: " + e.getMessage(), e);
+    }
+    UserCode.restore(machine, in, applied);
+    return eras;
+  }
+
+  private KnownConfigurations readHead(DataInputStream in) throws IOException {
+    int version = in.readInt();
+    if (version < WITHOUT_FLOOR || version > VERSION) {
+      throw new IOException("the snapshot has format " + version + ", but this release reads format"
+          + " " + VERSION + ": run the release that wrote it (this is " + Release.current() + ")");
+    }
+    int logFormat = in.readInt();
+    if (logFormat < 1 || logFormat > LogFormatUpgrade.SUPPORTED) {
+      throw new IOException(tooOld(logFormat));
+    }
+    format = logFormat;
+    applied = InstanceId.of(in.readLong());
+    instance = applied;
+    timeMillis = in.readLong();
+    ByteBuffer set = ByteBuffer.wrap(in.readNBytes(LogEntry.LIMITS_LENGTH));
+    set.get();
+    limitsSet = set.getLong();
+    limits = LogEntry.limits(set);
+    KnownConfigurations eras = KnownConfigurations.readFrom(in);
+    for (int left = in.readInt(); left > 0; left--) {
+      skipped.add(new LogPosition(InstanceId.of(in.readLong()), in.readInt()));
+    }
+    tokens = version > WITHOUT_FLOOR ? TokenFloor.readFrom(in) : TokenFloor.NONE;
+    sessions.readFrom(in);
+    kind = format > 1 || limitsSet > 0 || sessions.wasUsed() || tokenFloor() > 0
+        ? LogKind.NUMBERED : LogKind.EMPTY;
+    old = null;
+    return eras;
+  }
+}

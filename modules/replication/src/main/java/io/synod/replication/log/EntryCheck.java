@@ -1,0 +1,95 @@
+package io.synod.replication.log;
+
+import java.nio.ByteBuffer;
+
+/**
+ * Checks whether bytes are a valid log entry, before it is proposed and again before it is applied.
+ */
+public final class EntryCheck {
+  private static final int SESSION_AT = 1;
+  private static final int SEQUENCE_AT = SESSION_AT + Long.BYTES;
+  private static final int APPLIED_AT = SEQUENCE_AT + Long.BYTES;
+  private static final int COMMAND_HEADER = 1 + 3 * Long.BYTES;
+  private static final int ONE_NUMBER = 1 + Long.BYTES;
+
+  /** The first version of the log format with entries for commands that are too large. */
+  public static final int TOO_LARGE_SINCE = 2;
+  /** The first version with notes of the state machine. */
+  public static final int NOTE_SINCE = 3;
+  /** The first version with entries that make the replicas compare their states. */
+  public static final int VERIFY_SINCE = 3;
+
+  /** No release adds so many versions at once. */
+  private static final int MAX_FORMATS_AHEAD = 100;
+
+  private EntryCheck() {}
+
+  /**
+   * Checks the bytes between position and limit, which do not change. The result depends on the log
+   * alone, so all replicas agree, whatever their release is.
+   *
+   * @param format the version of the log format at this point
+   */
+  public static boolean isValid(ByteBuffer entry, int format) {
+    int length = entry.remaining();
+    int at = entry.position();
+    if (length == 0 || since(entry.get(at)) > format) {
+      return false;
+    }
+    return switch (entry.get(at)) {
+      case LogEntry.COMMAND -> length >= COMMAND_HEADER && entry.getLong(at + SEQUENCE_AT) > 0;
+      case LogEntry.OPEN -> length == LogEntry.OPEN_LENGTH
+          && entry.getLong(at + SESSION_AT + Long.BYTES) > 0
+          && entry.getLong(at + APPLIED_AT) >= 0;
+      case LogEntry.NOTE -> true;
+      case LogEntry.KEEP_ALIVE, LogEntry.VERIFY -> length == ONE_NUMBER;
+      case LogEntry.LIMITS -> length == LogEntry.LIMITS_LENGTH && hasValidLimits(entry);
+      case LogEntry.SKIP -> length == LogEntry.SKIP_LENGTH && entry.getLong(at + SESSION_AT) > 0
+          && entry.getInt(at + SEQUENCE_AT) >= 0;
+      case LogEntry.TOO_LARGE -> length == LogEntry.TOO_LARGE_LENGTH
+          && entry.getLong(at + SEQUENCE_AT) > 0;
+      case LogEntry.FORMAT -> length == LogEntry.FORMAT_LENGTH && entry.getInt(at + 1) > format
+          && entry.getInt(at + 1) <= format + MAX_FORMATS_AHEAD;
+      default -> false;
+    };
+  }
+
+  /** Whether the entry has an effect as the first one of a log. */
+  static boolean beginsLog(ByteBuffer entry) {
+    int at = entry.position();
+    return isValid(entry, 1) && switch (entry.get(at)) {
+      case LogEntry.OPEN, LogEntry.FORMAT -> true;
+      case LogEntry.LIMITS -> entry.getLong(at + 1) == 0;
+      default -> false;
+    };
+  }
+
+  /**
+   * The version of the log format that added this kind of entry; a new kind needs the next version.
+   */
+  private static int since(byte kind) {
+    if (kind == LogEntry.NOTE) {
+      return NOTE_SINCE;
+    }
+    if (kind == LogEntry.TOO_LARGE) {
+      return TOO_LARGE_SINCE;
+    } else if (kind == LogEntry.VERIFY) {
+      return VERIFY_SINCE;
+    }
+    return kind >= LogEntry.COMMAND && kind <= LogEntry.FORMAT ? 1 : Integer.MAX_VALUE;
+  }
+
+  private static boolean hasValidLimits(ByteBuffer entry) {
+    try {
+      LogEntry.limits(entry.duplicate().position(entry.position() + ONE_NUMBER));
+      return true;
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
+  }
+
+  /** Whether the entry contains a command of more than {@code maxCommand} bytes. */
+  public static boolean isTooLarge(byte[] entry, long maxCommand) {
+    return entry[0] == LogEntry.COMMAND && entry.length - COMMAND_HEADER > maxCommand;
+  }
+}

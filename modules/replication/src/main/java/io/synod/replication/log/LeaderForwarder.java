@@ -1,0 +1,84 @@
+package io.synod.replication.log;
+
+import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.broadcast.TotalOrderBroadcast.SubmitResult;
+import io.synod.api.message.ReplicationMessage.Forward;
+import io.synod.api.message.ReplicationMessage.ForwardRefused;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.NodeContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Sends log entries to the leader. If this node leads, it passes them to its own broadcast;
+ * otherwise it sends them to the elected leader, in one message per turn.
+ */
+public final class LeaderForwarder {
+  private static final int MESSAGE_BYTES = 1 << 20;
+
+  private final NodeContext context;
+  private final TotalOrderBroadcast broadcast;
+  private final List<byte[]> outgoing = new ArrayList<>();
+  private Optional<NodeId> leader = Optional.empty();
+  private int outgoingBytes;
+
+  public LeaderForwarder(NodeContext context, TotalOrderBroadcast broadcast) {
+    this.context = context;
+    this.broadcast = broadcast;
+  }
+
+  public void leader(Optional<NodeId> now) {
+    flush();
+    leader = now;
+  }
+
+  public Optional<NodeId> leader() {
+    return leader;
+  }
+
+  /** Whether a leader can accept entries now. */
+  public boolean open() {
+    return broadcast.leading() || leader.isPresent() && !leader.get().equals(context.self());
+  }
+
+  /** Gives an entry to the leader; false if there is none or it is overloaded. */
+  public boolean offer(byte[] entry) {
+    if (broadcast.leading()) {
+      return broadcast.broadcast(entry) == SubmitResult.ACCEPTED;
+    }
+    if (!open()) {
+      return false;
+    }
+    outgoing.add(entry);
+    outgoingBytes += entry.length;
+    if (outgoingBytes >= MESSAGE_BYTES) {
+      flush();
+    }
+    return true;
+  }
+
+  public void flush() {
+    if (!outgoing.isEmpty()) {
+      leader.ifPresent(to -> context.effects().sendNow(to, new Forward(outgoing)));
+      outgoing.clear();
+      outgoingBytes = 0;
+    }
+  }
+
+  /** Proposes the entries of another node: all, or as many as are accepted. */
+  public void onForward(NodeId from, Forward forward, boolean diskIsFull) {
+    for (byte[] entry : forward.entries()) {
+      if (diskIsFull && entry[0] == LogEntry.COMMAND) {
+        context.effects().sendNow(from, new ForwardRefused(leader, true));
+        return;
+      }
+      SubmitResult result = broadcast.broadcast(entry);
+      if (result != SubmitResult.ACCEPTED) {
+        boolean overloaded = result == SubmitResult.OVERLOADED;
+        context.effects().sendNow(from, new ForwardRefused(leader, overloaded));
+        return;
+      }
+    }
+  }
+}

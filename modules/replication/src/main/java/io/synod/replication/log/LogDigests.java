@@ -1,0 +1,190 @@
+package io.synod.replication.log;
+
+import io.synod.api.model.InstanceId;
+import io.synod.api.model.Invariant;
+import io.synod.api.model.LogPoint;
+import io.synod.api.model.Value;
+import io.synod.api.storage.SnapshotContent;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.Arrays;
+
+/**
+ * Running digests of the decided log, one for each of the last instances. They depend on the log
+ * alone and are part of snapshots, so all replicas have the same. They detect lost data, not forged
+ * data, so a fast hash function is enough.
+ *
+ * <p>Snapshots of an {@link LogKind#OLD} log have no digests, so all its instances have the same
+ * one. That still tells it from the log of a release that took its entries for malformed.
+ */
+public final class LogDigests {
+  /** Two logs can be compared if the shorter one is behind by at most this number of instances. */
+  static final int MAX = 1 << 16;
+
+  /** The first instance and the number of digests, with which a snapshot begins. */
+  public static final int HEADER = Long.BYTES + Integer.BYTES;
+
+  private static final long OF_OLD_LOG = 0x4F4C442D4C4F4721L;
+  /** Follows an old snapshot of a log that was still empty; it matches every digest. */
+  private static final long UNKNOWN = 0x554E4B4E4F574E21L;
+  private static final int FEWEST = 1 << 6;
+  private static final int STRIPE = 4 * Long.BYTES;
+  private static final long PRIME = 0x9E3779B185EBCA87L;
+  private static final long OTHER_PRIME = 0xC2B2AE3D27D4EB4FL;
+  private static final VarHandle LONGS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
+  /** The digest after instance i is at index i modulo the length, which is a power of two. */
+  private long[] digests = new long[FEWEST];
+  private long first;
+  private long last;
+  private LogKind kind = LogKind.EMPTY;
+
+  public LogPoint last() {
+    return new LogPoint(InstanceId.of(last), at(last));
+  }
+
+  private long at(long instance) {
+    return digests[(int) instance & digests.length - 1];
+  }
+
+  /** Whether the log contains that instance and its digest is still known. */
+  public boolean knows(InstanceId instance) {
+    return instance.number() >= first && instance.number() <= last;
+  }
+
+  /** Whether this log is equal up to that point; its instance must be known. */
+  public boolean has(LogPoint point) {
+    long own = at(point.instance().number());
+    return own == point.digest() || own == UNKNOWN || point.digest() == UNKNOWN;
+  }
+
+  /** The digest at a known instance. */
+  public LogPoint at(InstanceId instance) {
+    return new LogPoint(instance, at(instance.number()));
+  }
+
+  /** Adds the next value of the log. */
+  public void add(InstanceId instance, Value value) {
+    if (kind != LogKind.NUMBERED) {
+      kind = kind.after(value);
+    }
+    add(instance, hash(value.bytes()));
+  }
+
+  /** Adds the next value of the log, given its {@link #hash}. */
+  public void add(InstanceId instance, long hash) {
+    Invariant.check(
+        instance.number() == last + 1, "the digest of instance %s follows %s", instance, last);
+    long before = at(last);
+    append(kind == LogKind.OLD ? OF_OLD_LOG
+        : before == UNKNOWN ? UNKNOWN : mixed(before * PRIME ^ hash));
+  }
+
+  private void append(long digest) {
+    if (last - first + 1 == digests.length) {
+      if (digests.length < MAX) {
+        grow();
+      } else {
+        first++;
+      }
+    }
+    last++;
+    digests[(int) last & digests.length - 1] = digest;
+  }
+
+  private void grow() {
+    long[] more = new long[2 * digests.length];
+    for (long i = first; i <= last; i++) {
+      more[(int) i & more.length - 1] = at(i);
+    }
+    digests = more;
+  }
+
+  /** The hash of one value. */
+  public static long hash(byte[] bytes) {
+    long a = PRIME;
+    long b = OTHER_PRIME;
+    long c = 0;
+    long d = -PRIME;
+    int at = 0;
+    for (; at + STRIPE <= bytes.length; at += STRIPE) {
+      a = round(a, (long) LONGS.get(bytes, at));
+      b = round(b, (long) LONGS.get(bytes, at + Long.BYTES));
+      c = round(c, (long) LONGS.get(bytes, at + 2 * Long.BYTES));
+      d = round(d, (long) LONGS.get(bytes, at + 3 * Long.BYTES));
+    }
+    long all = mixed(mixed(mixed(a) ^ b) ^ c) ^ d;
+    for (; at + Long.BYTES <= bytes.length; at += Long.BYTES) {
+      all = round(all, (long) LONGS.get(bytes, at));
+    }
+    for (; at < bytes.length; at++) {
+      all = round(all, bytes[at]);
+    }
+    return mixed(all ^ bytes.length);
+  }
+
+  private static long round(long lane, long input) {
+    return Long.rotateLeft(lane + input * OTHER_PRIME, 31) * PRIME;
+  }
+
+  private static long mixed(long value) {
+    long half = (value ^ value >>> 33) * OTHER_PRIME;
+    return half ^ half >>> 29;
+  }
+
+  /** A snapshot that begins with the current digests. */
+  public SnapshotContent before(SnapshotContent rest) {
+    int count = (int) (last - first + 1);
+    ByteBuffer own = ByteBuffer.allocate(HEADER + count * Long.BYTES).putLong(first).putInt(count);
+    for (long i = first; i <= last; i++) {
+      own.putLong(at(i));
+    }
+    return new SnapshotContent() {
+      @Override
+      public void writeTo(OutputStream out) throws IOException {
+        out.write(own.array());
+        rest.writeTo(out);
+      }
+
+      @Override
+      public void release() {
+        rest.release();
+      }
+    };
+  }
+
+  /** The digests were read from a snapshot of this kind of log. */
+  public void restored(LogKind of) {
+    kind = of;
+  }
+
+  /** Replaces all digests after a snapshot up to {@code upTo} that has none. */
+  public void restoredOld(InstanceId upTo, LogKind of) {
+    kind = of;
+    first = upTo.number();
+    last = first - 1;
+    append(first == 0 ? 0 : of == LogKind.OLD ? OF_OLD_LOG : UNKNOWN);
+  }
+
+  /** Replaces all digests by those that follow the {@link #HEADER} of a snapshot. */
+  public void readFrom(ByteBuffer header, DataInputStream in) throws IOException {
+    long from = header.getLong();
+    int count = header.getInt();
+    if (from < 0 || count < 1 || count > MAX) {
+      throw new IOException(
+          "the snapshot has " + count + " digests of the log from instance " + from + " on");
+    }
+    Arrays.fill(digests, 0);
+    first = from;
+    last = from - 1;
+    for (int i = 0; i < count; i++) {
+      append(in.readLong());
+    }
+  }
+}

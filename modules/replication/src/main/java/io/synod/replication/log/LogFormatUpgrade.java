@@ -1,0 +1,143 @@
+package io.synod.replication.log;
+
+import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.message.ReplicationMessage.LogFormat;
+import io.synod.api.model.KnownConfigurations;
+import io.synod.api.model.Member;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.NodeContext;
+import java.time.Duration;
+import java.util.TreeMap;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Raises the version of the log format once all members support a later one. Until then, entries
+ * of later kinds are not accepted from peers and have no effect. So replicas with two releases have
+ * the same state while a cluster is updated node by node.
+ *
+ * <p>New messages, and new records at passive acceptors, wait for the same version. Therefore
+ * auxiliary processes count too, although they apply no entry. Loop thread only.
+ */
+public final class LogFormatUpgrade {
+  /**
+   * The latest version that this release can read; each new kind of entry needs the next one.
+   * Version 2 added commands of the key-value service (GETDEL and others), and
+   * entries for commands that are too large. Version 3 added the messages and records of plugins,
+   * the settings that nodes tell each other, eras that name their authority, and sessions that
+   * outlast an idle log.
+   */
+  public static final int SUPPORTED = 3;
+
+  /** The versions up to this one add entries only, so an auxiliary need not support them. */
+  private static final int ENTRIES_ONLY = 2;
+  private static final long CHECK_NANOS = Duration.ofSeconds(1).toNanos();
+
+  private final NodeContext context;
+  private final Supplier<KnownConfigurations> eras;
+  private final TotalOrderBroadcast broadcast;
+  private final IntSupplier format;
+  private final int supported;
+  private final PeerFormats versions;
+  private boolean led;
+
+  /**
+   * For a node that can read formats up to {@code supported}.
+   *
+   * @param eras the configurations, of which the active one and later ones count
+   * @param format the version in the log
+   */
+  public LogFormatUpgrade(
+      NodeContext context, Supplier<KnownConfigurations> eras, TotalOrderBroadcast broadcast,
+      IntSupplier format, int supported) {
+    this.context = context;
+    this.eras = eras;
+    this.broadcast = broadcast;
+    this.format = format;
+    this.supported = supported;
+    this.versions = new PeerFormats(context, supported);
+  }
+
+  /**
+   * Whether this node may write an entry or a record that {@code version} has added: all members
+   * support it, and none may go back. After a restart this is false until the log is applied again,
+   * and at an auxiliary it is always false; so whatever was written must be read without asking.
+   */
+  public boolean logHas(int version) {
+    return format.getAsInt() >= version;
+  }
+
+  /**
+   * Whether this node may send that peer a message that {@code version} has added. An earlier
+   * release closes the connection when it receives one. This needs no quorum: while the log has an
+   * earlier format, a call asks the peer, so a call after one round trip has the answer.
+   */
+  public boolean peerReads(NodeId peer, int version) {
+    if (logHas(version) || peer.equals(context.self())) {
+      return true;
+    }
+    versions.ask(peer);
+    return versions.of(peer) >= version;
+  }
+
+  public void start() {
+    context.timers().after(CHECK_NANOS, this::check);
+  }
+
+  private void check() {
+    tryToRaise();
+    start();
+  }
+
+  /** A new leader does not wait for the timer, so that a new cluster begins with today's rules. */
+  public void endOfTurn() {
+    if (led != broadcast.leading()) {
+      led = !led;
+      tryToRaise();
+    }
+  }
+
+  private void tryToRaise() {
+    if (broadcast.leading() && format.getAsInt() < supported) {
+      ask();
+      raise();
+    }
+  }
+
+  /** Auxiliaries stay idle until only their answers are missing. */
+  private void ask() {
+    boolean replicasAgree = others().filter(member -> member.role().learns())
+        .allMatch(member -> versions.of(member.id()) > ENTRIES_ONLY);
+    others().filter(member -> member.role().learns() || replicasAgree && supported > ENTRIES_ONLY)
+        .forEach(member -> versions.ask(member.id()));
+  }
+
+  /** What a member supports without being asked. */
+  private static int leastOf(Member member) {
+    return member.role().learns() ? 0 : ENTRIES_ONLY;
+  }
+
+  private Stream<Member> others() {
+    KnownConfigurations known = eras.get();
+    return new TreeMap<>(known.configurations()).tailMap(known.active()).values().stream()
+        .flatMap(configuration -> configuration.members().stream())
+        .filter(member -> member.isProcess() && !member.id().equals(context.self()));
+  }
+
+  private void raise() {
+    int common = others()
+        .mapToInt(member -> Math.max(leastOf(member), versions.of(member.id())))
+        .reduce(supported, Math::min);
+    if (common > format.getAsInt()) {
+      broadcast.broadcast(LogEntry.format(common));
+    }
+  }
+
+  public void onMessage(NodeId from, LogFormat message) {
+    versions.onMessage(from, message);
+    if (!message.asks()) {
+      tryToRaise();
+    }
+  }
+}

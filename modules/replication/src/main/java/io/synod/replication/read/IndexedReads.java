@@ -1,0 +1,81 @@
+package io.synod.replication.read;
+
+import io.synod.api.effect.Timers;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+
+/** Reads whose index is known. Answers each one when the log is applied up to its index. */
+final class IndexedReads {
+  /** How often a blocked read is tried again. More often would take time from other requests. */
+  private static final long RETRY_NANOS = Duration.ofMillis(10).toNanos();
+
+  private final Timers timers;
+  private final QueryExecutor queryExecutor;
+  private final List<WaitingRead> waiting = new ArrayList<>();
+  /** Reads that could be answered, but whose callers have no space for the answer. */
+  private final List<WaitingRead> blocked = new ArrayList<>();
+
+  IndexedReads(Timers timers, QueryExecutor queryExecutor) {
+    this.timers = timers;
+    this.queryExecutor = queryExecutor;
+  }
+
+  boolean isApplied(long index) {
+    return queryExecutor.applied().number() >= index;
+  }
+
+  void add(WaitingRead read) {
+    if (isApplied(read.index())) {
+      answer(read);
+    } else {
+      waiting.add(read);
+    }
+  }
+
+  private void answer(WaitingRead read) {
+    if (read.then().hasRoom()) {
+      read.then().starts();
+      read.then().accept(queryExecutor.ask(read.query()));
+    } else {
+      if (blocked.isEmpty()) {
+        timers.after(RETRY_NANOS, this::answerBlocked);
+      }
+      blocked.add(read);
+    }
+  }
+
+  private void answerBlocked() {
+    List<WaitingRead> again = new ArrayList<>(blocked);
+    blocked.clear();
+    again.forEach(this::answer);
+  }
+
+  void onApplied() {
+    if (waiting.isEmpty()) {
+      return;
+    }
+    List<WaitingRead> ready = new ArrayList<>();
+    long now = queryExecutor.applied().number();
+    Iterator<WaitingRead> all = waiting.iterator();
+    while (all.hasNext()) {
+      WaitingRead read = all.next();
+      if (read.index() <= now) {
+        ready.add(read);
+        all.remove();
+      }
+    }
+    ready.forEach(this::answer);
+  }
+
+  /** Moves the overdue reads that wait for the log to {@code late}. */
+  void takeLate(long now, List<WaitingRead> late) {
+    WaitingRead.takeLate(waiting, now, late);
+  }
+
+  /** Moves the overdue reads that wait for their callers to {@code late}. */
+  void takeLateBlocked(long now, List<WaitingRead> late) {
+    WaitingRead.takeLate(blocked, now, late);
+  }
+}

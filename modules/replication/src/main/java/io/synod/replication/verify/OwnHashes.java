@@ -1,0 +1,96 @@
+package io.synod.replication.verify;
+
+import io.synod.api.effect.EventLog;
+import io.synod.api.effect.Snapshots;
+import io.synod.api.message.ReplicationMessage.StateHash;
+import io.synod.api.message.ReplicationMessage.StateHash.HashStatus;
+import io.synod.api.model.InstanceId;
+import io.synod.api.replication.LogicalState;
+import io.synod.api.replication.StateMachine;
+import io.synod.replication.apply.Applier;
+import io.synod.replication.apply.UserCode;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Computes the hashes of this replica's state, and keeps the last ones for peers that ask. They are
+ * no part of the replicated state. Loop thread only; the content is hashed on another thread.
+ */
+public final class OwnHashes {
+  /** Each view keeps old data in memory, and takes a processor. */
+  static final int MAX_RUNNING = 2;
+
+  private static final int KEPT = 64;
+
+  private final EventLog log;
+  private final StateMachine machine;
+  private final Applier applier;
+  private final Snapshots snapshots;
+  private final TreeMap<InstanceId, StateHash> hashes = new TreeMap<>();
+  private int running;
+
+  public OwnHashes(EventLog log, StateMachine machine, Applier applier, Snapshots snapshots) {
+    this.log = log;
+    this.machine = machine;
+    this.applier = applier;
+    this.snapshots = snapshots;
+  }
+
+  /** Hashes the present state. Of several entries in one instance, the first one counts. */
+  void begin() {
+    InstanceId at = applier.instance();
+    if (hashes.containsKey(at)) {
+      return;
+    } else if (running >= MAX_RUNNING) {
+      keep(none(at, "it is still computing " + running + " earlier hashes"));
+      return;
+    }
+    Optional<LogicalState> state;
+    try {
+      state = Objects.requireNonNull(machine.logicalState(applier), "it returned null");
+    } catch (Throwable thrown) { // user code may throw anything
+      keep(none(at, UserCode.threw("logicalState()", thrown)));
+      return;
+    }
+    state.ifPresentOrElse(view -> hash(at, view),
+        () -> keep(none(at, "its state machine does not implement logicalState()")));
+  }
+
+  private void hash(InstanceId at, LogicalState state) {
+    running++;
+    keep(new StateHash(at, HashStatus.HASHING, "", ""));
+    snapshots.hash(state.content(),
+        hash -> ended(state, new StateHash(at, HashStatus.DONE, state.version(), hash)),
+        thrown -> ended(state, none(at, UserCode.threw("writeTo() of the logical state", thrown))));
+  }
+
+  private void ended(LogicalState state, StateHash result) {
+    running--;
+    keep(result);
+    try {
+      state.content().release();
+    } catch (Throwable thrown) { // as above
+      log.warn(UserCode.threw("release() of the logical state", thrown));
+    }
+  }
+
+  private void keep(StateHash hash) {
+    hashes.put(hash.instance(), hash);
+    if (hashes.size() > KEPT) {
+      hashes.values().stream().filter(old -> old.status() != HashStatus.HASHING).findFirst()
+          .ifPresent(old -> hashes.remove(old.instance()));
+    }
+  }
+
+  /** What this replica can say about its state in that instance. */
+  StateHash at(InstanceId instance) {
+    return hashes.getOrDefault(instance, applier.applied().before(instance)
+        ? new StateHash(instance, HashStatus.BEHIND, "", "")
+        : none(instance, "it has restarted or caught up with a snapshot meanwhile"));
+  }
+
+  private static StateHash none(InstanceId at, String why) {
+    return new StateHash(at, HashStatus.NONE, "", why);
+  }
+}

@@ -1,0 +1,196 @@
+package io.synod.replication.verify;
+
+import io.synod.api.message.ReplicationMessage.RequestStateHash;
+import io.synod.api.message.ReplicationMessage.StateHash;
+import io.synod.api.model.InstanceId;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.NodeContext;
+import io.synod.api.replication.StateComparison;
+import io.synod.api.replication.StateComparison.Verdict;
+import io.synod.replication.apply.Applier;
+import io.synod.replication.limits.ReplicationSettings;
+import io.synod.replication.log.EntryCheck;
+import io.synod.replication.log.LeaderForwarder;
+import io.synod.replication.log.LogEntry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Compares the states of the replicas. An entry of the log fixes the position. Each replica that
+ * applies it hashes its state and asks all others for their hashes, so each can warn of a
+ * difference. Nothing stops, because a hash does not tell which state is right. Loop thread only.
+ */
+public final class StateVerifier {
+  private static final long TICK_NANOS = Duration.ofMillis(200).toNanos();
+  /** A duplicate in the log costs another hash. */
+  private static final long RESEND_NANOS = Duration.ofSeconds(2).toNanos();
+
+  private final NodeContext context;
+  private final Applier applier;
+  private final LeaderForwarder forwarder;
+  private final Supplier<Collection<NodeId>> members;
+  private final OwnHashes own;
+  private final long timeoutNanos;
+  private final long everyNanos;
+  /** The requests of this node whose entry is not applied yet, by their random number. */
+  private final TreeMap<Long, Request> requests = new TreeMap<>();
+  private final TreeMap<InstanceId, Check> checks = new TreeMap<>();
+  private Optional<StateComparison> difference = Optional.empty();
+  private long lastNanos;
+  private boolean ticking;
+
+  private static final class Request {
+    private final long deadline;
+    private final Consumer<StateComparison> then;
+    private final Consumer<RuntimeException> failed;
+    private long sendAt;
+
+    Request(long now, long deadline, Consumer<StateComparison> then,
+        Consumer<RuntimeException> failed) {
+      this.sendAt = now;
+      this.deadline = deadline;
+      this.then = then;
+      this.failed = failed;
+    }
+  }
+
+  private record Check(HashCollection answers, List<Consumer<StateComparison>> callers) {}
+
+  public StateVerifier(NodeContext context, Applier applier, LeaderForwarder forwarder,
+      Supplier<Collection<NodeId>> members, OwnHashes own) {
+    this.context = context;
+    this.applier = applier;
+    this.forwarder = forwarder;
+    this.members = members;
+    this.own = own;
+    this.timeoutNanos = context.settings().nanos(ReplicationSettings.REQUEST_TIMEOUT);
+    this.everyNanos = context.settings().nanos(ReplicationSettings.VERIFY_EVERY);
+  }
+
+  /** This node's log is applied. Its entries caused no hashes, because nobody waits for them. */
+  public void start() {
+    applier.onVerify(this::onEntry);
+    lastNanos = context.clock().nanos();
+    if (everyNanos > 0) {
+      context.timers().after(everyNanos, this::regularly);
+    }
+  }
+
+  /** The time counts from the last comparison, whichever node has asked for it. */
+  private void regularly() {
+    long now = context.clock().nanos();
+    if (now - lastNanos >= everyNanos) {
+      lastNanos = now;
+      if (!isBusy() && forwarder.leader().equals(Optional.of(context.self()))) {
+        verify(this::logIfIncomplete, failure -> context.log().warn(failure.getMessage()));
+      }
+    }
+    context.timers().after(lastNanos + everyNanos - now, this::regularly);
+  }
+
+  private void logIfIncomplete(StateComparison result) {
+    if (result.verdict() == Verdict.INCOMPLETE) {
+      context.log().warn(result.describe());
+    }
+  }
+
+  /** Compares the states; calls one of the two functions, once. */
+  public void verify(Consumer<StateComparison> then, Consumer<RuntimeException> failed) {
+    if (!members.get().contains(context.self())) {
+      failed.accept(notCompared(context.self() + " keeps no state; ask one of " + members.get()));
+      return;
+    }
+    long now = context.clock().nanos();
+    long number = context.random().nextLong();
+    requests.put(number, new Request(now, now + timeoutNanos, then, failed));
+    pursue(number, now);
+    tickSoon();
+  }
+
+  private static RuntimeException notCompared(String why) {
+    return new IllegalStateException("the states were not compared: " + why);
+  }
+
+  private void pursue(long number, long now) {
+    Request request = requests.get(number);
+    boolean supported = applier.logFormat() >= EntryCheck.VERIFY_SINCE;
+    if (now - request.deadline >= 0) {
+      requests.remove(number);
+      request.failed.accept(notCompared(supported || !forwarder.open()
+          ? "no quorum answered in time"
+          : "the log has format " + applier.logFormat() + "; start all members with this release"));
+    } else if (supported && now - request.sendAt >= 0 && forwarder.offer(LogEntry.verify(number))) {
+      request.sendAt = now + RESEND_NANOS;
+    }
+  }
+
+  private void onEntry(long number) {
+    lastNanos = context.clock().nanos();
+    own.begin();
+    Check check = checks.computeIfAbsent(applier.instance(), at -> new Check(
+        new HashCollection(at, members.get(), lastNanos, timeoutNanos), new ArrayList<>()));
+    Optional.ofNullable(requests.remove(number)).ifPresent(asked -> check.callers.add(asked.then));
+    tickSoon();
+  }
+
+  private boolean isBusy() {
+    return !requests.isEmpty() || !checks.isEmpty();
+  }
+
+  private void tickSoon() {
+    if (!ticking && isBusy()) {
+      ticking = true;
+      context.timers().after(TICK_NANOS, this::tick);
+    }
+  }
+
+  private void tick() {
+    long now = context.clock().nanos();
+    List.copyOf(requests.keySet()).forEach(number -> pursue(number, now));
+    List.copyOf(checks.keySet()).forEach(instance -> collect(instance, now));
+    ticking = false;
+    tickSoon();
+  }
+
+  private void collect(InstanceId instance, long now) {
+    Check check = checks.get(instance);
+    check.answers.add(context.self(), own.at(instance), now);
+    check.answers.result(now).ifPresent(result -> {
+      checks.remove(instance);
+      note(result);
+      check.callers.forEach(caller -> caller.accept(result));
+    });
+    check.answers.awaited().stream().filter(replica -> !replica.equals(context.self()))
+        .forEach(replica -> context.effects().sendNow(replica, new RequestStateHash(instance)));
+  }
+
+  private void note(StateComparison result) {
+    if (result.verdict() != Verdict.INCOMPLETE) {
+      difference = Optional.of(result).filter(found -> found.verdict() == Verdict.DIFFERENT);
+    }
+  }
+
+  /** The last difference that was found, until a comparison finds all states equal. */
+  public Optional<String> warning() {
+    return difference.map(StateComparison::describe);
+  }
+
+  /** A peer asks for a hash. */
+  public void onRequest(NodeId from, RequestStateHash request) {
+    context.effects().sendNow(from, own.at(request.instance()));
+  }
+
+  /** A peer answers. */
+  public void onAnswer(NodeId from, StateHash answer) {
+    Check check = checks.get(answer.instance());
+    if (check != null) {
+      check.answers.add(from, answer, context.clock().nanos());
+    }
+  }
+}

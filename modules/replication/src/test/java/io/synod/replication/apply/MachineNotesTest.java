@@ -1,0 +1,146 @@
+package io.synod.replication.apply;
+
+import static io.synod.testkit.fake.LayerHarness.bytes;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.synod.api.broadcast.Batch;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.NodeContext;
+import io.synod.api.plugin.Settings;
+import io.synod.api.replication.StateMachine;
+import io.synod.api.storage.SnapshotContent;
+import io.synod.replication.Replica;
+import io.synod.replication.limits.ReplicationSettings;
+import io.synod.replication.log.LogEntry;
+import io.synod.testkit.fake.FakeBroadcast;
+import io.synod.testkit.fake.LayerHarness;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What a state machine writes into the log besides the commands of its callers. */
+class MachineNotesTest {
+  private final LayerHarness harness = new LayerHarness();
+  private final FakeBroadcast broadcast = new FakeBroadcast();
+  private final NodeContext context = harness.context(Settings.DEFAULTS);
+  private final Roll machine = new Roll();
+  private final Replica replica =
+      new Replica(context, broadcast, machine, () -> 0, () -> List.of(NodeId.of("n2")));
+
+  /** Keeps the names of the replicas. */
+  private static final class Roll implements StateMachine {
+    private String replicas = "";
+    private boolean broken;
+
+    @Override
+    public Optional<byte[]> note(Cluster cluster) {
+      check();
+      return Optional.of(cluster.replicas().toString()).filter(now -> !now.equals(replicas))
+          .map(LayerHarness::bytes);
+    }
+
+    @Override
+    public void applyNote(ByteBuffer note) {
+      check();
+      replicas = StandardCharsets.UTF_8.decode(note).toString();
+    }
+
+    private void check() {
+      if (broken) {
+        throw new IllegalArgumentException("broken");
+      }
+    }
+
+    @Override
+    public byte[] admit(byte[] command) {
+      return command.length == 1 ? new byte[2] : new byte[] {command[0]};
+    }
+
+    @Override
+    public byte[] apply(Context context, ByteBuffer command) {
+      return null;
+    }
+
+    @Override
+    public byte[] query(ByteBuffer query) {
+      return null;
+    }
+
+    @Override
+    public SnapshotContent snapshot() {
+      return out -> {};
+    }
+
+    @Override
+    public void restore(InputStream snapshot) {}
+  }
+
+  @BeforeEach
+  void start() {
+    replica.start();
+    broadcast.leading(true);
+  }
+
+  private List<byte[]> sent(byte kind) {
+    replica.endOfTurn();
+    return broadcast.take().stream().filter(entry -> entry[0] == kind).toList();
+  }
+
+  private void decide(byte[] entry) {
+    replica.deliver(replica.applied().next(), Batch.encode(0, List.of(entry)));
+  }
+
+  @Test
+  void notesWaitUntilAllMembersReadThem() {
+    decide(LogEntry.format(2));
+    decide(LogEntry.note(bytes("early")));
+    assertThat(sent(LogEntry.NOTE)).isEmpty();
+    assertThat(machine.replicas).isEmpty();
+
+    decide(LogEntry.format(3));
+    assertThat(sent(LogEntry.NOTE)).containsExactly(LogEntry.note(bytes("[n2]")));
+  }
+
+  @Test
+  void aNoteIsRepeatedOnlyIfItMayBeLost() {
+    decide(LogEntry.format(3));
+    byte[] note = sent(LogEntry.NOTE).get(0);
+    assertThat(sent(LogEntry.NOTE)).isEmpty();
+
+    harness.advance(context.settings().get(ReplicationSettings.REQUEST_TIMEOUT).toMillis());
+    assertThat(sent(LogEntry.NOTE)).containsExactly(note);
+    replica.leader(Optional.of(context.self()));
+    assertThat(sent(LogEntry.NOTE)).containsExactly(note);
+    decide(note);
+    assertThat(sent(LogEntry.NOTE)).isEmpty();
+
+    replica.joining(() -> List.of(NodeId.of("n2"), NodeId.of("n3")));
+    assertThat(sent(LogEntry.NOTE)).containsExactly(LogEntry.note(bytes("[n2, n3]")));
+  }
+
+  @Test
+  void onlyAnExceptionWhileANoteIsAppliedStopsTheReplica() {
+    decide(LogEntry.format(3));
+    machine.broken = true;
+
+    assertThat(sent(LogEntry.NOTE)).isEmpty();
+    assertThatThrownBy(() -> decide(LogEntry.note(bytes("[n2]"))))
+        .hasMessageContaining("applyNote() threw").hasMessageContaining("broken");
+  }
+
+  @Test
+  void theLogGetsTheAdmittedBytesUnlessTheyAreMoreOrMissing() {
+    List.of("ab", "c", "").forEach(command -> replica.submit(bytes(command), outcome -> {}));
+    long nonce = ByteBuffer.wrap(sent(LogEntry.OPEN).get(0)).getLong(1);
+    decide(LogEntry.open(nonce, 4, replica.applied()));
+
+    assertThat(sent(LogEntry.COMMAND).stream().map(entry -> StandardCharsets.UTF_8
+        .decode(LogEntry.payload(ByteBuffer.wrap(entry)).orElseThrow()).toString()))
+        .containsExactly("a", "c", "");
+  }
+}

@@ -1,0 +1,214 @@
+package io.synod.replication.session;
+
+import static io.synod.testkit.fake.LayerHarness.applied;
+import static io.synod.testkit.fake.LayerHarness.bytes;
+import static io.synod.testkit.fake.LayerHarness.text;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.api.model.InstanceId;
+import io.synod.api.plugin.NodeContext;
+import io.synod.api.plugin.Settings;
+import io.synod.api.replication.Outcome;
+import io.synod.api.replication.ReplicatedStateMachine.SessionListener;
+import io.synod.replication.limits.ReplicationSettings;
+import io.synod.replication.log.LeaderForwarder;
+import io.synod.testkit.fake.FakeBroadcast;
+import io.synod.testkit.fake.LayerHarness;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The pending commands of clients of this node, also if clients repeat them. */
+class ClientSessionsTest {
+  private static final long DEADLINE = 1_000_000_000;
+
+  private final LayerHarness harness = new LayerHarness();
+  private final FakeBroadcast broadcast = new FakeBroadcast();
+  private final SessionTable table = new SessionTable();
+  private final List<String> reported = new ArrayList<>();
+  private final Listener listener = new Listener("");
+  private final ClientSessions clients = clients(
+      harness.context(Settings.DEFAULTS.with(ReplicationSettings.MAX_WAITING, 4)));
+  private long session;
+
+  private ClientSessions clients(NodeContext context) {
+    return new ClientSessions(
+        context, table, new LeaderForwarder(context, broadcast), harness::retransmission);
+  }
+
+  private final class Listener implements SessionListener {
+    private final String name;
+
+    Listener(String name) {
+      this.name = name;
+    }
+
+    @Override
+    public void answered(long sequence, Outcome outcome) {
+      reported.add(name + sequence + " " + text(outcome));
+    }
+
+    @Override
+    public void refused(long sequence, boolean overloaded) {
+      reported.add(name + "refused " + sequence + (overloaded ? " overloaded" : ""));
+    }
+
+    @Override
+    public void expired() {
+      reported.add(name + "expired");
+    }
+
+    @Override
+    public void expiredBefore(long sequence) {
+      reported.add(name + "expired before " + sequence);
+    }
+  }
+
+  @BeforeEach
+  void oneSessionAtTheLeader() {
+    broadcast.leading(true);
+    session = 77;
+    table.open(session, InstanceId.NONE, 0);
+  }
+
+  private void submit(SessionListener to, long sequence, int count) {
+    List<byte[]> commands = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      commands.add(bytes("c" + (sequence + i)));
+    }
+    clients.submit(new ClientSessions.Run(session, sequence, 0, commands), DEADLINE, to);
+  }
+
+  private List<Long> broadcasted() {
+    return broadcast.take().stream().map(e -> ByteBuffer.wrap(e).getLong(9)).toList();
+  }
+
+  private void apply(long sequence) {
+    Outcome outcome = applied(sequence + 10, "r" + sequence);
+    table.get(session).answer(outcome);
+    clients.answered(session, sequence, outcome);
+  }
+
+  private List<String> reported() {
+    List<String> taken = List.copyOf(reported);
+    reported.clear();
+    return taken;
+  }
+
+  @Test
+  void commandsAreSentInOrderAndEachIsAnswered() {
+    submit(listener, 1, 2);
+    submit(listener, 3, 1);
+    assertThat(broadcasted()).containsExactly(1L, 2L, 3L);
+    apply(1);
+    apply(2);
+    assertThat(reported()).containsExactly("1 at 11 r1", "2 at 12 r2");
+    assertThat(clients.waiting()).isEqualTo(1);
+  }
+
+  @Test
+  void aRepeatedPendingCommandIsNotSentAgain() {
+    submit(listener, 1, 2);
+    broadcasted();
+    submit(listener, 1, 3);
+    assertThat(broadcasted()).containsExactly(3L);
+    apply(1);
+    assertThat(reported()).containsExactly("1 at 11 r1");
+  }
+
+  @Test
+  void commandsAfterAGapStartANewSequence() {
+    submit(listener, 1, 1);
+    submit(listener, 5, 1);
+    assertThat(broadcasted()).containsExactly(1L, 5L);
+    assertThat(clients.waiting()).isEqualTo(1);
+  }
+
+  @Test
+  void appliedCommandsAreAnsweredFromTheSessionTable() {
+    submit(listener, 1, 2);
+    broadcasted();
+    apply(1);
+    apply(2);
+    reported();
+    submit(listener, 1, 3);
+    assertThat(reported()).containsExactly("1 at 11 r1", "2 at 12 r2");
+    assertThat(broadcasted()).containsExactly(3L);
+  }
+
+  @Test
+  void commandsAboveTheLimitAreRefused() {
+    submit(listener, 1, 6);
+    assertThat(reported()).containsExactly("refused 5 overloaded");
+    clients.sendPending();
+    assertThat(broadcasted()).containsExactly(1L, 2L, 3L, 4L);
+    apply(1);
+    reported();
+    submit(listener, 5, 1);
+    assertThat(reported()).isEmpty();
+  }
+
+  @Test
+  void aNewConnectionReceivesTheAnswersOfTheOldOne() {
+    submit(new Listener("old "), 1, 1);
+    submit(new Listener("new "), 1, 1);
+    apply(1);
+    assertThat(reported()).containsExactly("new 1 at 11 r1");
+  }
+
+  @Test
+  void aDetachedClientReceivesNoAnswers() {
+    submit(listener, 1, 2);
+    clients.detach(session, new Listener("another "));
+    apply(1);
+    assertThat(reported()).as("only its own connection detaches it").hasSize(1);
+    clients.detach(session, listener);
+    apply(2);
+    assertThat(reported()).isEmpty();
+    assertThat(clients.waiting()).isZero();
+    assertThat(harness.timers()).isZero();
+  }
+
+  @Test
+  void anExpiredSessionIsReportedOnce() {
+    submit(listener, 1, 3);
+    clients.expired(session);
+    clients.expired(session);
+    assertThat(reported()).containsExactly("expired");
+    assertThat(clients.waiting()).isZero();
+  }
+
+  @Test
+  void overdueCommandsAreRefusedFromTheFirstOn() {
+    submit(listener, 1, 3);
+    clients.expireDeadlines(DEADLINE - 1);
+    assertThat(reported()).isEmpty();
+    clients.expireDeadlines(DEADLINE);
+    assertThat(reported()).containsExactly("refused 1");
+    assertThat(clients.waiting()).isZero();
+    apply(1);
+    assertThat(reported()).isEmpty();
+  }
+
+  @Test
+  void aNewLeaderReceivesAllPendingCommands() {
+    submit(listener, 1, 2);
+    broadcasted();
+    clients.sendAgain();
+    assertThat(broadcasted()).containsExactly(1L, 2L);
+  }
+
+  @Test
+  void aClientLearnsWhichCommandsItsClosedSessionHasNotApplied() {
+    submit(listener, 1, 1);
+    apply(1);
+    clients.detach(session, listener);
+    table.expire(InstanceId.of(20), 10_000, 1_000);
+    reported();
+    submit(listener, 1, 3);
+    clients.expired(session);
+    assertThat(reported()).containsExactly("expired before 2");
+  }
+}

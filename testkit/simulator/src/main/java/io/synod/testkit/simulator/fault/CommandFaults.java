@@ -1,0 +1,30 @@
+package io.synod.testkit.simulator.fault;
+
+import io.synod.testkit.simulator.FaultKind;
+import io.synod.testkit.simulator.machine.CheckedStateMachine;
+import io.synod.testkit.simulator.node.SimulatedNode;
+import io.synod.testkit.simulator.world.EventSimulator;
+
+/** Injects commands at which every replica stops until the operator has them skipped. */
+final class CommandFaults implements FaultInjector {
+  private final FaultContext context;
+
+  CommandFaults(FaultContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public void start(FaultKind kind) {
+    if (kind == FaultKind.BROKEN_COMMAND && context.budget().stable()) {
+      context.every(4 * EventSimulator.SECOND, this::submit);
+    }
+  }
+
+  private void submit() {
+    SimulatedNode node = context.any();
+    if (node.up()) {
+      context.count(FaultKind.BROKEN_COMMAND);
+      node.event(() -> node.machine().submit(CheckedStateMachine.broken(), node::heardOfBroken));
+    }
+  }
+}

@@ -1,0 +1,184 @@
+package io.synod.testkit.simulator.machine;
+
+import io.synod.api.model.InstanceId;
+import io.synod.api.replication.StateMachine;
+import io.synod.api.storage.SnapshotContent;
+import io.synod.testkit.oracle.Command;
+import io.synod.testkit.oracle.MachineObserver;
+import io.synod.testkit.oracle.NodeRun;
+import io.synod.testkit.oracle.Observer;
+import io.synod.testkit.simulator.world.TraceHash;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.OptionalLong;
+
+/**
+ * The state machine that every simulated node replicates: a ledger around the state machine under
+ * test. The ledger counts the commands and computes a digest of them in order, so that missing,
+ * duplicated and exchanged commands are detected. It reports each step of the machine to the
+ * oracles. Answers consist of the count and the machine's own answer. Some commands set a deadline,
+ * which the log's time must reach.
+ */
+public final class CheckedStateMachine implements StateMachine {
+  private static final byte BROKEN = 2;
+  /** Followed by a number of zeros, the zeros, and an ordinary command. */
+  private static final byte PADDED = 3;
+  private static final int COMMAND_HEADER = 17;
+  private static final int SNAPSHOT_HEADER = 4 * Long.BYTES;
+  private static final long SHORTEST_DEADLINE = 100;
+  private static final int DEADLINES = 7;
+
+  private final NodeRun run;
+  private final Observer observer;
+  private final WatchedMachine machine;
+  private InstanceId instance = InstanceId.NONE;
+  private long count;
+  private long digest;
+  private long deadline;
+
+  public CheckedStateMachine(
+      NodeRun run, Observer observer, Application application, MachineObserver watcher) {
+    this.run = run;
+    this.observer = observer;
+    this.machine = new WatchedMachine(run, application, watcher);
+  }
+
+  /** A command of the machine together with its identity in the ledger. */
+  public static byte[] encode(Command command, byte[] content) {
+    ByteBuffer bytes = ByteBuffer.allocate(COMMAND_HEADER + content.length);
+    bytes.put((byte) (command.session() ? 1 : 0));
+    bytes.putLong(command.origin()).putLong(command.sequence()).put(content);
+    return bytes.array();
+  }
+
+  /** A command that no replica can apply. */
+  public static byte[] broken() {
+    return new byte[] {BROKEN};
+  }
+
+  /** The same command with that size in bytes, if it is smaller; the application sees no change. */
+  public static byte[] padded(byte[] command, int size) {
+    int zeros = size - command.length - 1 - Integer.BYTES;
+    return zeros < 0 ? command : ByteBuffer.allocate(size).put(PADDED).putInt(zeros)
+        .position(size - command.length).put(command).array();
+  }
+
+  /** A query of the machine; null asks only for the count. */
+  public static byte[] query(byte[] content) {
+    return content == null ? new byte[0]
+        : ByteBuffer.allocate(1 + content.length).put((byte) 1).put(content).array();
+  }
+
+  public static long count(byte[] result) {
+    return ByteBuffer.wrap(result).getLong();
+  }
+
+  /** The machine's own part of an answer. */
+  public static byte[] answer(byte[] result) {
+    return Arrays.copyOfRange(result, Long.BYTES, result.length);
+  }
+
+  public long count() {
+    return count;
+  }
+
+  public long digest() {
+    return digest;
+  }
+
+  /** Compares the machine's state now, regardless of when this was done last. */
+  public void compareState() {
+    machine.hash(point());
+  }
+
+  @Override
+  public byte[] apply(Context context, ByteBuffer command) {
+    byte kind = command.get();
+    if (kind == PADDED) {
+      int zeros = command.getInt();
+      return apply(context, command.position(command.position() + zeros));
+    }
+    if (kind == BROKEN) {
+      throw new BrokenCommand();
+    }
+    boolean session = kind == 1;
+    Command applied = new Command(command.getLong(), command.getLong(), session);
+    byte[] content = new byte[command.remaining()];
+    command.get(content);
+    count++;
+    digest = TraceHash.mix(digest, TraceHash.mix(applied.origin(), applied.sequence()));
+    instance = context.instance();
+    observer.applied(run, instance, applied, new Observer.Step(count, digest));
+    if (deadline <= context.timeMillis()) {
+      deadline = context.timeMillis() + SHORTEST_DEADLINE * (1 + count % DEADLINES);
+      observer.deadline(run, deadline);
+    }
+    return counted(machine.apply(context, point(), content));
+  }
+
+  @Override
+  public OptionalLong nextDeadlineMillis(long timeMillis) {
+    OptionalLong next = machine.nextDeadlineMillis(point(), timeMillis);
+    next.ifPresent(at -> observer.deadline(run, at));
+    return deadline <= timeMillis || next.isPresent() && next.getAsLong() < deadline
+        ? next : OptionalLong.of(deadline);
+  }
+
+  @Override
+  public byte[] query(ByteBuffer query) {
+    throw new UnsupportedOperationException("the replica provides the time");
+  }
+
+  @Override
+  public byte[] query(Context context, ByteBuffer query) {
+    if (!query.hasRemaining()) {
+      return counted(new byte[0]);
+    }
+    query.get();
+    byte[] content = new byte[query.remaining()];
+    query.get(content);
+    return counted(machine.query(context, point(), content));
+  }
+
+  private byte[] counted(byte[] answer) {
+    return ByteBuffer.allocate(Long.BYTES + answer.length).putLong(count).put(answer).array();
+  }
+
+  private MachineObserver.Point point() {
+    return new MachineObserver.Point(count, instance);
+  }
+
+  @Override
+  public SnapshotContent snapshot() {
+    byte[] own = ByteBuffer.allocate(SNAPSHOT_HEADER)
+        .putLong(count).putLong(digest).putLong(instance.number()).putLong(deadline)
+        .array();
+    SnapshotContent content = machine.snapshot(point());
+    return new SnapshotContent() {
+      @Override
+      public void writeTo(OutputStream out) throws IOException {
+        out.write(own);
+        content.writeTo(out);
+      }
+
+      @Override
+      public void release() {
+        content.release();
+      }
+    };
+  }
+
+  @Override
+  public void restore(InputStream snapshot) throws IOException {
+    DataInputStream in = new DataInputStream(snapshot);
+    count = in.readLong();
+    digest = in.readLong();
+    instance = InstanceId.of(in.readLong());
+    deadline = in.readLong();
+    machine.restore(point(), in.readAllBytes());
+  }
+}

@@ -1,0 +1,43 @@
+package io.synod.testkit.simulator.node;
+
+import io.synod.testkit.oracle.Exemption;
+import io.synod.testkit.oracle.Violation;
+import io.synod.testkit.oracle.ViolationReporter;
+import io.synod.testkit.simulator.world.EventSimulator;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** What the oracles of one run report: violations, and the checks that they have left out. */
+public final class Findings implements ViolationReporter {
+  private final EventSimulator simulator;
+  private final Map<String, Long> exemptions = new TreeMap<>();
+
+  public Findings(EventSimulator simulator) {
+    this.simulator = simulator;
+  }
+
+  @Override
+  public void violated(String property, String first, String second) {
+    if (!simulator.dataLost()) {
+      simulator.violated(new Violation(property, first, second, simulator.now()));
+    }
+  }
+
+  @Override
+  public void exempted(Exemption exemption) {
+    if (!simulator.dataLost()) {
+      exemptions.merge(exemption.label(), 1L, Long::sum);
+    }
+  }
+
+  /** An old copy that no node could detect has given a wrong answer: nothing more is reported. */
+  public void loseData() {
+    exempted(Exemption.DATA_LOST);
+    simulator.loseData();
+  }
+
+  /** How often each exemption has applied, by its label. */
+  public Map<String, Long> exemptions() {
+    return exemptions;
+  }
+}

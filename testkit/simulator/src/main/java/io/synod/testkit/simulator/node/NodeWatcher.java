@@ -1,0 +1,12 @@
+package io.synod.testkit.simulator.node;
+
+import io.synod.testkit.simulator.FaultKind;
+
+/** Is notified when a node stops. */
+public interface NodeWatcher {
+  /** A planned crash has happened; {@link #stopped} follows. */
+  default void crashedAsPlanned(FaultKind kind) {}
+
+  /** The node is down. */
+  default void stopped(SimulatedNode node, StopReason why) {}
+}

@@ -1,0 +1,511 @@
+package io.synod.testkit.simulator.node;
+
+import io.synod.api.message.LinkMessage;
+import io.synod.api.message.Message;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.KnownConfigurations;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.NodeContext;
+import io.synod.api.plugin.Settings;
+import io.synod.api.plugin.Slot;
+import io.synod.api.replication.Outcome;
+import io.synod.api.replication.ReplicatedStateMachine;
+import io.synod.api.storage.DurableRecord;
+import io.synod.api.storage.StorageException;
+import io.synod.api.transport.MessageCodec;
+import io.synod.node.store.StoreRefusedException;
+import io.synod.replication.apply.ApplyFailedException;
+import io.synod.replication.limits.ReplicationSettings;
+import io.synod.testkit.oracle.NodeRun;
+import io.synod.testkit.oracle.Observer;
+import io.synod.testkit.oracle.ReplicaState;
+import io.synod.testkit.simulator.FaultKind;
+import io.synod.testkit.simulator.NodeInputs;
+import io.synod.testkit.simulator.NodeProcess;
+import io.synod.testkit.simulator.PassiveAcceptorDriver;
+import io.synod.testkit.simulator.PassiveProxies;
+import io.synod.testkit.simulator.disk.CorruptionFoundException;
+import io.synod.testkit.simulator.disk.SimulatedDisk;
+import io.synod.testkit.simulator.fault.SettingsFaults.OtherFile;
+import io.synod.testkit.simulator.machine.BrokenCommand;
+import io.synod.testkit.simulator.machine.CheckedStateMachine;
+import io.synod.testkit.simulator.network.SimulatedNetwork;
+import io.synod.testkit.simulator.world.CrashSignal;
+import io.synod.testkit.simulator.world.EventSimulator;
+import io.synod.testkit.simulator.world.SeededRandom;
+import io.synod.testkit.simulator.world.SimulatedClock;
+import io.synod.testkit.simulator.world.SimulatedTimers;
+import io.synod.testkit.simulator.world.TraceHash;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+
+/**
+ * One node with all its restarts. A turn consists of one event, messages of the node to itself
+ * until there are none, and the end of the turn; then a force is requested and messages are sent. A
+ * busy or paused node processes all events that have arrived meanwhile in one turn afterwards.
+ */
+public final class SimulatedNode implements SimulatedEffects.Outlet {
+  private final ClusterSpec spec;
+  private final int index;
+  private final NodeId id;
+  private final EventSimulator simulator;
+  private final SimulatedDisk disk;
+  private final SimulatedClock clock;
+  private final SimulatedNetwork network;
+  private final Observer observer;
+  private final Deque<Runnable> inbox = new ArrayDeque<>();
+  private final SeededRandom pace;
+  private SimulatedEffects effects;
+  private NodeProcess process;
+  private PassiveAcceptorDriver passiveDriver;
+  private CheckedStateMachine machine;
+  private NodeRun nodeRun;
+  /** The configuration file of the current run; null if it is the usual one. */
+  private OtherFile file;
+  private int starts;
+  private long busyUntil;
+  private long turnCost;
+  private boolean inTurn;
+  private boolean newIncarnation;
+  private String failedAt = "";
+  private String skipped = "";
+  private boolean starting;
+  private boolean hasStoredSettings;
+  private int startStepsToCrash = -1;
+  private int snapshotStepsToCrash = -1;
+  private NodeWatcher watcher = new NodeWatcher() {};
+
+  public SimulatedNode(ClusterSpec spec, int index, SimulatedNetwork network, SimulatedDisk disk) {
+    this.spec = spec;
+    this.index = index;
+    this.id = spec.ids().get(index);
+    this.simulator = spec.simulator();
+    this.network = network;
+    this.disk = disk;
+    this.observer = spec.observer();
+    this.pace = simulator.stream("pace " + id);
+    this.clock = new SimulatedClock(simulator, simulator.stream("clock " + id).nextLong(1L << 40));
+  }
+
+  public void watch(NodeWatcher newWatcher) {
+    watcher = newWatcher;
+  }
+
+  public int index() {
+    return index;
+  }
+
+  public NodeId id() {
+    return id;
+  }
+
+  public boolean up() {
+    return process != null;
+  }
+
+  /** Whether it is paused, or events wait for their turn. */
+  public boolean busy() {
+    return simulator.now() < busyUntil || !inbox.isEmpty();
+  }
+
+  /** Whether it is running and believes that it leads. */
+  public boolean leading() {
+    return process != null && process.leading();
+  }
+
+  /** Whether it is running and its acceptor answers. */
+  public boolean votes() {
+    return process != null && process.votes();
+  }
+
+  /** Whether it trusts that node as the leader. The node must be running. */
+  public boolean trusts(NodeId leader) {
+    return process.leader().filter(leader::equals).isPresent();
+  }
+
+  /** The last applied instance. The node must be running. */
+  public long applied() {
+    return process.applied().number();
+  }
+
+  public SimulatedDisk disk() {
+    return disk;
+  }
+
+  public int starts() {
+    return starts;
+  }
+
+  public SimulatedClock clock() {
+    return clock;
+  }
+
+  /** Whether it knows of no pending change of members. */
+  public boolean changesNothing() {
+    return eras().latestDecided().equals(eras().active());
+  }
+
+  public KnownConfigurations eras() {
+    return process.eras();
+  }
+
+  /** The current run; null if the node is down. */
+  public NodeProcess process() {
+    return process;
+  }
+
+  public ReplicatedStateMachine machine() {
+    return process.machine();
+  }
+
+  /** Opens and replays the store, then takes part in the protocol. */
+  public void start() {
+    start(null);
+  }
+
+  /** Starts this once with another configuration file; with the usual one if that is null. */
+  public void start(OtherFile other) {
+    file = other;
+    starts++;
+    boolean fresh = disk.open();
+    nodeRun = new NodeRun(id, disk.incarnation(), starts, spec.processes().stable());
+    simulator.trace(TraceHash.mix(starts, index));
+    network.restarted(index);
+    observer.started(nodeRun);
+    effects = new SimulatedEffects(nodeRun, disk, spec.codec(), observer, this);
+    machine = spec.machines().apply(nodeRun);
+    busyUntil = simulator.now();
+    process = (other == null ? spec.processes() : other.processes()).create(inputs());
+    effects.crashAfter(startStepsToCrash, FaultKind.CRASH_AT_START);
+    startStepsToCrash = -1;
+    starting = true;
+    hasStoredSettings = false;
+    run(() -> takePart(fresh));
+    starting = false;
+  }
+
+  private void takePart(boolean fresh) {
+    try {
+      disk.replay(this::recover);
+    } catch (StorageException e) {
+      throw new UncheckedIOException(e);
+    }
+    if (file != null && !hasStoredSettings) {
+      crash(); // the crash has taken the record, so the store cannot know better
+    } else if (file != null && file.refused()) {
+      mustBeRefused(fresh);
+    } else {
+      process.start(fresh);
+    }
+  }
+
+  private void mustBeRefused(boolean fresh) {
+    try {
+      process.start(fresh);
+    } catch (StoreRefusedException refused) {
+      if (!effects.hasPersisted()) {
+        crash();
+        return;
+      }
+    }
+    spec.reporter().violated("OtherSettingsRefused",
+        id + " was started with another register or source of configurations",
+        "it has written to its store");
+  }
+
+  private NodeInputs inputs() {
+    NodeRun own = nodeRun;
+    passiveDriver = PassiveProxies.create(
+        spec.passives(), own, () -> own == nodeRun && process != null,
+        (from, message) -> event(() -> take(from, message)));
+    SimulatedSnapshots snapshots =
+        new SimulatedSnapshots(disk, (delay, turn) -> later(own, delay, turn),
+            this::snapshotCrashPoint, SeededSettings.logMemory(spec.settings(), starts));
+    Configuration initial = spec.initialConfiguration();
+    if (file != null) {
+      initial = initial.quorum(file.quorum().orElse(initial.quorum()));
+    }
+    Settings settings = (file == null ? spec.settings() : file.settings())
+        .with(ReplicationSettings.SKIP, skipped)
+        .with(ReplicationSettings.NEW_INCARNATION, newIncarnation);
+    SimulatedTimers timers = new SimulatedTimers(
+        simulator, clock, () -> own == nodeRun && process != null, this::timerFired);
+    NodeContext context = new NodeContext(
+        id, own.incarnation(), initial, effects, clock, timers,
+        simulator.stream("node " + id + " start " + starts), line -> {}, settings);
+    return new NodeInputs(own, context, snapshots, machine, observer,
+        spec.master().cell((delay, turn) -> later(own, delay, turn)), passiveDriver);
+  }
+
+  private void recover(ByteBuffer bytes) {
+    effects.crashPoint();
+    try {
+      var record = spec.codec().decodeRecord(bytes);
+      observer.recovered(nodeRun, record);
+      hasStoredSettings |= record instanceof DurableRecord.StoredSetting setting
+          && setting.key().equals(Slot.RECONFIG.key());
+      process.recover(record);
+    } catch (MessageCodec.MalformedException e) {
+      throw new IllegalStateException("the codec does not read the record that it wrote", e);
+    }
+  }
+
+  /** Stops without warning: memory is lost, and the disk loses what was not forced. */
+  public void crash() {
+    stop(StopReason.CRASHED);
+  }
+
+  private void stop(StopReason why) {
+    if (process == null) {
+      return;
+    }
+    simulator.trace(TraceHash.mix(index, simulator.now()));
+    process = null;
+    inbox.clear();
+    snapshotStepsToCrash = -1;
+    disk.crash();
+    observer.stopped(nodeRun);
+    watcher.stopped(this, why);
+  }
+
+  /** The effects of the current run, in which a crash can be planned. */
+  public SimulatedEffects effects() {
+    return effects;
+  }
+
+  /**
+   * Plans a crash within the first steps of the next start: first replayed records, then effects.
+   */
+  public void crashInStart(int steps) {
+    startStepsToCrash = steps;
+  }
+
+  /** Plans a crash immediately before (0) or after (1) a snapshot becomes the newest. */
+  public void crashAtSnapshot(int step) {
+    snapshotStepsToCrash = step;
+  }
+
+  private void snapshotCrashPoint() {
+    if (snapshotStepsToCrash >= 0 && snapshotStepsToCrash-- == 0) {
+      throw new CrashSignal(FaultKind.CRASH_AT_SNAPSHOT);
+    }
+  }
+
+  /** The operator permits an empty store under this id, from the next start on. */
+  public void asNewIncarnation() {
+    newIncarnation = true;
+  }
+
+  /** Pauses the node: it processes all events afterwards. */
+  public void pause(long nanos) {
+    busyUntil = Math.max(busyUntil, simulator.now() + nanos);
+  }
+
+  /** Sets the longest duration of a turn. */
+  public void turnCost(long nanos) {
+    turnCost = nanos;
+  }
+
+  /** Ends pauses and slowness, and a run with another configuration file. */
+  public void heal() {
+    if (file != null) {
+      crash();
+    }
+    turnCost = 0;
+    busyUntil = Math.min(busyUntil, simulator.now());
+    clock.rate(1.0);
+    disk.heal();
+    startStepsToCrash = -1;
+    snapshotStepsToCrash = -1;
+    if (process != null) {
+      effects.crashAfter(-1);
+      simulator.after(0, this::drain);
+    }
+  }
+
+  /** Bytes of a peer have arrived. */
+  public void arrived(NodeId from, byte[] bytes) {
+    if (process == null) {
+      simulator.observer().lost(spec.ids().indexOf(from), index, network.decode(bytes), "down");
+      return;
+    }
+    event(() -> take(from, network.decode(bytes)));
+  }
+
+  /** A part of a message of that peer has arrived. */
+  public void partArrived(NodeId from) {
+    event(() -> process.onMessage(from, new LinkMessage.Arriving()));
+  }
+
+  private void take(NodeId from, Message message) {
+    observer.received(nodeRun, from, message);
+    process.onMessage(from, message);
+  }
+
+  /** Runs {@code event} as a turn, at once or as soon as the node is free. */
+  public void event(Runnable event) {
+    if (process == null) {
+      return;
+    }
+    if (busy() || inTurn) {
+      if (inbox.isEmpty()) {
+        simulator.after(busyUntil - simulator.now(), this::drain);
+      }
+      inbox.add(event);
+    } else {
+      run(event);
+    }
+  }
+
+  private void drain() {
+    if (process == null || inbox.isEmpty()) {
+      return;
+    }
+    if (simulator.now() < busyUntil) {
+      simulator.after(busyUntil - simulator.now(), this::drain);
+      return;
+    }
+    run(() -> {
+      Runnable next = inbox.poll();
+      while (next != null && process != null) {
+        next.run();
+        next = inbox.poll();
+      }
+    });
+  }
+
+  private void run(Runnable event) {
+    inTurn = true;
+    guarded(() -> {
+      event.run();
+      endTurn();
+    });
+    inTurn = false;
+    if (turnCost > 0) {
+      busyUntil = Math.max(busyUntil, simulator.now() + pace.nextLong(turnCost));
+    }
+  }
+
+  /** The node stops if this fails, as a process does. */
+  private void guarded(Runnable step) {
+    try {
+      step.run();
+    } catch (CrashSignal planned) {
+      watcher.crashedAsPlanned(planned.kind());
+      crash();
+    } catch (StoreRefusedException refused) {
+      stop(refused.isOldCopy() ? StopReason.OLD_COPY : StopReason.REFUSED);
+    } catch (ApplyFailedException failed) {
+      cannotApply(failed);
+    } catch (UncheckedIOException broken) {
+      failed(broken);
+    } catch (RuntimeException | Error broken) {
+      Failures.report(simulator, spec.reporter(), nodeRun, broken);
+      stop(StopReason.CRASHED); // the run ends, unless data was lost and its replicas contradict
+    }
+  }
+
+  private void cannotApply(ApplyFailedException failed) {
+    if (failed.getCause() instanceof BrokenCommand) {
+      failedAt = failed.position();
+      stop(StopReason.CANNOT_APPLY);
+    } else {
+      Failures.report(simulator, spec.reporter(), nodeRun, failed.getCause());
+    }
+  }
+
+  /** The command at which it has stopped last. */
+  public String failedAt() {
+    return failedAt;
+  }
+
+  /** Makes the node skip these commands from the next start on. */
+  public void skip(Collection<String> positions) {
+    skipped = String.join(",", positions);
+  }
+
+  /** A command that no replica can apply must never take effect. */
+  public void heardOfBroken(Outcome outcome) {
+    if (outcome instanceof Outcome.Applied) {
+      spec.reporter().violated("SkippedHasNoEffect",
+          "no replica can apply a certain command", id + " was told that it was applied");
+    }
+  }
+
+  /** As in the runtime, every error of the storage stops the node. */
+  private void failed(UncheckedIOException broken) {
+    if (broken.getCause() instanceof CorruptionFoundException && starting) {
+      stop(StopReason.DAMAGED);
+    } else if (broken.getCause() instanceof StorageException) {
+      stop(StopReason.STORAGE_FAILED);
+    } else {
+      Failures.report(simulator, spec.reporter(), nodeRun, broken);
+    }
+  }
+
+  private void endTurn() {
+    if (process == null) {
+      return;
+    }
+    try {
+      effects.endTurn(process);
+    } catch (StorageException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public void leave(NodeId to, Message message) {
+    int target = spec.ids().indexOf(to);
+    if (target >= 0) {
+      network.send(index, target, message);
+    } else {
+      PassiveProxies.send(passiveDriver, to, message);
+    }
+  }
+
+  @Override
+  public void leaveAhead(NodeId to, Message message) {
+    network.send(index, spec.ids().indexOf(to), message, true);
+  }
+
+  private void timerFired(Runnable timer) {
+    simulator.trace(index);
+    event(timer);
+  }
+
+  private void later(NodeRun own, long delay, Runnable turn) {
+    simulator.after(delay, () -> {
+      if (own == nodeRun) {
+        event(turn);
+      }
+    });
+  }
+
+  @Override
+  public void durable(long position) {
+    guarded(() -> {
+      if (effects.onDisk(position)) {
+        event(effects::release);
+      }
+    });
+  }
+
+  @Override
+  public void failed() {
+    stop(StopReason.STORAGE_FAILED);
+  }
+
+  /** Compares the state of its machine with those of other replicas. */
+  public void compareState() {
+    machine.compareState();
+  }
+
+  /** The state of the replica, for comparison. */
+  public ReplicaState replica() {
+    return new ReplicaState(nodeRun, process.applied(), machine.count(), machine.digest());
+  }
+}

@@ -1,0 +1,163 @@
+package io.synod.testkit.simulator.node;
+
+import io.synod.api.membership.MembershipStatus;
+import io.synod.api.message.Message;
+import io.synod.api.model.InstanceId;
+import io.synod.api.model.KnownConfigurations;
+import io.synod.api.model.NodeId;
+import io.synod.api.model.Value;
+import io.synod.api.plugin.Plugin;
+import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.plugin.Settings;
+import io.synod.api.plugin.Slot;
+import io.synod.api.replication.ReplicatedStateMachine;
+import io.synod.api.storage.DurableRecord;
+import io.synod.election.omega.OmegaPlugin;
+import io.synod.node.LayerPlugins.LayerInputs;
+import io.synod.node.NodeCore;
+import io.synod.node.settings.NodeSettings;
+import io.synod.reconfig.change.ReconfigurationClient;
+import io.synod.reconfig.log.LogReconfigPlugin;
+import io.synod.register.readlease.LeaseSettings;
+import io.synod.testkit.simulator.Alteration;
+import io.synod.testkit.simulator.AlteredParts;
+import io.synod.testkit.simulator.NodeInputs;
+import io.synod.testkit.simulator.NodeProcess;
+import io.synod.testkit.simulator.PassiveProxies;
+import io.synod.testkit.simulator.Variant;
+import io.synod.testkit.simulator.VariantTraits;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** A node with the production classes, from the plugins of a variant. */
+public final class SimulatedReplica implements NodeProcess {
+  private final NodeCore core;
+  private final ProtocolStack layers;
+
+  private SimulatedReplica(NodeCore core, ProtocolStack layers) {
+    this.core = core;
+    this.layers = layers;
+  }
+
+  /** Creates nodes of that variant. */
+  public static Factory factory(Variant variant) {
+    return factory(variant, Alteration.NONE);
+  }
+
+  /** Creates nodes of that variant with some parts changed. */
+  public static Factory factory(Variant variant, Alteration alteration) {
+    if (VariantTraits.of(variant).sharesMemory()) {
+      return SimulatedAbdNode.factory(variant, alteration);
+    }
+    return new Factory() {
+      @Override
+      public boolean stable() {
+        return variant.register().stable();
+      }
+
+      @Override
+      public NodeProcess create(NodeInputs world) {
+        AlteredParts parts = AlteredParts.of(variant, world, alteration).observed();
+        NodeInputs inputs = parts.world();
+        ProtocolStack layers = VariantTraits.of(parts.variant()).layers().create(parts.context(),
+            new LayerInputs(
+            variant.register().stable(), inputs.master(), inputs.machine(), inputs.snapshots()));
+        NodeCore core = new NodeCore(layers);
+        core.settings(settingsOf(variant, parts.context().settings()));
+        core.passives(PassiveProxies.compose(inputs.passives(),
+            parts.context(), context -> new LogReconfigPlugin().create(context)));
+        return parts.finished(new SimulatedReplica(core, layers));
+      }
+    };
+  }
+
+  private static NodeSettings settingsOf(Variant variant, Settings settings) {
+    Map<Slot, Plugin> chosen = new EnumMap<>(Slot.class);
+    chosen.put(Slot.REGISTER, variant.register());
+    chosen.put(Slot.ELECTION, variant.election());
+    chosen.put(Slot.RECONFIG, variant.reconfig());
+    Map<String, String> texts = new TreeMap<>();
+    chosen.values().forEach(plugin -> plugin.settings()
+        .forEach(setting -> texts.put(setting.key(), settings.get(setting).toString())));
+    return new NodeSettings(NodeSettings.valuesOf(chosen, texts),
+        settings.get(LeaseSettings.DURATION), OmegaPlugin::besideAnother, Optional::empty);
+  }
+
+  @Override
+  public void recover(DurableRecord record) {
+    core.recover(record);
+  }
+
+  @Override
+  public void start(boolean freshStore) {
+    core.start(freshStore);
+  }
+
+  @Override
+  public void onMessage(NodeId from, Message message) {
+    core.onMessage(from, message);
+  }
+
+  @Override
+  public void endOfTurn() {
+    core.endOfTurn();
+  }
+
+  @Override
+  public ReplicatedStateMachine machine() {
+    return core.machine();
+  }
+
+  @Override
+  public ReconfigurationClient membership() {
+    return core.membership();
+  }
+
+  @Override
+  public MembershipStatus membershipStatus() {
+    return core.membershipStatus();
+  }
+
+  @Override
+  public Optional<String> problem() {
+    return core.status().problem();
+  }
+
+  @Override
+  public Optional<String> warning() {
+    return core.status().warning();
+  }
+
+  @Override
+  public boolean hasVotedForChange() {
+    Value newest = layers.acceptor().newest();
+    return newest != null && newest.kind() == Value.Kind.RECONFIGURE;
+  }
+
+  @Override
+  public KnownConfigurations eras() {
+    return core.reconfiguration().eras();
+  }
+
+  @Override
+  public InstanceId applied() {
+    return core.machine().applied();
+  }
+
+  @Override
+  public boolean votes() {
+    return core.votes();
+  }
+
+  @Override
+  public boolean leading() {
+    return layers.broadcast().leading();
+  }
+
+  @Override
+  public Optional<NodeId> leader() {
+    return core.leader();
+  }
+}

@@ -1,0 +1,231 @@
+package io.synod.testkit.simulator.run;
+
+import io.synod.abd.AbdSettings;
+import io.synod.api.abd.AbdStatistics;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.Member;
+import io.synod.api.model.NodeId;
+import io.synod.testkit.linearizability.LinearizabilityChecker;
+import io.synod.testkit.linearizability.Operation;
+import io.synod.testkit.linearizability.ValueModel;
+import io.synod.testkit.linearizability.Verdict;
+import io.synod.testkit.oracle.Observer;
+import io.synod.testkit.oracle.Observers;
+import io.synod.testkit.oracle.Violation;
+import io.synod.testkit.oracle.ViolationReporter;
+import io.synod.testkit.oracle.ballot.OldCopyRejected;
+import io.synod.testkit.oracle.layer.CopyBeforeAck;
+import io.synod.testkit.oracle.layer.OneValuePerTag;
+import io.synod.testkit.simulator.ClusterSizes;
+import io.synod.testkit.simulator.FaultKind;
+import io.synod.testkit.simulator.SimulationOptions;
+import io.synod.testkit.simulator.SimulationReport;
+import io.synod.testkit.simulator.Variant;
+import io.synod.testkit.simulator.disk.DiskFaults;
+import io.synod.testkit.simulator.fault.FaultBudget;
+import io.synod.testkit.simulator.fault.FaultScheduler;
+import io.synod.testkit.simulator.machine.Application;
+import io.synod.testkit.simulator.machine.CheckedStateMachine;
+import io.synod.testkit.simulator.network.MessageChanges;
+import io.synod.testkit.simulator.network.NetworkFaults;
+import io.synod.testkit.simulator.network.SimulatedNetwork;
+import io.synod.testkit.simulator.node.ClusterSpec;
+import io.synod.testkit.simulator.node.SeededSettings;
+import io.synod.testkit.simulator.node.SimulatedMaster;
+import io.synod.testkit.simulator.node.SimulatedNode;
+import io.synod.testkit.simulator.passive.SimulatedPassiveAcceptors;
+import io.synod.testkit.simulator.workload.AbdWorkload;
+import io.synod.testkit.simulator.workload.SimulatedAbdClient;
+import io.synod.testkit.simulator.world.EventSimulator;
+import io.synod.testkit.simulator.world.FaultCounts;
+import io.synod.testkit.simulator.world.SeededRandom;
+import io.synod.testkit.trace.TraceRecorder;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * One run of a cluster of atomic registers. After a time with faults, all faults end. Then all
+ * operations of clients must be answered, and the history of every register must be linearizable.
+ */
+public final class AbdSimulationRun {
+  private static final long MAX = 60 * EventSimulator.SECOND;
+  private static final long LOOK = 10 * EventSimulator.MILLI;
+  private static final int MAX_CONFIGURATIONS = 200_000;
+
+  /**
+   * Faults that lose stores are excluded, because a replica that has lost its store must not
+   * return.
+   */
+  private static final Set<FaultKind> NOT_HERE = EnumSet.of(
+      FaultKind.BIT_FLIP, FaultKind.SECTOR_ERROR, FaultKind.WIPED_DISK, FaultKind.OLD_COPY,
+      FaultKind.CRASH_AT_SNAPSHOT, FaultKind.STALE_ANSWERS, FaultKind.REPEATED_REQUESTS,
+      FaultKind.LEASE_CUT, FaultKind.FAILING_SNAPSHOT, FaultKind.BROKEN_COMMAND,
+      FaultKind.OTHER_SETTINGS);
+
+  private final SimulationOptions options;
+  private final EventSimulator simulator;
+  private final Variant variant;
+  private final List<SimulatedNode> nodes = new ArrayList<>();
+  private final List<SimulatedAbdClient> clients = new ArrayList<>();
+  private final NetworkFaults networkFaults;
+  private final SimulatedNetwork network;
+  private final FaultScheduler faults;
+
+  public AbdSimulationRun(SimulationOptions options) {
+    this(options, null);
+  }
+
+  /** A run with a fixed load instead of one drawn from the seed. */
+  public AbdSimulationRun(SimulationOptions options, AbdWorkload fixed) {
+    this.options = options.withFaults(possible(options.faults()));
+    this.simulator = new EventSimulator(options.seed());
+    int size = options.nodes() > 0 ? options.nodes()
+        : ClusterSizes.nearest(options.variant(), 3 + 2 * simulator.stream("size").nextInt(2));
+    SeededRandom draws = simulator.stream("settings of registers");
+    this.variant = fixed == null ? drawn(options.variant(), size, draws) : options.variant();
+    FaultCounts counts = new FaultCounts();
+    DiskFaults disks = new DiskFaults(counts);
+    Configuration members = members(size);
+    this.networkFaults = new NetworkFaults(size, counts);
+    ClusterSpec spec = spec(members, counts);
+    this.network = ClusterBuilder.of(spec, networkFaults, disks, nodes);
+    this.faults = new FaultScheduler(simulator, this.options, nodes, new FaultScheduler.Targets(
+        networkFaults, disks, counts, new FaultBudget(variant.quorums(members), true), 5,
+        node -> {}, spec.passives(), new OldCopyRejected(reporter(), simulator::loseData),
+        variant));
+    AbdWorkload load = fixed == null ? AbdWorkload.drawn(options, writer(), draws) : fixed;
+    IntStream.range(0, load.clients())
+        .forEach(i -> clients.add(new SimulatedAbdClient(simulator, nodes, load, i)));
+  }
+
+  private static Set<FaultKind> possible(Set<FaultKind> wanted) {
+    Set<FaultKind> kinds = EnumSet.noneOf(FaultKind.class);
+    kinds.addAll(wanted);
+    kinds.removeAll(NOT_HERE);
+    return kinds;
+  }
+
+  /** One writer or several, any degree of optimisation, journals that are rewritten often. */
+  private static Variant drawn(Variant variant, int size, SeededRandom random) {
+    List<String> degrees = List.of("announced", "agreed", "off");
+    String writer = random.chance(0.3) ? "n" + (1 + random.nextInt(size)) : "";
+    Variant drawn = SeededSettings.unlessGiven(
+        variant, AbdSettings.COMPLETION, degrees.get(random.nextInt(degrees.size())));
+    drawn = SeededSettings.unlessGiven(drawn, AbdSettings.WRITER, writer);
+    return SeededSettings.unlessGiven(
+        drawn, AbdSettings.CHECKPOINT_BYTES, 1024L << random.nextInt(8));
+  }
+
+  private int writer() {
+    String name = variant.settings().get(AbdSettings.WRITER);
+    return name.isEmpty() ? -1 : Integer.parseInt(name.substring(1)) - 1;
+  }
+
+  private Configuration members(int count) {
+    List<Member> members = ClusterBuilder.ids(count).stream()
+        .map(id -> Member.initial(id.name(), id + ":1")).toList();
+    return new Configuration(members, variant.quorum().spec(variant.settings()));
+  }
+
+  private ClusterSpec spec(Configuration members, FaultCounts counts) {
+    List<NodeId> ids = members.ids();
+    Observer observer = new Observers(observers());
+    Application none = options.application().apply(1);
+    return new ClusterSpec(
+        simulator, members, ids, options.processes().apply(variant), options.codec().get(),
+        variant.settings(), observer, reporter(),
+        run -> new CheckedStateMachine(run, observer, none, null),
+        new SimulatedMaster(simulator, observer, false),
+        new SimulatedPassiveAcceptors(simulator, observer, counts, "none"));
+  }
+
+  private List<Observer> observers() {
+    List<Observer> all = new ArrayList<>(MessageChanges.of(options, networkFaults));
+    if (options.trace() != null) {
+      TraceRecorder recorder =
+          new TraceRecorder(new SimulationTraceContext(simulator, nodes, networkFaults),
+              options.trace());
+      simulator.observer(recorder);
+      all.add(recorder);
+    }
+    all.add(new OneValuePerTag(reporter()));
+    all.add(new CopyBeforeAck(reporter()));
+    all.addAll(options.observers());
+    return all;
+  }
+
+  private ViolationReporter reporter() {
+    return (property, first, second) ->
+        simulator.violated(new Violation(property, first, second, simulator.now()));
+  }
+
+  public SimulationReport run() {
+    long began = System.nanoTime();
+    simulator.observer().began(variant.name(), options.seed());
+    nodes.forEach(SimulatedNode::start);
+    faults.start();
+    clients.forEach(SimulatedAbdClient::start);
+    simulator.runUntil((long) (options.seconds() * EventSimulator.SECOND));
+    if (simulator.violations().isEmpty()) {
+      heal();
+    }
+    if (simulator.violations().isEmpty() && faults.on().contains(FaultKind.NARROW_LINKS)) {
+      new LargeCommandPhase(simulator, network, networkFaults, faults, reporter())
+          .write(variant, nodes.get(Math.max(0, writer())));
+    }
+    if (simulator.violations().isEmpty()) {
+      judge();
+    }
+    return new SimulationReport(
+        variant.name(), options.seed(), nodes.size(), faults.on(), faults.counts(),
+        simulator.violations(), simulator.seconds(), (System.nanoTime() - began) / 1e9,
+        clients.stream().mapToLong(SimulatedAbdClient::operations).sum(), faults.crashes(),
+        faults.partitions(), 0, 0, simulator.events(), simulator.traceHash(), faults.injected());
+  }
+
+  /** The costs of the operations since the last start of each node. */
+  public AbdStatistics statistics() {
+    return nodes.stream().filter(SimulatedNode::up)
+        .map(node -> node.process().registers().statistics())
+        .reduce(AbdStatistics.NONE, AbdStatistics::plus);
+  }
+
+  private void heal() {
+    faults.heal();
+    network.heal();
+    if (faults.on().contains(FaultKind.IDLE)) {
+      faults.happened(FaultKind.IDLE);
+      IdlePeriod.pass(simulator, nodes, simulator.stream("idle periods"), 0);
+    }
+    clients.forEach(SimulatedAbdClient::finish);
+    long deadline = simulator.now() + MAX;
+    while (simulator.violations().isEmpty() && !answered()) {
+      if (simulator.now() >= deadline) {
+        reporter().violated("Liveness",
+            "all faults ended " + MAX / EventSimulator.SECOND + " s ago",
+            "a client of the registers still waits for an answer");
+        return;
+      }
+      simulator.runUntil(simulator.now() + LOOK);
+    }
+  }
+
+  private boolean answered() {
+    return clients.stream().allMatch(SimulatedAbdClient::satisfied)
+        && nodes.stream().allMatch(SimulatedNode::up);
+  }
+
+  private void judge() {
+    List<Operation> history =
+        clients.stream().flatMap(client -> client.history().stream()).toList();
+    Verdict verdict = new LinearizabilityChecker(ValueModel.register(), MAX_CONFIGURATIONS)
+        .check(history);
+    if (!verdict.linearizable()) {
+      reporter().violated("Linearizability",
+          "clients recorded " + history.size() + " operations", verdict.toString());
+    }
+  }
+}

@@ -1,0 +1,44 @@
+package io.synod.testkit.simulator.run;
+
+import io.synod.api.model.Configuration;
+import io.synod.api.model.NodeId;
+import io.synod.testkit.oracle.ViolationReporter;
+import io.synod.testkit.oracle.ballot.OldCopyRejected;
+import io.synod.testkit.oracle.history.PossibleConfigurations;
+import io.synod.testkit.simulator.Variant;
+import io.synod.testkit.simulator.VariantTraits;
+import io.synod.testkit.simulator.fault.FaultScheduler;
+import io.synod.testkit.simulator.network.NetworkFaults;
+import io.synod.testkit.simulator.node.SimulatedMaster;
+import io.synod.testkit.simulator.node.SimulatedNode;
+import io.synod.testkit.simulator.passive.SimulatedPassiveAcceptors;
+import io.synod.testkit.simulator.workload.Workload;
+import io.synod.testkit.simulator.world.EventSimulator;
+import java.util.List;
+import java.util.Set;
+
+/** What the phases at the end of a run act on. */
+record RunParts(
+    EventSimulator simulator, Variant variant, List<SimulatedNode> nodes, Workload workload,
+    Reconfigurer reconfigurer, PossibleConfigurations eras, FaultScheduler faults,
+    NetworkFaults network, SimulatedPassiveAcceptors passives, SimulatedMaster master,
+    OldCopyRejected copies, ViolationReporter reporter) {
+
+  /** Ends all faults, and starts the nodes that are down. */
+  void heal() {
+    faults.heal();
+    master.heal();
+    passives.heal();
+  }
+
+  /** Whether {@code synod explain} promises progress in this configuration without these. */
+  boolean tolerates(Configuration configuration, Set<NodeId> failed) {
+    return VariantTraits.of(variant).tolerance(configuration)
+        .tolerates(configuration, variant.quorums(configuration), failed);
+  }
+
+  /** Whether it does so in every configuration that the cluster may need. */
+  boolean tolerates(Set<NodeId> failed) {
+    return eras.without(failed).stream().allMatch(each -> tolerates(each, failed));
+  }
+}

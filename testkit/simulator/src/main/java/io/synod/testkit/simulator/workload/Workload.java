@@ -1,0 +1,143 @@
+package io.synod.testkit.simulator.workload;
+
+import io.synod.api.replication.ReadMode;
+import io.synod.testkit.oracle.Observer;
+import io.synod.testkit.simulator.machine.Application;
+import io.synod.testkit.simulator.node.SimulatedNode;
+import io.synod.testkit.simulator.world.EventSimulator;
+import io.synod.testkit.simulator.world.SeededRandom;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The clients of a run and their common state. */
+public final class Workload {
+  private final Observer observer;
+  private final List<SimulatedClient> clients = new ArrayList<>();
+  private final List<LocalSubmitter> submitters = new ArrayList<>();
+  private final long thinkNanos;
+  private final boolean repeats;
+  private final Application application;
+  private final HistoryRecorder history;
+  private final boolean clocksHold;
+  private long commands;
+  private long reads;
+
+  public Workload(EventSimulator simulator, Observer observer, List<SimulatedNode> nodes,
+      Application application, Load load) {
+    this.observer = observer;
+    this.repeats = load.repeats();
+    this.clocksHold = load.clocksHold();
+    SeededRandom random = simulator.stream("workload");
+    this.thinkNanos = load.thinkNanos() / 2 + random.nextLong(load.thinkNanos());
+    this.application = application;
+    this.history = new HistoryRecorder(simulator, application.history());
+    for (int i = 0; i < load.clients(); i++) {
+      clients.add(new SimulatedClient(this, simulator, nodes, i));
+    }
+    for (SimulatedNode node : nodes) {
+      submitters.add(new LocalSubmitter(this, simulator, node));
+    }
+  }
+
+  /**
+   * The load: the number of clients and their average pause between two requests.
+   *
+   * @param clocksHold whether clocks stay within the bound that leases rely on
+   */
+  public record Load(int clients, long thinkNanos, boolean repeats, boolean clocksHold) {}
+
+  public void start() {
+    clients.forEach(SimulatedClient::start);
+    submitters.forEach(LocalSubmitter::start);
+  }
+
+  /** Makes the program at that node submit one more command now. */
+  public void submitThrough(int node) {
+    submitters.get(node).submitNow();
+  }
+
+  /** The program that submits commands through that node. */
+  public LocalSubmitter submitter(int node) {
+    return submitters.get(node);
+  }
+
+  /** How many commands of the programs at the nodes were applied and answered. */
+  public long acknowledged() {
+    return submitters.stream().mapToLong(LocalSubmitter::acknowledged).sum();
+  }
+
+  /** How often a client has been told that its session has expired. */
+  public long expiredSessions() {
+    return clients.stream().mapToLong(SimulatedClient::expiredSessions).sum();
+  }
+
+  /** Makes a client read at that node under the lease. */
+  public void leaseRead(int node) {
+    if (!clients.isEmpty()) {
+      clients.get((int) (reads % clients.size())).leaseRead(node);
+    }
+  }
+
+  /** Every client sends one more request and then waits for its answers. */
+  public void finish() {
+    clients.forEach(SimulatedClient::finish);
+    submitters.forEach(LocalSubmitter::finish);
+  }
+
+  public boolean satisfied() {
+    return clients.stream().allMatch(SimulatedClient::satisfied)
+        && submitters.stream().allMatch(LocalSubmitter::satisfied);
+  }
+
+  /** The clients that still wait, for messages. */
+  public String waiting() {
+    return clients.stream().filter(client -> !client.satisfied()).findFirst()
+        .map(SimulatedClient::waitingFor)
+        .orElse("a command that a node submitted by itself is not answered");
+  }
+
+  /** Whether reads in that mode must be linearizable. */
+  boolean judges(ReadMode mode) {
+    return clocksHold || mode != ReadMode.LEASE;
+  }
+
+  Observer observer() {
+    return observer;
+  }
+
+  long thinkNanos() {
+    return thinkNanos;
+  }
+
+  int window() {
+    return 16;
+  }
+
+  double reads() {
+    return 0.3;
+  }
+
+  boolean repeats() {
+    return repeats;
+  }
+
+  Application application() {
+    return application;
+  }
+
+  public HistoryRecorder history() {
+    return history;
+  }
+
+  void counted() {
+    commands++;
+  }
+
+  public long commands() {
+    return commands;
+  }
+
+  long nextRead() {
+    return ++reads;
+  }
+}
