@@ -615,8 +615,8 @@
                 <phase>process-test-classes</phase>
                 <goals><goal>check</goal></goals>
                 <configuration>
-                  <configLocation>${maven.multiModuleProjectDirectory}/config/checkstyle/checkstyle.xml</configLocation>
-                  <suppressionsLocation>${maven.multiModuleProjectDirectory}/config/checkstyle/suppressions.xml</suppressionsLocation>
+                  <configLocation>${maven.multiModuleProjectDirectory}/.mvn/checkstyle/checkstyle.xml</configLocation>
+                  <suppressionsLocation>${maven.multiModuleProjectDirectory}/.mvn/checkstyle/suppressions.xml</suppressionsLocation>
                   <includeTestSourceDirectory>true</includeTestSourceDirectory>
                   <includeResources>false</includeResources>
                   <includeTestResources>false</includeTestResources>
