@@ -1,6 +1,7 @@
 package io.synod.tools.bench;
 
 import io.synod.tools.load.ClosedLoop;
+import io.synod.tools.report.Numbers;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,30 +37,25 @@ final class BenchResult {
 
   /** The throughput of the median round. */
   long throughput() {
-    List<Double> sorted = throughputs.stream().sorted().toList();
-    return Math.round(sorted.get(sorted.size() / 2));
+    return Math.round(Numbers.median(throughputs));
   }
 
   double micros(double percentile) {
-    return tenths(nanos.getValueAtPercentile(percentile) / NANOS_PER_MICRO);
+    return Numbers.tenths(nanos.getValueAtPercentile(percentile) / NANOS_PER_MICRO);
   }
 
   double cpuMicrosPerCommand() {
     return nanos.getTotalCount() == 0 ? 0
-        : Math.round(cpuNanos / NANOS_PER_MICRO / nanos.getTotalCount() * 100) / 100.0;
+        : Numbers.hundredths(cpuNanos / NANOS_PER_MICRO / nanos.getTotalCount());
   }
 
   boolean measured() {
     return nanos.getTotalCount() > 0;
   }
 
-  static double tenths(double value) {
-    return Math.round(value * 10) / 10.0;
-  }
-
   Object[] cells() {
     return new Object[] {plan.system(), plan.durable() ? "yes" : "no", outstanding,
-        plan.payload(), String.format("%,d", throughput()), micros(50), micros(99), micros(99.9),
+        plan.payload(), Numbers.whole(throughput()), micros(50), micros(99), micros(99.9),
         cpuMicrosPerCommand(), failed};
   }
 

@@ -11,6 +11,7 @@ import io.synod.tools.cluster.LocalCluster;
 import io.synod.tools.cluster.NodeStarter;
 import io.synod.tools.load.ClosedLoop;
 import io.synod.tools.load.ClusterStateMachines;
+import io.synod.tools.report.Numbers;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -162,7 +163,7 @@ final class BenchRun {
    */
   Optional<Double> ratio() {
     return plan.durable() && results.containsKey(1) && results.get(1).measured()
-        ? Optional.of(Math.round(results.get(1).micros(50) / limits.sum() * 100) / 100.0)
+        ? Optional.of(Numbers.hundredths(results.get(1).micros(50) / limits.sum()))
         : Optional.empty();
   }
 }

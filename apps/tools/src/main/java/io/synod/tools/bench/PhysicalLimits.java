@@ -1,5 +1,6 @@
 package io.synod.tools.bench;
 
+import io.synod.tools.report.Numbers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -57,17 +58,17 @@ public final class PhysicalLimits {
    * else.
    */
   public double replicationMicros() {
-    return median(replications);
+    return micros(replications);
   }
 
   /** The time to force one record. */
   public double forceMicros() {
-    return median(forces);
+    return micros(forces);
   }
 
   /** The time to send a message of the given size and receive the answer. */
   public double roundTripMicros() {
-    return median(roundTrips);
+    return micros(roundTrips);
   }
 
   public double sum() {
@@ -150,8 +151,7 @@ public final class PhysicalLimits {
     }
   }
 
-  private static double median(List<Long> nanos) {
-    List<Long> sorted = nanos.stream().sorted().toList();
-    return BenchResult.tenths(sorted.get(sorted.size() / 2) / NANOS_PER_MICRO);
+  private static double micros(List<Long> nanos) {
+    return Numbers.tenths(Numbers.median(nanos) / NANOS_PER_MICRO);
   }
 }

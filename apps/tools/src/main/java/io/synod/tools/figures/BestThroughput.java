@@ -1,5 +1,6 @@
 package io.synod.tools.figures;
 
+import io.synod.tools.report.Numbers;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,10 +54,10 @@ final class BestThroughput implements Figure {
         .filter(point -> point.y() >= KEEPS_UP * point.x() * processes)
         .mapToDouble(Curve.Point::x).max().orElse(0);
     double beyond = curve.last().y() / best.y();
-    return curve.name() + ": best at " + CurveShape.number(best.x()) + " broadcasts/s each, "
-        + CurveShape.number(best.y())
+    return curve.name() + ": best at " + Numbers.whole(best.x()) + " broadcasts/s each, "
+        + Numbers.whole(best.y())
         + " messages/s; nearly all that is offered is delivered up to "
-        + CurveShape.number(linear) + ", and at " + CurveShape.number(curve.last().x())
+        + Numbers.whole(linear) + ", and at " + Numbers.whole(curve.last().x())
         + " throughput is "
         + CurveShape.times(beyond) + " of the best"
         + CurveShape.paper("linear up to a point, then it falls", linear > 0 && beyond < 1) + ".";

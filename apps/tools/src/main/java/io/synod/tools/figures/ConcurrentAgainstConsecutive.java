@@ -1,5 +1,6 @@
 package io.synod.tools.figures;
 
+import io.synod.tools.report.Numbers;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -79,10 +80,10 @@ final class ConcurrentAgainstConsecutive implements Figure {
     return "At " + processes + " processes concurrent instances deliver "
         + CurveShape.times(gain(concurrent.first(), consecutive))
         + " times what consecutive ones do"
-        + " with " + CurveShape.number(concurrent.first().x()) + " outstanding, at most "
-        + CurveShape.times(gain(best, consecutive)) + " times with " + CurveShape.number(best.x())
+        + " with " + Numbers.whole(concurrent.first().x()) + " outstanding, at most "
+        + CurveShape.times(gain(best, consecutive)) + " times with " + Numbers.whole(best.x())
         + ", and "
-        + CurveShape.times(atLast) + " times with " + CurveShape.number(concurrent.last().x())
+        + CurveShape.times(atLast) + " times with " + Numbers.whole(concurrent.last().x())
         + CurveShape.paper("concurrent is better at first, and less so as the load grows",
             diminishes, furthest(concurrent, consecutive), concurrent, consecutive)
         + ".";

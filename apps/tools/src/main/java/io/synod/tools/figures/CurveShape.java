@@ -14,10 +14,6 @@ final class CurveShape {
     return String.format(Locale.ROOT, ratio < 10 ? "%.2f" : "%.0f", ratio);
   }
 
-  static String number(double value) {
-    return String.format(Locale.ROOT, "%,.0f", value);
-  }
-
   /** The paper's statement about its own measurement, and whether it is true here. */
   static String paper(String says, boolean here) {
     return " (the paper: " + says + "; here: " + (here ? "yes" : "no") + ")";

@@ -1,6 +1,9 @@
 package io.synod.tools.figures;
 
+import io.synod.tools.report.Numbers;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * The median of several measurements of the same thing.
@@ -9,9 +12,9 @@ import java.util.Arrays;
  */
 record Measured(double middle, double noise) {
   static Measured of(double... values) {
-    double[] sorted = values.clone();
-    Arrays.sort(sorted);
-    double middle = sorted[sorted.length / 2];
-    return new Measured(middle, (sorted[sorted.length - 1] - sorted[0]) / Math.max(middle, 1));
+    List<Double> all = Arrays.stream(values).boxed().toList();
+    double middle = Numbers.median(all);
+    double spread = Collections.max(all) - Collections.min(all);
+    return new Measured(middle, spread / Math.max(middle, 1));
   }
 }

@@ -1,11 +1,12 @@
 package io.synod.tools.figures;
 
 import io.synod.server.cli.Table;
-import java.util.ArrayList;
+import io.synod.tools.report.Numbers;
+import io.synod.tools.report.Picture;
+import io.synod.tools.report.Series;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
-import java.util.stream.DoubleStream;
-import java.util.stream.Stream;
 
 /**
  * One plot of a figure.
@@ -34,40 +35,21 @@ record Plot(String id, String title, Axes axes, List<Curve> curves, String shape
   }
 
   Table table() {
-    Table table = new Table(header().toArray(String[]::new));
-    xs().forEach(x -> table.row(cells(x, "%,.0f", null)));
-    return table;
+    return series().table(Numbers::whole);
   }
 
-  /** A line of headings, then one line for each x. A cell without a measurement is empty. */
-  List<String> csv() {
-    List<String> lines = new ArrayList<>();
-    lines.add(String.join(",", header().stream().map(Plot::quoted).toList()));
-    xs().forEach(x -> lines.add(String.join(",",
-        Stream.of(cells(x, "%.1f", "")).map(Object::toString).toList())));
-    return lines;
+  void draw(Path file) throws IOException {
+    new Picture(axes.logarithmic() ? Picture.Style.LOGARITHMIC_CURVES : Picture.Style.CURVES,
+        axes.y(), 900, 560).write(file, series());
   }
 
-  private List<String> header() {
-    return Stream.concat(Stream.of(axes.x()), curves.stream().map(Curve::name)).toList();
-  }
-
-  private DoubleStream xs() {
-    return curves.stream().flatMapToDouble(
-        curve -> curve.points().stream().mapToDouble(Curve.Point::x)).distinct().sorted();
-  }
-
-  private Object[] cells(double x, String format, String missing) {
-    List<Object> cells = new ArrayList<>();
-    cells.add(String.format(Locale.ROOT, "%.0f", x));
-    for (Curve curve : curves) {
-      cells.add(curve.at(x).isPresent()
-          ? String.format(Locale.ROOT, format, curve.at(x).getAsDouble()) : missing);
-    }
-    return cells.toArray();
-  }
-
-  private static String quoted(String cell) {
-    return '"' + cell.replace("\"", "\"\"") + '"';
+  /** A row for each x of any curve. */
+  Series series() {
+    Series series =
+        new Series(heading(), axes.x(), curves.stream().map(Curve::name).toArray(String[]::new));
+    curves.stream().flatMap(curve -> curve.points().stream()).map(Curve.Point::x).distinct()
+        .sorted().forEach(x -> series.add(Math.round(x),
+            curves.stream().mapToDouble(curve -> curve.at(x).orElse(Series.MISSING)).toArray()));
+    return series;
   }
 }

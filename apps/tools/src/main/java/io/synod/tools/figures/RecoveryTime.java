@@ -1,5 +1,6 @@
 package io.synod.tools.figures;
 
+import io.synod.tools.report.Numbers;
 import java.io.IOException;
 import java.util.List;
 import java.util.TreeMap;
@@ -36,15 +37,15 @@ final class RecoveryTime implements Figure {
 
   private static String shape(Curve recovery) {
     if (recovery.isOnePoint()) {
-      return "With " + CurveShape.number(recovery.first().x())
+      return "With " + Numbers.whole(recovery.first().x())
           + " messages to retrieve a process is"
-          + " back after " + CurveShape.number(recovery.first().y()) + " ms.";
+          + " back after " + Numbers.whole(recovery.first().y()) + " ms.";
     }
     double growth = recovery.last().y() - recovery.first().y();
     double thousands = (recovery.last().x() - recovery.first().x()) / 1_000;
     return "F" + CurveShape.span(recovery, "messages retrieved").substring(1)
         + " recovery goes from "
-        + CurveShape.number(recovery.first().y()) + " to " + CurveShape.number(recovery.last().y())
+        + Numbers.whole(recovery.first().y()) + " to " + Numbers.whole(recovery.last().y())
         + " ms, "
         + CurveShape.times(growth / thousands) + " ms more for each thousand"
         + CurveShape.paper("it grows with the number of messages retrieved", growth > 0) + ".";

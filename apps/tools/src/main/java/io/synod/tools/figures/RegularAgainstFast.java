@@ -1,5 +1,6 @@
 package io.synod.tools.figures;
 
+import io.synod.tools.report.Numbers;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.Comparator;
@@ -56,14 +57,14 @@ final class RegularAgainstFast implements Figure {
     boolean higher = fast.points().stream()
         .allMatch(point -> point.y() > regular.at(point.x()).orElseThrow());
     String faster = "Fast delivers " + CurveShape.times(atFirst) + " times what regular does at "
-        + CurveShape.number(fast.first().x()) + " processes";
+        + Numbers.whole(fast.first().x()) + " processes";
     if (fast.isOnePoint()) {
       return faster + CurveShape.paper("fast is higher", higher, atFirst, regular, fast) + ".";
     }
     double lessRegular = CurveShape.change(regular);
     double lessFast = CurveShape.change(fast);
     return faster + " and " + CurveShape.times(atLast) + " times at "
-        + CurveShape.number(fast.last().x())
+        + Numbers.whole(fast.last().x())
         + CurveShape.paper("fast is higher", higher, fast.mean() / regular.mean(), regular, fast)
         + "; "
         + CurveShape.span(fast, "processes") + " regular goes to " + CurveShape.times(lessRegular)

@@ -31,10 +31,10 @@ final class Report {
     List<Path> files = new ArrayList<>();
     for (Plot plot : plots) {
       Path csv = directory.resolve(plot.fileName("csv"));
-      Files.write(csv, plot.csv());
+      Files.write(csv, plot.series().csv());
       files.add(csv);
       Path png = directory.resolve(plot.fileName("png"));
-      Png.write(plot, png);
+      plot.draw(png);
       files.add(png);
     }
     Path index = directory.resolve("README.md");

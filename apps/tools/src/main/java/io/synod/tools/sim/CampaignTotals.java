@@ -99,34 +99,19 @@ final class CampaignTotals {
 
   /** With a column per variant if there are several. */
   private void printSums(PrintWriter out) {
-    if (variants.size() <= 1) {
-      Table table = new Table("what", "value");
-      all.rows(wallSeconds).forEach(table::row);
-      table.print(out);
-      return;
+    List<String> header = new ArrayList<>(List.of("what"));
+    List<Map<String, Object>> columns = new ArrayList<>();
+    if (variants.size() > 1) {
+      header.addAll(variants.keySet());
+      variants.values().forEach(sum -> columns.add(sum.counts()));
     }
-    String[] header = new String[variants.size() + 2];
-    header[0] = "what";
-    header[header.length - 1] = "all";
-    int column = 1;
-    Map<String, Object[]> rows = new LinkedHashMap<>();
-    for (Map.Entry<String, Sum> variant : variants.entrySet()) {
-      header[column] = variant.getKey();
-      fill(rows, column++, header.length, variant.getValue().counts());
-    }
-    fill(rows, column, header.length, all.rows(wallSeconds));
-    Table table = new Table(header);
-    rows.values().forEach(table::row);
+    header.add(columns.isEmpty() ? "value" : "all");
+    Map<String, Object> sums = all.rows(wallSeconds);
+    columns.add(sums);
+    Table table = new Table(header.toArray(String[]::new));
+    sums.keySet().forEach(what -> table.row(
+        Stream.concat(Stream.of(what), columns.stream().map(each -> each.get(what))).toArray()));
     table.print(out);
-  }
-
-  private static void fill(
-      Map<String, Object[]> rows, int column, int width, Map<String, Object> values) {
-    values.forEach((what, value) -> {
-      Object[] row = rows.computeIfAbsent(what, w -> new Object[width]);
-      row[0] = what;
-      row[column] = value;
-    });
   }
 
   /** The JSON fields that the command line promises. */

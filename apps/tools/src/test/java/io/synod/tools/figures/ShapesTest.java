@@ -122,7 +122,8 @@ class ShapesTest {
   void aPlotHasARowForEachX() {
     Plot plot = new Plot("9", "t", new Plot.Axes("x", "y", false),
         List.of(curve("a", 1, 2.25), curve("b, c", 7)), "");
-    assertThat(plot.csv()).containsExactly("\"x\",\"a\",\"b, c\"", "3,1.0,7.0", "4,2.3,");
+    assertThat(plot.series().csv())
+        .containsExactly("\"x\",\"a\",\"b, c\"", "3,1.0,7.0", "4,2.3,");
     assertThat(plot.fileName("csv")).isEqualTo("figure-9.csv");
   }
 }

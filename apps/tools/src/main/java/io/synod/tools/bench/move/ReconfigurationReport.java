@@ -4,9 +4,9 @@ import io.synod.server.cli.Table;
 import io.synod.tools.bench.BenchPlan;
 import io.synod.tools.bench.PhysicalLimits;
 import io.synod.tools.load.ClosedLoop;
+import io.synod.tools.report.Numbers;
 import java.io.PrintWriter;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,20 +29,16 @@ public record ReconfigurationReport(
   }
 
   private static double medianOf(List<Double> values) {
-    double[] sorted = values.stream().mapToDouble(Double::doubleValue).sorted().toArray();
-    int middle = sorted.length / 2;
-    return ReconfigurationResult.hundredths(sorted.length % 2 == 1 ? sorted[middle]
-        : (sorted[middle - 1] + sorted[middle]) / 2);
+    return Numbers.hundredths(Numbers.interpolatedMedian(values));
   }
 
   private double worst(ToDoubleFunction<ReconfigurationResult> figure) {
-    return ReconfigurationResult.hundredths(
-        figure.applyAsDouble(moves.stream().max(Comparator.comparingDouble(figure)).get()));
+    return Numbers.hundredths(moves.stream().mapToDouble(figure).max().orElseThrow());
   }
 
   /** Two round trips and two forces: the shortest possible time. */
   private double leastActiveMillis() {
-    return ReconfigurationResult.hundredths(2 * limits.sum() / 1_000);
+    return Numbers.hundredths(2 * limits.sum() / 1_000);
   }
 
   public boolean measured() {
@@ -54,12 +50,10 @@ public record ReconfigurationReport(
     Table table = new Table("new voters", "gap ms before", "with change", "after", "ratio",
         "commands/s before", "with change", "after", "dip %", "active ms", "failed");
     for (ReconfigurationResult result : moves) {
-      table.row(result.to(), gap(result.before()), gap(result.during()),
-          gap(result.after()), ReconfigurationResult.hundredths(result.gapRatio()),
-          rate(result.before()),
-          rate(result.during()), rate(result.after()),
-          ReconfigurationResult.hundredths(result.dipPercent()),
-          ReconfigurationResult.hundredths(result.activeMillis()), result.failed());
+      table.row(result.to(), gap(result.before()), gap(result.during()), gap(result.after()),
+          Numbers.hundredths(result.gapRatio()), rate(result.before()), rate(result.during()),
+          rate(result.after()), Numbers.hundredths(result.dipPercent()),
+          Numbers.hundredths(result.activeMillis()), result.failed());
     }
     table.print(out);
     out.printf("gap ratio: median %.2f, worst %.2f (goals: at most %.1f and %.0f)%n",
@@ -79,11 +73,11 @@ public record ReconfigurationReport(
   }
 
   private static double gap(ClosedLoop.Stretch stretch) {
-    return ReconfigurationResult.hundredths(ReconfigurationResult.gapMillis(stretch));
+    return Numbers.hundredths(ReconfigurationResult.gapMillis(stretch));
   }
 
   private static String rate(ClosedLoop.Stretch stretch) {
-    return String.format("%,d", Math.round(stretch.throughput()));
+    return Numbers.whole(stretch.throughput());
   }
 
   public Map<String, Object> fields() {

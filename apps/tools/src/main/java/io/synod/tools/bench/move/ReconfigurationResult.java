@@ -1,6 +1,7 @@
 package io.synod.tools.bench.move;
 
 import io.synod.tools.load.ClosedLoop;
+import io.synod.tools.report.Numbers;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -40,20 +41,16 @@ record ReconfigurationResult(
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("from", from);
     fields.put("to", to);
-    fields.put("gapBeforeMillis", hundredths(gapMillis(before)));
-    fields.put("gapDuringMillis", hundredths(gapMillis(during)));
-    fields.put("gapAfterMillis", hundredths(gapMillis(after)));
-    fields.put("gapRatio", hundredths(gapRatio()));
+    fields.put("gapBeforeMillis", Numbers.hundredths(gapMillis(before)));
+    fields.put("gapDuringMillis", Numbers.hundredths(gapMillis(during)));
+    fields.put("gapAfterMillis", Numbers.hundredths(gapMillis(after)));
+    fields.put("gapRatio", Numbers.hundredths(gapRatio()));
     fields.put("throughputBefore", Math.round(before.throughput()));
     fields.put("throughputDuring", Math.round(during.throughput()));
     fields.put("throughputAfter", Math.round(after.throughput()));
-    fields.put("dipPercent", hundredths(dipPercent()));
-    fields.put("activeMillis", hundredths(activeMillis()));
+    fields.put("dipPercent", Numbers.hundredths(dipPercent()));
+    fields.put("activeMillis", Numbers.hundredths(activeMillis()));
     fields.put("failed", failed());
     return fields;
-  }
-
-  static double hundredths(double value) {
-    return Math.round(value * 100) / 100.0;
   }
 }

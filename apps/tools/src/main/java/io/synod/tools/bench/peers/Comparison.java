@@ -1,6 +1,5 @@
 package io.synod.tools.bench.peers;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.Progress;
@@ -25,7 +24,7 @@ public final class Comparison {
   /** The directory in which {@code ./synod} keeps the other systems that it has built. */
   private static final String BUILT = "synod.benchmarks";
   private static final int TIMEOUT_SECONDS = 180;
-  private static final String RESULT = "{\"load\"";
+  private static final String RESULT = "{\"sample\"";
   private static final int SHOWN = 15;
 
   private final Map<String, String> classPaths = new LinkedHashMap<>();
@@ -79,10 +78,10 @@ public final class Comparison {
     for (int round = 1; round <= rounds; round++) {
       for (String system : order) {
         progress.show("round " + round + " of " + rounds + ": " + system);
-        List<JsonNode> lines = measure(system, loads);
+        List<Sample> lines = measure(system, loads);
         for (int i = 0; i < loads.size(); i++) {
           samples.computeIfAbsent(loads.get(i), l -> new LinkedHashMap<>())
-              .computeIfAbsent(system, s -> new ArrayList<>()).add(Sample.of(lines.get(i)));
+              .computeIfAbsent(system, s -> new ArrayList<>()).add(lines.get(i));
         }
       }
       Collections.reverse(order); // no system always follows the same one
@@ -90,7 +89,7 @@ public final class Comparison {
   }
 
   /** The results, one line for each load, in the same order. */
-  private List<JsonNode> measure(String system, List<Load> loads)
+  private List<Sample> measure(String system, List<Load> loads)
       throws IOException, InterruptedException {
     Path files = Files.createTempDirectory(setup.directory(), system);
     Path output = Files.createTempFile(setup.directory(), system, ".log");
@@ -100,10 +99,10 @@ public final class Comparison {
       long measuring = loads.size() * (seconds + 1L) * OneSystem.ATTEMPTS;
       boolean ended = process.waitFor(measuring + TIMEOUT_SECONDS, TimeUnit.SECONDS);
       List<String> lines = Files.readAllLines(output, StandardCharsets.UTF_8);
-      List<JsonNode> results = new ArrayList<>();
+      List<Sample> results = new ArrayList<>();
       for (String line : lines) {
         if (line.startsWith(RESULT)) {
-          results.add(new ObjectMapper().readTree(line));
+          results.add(new ObjectMapper().readerFor(Sample.class).at("/sample").readValue(line));
         }
       }
       if (results.size() < loads.size()) {

@@ -1,9 +1,10 @@
 package io.synod.tools.bench.peers;
 
 import io.synod.server.cli.Table;
-import io.synod.tools.chart.PngFile;
 import io.synod.tools.load.StolenTime;
-import java.awt.Color;
+import io.synod.tools.report.Numbers;
+import io.synod.tools.report.Picture;
+import io.synod.tools.report.Series;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -13,14 +14,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
-import org.knowm.xchart.CategoryChart;
-import org.knowm.xchart.CategoryChartBuilder;
-import org.knowm.xchart.style.Styler;
+import java.util.stream.Stream;
 
 /** The medians of a comparison as a table, as JSON and as a chart. */
 public record ComparisonReport(Map<Load, Map<String, Sample>> medians, boolean durable) {
-  private static final int WIDTH = 1_000;
-  private static final int HEIGHT = 560;
+  private static final Picture PICTURE = new Picture(Picture.Style.BARS, "× Synod", 1_000, 560);
 
   /**
    * Prints the results of all systems for each load, and compares this build with the best other
@@ -32,9 +30,10 @@ public record ComparisonReport(Map<Load, Map<String, Sample>> medians, boolean d
     Table best = new Table(
         "load", "throughput, × the best other", "p99, × the best other", "cpu, × the best other");
     medians.forEach((load, systems) -> {
-      systems.forEach((system, sample) -> table.row(load, system, whole(sample.throughput()),
-          whole(sample.p50()), whole(sample.p99()), tenths(sample.cpu()),
-          tenths(sample.stolenPercent()), sample.failed()));
+      systems.forEach((system, sample) -> table.row(load, system,
+          Numbers.whole(sample.throughput()), Numbers.whole(sample.p50()),
+          Numbers.whole(sample.p99()), Numbers.text(sample.cpu(), 1),
+          Numbers.text(sample.stolenPercent(), 1), sample.failed()));
       if (systems.size() > 1) {
         best.row(load, ratio(systems, Sample::throughput, true),
             ratio(systems, Sample::p99, false), ratio(systems, Sample::cpu, false));
@@ -45,14 +44,6 @@ public record ComparisonReport(Map<Load, Map<String, Sample>> medians, boolean d
         + StolenTime.MAX_PERCENT + " %, repeat the run later");
     out.println();
     best.print(out);
-  }
-
-  private static String whole(double value) {
-    return String.format(Locale.ROOT, "%,.0f", value);
-  }
-
-  private static String tenths(double value) {
-    return String.format(Locale.ROOT, "%,.1f", value);
   }
 
   private static String ratio(
@@ -87,21 +78,11 @@ public record ComparisonReport(Map<Load, Map<String, Sample>> medians, boolean d
 
   /** Draws the throughput for each load, relative to this build. */
   public void draw(Path file) throws IOException {
-    PngFile.write(file, this::chart);
-  }
-
-  private CategoryChart chart() {
-    CategoryChart chart = new CategoryChartBuilder().width(WIDTH).height(HEIGHT)
-        .title("Commands per second, as a multiple of Synod's")
-        .xAxisTitle("commands outstanding × size").yAxisTitle("× Synod").build();
-    chart.getStyler().setLegendPosition(Styler.LegendPosition.OutsideE)
-        .setChartBackgroundColor(Color.WHITE);
-    List<String> loads = medians.keySet().stream().map(Load::toString).toList();
-    List<String> systems = List.copyOf(medians.values().iterator().next().keySet());
-    for (String system : systems) {
-      chart.addSeries(system, loads, medians.values().stream().map(row ->
-          row.get(system).throughput() / row.get(systems.get(0)).throughput()).toList());
-    }
-    return chart;
+    String[] systems = medians.values().iterator().next().keySet().toArray(String[]::new);
+    Series series = new Series(
+        "Commands per second, as a multiple of Synod's", "commands outstanding × size", systems);
+    medians.forEach((load, row) -> series.add(load, Stream.of(systems).mapToDouble(
+        system -> row.get(system).throughput() / row.get(systems[0]).throughput()).toArray()));
+    PICTURE.write(file, series);
   }
 }

@@ -50,9 +50,9 @@ public final class OneSystem {
         one.run(load, WARM_UP_MILLIS / loads.size());
       }
       for (Load load : loads) {
-        Attempt measured = one.measure(load, millis);
+        Sample measured = one.measure(load, millis);
         one.awaitEqual();
-        line(load, measured).print(out);
+        new JsonLine().put("sample", measured).print(out);
       }
     }
     System.exit(0);
@@ -65,19 +65,17 @@ public final class OneSystem {
         .filter(offer -> offer.name().equals(name)).findFirst().orElseThrow();
   }
 
-  private record Attempt(ClosedLoop.Stretch stretch, double stolenPercent) {}
-
   /** The least disturbed attempt, whatever its result is. */
-  private Attempt measure(Load load, long millis) throws InterruptedException {
-    Attempt best = run(load, millis);
-    for (int i = 1; i < ATTEMPTS && best.stolenPercent > StolenTime.MAX_PERCENT; i++) {
-      Attempt next = run(load, millis);
-      best = next.stolenPercent < best.stolenPercent ? next : best;
+  private Sample measure(Load load, long millis) throws InterruptedException {
+    Sample best = run(load, millis);
+    for (int i = 1; i < ATTEMPTS && best.stolenPercent() > StolenTime.MAX_PERCENT; i++) {
+      Sample next = run(load, millis);
+      best = next.stolenPercent() < best.stolenPercent() ? next : best;
     }
     return best;
   }
 
-  private Attempt run(Load load, long millis) throws InterruptedException {
+  private Sample run(Load load, long millis) throws InterruptedException {
     ClosedLoop loop =
         new ClosedLoop(system::submit, load.outstanding(), load.payload(), later);
     loop.begin();
@@ -87,20 +85,7 @@ public final class OneSystem {
     double stolen = StolenTime.now().percentSince(before);
     answered += measured.nanos().getTotalCount();
     loop.end();
-    return new Attempt(measured, stolen);
-  }
-
-  private static JsonLine line(Load load, Attempt attempt) {
-    ClosedLoop.Stretch measured = attempt.stretch;
-    return new JsonLine()
-        .put("load", load.text())
-        .put("throughput", measured.throughput())
-        .put("p50Micros", measured.micros(50))
-        .put("p99Micros", measured.micros(99))
-        .put("p999Micros", measured.micros(99.9))
-        .put("cpuMicrosPerCommand", measured.cpuMicrosPerCommand())
-        .put("stolenPercent", attempt.stolenPercent)
-        .put("failed", measured.failed());
+    return Sample.of(measured, stolen);
   }
 
   /**

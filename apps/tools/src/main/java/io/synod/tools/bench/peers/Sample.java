@@ -1,7 +1,7 @@
 package io.synod.tools.bench.peers;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Comparator;
+import io.synod.tools.load.ClosedLoop;
+import io.synod.tools.report.Numbers;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 
@@ -9,12 +9,9 @@ import java.util.function.ToDoubleFunction;
 public record Sample(
     double throughput, double p50, double p99, double p999, double cpu, double stolenPercent,
     long failed) {
-  static Sample of(JsonNode line) {
-    return new Sample(
-        line.get("throughput").asDouble(), line.get("p50Micros").asDouble(),
-        line.get("p99Micros").asDouble(), line.get("p999Micros").asDouble(),
-        line.get("cpuMicrosPerCommand").asDouble(), line.get("stolenPercent").asDouble(),
-        line.get("failed").asLong());
+  static Sample of(ClosedLoop.Stretch measured, double stolenPercent) {
+    return new Sample(measured.throughput(), measured.micros(50), measured.micros(99),
+        measured.micros(99.9), measured.cpuMicrosPerCommand(), stolenPercent, measured.failed());
   }
 
   /** The median of each number. */
@@ -27,7 +24,6 @@ public record Sample(
   }
 
   private static double middle(List<Sample> samples, ToDoubleFunction<Sample> figure) {
-    return samples.stream().sorted(Comparator.comparingDouble(figure))
-        .skip(samples.size() / 2).mapToDouble(figure).findFirst().orElseThrow();
+    return Numbers.median(samples.stream().map(figure::applyAsDouble).toList());
   }
 }

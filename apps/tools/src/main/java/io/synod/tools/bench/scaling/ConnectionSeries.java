@@ -11,6 +11,7 @@ import io.synod.server.kv.KeyValueMachine;
 import io.synod.server.resp.RespServer;
 import io.synod.tools.cluster.LocalCluster;
 import io.synod.tools.cluster.SynodStarter;
+import io.synod.tools.report.Series;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -13,6 +13,7 @@ import io.synod.server.kv.Operation;
 import io.synod.tools.cluster.LocalCluster;
 import io.synod.tools.cluster.SynodStarter;
 import io.synod.tools.load.ClosedLoop;
+import io.synod.tools.report.Series;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -6,6 +6,7 @@ import io.synod.tools.cluster.LocalCluster;
 import io.synod.tools.cluster.SynodStarter;
 import io.synod.tools.load.ClosedLoop;
 import io.synod.tools.load.CountingMachine;
+import io.synod.tools.report.Series;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;

@@ -7,6 +7,9 @@ import io.synod.tools.cluster.Directories;
 import io.synod.tools.cluster.NodeLogs;
 import io.synod.tools.load.ClosedLoop;
 import io.synod.tools.load.StolenTime;
+import io.synod.tools.report.Numbers;
+import io.synod.tools.report.Picture;
+import io.synod.tools.report.Series;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -32,6 +35,8 @@ import picocli.CommandLine.Spec;
 public final class ScalingCommand implements Callable<Integer> {
   /** The available series. */
   enum What { sizes, nodes, connections, time, state }
+
+  private static final Picture PICTURE = new Picture(Picture.Style.TWO_AXES, "", 760, 340);
 
   @Option(names = "--only", paramLabel = "LIST", split = ",",
       description = "series to measure, from: ${COMPLETION-CANDIDATES} (default: all)")
@@ -82,12 +87,16 @@ public final class ScalingCommand implements Callable<Integer> {
       later.shutdownNow();
       Directories.delete(directory);
     }
-    ScalingReport.draw(measured, plot);
+    PICTURE.write(plot, measured, 2);
     PrintWriter out = spec.commandLine().getOut();
     if (json) {
       new JsonLine().put("results", measured.stream().map(Series::fields).toList()).print(out);
     } else {
-      ScalingReport.print(measured, out);
+      for (Series series : measured) {
+        out.println(series.title());
+        series.table(figure -> Numbers.text(figure, figure >= 100 ? 0 : 1)).print(out);
+        out.println();
+      }
       out.println("charts: " + plot);
       out.println(StolenTime.now().describeSince(start));
       out.flush();

@@ -6,10 +6,9 @@ import io.synod.server.cli.Progress;
 import io.synod.server.cli.Table;
 import io.synod.tools.cluster.Directories;
 import io.synod.tools.cluster.NodeLogs;
+import io.synod.tools.report.Numbers;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,34 +62,28 @@ public final class WitnessCommand implements Callable<Integer> {
     } finally {
       Directories.delete(directory);
     }
-    print(ordinary, witness);
+    print(medians(ordinary), medians(witness));
     return ExitCodes.DONE;
   }
 
-  private void print(Map<String, List<Long>> ordinary, Map<String, List<Long>> witness) {
+  private void print(Map<String, Long> ordinary, Map<String, Long> witness) {
     PrintWriter out = spec.commandLine().getOut();
     if (json) {
-      new JsonLine().put("delayMillis", delay).put("threeMembers", medians(ordinary))
-          .put("twoAndBucket", medians(witness)).print(out);
+      new JsonLine().put("delayMillis", delay).put("threeMembers", ordinary)
+          .put("twoAndBucket", witness).print(out);
       return;
     }
     Table table = new Table(
         "median of " + rounds, "three members", "two and a bucket of " + delay + " ms");
-    ordinary.forEach((what, values) -> table.row(what, String.format("%,d", median(values)),
-        String.format("%,d", median(witness.get(what)))));
+    ordinary.forEach(
+        (what, median) -> table.row(what, Numbers.whole(median), Numbers.whole(witness.get(what))));
     table.print(out);
     out.flush();
   }
 
   private static Map<String, Long> medians(Map<String, List<Long>> all) {
     Map<String, Long> medians = new LinkedHashMap<>();
-    all.forEach((what, values) -> medians.put(what, median(values)));
+    all.forEach((what, values) -> medians.put(what, Math.round(Numbers.median(values))));
     return medians;
-  }
-
-  private static long median(List<Long> values) {
-    List<Long> sorted = new ArrayList<>(values);
-    Collections.sort(sorted);
-    return sorted.get(sorted.size() / 2);
   }
 }

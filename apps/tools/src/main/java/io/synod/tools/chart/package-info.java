@@ -1,2 +1,0 @@
-/** Saves the charts of all commands. */
-package io.synod.tools.chart;
