@@ -14,7 +14,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * ★ An acceptor takes {@code decidedBelow} from the stored 1c: after it has stored a 1c, its 1b's
+ * An acceptor takes {@code decidedBelow} from the stored 1c: after it has stored a 1c, its 1b's
  * report a {@code decidedBelow} not below the 1c's {@code firstUndecided}. Otherwise a later leader
  * would treat decided instances as free.
  */

@@ -14,7 +14,7 @@ import io.synod.testkit.oracle.history.BallotView;
 import io.synod.testkit.oracle.history.ConfigurationHistory;
 
 /**
- * ★ An acceptor that has lost its memory does not vote. For each member, only the store that the
+ * An acceptor that has lost its memory does not vote. For each member, only the store that the
  * configuration of the ballot's 1c names may answer: the one with the same incarnation, or the
  * first one with that id. In phase 1 any store may answer, because quorums count stores, but only
  * the first one may answer as the initial member's. Every answer contains the incarnation of its

@@ -14,7 +14,7 @@ import io.synod.testkit.oracle.history.Reconfigurations.Made;
 import java.util.Map;
 
 /**
- * ★ A new leader reads all eras that may have votes. If a value that it found, or the decided
+ * A new leader reads all eras that may have votes. If a value that it found, or the decided
  * prefix, contains the Reconfigure that makes the next era, that era may exist and may have votes.
  * So before the leader sends its 1c, a read quorum must have answered in every era above the
  * highest one known to be active, up to the last one that these values show.

@@ -9,7 +9,7 @@ import io.synod.testkit.oracle.history.BallotView;
 import io.synod.testkit.oracle.history.ProposalWatcher;
 
 /**
- * ★ A leader closes (n, p, k) before it opens (n, p, k+1): after it has sent the 1c of the latter,
+ * A leader closes (n, p, k) before it opens (n, p, k+1): after it has sent the 1c of the latter,
  * it proposes nothing new in the former. (It may send earlier proposals again.)
  */
 public final class BallotClosedBeforeNext extends Oracle implements ProposalWatcher {

@@ -10,7 +10,7 @@ import io.synod.testkit.oracle.history.ConfigurationHistory.Chosen;
 import io.synod.testkit.oracle.history.ProposalWatcher;
 
 /**
- * ★ A leader uses a new era only if a lower ballot has chosen it: for a hand-over to (n, p, k+1), a
+ * A leader uses a new era only if a lower ballot has chosen it: for a hand-over to (n, p, k+1), a
  * ballot up to (n, p, k); for a new leader, a ballot below its own. A leader that learns of the era
  * from a higher ballot is deposed.
  */

@@ -8,7 +8,7 @@ import io.synod.testkit.oracle.history.ConfigurationHistory;
 import io.synod.testkit.oracle.history.ProposalWatcher;
 
 /**
- * ★ A hand-over reads from no acceptor, so the 1c of (n, p, k+1) must take over from (n, p, k)
+ * A hand-over reads from no acceptor, so the 1c of (n, p, k+1) must take over from (n, p, k)
  * every safe value of its 1c and every value proposed in it, except below {@code low}, where
  * everything is known to be chosen.
  */

@@ -9,7 +9,7 @@ import io.synod.testkit.oracle.history.ConfigurationHistory;
 import io.synod.testkit.oracle.history.ProposalWatcher;
 
 /**
- * ★ A new leader uses no era below the highest one adopted in any 1b that it used. It is not
+ * A new leader uses no era below the highest one adopted in any 1b that it used. It is not
  * visible which 1b's it used. But among those that were sent, there must be a read quorum of its
  * era whose 1b's had adopted no higher era.
  */
