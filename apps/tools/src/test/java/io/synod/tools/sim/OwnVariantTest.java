@@ -52,7 +52,7 @@ class OwnVariantTest {
 
   @Test
   void thePageShowsTheExample() throws IOException {
-    assertThat(Files.readString(Path.of("../..", "docs", "variants", "own.md")))
+    assertThat(Files.readString(Path.of("../..", "docs", "own-variant.md")))
         .contains("```properties\n" + Files.readString(GEO) + "```");
   }
 

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 /**
  * The acceptors of a pending era that have on disk everything that earlier eras alone have chosen.
  * Each has shown this for a 1c that a write quorum of the era has stored. That stays true in the
- * following ballots of the era. The safety argument is in docs/variants/cheap-paxos.md.
+ * following ballots of the era. The safety argument is in docs/protocol.md.
  */
 final class PrefixHolders {
   private final Map<NodeId, Member> holders = new TreeMap<>();

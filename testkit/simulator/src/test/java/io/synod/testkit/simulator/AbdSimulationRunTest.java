@@ -4,27 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.abd.AbdSettings;
-import io.synod.api.abd.AbdStatistics;
 import io.synod.testkit.mutation.Mutants;
 import io.synod.testkit.simulator.run.AbdSimulationRun;
 import io.synod.testkit.simulator.workload.AbdWorkload;
 import io.synod.testkit.simulator.world.EventSimulator;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.List;
-import java.util.Locale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs of atomic registers, and what their optimisation saves. */
 class AbdSimulationRunTest {
-  private static final Path DOCUMENT = Path.of("../../docs/variants/abd.md");
-  private static final double[] SHARES = {0.5, 0.9, 0.99};
-  private static final int[] REGISTERS = {1, 4, 64};
-
   private static AbdSimulationRun run(String completion, AbdWorkload load) {
     SimulationOptions options = new SimulationOptions(
         new Variants().abd().with(AbdSettings.COMPLETION, completion)).with(o -> {
@@ -36,38 +28,30 @@ class AbdSimulationRunTest {
     return new AbdSimulationRun(options, load);
   }
 
-  private static AbdStatistics counts(String completion, double reads, int registers) {
+  /** The share of the reads that write their value back. */
+  private static double writtenBack(String completion, double reads, int registers) {
     AbdSimulationRun run = run(
         completion, new AbdWorkload(8, 4 * EventSimulator.MILLI, registers, reads, -1));
     assertThat(run.run().violations()).isEmpty();
-    return run.statistics();
-  }
-
-  private static String percent(long part, long all) {
-    return String.format(Locale.ROOT, "%.1f %%", 100.0 * part / all);
-  }
-
-  /** One line of the table in the document. */
-  private static String row(double share, int registers) {
-    AbdStatistics off = counts("off", share, registers);
-    AbdStatistics agreed = counts("agreed", share, registers);
-    AbdStatistics announced = counts("announced", share, registers);
-    return String.format(Locale.ROOT, "| %.0f %% | %d | %s | %s | %s |", 100 * share, registers,
-        percent(off.propagations(), off.reads()), percent(agreed.propagations(), agreed.reads()),
-        percent(announced.propagations(), announced.reads()));
+    return (double) run.statistics().propagations() / run.statistics().reads();
   }
 
   @Tag("slow")
-  @Test
-  void theDocumentContainsTheMeasuredSavings() throws IOException {
-    List<String> rows = new ArrayList<>();
-    for (double share : SHARES) {
-      for (int registers : REGISTERS) {
-        rows.add(row(share, registers));
-      }
-    }
-    assertThat(Files.readString(DOCUMENT)).as("the table is to be:%n%s", String.join("\n", rows))
-        .contains(String.join("\n", rows));
+  @ParameterizedTest
+  @CsvSource({"0.5, 1", "0.5, 4", "0.9, 1", "0.9, 4", "0.99, 1"})
+  void knowingThatATagIsCompleteSavesMostWriteBacks(double reads, int registers) {
+    double off = writtenBack("off", reads, registers);
+    double agreed = writtenBack("agreed", reads, registers);
+    assertThat(off).isGreaterThan(0.95);
+    assertThat(agreed).isLessThan(off / 2);
+    assertThat(writtenBack("announced", reads, registers)).isLessThan(agreed);
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @ValueSource(doubles = {0.5, 0.9, 0.99})
+  void hardlyAnyReadWritesBackIfClientsRarelyShareARegister(double reads) {
+    assertThat(writtenBack("announced", reads, 64)).isLessThan(0.01);
   }
 
   @Test

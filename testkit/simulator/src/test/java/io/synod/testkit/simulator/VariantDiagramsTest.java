@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The pictures in docs/variants show what the current code does. */
+/** The pictures in docs/images/variants show what the current code does. */
 class VariantDiagramsTest {
   private static final Path PICTURES = Path.of("../../docs/images/variants");
   /** With this property the test writes the pictures instead of comparing them. */
