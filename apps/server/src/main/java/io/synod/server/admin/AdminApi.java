@@ -23,6 +23,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -34,32 +35,55 @@ final class AdminApi {
 
   private final Node node;
   private final Supplier<Optional<String>> portProblem;
-  private final HttpRoutes routes = new HttpRoutes();
+  private final ServerMetrics metrics;
+  private final MembersApi members;
+  private final LimitsApi limits;
 
   AdminApi(Node node, ServerMetrics metrics, Supplier<Optional<String>> portProblem) {
     this.portProblem = portProblem;
     this.node = node;
-    routes.files(AdminApi.class, "dashboard.html", "dashboard.css", "dashboard.js",
-        "page.js");
-    MembersApi members = new MembersApi(node, this::status);
-    routes.get("/status", r -> status().thenCombine(soon(node.membership().status()),
-        (own, known) -> AdminResponse.ok(describe(own, known))));
-    routes.get("/metrics", r -> soon(metrics.page()));
-    routes.get("/live", r -> live());
-    routes.get("/ready", r -> ready());
-    routes.post("/snapshot", r -> snapshot());
-    routes.post("/verify", r -> VerifyApi.verify(node));
-    routes.stream("/backup", node::backup);
-    routes.get("/members", members::list).postWithBody("/members", members::change);
-    routes.post("/members/cancel", members::cancel);
-    routes.postWithBody("/members/plan", members::plan);
-    LimitsApi limits = new LimitsApi(node);
-    routes.get("/limits", limits::show).postWithBody("/limits", limits::change);
-    routes.get("/leader", members::leader).post("/leader", members::transfer);
+    this.metrics = metrics;
+    this.members = new MembersApi(node, this::status);
+    this.limits = new LimitsApi(node);
   }
 
+  /** The answers to all of {@link AdminRoute}. */
   HttpRoutes routes() {
+    HttpRoutes routes = new HttpRoutes();
+    for (AdminRoute route : AdminRoute.values()) {
+      serve(route, routes);
+    }
     return routes;
+  }
+
+  /** An expression, so that a route without an answer does not compile. */
+  private HttpRoutes serve(AdminRoute route, HttpRoutes routes) {
+    Function<HttpRoutes.Route, HttpRoutes> with = answer -> switch (route.form()) {
+      case GET -> routes.get(route.path(), answer);
+      case POST -> routes.post(route.path(), answer);
+      case POST_WITH_BODY -> routes.postWithBody(route.path(), answer);
+    };
+    return switch (route) {
+      case DASHBOARD -> routes.files(
+          AdminApi.class, "dashboard.html", "dashboard.css", "dashboard.js", "page.js");
+      case EVENTS -> routes; // every port sends its events itself
+      case STATUS -> with.apply(request -> status().thenCombine(soon(node.membership().status()),
+          (own, known) -> AdminResponse.ok(describe(own, known))));
+      case METRICS -> with.apply(request -> soon(metrics.page()));
+      case LIVE -> with.apply(request -> live());
+      case READY -> with.apply(request -> ready());
+      case SNAPSHOT -> with.apply(request -> snapshot());
+      case VERIFY -> with.apply(request -> VerifyApi.verify(node));
+      case BACKUP -> routes.stream(route.path(), node::backup);
+      case MEMBERS -> with.apply(members::list);
+      case CHANGE_MEMBERS -> with.apply(members::change);
+      case CANCEL_CHANGE -> with.apply(members::cancel);
+      case PLAN_CHANGE -> with.apply(members::plan);
+      case LIMITS -> with.apply(limits::show);
+      case CHANGE_LIMITS -> with.apply(limits::change);
+      case LEADER -> with.apply(members::leader);
+      case TRANSFER_LEADERSHIP -> with.apply(members::transfer);
+    };
   }
 
   private CompletionStage<NodeStatus> status() {

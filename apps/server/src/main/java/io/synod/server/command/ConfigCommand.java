@@ -33,7 +33,7 @@ public final class ConfigCommand implements Callable<Integer> {
   enum Format {
     /** A table for a terminal. */
     TABLE,
-    /** A table for the documentation. */
+    /** A table in Markdown. */
     MARKDOWN
   }
 
@@ -55,7 +55,7 @@ public final class ConfigCommand implements Callable<Integer> {
     for (Setting<?> setting : ConfigurationLoader.catalog().keys().values()) {
       String type = Catalog.typeName(setting);
       String byDefault = Catalog.defaultText(setting);
-      boolean often = COMMON.contains(setting.key());
+      boolean often = isCommon(setting);
       Table table = often ? common : advanced;
       if (format == Format.MARKDOWN) {
         table.row(setting.key(), type, byDefault, setting.range(), setting.meaning());
@@ -82,6 +82,11 @@ public final class ConfigCommand implements Callable<Integer> {
     out.println();
     print("Advanced settings", advanced, out);
     return ExitCodes.DONE;
+  }
+
+  /** Whether most clusters set this key. */
+  public static boolean isCommon(Setting<?> setting) {
+    return COMMON.contains(setting.key());
   }
 
   /** A terminal is too narrow for five columns. */

@@ -18,7 +18,7 @@ import java.util.Optional;
  * certificate, a password or the token. Reading needs the role {@link Role#READ}, everything else
  * the role {@link Role#ADMIN}. Thread-safe.
  */
-final class AdminAccess {
+public final class AdminAccess {
   private static final String BEARER = "Bearer ";
   private static final String BASIC = "Basic ";
 
@@ -38,10 +38,18 @@ final class AdminAccess {
    * @param certificate that of the client, if it has one
    */
   Optional<AdminResponse> rejected(HttpRequest request, Optional<ClientCertificate> certificate) {
-    if (open || RequestCheck.isProbe(request)) {
-      return Optional.empty();
-    }
-    Role needed = request.method().equals(HttpMethod.GET) ? Role.READ : Role.ADMIN;
+    return open ? Optional.empty() : requiredRole(request.method().name(), request.uri())
+        .flatMap(needed -> lacking(needed, request, certificate));
+  }
+
+  /** The role that a request needs at a port that is not open; empty if everybody may send it. */
+  public static Optional<Role> requiredRole(String method, String uri) {
+    return RequestCheck.isProbe(uri) ? Optional.empty()
+        : Optional.of(method.equals(HttpMethod.GET.name()) ? Role.READ : Role.ADMIN);
+  }
+
+  private Optional<AdminResponse> lacking(
+      Role needed, HttpRequest request, Optional<ClientCertificate> certificate) {
     Optional<Role> role = hasToken(request)
         ? Optional.of(Role.ADMIN) : certificate.flatMap(security::roleOf)
             .or(() -> withPassword(request));

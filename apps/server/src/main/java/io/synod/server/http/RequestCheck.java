@@ -74,15 +74,15 @@ final class RequestCheck {
         return rejected(HttpResponseStatus.BAD_REQUEST, "there is more than one header " + name);
       }
     }
-    if (isProbe(request)) {
+    if (isProbe(request.uri())) {
       return Optional.empty();
     }
     return rejectedHost(request).or(() -> rejectedContent(request));
   }
 
-  /** Whether everybody may send this request. */
-  static boolean isProbe(HttpRequest request) {
-    return PROBES.contains(request.uri().split("[?]", 2)[0]);
+  /** Whether everybody may send a request to this target. */
+  static boolean isProbe(String uri) {
+    return PROBES.contains(uri.split("[?]", 2)[0]);
   }
 
   /**

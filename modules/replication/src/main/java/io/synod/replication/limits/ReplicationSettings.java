@@ -80,7 +80,7 @@ public final class ReplicationSettings {
   public static final Setting<String> SKIP = Setting.text(
       "synod.replication.skip", "",
       "commands that no replica can apply and that all replicas must skip, as instance:position,"
-          + " separated by commas; see docs/operations.md");
+          + " separated by commas; see docs/repair.md");
 
   /** How long a request may wait. */
   public static final Setting<Duration> REQUEST_TIMEOUT = Setting.duration(
