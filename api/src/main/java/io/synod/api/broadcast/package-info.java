@@ -1,2 +1,8 @@
-/** Total order broadcast over consensus and leader election. */
+/**
+ * Total order broadcast over consensus and leader election: the interface of this layer, and its
+ * batches.
+ *
+ * <p>May use {@code model}, and the messages, events and records of the layer. Never
+ * {@code replication}, which is above it.
+ */
 package io.synod.api.broadcast;

@@ -1,2 +1,7 @@
-/** Weak leader election: Ω and its variations. */
+/**
+ * Weak leader election: Ω and its variations. An election may be wrong for a while; the safety of
+ * the log never depends on it.
+ *
+ * <p>May use {@code model} and {@code message}. Never another layer.
+ */
 package io.synod.api.election;

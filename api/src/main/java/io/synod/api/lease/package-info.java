@@ -1,5 +1,7 @@
 /**
  * Leases of named resources, for applications: a part of a replicated state machine, not of the
  * protocol.
+ *
+ * <p>May use the JDK, and no other package below {@code api}.
  */
 package io.synod.api.lease;

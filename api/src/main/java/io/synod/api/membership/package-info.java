@@ -1,5 +1,7 @@
 /**
  * The members of the cluster and their changes while the service runs: the request of an operator
  * or an embedding program, the plan of the change, and its result.
+ *
+ * <p>May use {@code model}, the names in {@code plugin}, and the addresses of {@code transport}.
  */
 package io.synod.api.membership;

@@ -1,2 +1,6 @@
-/** The deprecated names of the types in {@link io.synod.api.abd}. */
+/**
+ * The deprecated names of the types in {@link io.synod.api.abd}.
+ *
+ * <p>May use {@code abd} and {@code model}. Nothing new belongs here.
+ */
 package io.synod.api.memory;

@@ -1,2 +1,8 @@
-/** The interface for programs that embed a node. */
+/**
+ * The interface for programs that embed a node. A {@link io.synod.api.node.Node} takes commands and
+ * reads, reports its status, and tells listeners what has changed.
+ *
+ * <p>May use {@code replication}, {@code membership}, {@code storage} and {@code model}. Never the
+ * layers below the state machine.
+ */
 package io.synod.api.node;

@@ -1,2 +1,6 @@
-/** The source of configurations: it knows which configuration follows which. */
+/**
+ * The source of configurations: it knows which configuration follows which.
+ *
+ * <p>May use {@code model}, {@code event}, and the records of {@code storage}. Never a layer.
+ */
 package io.synod.api.reconfig;

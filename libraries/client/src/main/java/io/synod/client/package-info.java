@@ -4,6 +4,9 @@
  * <p>{@link io.synod.client.SynodClient} is the entry point. All state of a client belongs to one
  * thread; callers and the transport only add events to its queue. The logic of that thread is in
  * {@code ClientCore}, without threads or time, so that tests control both.
+ *
+ * <p>May use the API, {@code codec}, {@code security} and {@code callbacks}; transports are
+ * plugins. Never the runtime or the algorithms.
  */
 @Internal(except = {ClientSettings.class, SynodClient.class, SynodClientBuilder.class})
 package io.synod.client;

@@ -1,4 +1,8 @@
-/** Measurements of a node for Micrometer. */
+/**
+ * Measurements of a node for Micrometer, and traces of its commands for OpenTelemetry.
+ *
+ * <p>May use the API and these two libraries. Never the runtime.
+ */
 @Internal(except = {CommandTraces.class, NodeMetrics.class})
 package io.synod.metrics;
 

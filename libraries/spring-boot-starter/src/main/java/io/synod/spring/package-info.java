@@ -1,4 +1,10 @@
-/** Runs a node in a Spring Boot application that has a state machine as a bean. */
+/**
+ * Runs a node in a Spring Boot application that has a state machine as a bean. It takes the
+ * configuration from Spring's properties, and reports health and metrics.
+ *
+ * <p>May use Spring, the runtime and its configuration, {@code metrics} and {@code security}. No
+ * other library of Synod uses Spring.
+ */
 @Internal
 package io.synod.spring;
 

@@ -2,6 +2,9 @@
  * State machines whose commands, queries and results are records. {@link io.synod.typed.Types}
  * gives each record its number, {@link io.synod.typed.TypedStateMachine} replicates the state, and
  * {@link io.synod.typed.TypedClient} submits commands.
+ *
+ * <p>May use the API and Kryo. Never the runtime or the Java client: it reaches both through the
+ * API.
  */
 @Internal(except = {
     Command.class, CommandFailedException.class, Context.class, Corrected.class, Deadlines.class,

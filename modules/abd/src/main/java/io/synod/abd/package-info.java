@@ -2,6 +2,8 @@
  * Atomic registers without consensus (Attiya, Bar-Noy, Dolev, "Sharing Memory Robustly in
  * Message-Passing Systems"; Lynch's slides, class 23): a replica at each node; reads and writes
  * take one or two round trips to quorums. All code runs on the loop of the node.
+ *
+ * <p>May use the API, {@code quorum} and {@code retransmission}. Never the layers of the log.
  */
 @Internal(except = {AbdReplica.class, JournalSpace.class})
 package io.synod.abd;

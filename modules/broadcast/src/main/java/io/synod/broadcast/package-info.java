@@ -7,6 +7,9 @@
  *                          leader --- Decided / next 2a ---&gt; others: deliver
  *                          behind --- CatchUpClient --&gt; any peer
  * </pre>
+ *
+ * <p>May use the API, {@code retransmission} and the layers below it. Never {@code replication}; it
+ * knows the election through the API only.
  */
 @Internal
 package io.synod.broadcast;

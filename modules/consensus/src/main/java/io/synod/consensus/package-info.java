@@ -7,6 +7,8 @@
  * propose:  fast     write(k, v)
  *           classic  k := next ballot; read(k) -- 1c(k) together with write(k, v)
  * </pre>
+ *
+ * <p>May use the API and the layers below it. Never {@code broadcast} or an election.
  */
 @Internal
 package io.synod.consensus;

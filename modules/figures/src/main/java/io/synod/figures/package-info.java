@@ -51,6 +51,8 @@
  *
  * <p>"PCon" (Lamport): {@link io.synod.figures.PCon}, its invariants {@link
  * io.synod.figures.PConInvariants} and its constants {@link io.synod.figures.PConModel}.
+ *
+ * <p>May use the JDK only.
  */
 @Internal
 package io.synod.figures;

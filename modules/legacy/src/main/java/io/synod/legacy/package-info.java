@@ -7,7 +7,9 @@
  * deleted like all others, when a snapshot has replaced them.
  *
  * <p>This code describes what that release wrote. It must not follow changes of the current
- * formats, so it uses the api only.
+ * formats.
+ *
+ * <p>May use the API only.
  */
 @Internal
 package io.synod.legacy;

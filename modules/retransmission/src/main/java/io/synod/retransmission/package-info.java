@@ -1,4 +1,10 @@
-/** Makes links usable that may lose messages: repeats a request until it is answered. */
+/**
+ * Makes links usable that may lose messages: repeats a request until it is answered. It also has
+ * two small rules that several layers share: {@code ClockDrift} for leases, and
+ * {@code VoteDelivery}, which selects the nodes that count votes.
+ *
+ * <p>May use the API only.
+ */
 @Internal
 package io.synod.retransmission;
 

@@ -1,4 +1,9 @@
-/** Clusters for the JUnit tests of applications. */
+/**
+ * Clusters for the JUnit tests of applications.
+ *
+ * <p>May use JUnit, the API, the runtime and {@code testkit.cluster}. Never the server or the
+ * simulator.
+ */
 @Internal(except = SynodCluster.class)
 package io.synod.junit;
 

@@ -3,5 +3,7 @@
  * ({@link io.synod.server.kv.KvCodec}), results are RESP replies, and the state is in copy-on-write
  * shards, so that a snapshot never delays the loop. Nothing here reads a clock: keys expire by the
  * log's time.
+ *
+ * <p>May use the API and {@code legacy} only.
  */
 package io.synod.server.kv;

@@ -14,5 +14,8 @@
  *
  * <p>Memory: {@link io.synod.server.resp.PortMemory} counts everything that the port stores for
  * clients, and a batch is sent only when there is space for its replies.
+ *
+ * <p>May use {@code kv}, {@code keys}, {@code security} and Netty. It reaches the node through the
+ * API, and takes only limits and measurements from other modules. Never a command.
  */
 package io.synod.server.resp;

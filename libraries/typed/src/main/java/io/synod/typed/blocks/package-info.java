@@ -8,6 +8,8 @@
  * Types<Shop> types = Types.of(1, Shop.class)
  *     .addAll(100, Counters.TYPES).addAll(200, Locks.TYPES);
  * }</pre>
+ *
+ * <p>May use {@code typed} and the API.
  */
 @Internal(except = {
     Counters.class, LeaderTask.class, Locks.class, ReplicatedMap.class, WorkQueue.class

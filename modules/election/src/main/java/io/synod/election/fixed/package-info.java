@@ -1,4 +1,8 @@
-/** A leader that the configuration names, without an election. */
+/**
+ * A leader that the configuration names, without an election.
+ *
+ * <p>May use the API only.
+ */
 @Internal
 package io.synod.election.fixed;
 

@@ -24,6 +24,8 @@
  *
  * <p>Ω, confirmed by a quorum, selects the candidate that requests the lease. So a node that comes
  * back does not become a candidate while another one holds the lease.
+ *
+ * <p>May use the API, {@code omega} and {@code retransmission}. Never the layers of the log.
  */
 @Internal
 package io.synod.election.lease;

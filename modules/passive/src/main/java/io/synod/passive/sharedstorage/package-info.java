@@ -36,6 +36,8 @@
  *
  * <p>The request record is only a hint: a waiting process writes it, and the holder releases the
  * lease when it changes.
+ *
+ * <p>May use the API only. The plugin {@code storage.disk} does the reads and writes.
  */
 @Internal(except = LockTimings.class)
 package io.synod.passive.sharedstorage;

@@ -26,6 +26,9 @@
  * <p>An acceptor grants the lease to the <i>proposer</i>, not to one ballot. So the next ballots of
  * this leader continue, and after a restart the leader need not wait for its own lease. It ended
  * its use of the lease before it began another ballot.
+ *
+ * <p>May use the API and {@code retransmission}. Never the acceptor or the proposer; they use this
+ * package.
  */
 @Internal
 package io.synod.register.readlease;

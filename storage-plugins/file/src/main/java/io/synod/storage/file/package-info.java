@@ -16,6 +16,9 @@
  * If any of these says that the first bad record had been durable, it is refused as damage.
  * Otherwise the journal is cut there. Damage stays undetected only if two faults coincide: a loss
  * of power before {@code durable-end} is written back, and damage in the last forced groups.
+ *
+ * <p>May use the API, {@code security} and {@code legacy}. Never another storage; they build on
+ * this one.
  */
 @Internal(except = {
     DirectoryStorage.class, DurableEndFile.class, FileStoragePlugin.class, JournalBackend.class,

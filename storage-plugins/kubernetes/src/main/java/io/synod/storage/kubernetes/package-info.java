@@ -1,4 +1,8 @@
-/** Passive acceptors in ConfigMaps of Kubernetes. */
+/**
+ * Passive acceptors in ConfigMaps of Kubernetes.
+ *
+ * <p>May use the API and Jackson only. The acceptor's logic is in {@code api.passive}.
+ */
 @Internal
 package io.synod.storage.kubernetes;
 

@@ -8,6 +8,8 @@
  * entry of its log. {@code durable-end} shows whether this removed a torn tail or durable records,
  * as for the storage {@code file}. This is checked before the database is opened for writing, so
  * that a damaged database is not changed.
+ *
+ * <p>May use the API, {@code storage.file}, {@code security} and RocksDB.
  */
 @Internal
 package io.synod.storage.rocksdb;

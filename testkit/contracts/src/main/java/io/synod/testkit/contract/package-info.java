@@ -1,4 +1,8 @@
-/** The deprecated names of suites in {@link io.synod.testkit.contracts}. */
+/**
+ * The deprecated names of suites in {@link io.synod.testkit.contracts}.
+ *
+ * <p>May use {@code contracts} only. Nothing new belongs here.
+ */
 @Internal(exceptDeprecated = {
     "ElectionContract", "JournalContract", "QuorumContract", "SnapshotStoreContract",
     "StorageContract"

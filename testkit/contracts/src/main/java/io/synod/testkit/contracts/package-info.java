@@ -1,6 +1,9 @@
 /**
  * Test suites that every plugin of a slot must pass, as abstract JUnit 5 classes. The tests of a
  * plugin extend them and provide the plugin.
+ *
+ * <p>May use JUnit and AssertJ, the simulator, the algorithms and {@code codec}. Never a storage or
+ * a transport: a suite knows only the interface of its slot.
  */
 @Internal(except = {
     AcceptorContract.class, BroadcastContract.class, ClientTransportContract.class,

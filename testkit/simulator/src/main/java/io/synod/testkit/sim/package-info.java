@@ -1,4 +1,8 @@
-/** The deprecated names of types in {@link io.synod.testkit.simulator}. */
+/**
+ * The deprecated names of types in {@link io.synod.testkit.simulator}.
+ *
+ * <p>May use the simulator and {@code oracle}. Nothing new belongs here.
+ */
 @Internal(exceptDeprecated = {"FaultKind", "SimulatedCluster", "SimulationReport"})
 package io.synod.testkit.sim;
 

@@ -2,6 +2,21 @@
  * Simulates complete clusters: the same node classes as in production, with one scheduler, virtual
  * time, a simulated network and simulated disks, all determined by one seed. A run uses one thread;
  * runs share nothing.
+ *
+ * <p>This package has what users see: {@link io.synod.testkit.simulator.SimulatedCluster} tests a
+ * state machine, and {@link io.synod.testkit.simulator.Simulation} a variant. Its internal parts,
+ * from the lowest:
+ * <ul>
+ * <li>{@code world} is time and chance.
+ * <li>{@code disk}, {@code network}, {@code passive}, {@code quorum}, {@code machine} and
+ *     {@code layer} are what nodes consist of.
+ * <li>{@code node} has the processes.
+ * <li>{@code fault} disturbs them, and {@code workload} sends them requests.
+ * <li>{@code run} conducts one run.
+ * </ul>
+ *
+ * <p>May use its sub-packages, the algorithms, {@code codec}, {@code oracle}, {@code trace} and
+ * {@code diagram}. Never the runtime's threads, sockets or clocks.
  */
 @Internal(except = {
     Alteration.class, FaultKind.class, MessageChange.class, NodeInputs.class, NodeParts.class,

@@ -11,6 +11,9 @@
  *
  * <p>A frame is a length of four bytes, followed by that many bytes. A frame of length 0 is a ping.
  * Each side sends one regularly, so that the other side notices when it is gone.
+ *
+ * <p>May use the API, Netty and {@code pipeline}, {@code security}, and {@code legacy} for the old
+ * handshake.
  */
 @Internal
 package io.synod.transport.netty;

@@ -4,6 +4,8 @@
  * <p>Sources use Netty under its own name, and the build relocates it in each jar. So one module
  * cannot pass a type of Netty to another one. This package is the exception, because it is
  * relocated together with Netty.
+ *
+ * <p>May use Netty and {@code security} only.
  */
 @Internal
 package io.synod.transport.pipeline;

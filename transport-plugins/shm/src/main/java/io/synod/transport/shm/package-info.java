@@ -12,6 +12,8 @@
  * shows that a node has restarted. Messages of an earlier run are never read.
  *
  * <p>Clients use the transport {@code netty}, whose port also identifies the node.
+ *
+ * <p>May use the API, Agrona, {@code legacy}, and the transport {@code netty} for clients.
  */
 @Internal
 package io.synod.transport.shm;

@@ -1,2 +1,7 @@
-/** Aeron Cluster for {@code synod bench --peers}. */
+/**
+ * Aeron Cluster for {@code synod bench --peers}.
+ *
+ * <p>May use Aeron, the API, and {@code bench} and the clusters of the tools. Nothing uses this
+ * package: it has a process and a class path of its own.
+ */
 package io.synod.benchmarks.aeron;

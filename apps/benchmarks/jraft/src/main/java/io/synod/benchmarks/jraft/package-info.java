@@ -1,2 +1,7 @@
-/** SOFAJRaft for {@code synod bench --peers}. */
+/**
+ * SOFAJRaft for {@code synod bench --peers}.
+ *
+ * <p>May use SOFAJRaft, the API, and {@code bench} and the clusters of the tools. Nothing uses this
+ * package: it has a process and a class path of its own.
+ */
 package io.synod.benchmarks.jraft;

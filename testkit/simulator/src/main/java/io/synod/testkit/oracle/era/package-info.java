@@ -1,4 +1,8 @@
-/** The invariants of changes of members, one per file. */
+/**
+ * The invariants of changes of members, one per file.
+ *
+ * <p>May use {@code oracle}, {@code history}, the API and {@code reconfig}. Never other properties.
+ */
 @Internal
 package io.synod.testkit.oracle.era;
 

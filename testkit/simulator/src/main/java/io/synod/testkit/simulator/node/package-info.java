@@ -1,4 +1,10 @@
-/** Simulated processes: nodes with all their restarts, and the configuration master. */
+/**
+ * Simulated processes: nodes with all their restarts, and the configuration master. They run the
+ * production classes on simulated effects.
+ *
+ * <p>May use the algorithms, {@code oracle}, {@code trace}, and the parts that nodes consist of.
+ * Never {@code workload} or {@code run}; of {@code fault} only {@code SettingsFaults.OtherFile}.
+ */
 @Internal
 package io.synod.testkit.simulator.node;
 

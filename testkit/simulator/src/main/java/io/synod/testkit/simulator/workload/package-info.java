@@ -1,4 +1,9 @@
-/** Simulated clients, and the record of what they observe. */
+/**
+ * Simulated clients, and the record of what they observe.
+ *
+ * <p>May use {@code node}, {@code machine} and {@code world}, {@code oracle} and
+ * {@code linearizability}. Never {@code fault} or {@code run}.
+ */
 @Internal
 package io.synod.testkit.simulator.workload;
 
