@@ -61,6 +61,27 @@ class ArchitectureRulesTest {
   }
 
   @Test
+  void aCycleOfSiblingsIsFoundButNotOneWithTheirParent() {
+    List<String> reports = LAYERS.siblingsFormNoCycle(SAMPLES.getPackage(ROOT))
+        .map(ArchitectureRulesTest::report).toList();
+
+    assertThat(String.join("\n", reports))
+        .contains("Cycle detected", "cycle.hen.Hen.lay()", "cycle.egg.Egg.hatch()")
+        .doesNotContain("Farm");
+  }
+
+  @Test
+  void aPackageThatDoesNotSayWhatItMayUseIsFound() {
+    SourceFile silent = new SourceFile("m/src/main/java/a/package-info.java", "/** Things. */\n");
+    SourceFile correct = new SourceFile("m/src/main/java/b/package-info.java",
+        "/**\n * Things.\n *\n * <p>May use the API.\n */\n");
+    SourceFile ofTests = new SourceFile("m/src/test/java/a/package-info.java", silent.text());
+
+    assertThat(LayerRules.withoutMayUse(List.of(silent, correct, ofTests)))
+        .containsExactly(silent.path());
+  }
+
+  @Test
   void theCorrectSamplePassesAllRules() {
     List<ArchRule> rules = new ArrayList<>(LAYERS.all());
     rules.addAll(PURITY.all());

@@ -38,6 +38,7 @@ class ArchitectureTest {
   Stream<DynamicTest> holds() {
     List<ArchRule> rules = new ArrayList<>(new LayerRules(ROOT).all());
     rules.addAll(new PurityRules(ROOT).all());
+    new LayerRules(ROOT).siblingsFormNoCycle(classes.getPackage(ROOT)).forEach(rules::add);
     return rules.stream()
         .map(rule -> DynamicTest.dynamicTest(rule.getDescription(), () -> rule.check(classes)));
   }

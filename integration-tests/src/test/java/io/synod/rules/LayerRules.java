@@ -3,16 +3,20 @@ package io.synod.rules;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.lang.ArchRule;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
-/** Which module may use which, over the packages below one root. */
+/** Which module or package may use which, over the packages below one root. */
 final class LayerRules {
   /** Each pure module and the other pure modules it may use, lowest first. */
   static final Map<String, List<String>> LAYERS = layers();
@@ -54,6 +58,35 @@ final class LayerRules {
                 .and(not(resideInAnyPackage(allowed.toArray(String[]::new)))))
         .because(layer + " may use the api and " + LAYERS.get(layer) + " only")
         .allowEmptyShould(true);
+  }
+
+  /**
+   * A rule for this package and each one below it: its sub-packages form no cycle. The classes of
+   * the parent itself do not count, because stable types cannot move down.
+   */
+  Stream<ArchRule> siblingsFormNoCycle(JavaPackage top) {
+    return Stream.concat(Stream.of(top), top.getSubpackagesInTree().stream())
+        .filter(parent -> parent.getSubpackages().size() > 1).map(JavaPackage::getName)
+        .filter(parent -> !parent.equals(root + ".api")) // all stable, so its cycles must stay
+        .sorted().map(this::noCycleBelow);
+  }
+
+  private ArchRule noCycleBelow(String parent) {
+    String simulator = root + ".testkit.simulator.";
+    return slices().matching(parent + ".(*)..").should().beFreeOfCycles()
+        // This stable type draws the diagram of a failure, and a diagram repeats the run.
+        .ignoreDependency(name(simulator + "SimulatedCluster"),
+            resideInAPackage(root + ".testkit.diagram"))
+        // The node keeps the file that this fault gives it.
+        .ignoreDependency(name(simulator + "node.SimulatedNode"),
+            name(simulator + "fault.SettingsFaults$OtherFile"));
+  }
+
+  /** The packages of main code whose description does not say what they may use. */
+  static List<String> withoutMayUse(List<SourceFile> files) {
+    return files.stream()
+        .filter(file -> file.isMainJava() && file.name().equals("package-info.java"))
+        .filter(file -> !file.text().contains("\n * <p>May use ")).map(SourceFile::path).toList();
   }
 
   private static Map<String, List<String>> layers() {
