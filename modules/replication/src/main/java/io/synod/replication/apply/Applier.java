@@ -365,7 +365,7 @@ public final class Applier implements StateMachine.Context {
     if (position.instance().before(instance) && !skipped.contains(position)) {
       throw new IllegalStateException("this replica has applied command " + position
           + ", which the others have skipped, so its state is wrong: replace its data as after"
-          + " the loss of a disk (docs/operations.md)");
+          + " the loss of a disk (docs/repair.md)");
     }
   }
 

@@ -27,7 +27,7 @@ public final class ApplyFailedException extends RuntimeException {
 
   private static String advice(LogPosition at, Throwable cause) {
     String skip = "if no replica has applied the command, start all nodes with "
-        + ReplicationSettings.SKIP.key() + " = " + at + " (docs/operations.md)";
+        + ReplicationSettings.SKIP.key() + " = " + at + " (docs/repair.md)";
     if (cause instanceof StackOverflowError) {
       return "If other replicas have applied the command, this node needs a larger stack"
           + " (-XX:ThreadStackSize): do not skip the command then. If every replica stops here, the"
