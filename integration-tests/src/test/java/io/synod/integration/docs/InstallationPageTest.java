@@ -32,7 +32,7 @@ class InstallationPageTest extends PageTest {
     RedisBenchmark.assumeInstalled("podman");
     RedisBenchmark.assumeInstalled("runc");
     try (ReaderShell builder = new ReaderShell(home)) {
-      builder.run(ShellWords.root() + "/operations/build-packages");
+      builder.run(ShellWords.root() + "/apps/packaging/build-packages");
     }
   }
 
@@ -47,7 +47,7 @@ class InstallationPageTest extends PageTest {
         "export CONTAINERS_STORAGE_CONF=\"$PWD/storage.conf\"",
         "export CONTAINERS_CONF=\"$PWD/containers.conf\"",
         "mkdir target && cp -r " + ShellWords.root() + "/target/packages target",
-        "cp -r " + ShellWords.root() + "/operations .",
+        "mkdir apps && cp -r " + ShellWords.root() + "/apps/packaging apps",
         "podman import --quiet " + quoted(DEBIAN) + " localhost/debian"));
   }
 

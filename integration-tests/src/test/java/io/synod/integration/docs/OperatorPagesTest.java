@@ -70,11 +70,13 @@ class OperatorPagesTest extends PageTest {
   }
 
   @Test
-  void aMemberThatHasLostItsDiskVotesAgain() {
+  void aMemberWithDamagedFilesVotesAgainWithANewStore() {
     startClusterWithData("");
     assertDataAt(2);
     kill("n2");
-    shell.run("./synod log verify data/n2 && rm -r data/n2");
+    shell.run("./synod log verify data/n2 && rm data/n2/journal-*");
+    assertThat(shell.run("./synod log verify data/n2; test $? = 1")).contains("journal");
+    shell.run("mv data/n2 damaged");
     start("n2", "-D synod.storage.new-incarnation=true");
     shell.run(Section.LOST_DISK.commands());
     kill("n3");
@@ -152,7 +154,7 @@ class OperatorPagesTest extends PageTest {
     try (KubernetesServer server = KubernetesServer.start(directory, access ->
         shell.run(kubectl(access) + " get namespace default || true").contains("Active"))) {
       shell.run("kubectl() { " + kubectl(server.access()) + " \"$@\"; }");
-      shell.run("cp -r " + ShellWords.root() + "/operations .");
+      shell.run("mkdir apps && cp -r " + ShellWords.root() + "/apps/packaging apps");
       assertThat(shell.run(Section.KUBERNETES.commands()))
           .contains("secret/synod-users created", "statefulset.apps/synod created");
     }
