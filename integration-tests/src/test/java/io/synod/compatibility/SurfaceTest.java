@@ -52,7 +52,7 @@ class SurfaceTest {
     }
     assertThat(breaks).withFailMessage(() -> """
         These changes break programs of a release. Keep the old form beside the new one, and give
-        a new method of an interface a default; see docs/stable-api.md. Never edit the lists.
+        a new method of an interface a default; see docs/compatibility.md. Never edit the lists.
         """ + String.join("\n", breaks)).isEmpty();
   }
 }

@@ -12,7 +12,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The rules of docs/stable-api.md that hold within one release. Each returns its violations. */
+/** The rules of docs/compatibility.md that hold within one release. Each returns its violations. */
 final class BoundaryRules {
   private static final Pattern BINARY_NAME =
       Pattern.compile("\\bio\\.synod(?:\\.[a-z]\\w*)+\\.[A-Z][\\w$]*");
