@@ -43,7 +43,7 @@ class DeveloperPagesTest extends PageTest {
   @Test
   void aNewProjectRunsATypedServiceOnThreeNodes() {
     shell.write(
-        "pom.xml", DocumentedCommands.below("docs/artifacts.md", "## A new project", "xml"));
+        "pom.xml", DocumentedCommands.below("docs/embedding.md", "### A new project", "xml"));
     shell.write("shop.properties", Section.TYPED.code("properties"));
     shell.run("mkdir -p src/main/java && cp " + ShellWords.root() + "/examples/embedding/src/main"
         + "/java/io/synod/examples/embedding/{Shop,Inventory}.java src/main/java");

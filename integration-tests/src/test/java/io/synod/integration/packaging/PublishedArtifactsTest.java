@@ -63,7 +63,7 @@ class PublishedArtifactsTest {
 
   @Test
   void aNodeRunsOnThisClassPathWithTheFlagsOfTheDocumentation() throws Exception {
-    String[] flags = Files.readString(Examples.root().resolve("docs/artifacts.md"))
+    String[] flags = Files.readString(Examples.root().resolve("docs/embedding.md"))
         .replaceAll("(?s).*## Flags for the JVM.*?```text(.*?)```.*", "$1").strip().split("\\s+");
     assertThat(counter("file", flags)).contains("Applied").doesNotContain("WARNING");
   }
@@ -133,7 +133,7 @@ class PublishedArtifactsTest {
     // The others are parts of these.
     List<String> parts = List.of(
         "synod-core", "synod-figures", "synod-runtime", "synod-transport-netty");
-    assertThat(Files.readString(Examples.root().resolve("docs/artifacts.md")))
+    assertThat(Files.readString(Examples.root().resolve("docs/embedding.md")))
         .contains(artifacts.modules().keySet().stream().filter(name -> !parts.contains(name))
             .map(name -> "`" + name + "`").toList());
   }

@@ -6,12 +6,9 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,26 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("realtime")
 class TypedDocumentTest {
   private static final Path DOCUMENT = Path.of("../../docs/typed.md");
-  private static final List<Path> SOURCES = List.of(
-      Path.of("src"), Path.of("../../libraries/typed/src"),
-      Path.of("../../integration-tests/src/test/java/io/synod/integration/TypedClientTest.java"));
-  private static final Pattern EXAMPLE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
 
-  /** All Java code is in a file that the build compiles; only its indent differs. */
   @Test
   void theExamplesInTheDocumentAreCompiled() throws IOException {
-    StringBuilder code = new StringBuilder();
-    for (Path sources : SOURCES) {
-      try (Stream<Path> files = Files.walk(sources)) {
-        for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
-          code.append(withoutIndent(Files.readString(file)));
-        }
-      }
-    }
-    List<String> examples = EXAMPLE.matcher(Files.readString(DOCUMENT)).results()
-        .map((MatchResult example) -> withoutIndent(example.group(1))).toList();
-    assertThat(examples).hasSizeGreaterThan(3)
-        .allSatisfy(example -> assertThat(code.toString()).contains(example));
+    CompiledExamples.assertAllOf(DOCUMENT);
   }
 
   @Tag("slow")
@@ -62,9 +43,5 @@ class TypedDocumentTest {
       shell.descendants().forEach(ProcessHandle::destroyForcibly);
       shell.destroyForcibly();
     }
-  }
-
-  private static String withoutIndent(String text) {
-    return text.lines().map(String::strip).collect(Collectors.joining("\n", "", "\n"));
   }
 }
