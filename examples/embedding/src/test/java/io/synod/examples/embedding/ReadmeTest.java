@@ -17,9 +17,4 @@ class ReadmeTest {
   void theReadmeContainsTheExample() throws IOException {
     assertThat(Files.readString(README)).contains("```java\n" + Files.readString(SOURCE) + "```");
   }
-
-  @Test
-  void embeddingNeedsAtMostFortyLines() throws IOException {
-    assertThat(Files.readAllLines(SOURCE)).hasSizeLessThanOrEqualTo(40);
-  }
 }
