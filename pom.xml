@@ -41,6 +41,7 @@
     <module>modules/election</module>
     <module>modules/broadcast</module>
     <module>testkit/fakes</module>
+    <module>testkit/cluster</module>
     <module>testkit/servers</module>
     <module>modules/replication</module>
     <module>reconfig</module>
@@ -246,6 +247,7 @@
       <dependency><groupId>io.synod</groupId><artifactId>synod-runtime</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-metrics</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.synod</groupId><artifactId>synod-test-cluster</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-junit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-spring-boot-starter</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-server</artifactId><version>${project.version}</version></dependency>

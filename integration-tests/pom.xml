@@ -42,6 +42,7 @@
     <dependency><groupId>io.synod</groupId><artifactId>synod-client</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-metrics</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-junit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.synod</groupId><artifactId>synod-test-cluster</artifactId><scope>test</scope></dependency>
     <dependency>
       <groupId>io.synod</groupId><artifactId>synod-spring-boot-starter</artifactId><scope>test</scope>
       <exclusions>

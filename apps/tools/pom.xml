@@ -21,6 +21,7 @@
   <dependencies>
     <dependency><groupId>io.synod</groupId><artifactId>synod-server</artifactId></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-simulator</artifactId></dependency>
+    <dependency><groupId>io.synod</groupId><artifactId>synod-test-cluster</artifactId></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-linearizability</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-http</artifactId></dependency>

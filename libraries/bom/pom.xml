@@ -32,6 +32,7 @@
       <dependency><groupId>io.synod</groupId><artifactId>synod-storage-kubernetes</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-storage-rocksdb</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-storage-s3</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.synod</groupId><artifactId>synod-test-cluster</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-testkit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-transport-netty</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-transport-shm</artifactId><version>${project.version}</version></dependency>

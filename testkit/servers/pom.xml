@@ -15,6 +15,7 @@
     <maven.install.skip>true</maven.install.skip>
   </properties>
   <dependencies>
+    <dependency><groupId>io.synod</groupId><artifactId>synod-test-cluster</artifactId></dependency>
     <dependency><groupId>org.gaul</groupId><artifactId>s3proxy</artifactId></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId></dependency>
   </dependencies>

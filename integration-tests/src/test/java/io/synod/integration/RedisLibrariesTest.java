@@ -36,7 +36,7 @@ class RedisLibrariesTest {
         keys("user --role write --password bob").replaceAll("(?s).* of bob is (\\S+).*", "$1");
     try (Cluster cluster =
         new Cluster(directory, Map.of("synod.keys", "keys/n1", "synod.users", "keys/users"))) {
-      cluster.launch(0, Map.of("synod.members", cluster.seat(0))).awaitReady();
+      cluster.launch(0, Map.of("synod.members", cluster.seats(0))).awaitReady();
       Path file = Examples.root().resolve("integration-tests/src/test/resources/" + script);
       assertThat(run(program.split(" ")[0] + " " + quoted(file) + " rediss://bob:" + password
           + "@localhost:" + cluster.respPort(0) + " keys/ca.crt")).isEmpty();

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.synod.api.node.Node;
 import io.synod.client.SynodClient;
 import io.synod.runtime.Synod;
-import io.synod.tools.cluster.FreePorts;
+import io.synod.testkit.cluster.FreePorts;
 import io.synod.typed.TypedClient;
 import io.synod.typed.TypedStateMachine;
 import io.synod.typed.Types;
@@ -49,7 +49,7 @@ class TypedClientTest {
 
   @BeforeEach
   void start() throws Exception {
-    String address = "127.0.0.1:" + FreePorts.find(1).get(0);
+    String address = "127.0.0.1:" + FreePorts.one();
     node = Synod.node().set("synod.node", "n1").set("synod.cluster", "typed")
         .set("synod.members", "n1@" + address).set("synod.data", directory.toString())
         .stateMachine(new TypedStateMachine<>(

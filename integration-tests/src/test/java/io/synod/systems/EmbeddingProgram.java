@@ -10,7 +10,7 @@ import io.synod.client.SynodClient;
 import io.synod.junit.SynodCluster;
 import io.synod.runtime.NodeBuilder;
 import io.synod.runtime.Synod;
-import io.synod.testkit.servers.EtcdServer;
+import io.synod.testkit.cluster.FreePorts;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -98,7 +98,7 @@ final class EmbeddingProgram {
 
   private static void restore(InputStream backup, Path directory) throws Exception {
     NodeBuilder builder = Synod.node().set("synod.cluster", "restored").set("synod.node", "r")
-        .set("synod.members", "r@127.0.0.1:" + EtcdServer.freePort())
+        .set("synod.members", "r@127.0.0.1:" + FreePorts.one())
         .set("synod.data", directory.toString());
     builder.stateMachine(new Counter()).restore(backup);
     try (Node node = builder.stateMachine(new Counter()).start()) {

@@ -6,7 +6,6 @@ import io.synod.testkit.servers.S3Server;
 import io.synod.tools.cluster.ServerProcess;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -14,6 +13,9 @@ import java.util.Map;
 public final class ChildProcess implements AutoCloseable {
   /** Long enough for a machine that is busy with other things; nothing waits for it to pass. */
   public static final Duration TIMEOUT = Duration.ofSeconds(60);
+  /** The variables for the bucket of the tests. */
+  static final Map<String, String> LOGIN =
+      Map.of("AWS_ACCESS_KEY_ID", S3Server.KEY, "AWS_SECRET_ACCESS_KEY", S3Server.SECRET);
 
   /** The result of a command. */
   public record Result(int exit, String out, String err) {
@@ -31,7 +33,7 @@ public final class ChildProcess implements AutoCloseable {
 
   private final ServerProcess process;
 
-  private ChildProcess(ServerProcess process) {
+  ChildProcess(ServerProcess process) {
     this.process = process;
   }
 
@@ -42,16 +44,8 @@ public final class ChildProcess implements AutoCloseable {
 
   /** The same with other people's plugins on the class path. */
   public static ChildProcess start(Path directory, List<Path> plugins, String... arguments) {
-    return new ChildProcess(ServerProcess.start(
-        directory, ServerProcess.command(plugins, arguments), Map.of(
-            "AWS_ACCESS_KEY_ID", S3Server.KEY, "AWS_SECRET_ACCESS_KEY", S3Server.SECRET)));
-  }
-
-  /** The same with a heap of that size, such as {@code 64m}. */
-  static ChildProcess startWithHeap(Path directory, String heap, String... arguments) {
-    List<String> command = new ArrayList<>(ServerProcess.command(List.of(), arguments));
-    command.addAll(command.indexOf("-cp"), List.of("-Xmx" + heap, "-XX:+ExitOnOutOfMemoryError"));
-    return new ChildProcess(ServerProcess.start(directory, command, Map.of()));
+    return new ChildProcess(
+        ServerProcess.start(directory, ServerProcess.command(plugins, arguments), LOGIN));
   }
 
   /** The same with another release. */
@@ -98,11 +92,6 @@ public final class ChildProcess implements AutoCloseable {
   public Result terminate() {
     process.terminate();
     return result();
-  }
-
-  /** SIGKILL. */
-  void signalKill() {
-    process.kill();
   }
 
   @Override

@@ -5,7 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.synod.tools.cluster.FreePorts;
+import io.synod.testkit.cluster.FreePorts;
+import io.synod.testkit.cluster.NodeAddresses;
+import io.synod.tools.cluster.ProcessCluster;
+import io.synod.tools.cluster.ServerProcess;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -29,21 +32,16 @@ import redis.clients.jedis.JedisClientConfig;
  * The nodes of {@code examples/cluster} as processes, with free ports and a temporary directory:
  * the first three, and the others if they are started one by one. Closing it ends them all.
  */
-public final class Cluster implements AutoCloseable, Incrementers.Nodes {
+public final class Cluster extends ProcessCluster implements Incrementers.Nodes {
   /** How many nodes found the cluster; as many can be started besides. */
   public static final int SIZE = 3;
 
-  private static final int ALL = 2 * SIZE;
-  private static final String HOST = "127.0.0.1";
   private static final JedisClientConfig CLIENT = DefaultJedisClientConfig.builder()
       .socketTimeoutMillis(30_000).connectionTimeoutMillis(30_000)
       .autoNegotiateProtocol(false).build();
 
-  private final Path directory;
   private final Map<String, String> keys;
   private final List<Path> plugins;
-  private final List<Integer> ports = FreePorts.find(3 * ALL);
-  private final ChildProcess[] nodes = new ChildProcess[ALL];
   private final HttpClient http = HttpClient.newHttpClient();
   private volatile List<Integer> members = IntStream.range(0, SIZE).boxed().toList();
 
@@ -54,7 +52,7 @@ public final class Cluster implements AutoCloseable, Incrementers.Nodes {
 
   /** The same with the jars of other people's plugins. */
   public Cluster(Path directory, Map<String, String> keys, List<Path> plugins) {
-    this.directory = directory;
+    super(directory, NodeAddresses.free(2 * SIZE), SIZE);
     this.keys = keys;
     this.plugins = plugins;
   }
@@ -75,33 +73,34 @@ public final class Cluster implements AutoCloseable, Incrementers.Nodes {
     List<Integer> missing =
         IntStream.range(0, SIZE).filter(i -> !isAlive(i)).boxed().toList();
     missing.forEach(i -> launch(i, Map.of()));
-    missing.forEach(i -> nodes[i].awaitReady());
+    missing.forEach(i -> node(i).awaitReady());
     awaitLeader();
   }
 
   /** Starts one and waits until it listens. */
   public ChildProcess start(int index) {
-    launch(index, Map.of());
-    nodes[index].awaitReady();
-    return nodes[index];
+    launch(index, Map.of()).awaitReady();
+    return node(index);
   }
 
   /** Starts one, with keys of its own, and waits for nothing. */
   public ChildProcess launch(int index, Map<String, String> own) {
-    if (nodes[index] != null) {
-      nodes[index].close();
+    if (isAlive(index)) {
+      kill(index);
     }
-    nodes[index] = ChildProcess.start(directory, plugins, arguments(index, own));
-    return nodes[index];
+    launch(index, ServerProcess.command(plugins, arguments(index, own)), ChildProcess.LOGIN);
+    return node(index);
   }
 
   /** Starts these with a heap of that size, and waits until they are ready. */
   public void startWithHeap(String heap, int... indexes) {
     for (int index : indexes) {
-      nodes[index] = ChildProcess.startWithHeap(directory, heap, arguments(index, Map.of()));
+      List<String> command = ServerProcess.command(List.of(), arguments(index, Map.of()));
+      command.addAll(command.indexOf("-cp"), List.of("-Xmx" + heap, "-XX:+ExitOnOutOfMemoryError"));
+      launch(index, command, Map.of());
     }
     for (int index : indexes) {
-      nodes[index].awaitReady();
+      node(index).awaitReady();
       await().atMost(ChildProcess.TIMEOUT).untilAsserted(() ->
           assertThat(send(index, "GET", "/ready").body()).isEqualTo("{\"ready\":true}"));
     }
@@ -113,19 +112,13 @@ public final class Cluster implements AutoCloseable, Incrementers.Nodes {
 
   /** Starts one with another release, and waits for nothing. */
   public ChildProcess launchRelease(int index, String classPath, Map<String, String> own) {
-    nodes[index] = ChildProcess.startRelease(directory, classPath, arguments(index, own));
-    return nodes[index];
+    launch(index, ServerProcess.command(classPath, arguments(index, own)), Map.of());
+    return node(index);
   }
 
   private String[] arguments(int index, Map<String, String> own) {
-    Map<String, String> all = new TreeMap<>(keys);
-    all.put("synod.listen", replication(index));
-    all.put("synod.members", IntStream.range(0, SIZE)
-        .mapToObj(this::seat).collect(Collectors.joining(",")));
-    all.put("synod.data", data(index).toString());
+    Map<String, String> all = serverKeys(index, keys);
     all.put("synod.passive.allowed", directory.toString());
-    all.put("synod.resp.listen", HOST + ":" + respPort(index));
-    all.put("synod.admin.listen", admin(index));
     all.putAll(own);
     List<String> arguments = new ArrayList<>(List.of("server", "--config",
         Examples.root().resolve("examples/cluster/" + id(index) + ".properties").toString()));
@@ -143,9 +136,9 @@ public final class Cluster implements AutoCloseable, Incrementers.Nodes {
     return members;
   }
 
-  /** A node as the command {@code members} names it. */
-  public String seat(int index) {
-    return id(index) + "@" + replication(index);
+  /** These nodes as {@code synod.members} and the command {@code members} name them. */
+  public String seats(int... indexes) {
+    return text(IntStream.of(indexes).mapToObj(this::seat).toList());
   }
 
   /** All processes in that role, as a change of members names them. */
@@ -163,57 +156,40 @@ public final class Cluster implements AutoCloseable, Incrementers.Nodes {
     assertThat(done.path("safeToStop").isArray()).as(result.out()).isTrue();
   }
 
-  public static String id(int index) {
-    return "n" + (index + 1);
-  }
-
+  @Override
   public Path data(int index) {
     return directory.resolve("data").resolve(id(index));
   }
 
-  public String replication(int index) {
-    return HOST + ":" + replicationPort(index);
-  }
-
   public int replicationPort(int index) {
-    return ports.get(3 * index);
+    return addresses(index).listen().port();
   }
 
   public int respPort(int index) {
-    return ports.get(3 * index + 1);
+    return addresses(index).redis().port();
   }
 
   public int adminPort(int index) {
-    return ports.get(3 * index + 2);
+    return addresses(index).admin().port();
   }
 
   /** The address of a node for the command line. */
   public String admin(int index) {
-    return HOST + ":" + adminPort(index);
+    return addresses(index).admin().toString();
   }
 
   public ChildProcess node(int index) {
-    return nodes[index];
+    return new ChildProcess(process(index));
   }
 
-  boolean isAlive(int index) {
-    return nodes[index] != null && nodes[index].isAlive();
-  }
-
-  /** Ends these at once as {@code kill -9} does, and waits until they are gone. */
   public void kill(int... indexes) {
-    for (int index : indexes) {
-      nodes[index].signalKill();
-    }
-    for (int index : indexes) {
-      nodes[index].result();
-    }
+    kill(IntStream.of(indexes).boxed().toList());
   }
 
   /** A connection of a Redis client. */
   @Override
   public Jedis redis(int index) {
-    return new Jedis(new HostAndPort(HOST, respPort(index)), CLIENT);
+    return new Jedis(new HostAndPort(FreePorts.HOST, respPort(index)), CLIENT);
   }
 
   /** What the admin port says of the node. */
@@ -296,14 +272,5 @@ public final class Cluster implements AutoCloseable, Incrementers.Nodes {
     await().atMost(ChildProcess.TIMEOUT).ignoreExceptions().until(() ->
         members.stream().map(this::heldBy).distinct().count() == 1);
     return heldBy(members.get(0));
-  }
-
-  @Override
-  public void close() {
-    for (ChildProcess node : nodes) {
-      if (node != null) {
-        node.close();
-      }
-    }
   }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.synod.api.membership.Seat;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
+import io.synod.testkit.cluster.RealCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Collectors;
 import org.awaitility.core.ThrowingRunnable;
 import redis.clients.jedis.Jedis;
 
@@ -47,7 +47,7 @@ public final class OperatedCluster implements AutoCloseable {
     members.addAll(newPassives());
     keys.putAll(shape.keys());
     keys.put("synod.cluster", "old");
-    keys.put("synod.members", text(members));
+    keys.put("synod.members", RealCluster.text(members));
     keys.put("synod.passive.allowed", directory.toString());
     if (master != null) {
       Seat seat = master.newMachine();
@@ -121,10 +121,6 @@ public final class OperatedCluster implements AutoCloseable {
   /** The node that gets the commands of the operator. */
   public NodeId first() {
     return replicas().get(0).id();
-  }
-
-  public static String text(List<Seat> seats) {
-    return seats.stream().map(Seat::toString).collect(Collectors.joining(","));
   }
 
   public static void eventually(ThrowingRunnable check) {

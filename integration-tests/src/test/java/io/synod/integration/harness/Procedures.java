@@ -1,7 +1,7 @@
 package io.synod.integration.harness;
 
 import static io.synod.integration.harness.OperatedCluster.eventually;
-import static io.synod.integration.harness.OperatedCluster.text;
+import static io.synod.testkit.cluster.RealCluster.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.membership.Seat;

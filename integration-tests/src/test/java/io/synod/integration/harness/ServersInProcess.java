@@ -10,7 +10,9 @@ import io.synod.server.Main;
 import io.synod.server.admin.client.AdminClient;
 import io.synod.server.command.ConfigurationLoader;
 import io.synod.server.command.RunningServer;
-import io.synod.tools.cluster.FreePorts;
+import io.synod.testkit.cluster.FreePorts;
+import io.synod.testkit.cluster.InProcessCluster;
+import io.synod.testkit.cluster.NodeAddresses;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -23,9 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
@@ -36,23 +36,18 @@ import redis.clients.jedis.Jedis;
 
 /**
  * Servers and the command line in this JVM, as {@code synod} runs them: with files, sockets and,
- * if wanted, certificates. The nodes are named n1, n2 and so on.
+ * if wanted, certificates.
  */
-public final class ServersInProcess implements AutoCloseable {
+public final class ServersInProcess extends InProcessCluster<RunningServer> {
   private static final Duration ANSWER = Duration.ofSeconds(15);
   /** Stopped nodes must get their ports back, so no other cluster of this JVM may find them. */
   private static final Set<Integer> TAKEN = ConcurrentHashMap.newKeySet();
 
-  private final Path directory;
-  private final Map<NodeId, Machine> machines = new ConcurrentSkipListMap<>();
-  private final Map<NodeId, RunningServer> running = new TreeMap<>();
   private final CommandLine line = Main.commandLine();
   private final Optional<SSLSocketFactory> tls;
 
   private final Map<String, AdminClient> admins = new ConcurrentHashMap<>();
   private volatile boolean clientsUseTls;
-
-  private record Machine(int peer, int resp, int admin) {}
 
   /** The exit code of a command, and all that it has printed. */
   public record Result(int exit, String text) {
@@ -68,7 +63,7 @@ public final class ServersInProcess implements AutoCloseable {
   }
 
   public ServersInProcess(Path directory, boolean secure) throws IOException {
-    this.directory = directory;
+    super(directory, List.of(), 0, RunningServer::close, RunningServer::close);
     if (secure) {
       keys("init");
       keys("user", "--role", "admin", "alice");
@@ -102,16 +97,15 @@ public final class ServersInProcess implements AutoCloseable {
 
   /** Gives the next node its ports and its certificate. */
   public Seat newMachine() {
-    NodeId id = NodeId.of("n" + (machines.size() + 1));
-    machines.put(id, new Machine(freePort(), freePort(), freePort()));
+    int index = add(NodeAddresses.at(FreePorts.HOST, freePort(), freePort(), freePort()));
     if (tls.isPresent()) {
-      keys("node", id.name());
+      keys("node", id(index));
     }
-    return Seat.parse(id + "@127.0.0.1:" + machines.get(id).peer());
+    return seat(index);
   }
 
   public static int freePort() {
-    int port = FreePorts.find(1).get(0);
+    int port = FreePorts.one();
     return TAKEN.add(port) ? port : freePort();
   }
 
@@ -119,35 +113,44 @@ public final class ServersInProcess implements AutoCloseable {
     return directory.resolve(id + ".properties");
   }
 
+  @Override
+  public Path data(int index) {
+    return directory.resolve("data").resolve(id(index));
+  }
+
   public Path data(NodeId id) {
-    return directory.resolve("data").resolve(id.name());
+    return data(index(id.name()));
+  }
+
+  private NodeAddresses of(NodeId id) {
+    return addresses(index(id.name()));
   }
 
   public String resp(NodeId id) {
-    return "127.0.0.1:" + machines.get(id).resp();
+    return of(id).redis().toString();
   }
 
   String admin(NodeId id) {
-    return "127.0.0.1:" + machines.get(id).admin();
+    return of(id).admin().toString();
   }
 
-  /** Writes the file of a node, with these further keys. */
+  /** Writes the file of a node, with these further keys, which name the first members. */
   public void configure(Seat seat, Map<String, String> more) throws IOException {
     NodeId id = seat.id();
-    Map<String, String> keys = new TreeMap<>(more);
-    keys.putAll(Map.of("synod.node", id.name(), "synod.data", data(id).toString(),
-        "synod.listen", seat.acceptor().getAuthority(), "synod.resp.listen", resp(id),
-        "synod.admin.listen", admin(id), "synod.keys", keysSetting(id.name())));
+    Map<String, String> keys = serverKeys(index(id.name()), more);
+    keys.putAll(Map.of("synod.members", more.get("synod.members"),
+        "synod.listen", seat.acceptor().getAuthority(), "synod.keys", keysSetting(id.name())));
     Files.writeString(file(id), keys.entrySet().stream()
         .map(key -> key.getKey() + " = " + key.getValue() + "\n").collect(Collectors.joining()));
   }
 
   public void start(NodeId id, Map<String, String> overrides) throws Exception {
-    running.put(id, RunningServer.start(ConfigurationLoader.required(file(id), overrides)));
+    start(index(id.name()), Map.of(),
+        unused -> RunningServer.start(ConfigurationLoader.required(file(id), overrides)));
   }
 
   public void stop(NodeId id) {
-    running.remove(id).close();
+    stop(index(id.name()));
   }
 
   /** Runs {@code synod} with these arguments. */
@@ -178,7 +181,7 @@ public final class ServersInProcess implements AutoCloseable {
   public Certificate certificate(NodeId id) throws IOException {
     // A new context, because a resumed session has the certificate of the first one.
     try (SSLSocket socket = (SSLSocket) Keys.open(keysOf("alice")).context().getSocketFactory()
-        .createSocket("127.0.0.1", machines.get(id).resp())) {
+        .createSocket("127.0.0.1", of(id).redis().port())) {
       return socket.getSession().getPeerCertificates()[0];
     }
   }
@@ -186,14 +189,13 @@ public final class ServersInProcess implements AutoCloseable {
   // The options that replace the deprecated ones cannot use PEM files.
   @SuppressWarnings("deprecation")
   public Jedis redis(NodeId id) {
-    return new Jedis(new HostAndPort("localhost", machines.get(id).resp()),
+    return new Jedis(new HostAndPort("localhost", of(id).redis().port()),
         DefaultJedisClientConfig.builder().serverDefaultProtocol().ssl(clientsUseTls)
             .sslSocketFactory(tls.orElse(null)).timeoutMillis((int) ANSWER.toMillis()).build());
   }
 
   @Override
   public void close() {
-    running.values().parallelStream().forEach(RunningServer::close);
-    running.clear();
+    running().parallelStream().forEach(this::stop);
   }
 }

@@ -14,7 +14,7 @@ import io.synod.client.SynodClient;
 import io.synod.integration.harness.ChildProcess;
 import io.synod.integration.harness.InterruptibleProxy;
 import io.synod.runtime.Synod;
-import io.synod.tools.cluster.FreePorts;
+import io.synod.testkit.cluster.FreePorts;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
@@ -63,7 +63,7 @@ class SlowRequestsTest {
 
   @BeforeEach
   void start() throws Exception {
-    int port = FreePorts.find(1).get(0);
+    int port = FreePorts.one();
     node = Synod.node().set("synod.node", "n1").set("synod.members", "n1@127.0.0.1:" + port)
         .set("synod.storage", "memory").stateMachine(new Echo()).start();
     link = new InterruptibleProxy(port);

@@ -38,7 +38,7 @@ class MasterGroupTest {
         .mapToObj(i -> "127.0.0.1:" + masters.respPort(i)).collect(Collectors.joining(","));
     data = new Cluster(Files.createDirectory(directory.resolve("data-group")), Map.of(
         "synod.variant", "vertical", "synod.cluster", "data", "synod.master.servers", servers));
-    String members = data.seat(FIRST) + "," + data.seat(SECOND);
+    String members = data.seats(FIRST, SECOND);
     for (int i : new int[] {FIRST, SECOND}) {
       data.launch(i, Map.of("synod.members", members));
     }
@@ -79,8 +79,7 @@ class MasterGroupTest {
       assertThat(redis.mget("before", "after")).containsExactly("1", "2");
     }
 
-    data.launch(SECOND, Map.of(
-        "synod.members", data.seat(FIRST) + "," + data.seat(SECOND)));
+    data.launch(SECOND, Map.of("synod.members", data.seats(FIRST, SECOND)));
     data.node(SECOND).awaitReady();
     await().atMost(ChildProcess.TIMEOUT).until(() -> acceptors(FIRST) == 2);
     await().atMost(ChildProcess.TIMEOUT).ignoreExceptions()

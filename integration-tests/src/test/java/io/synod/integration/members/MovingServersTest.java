@@ -49,7 +49,7 @@ class MovingServersTest {
   void allMembersAreReplacedInOneStepUnderLoad() throws IOException {
     try (Incrementers load = new Incrementers(cluster, "move", CLIENTS)) {
       load.awaitMore(SOME);
-      JsonNode moved = set(0, NEW.stream().map(cluster::seat).toList());
+      JsonNode moved = set(0, NEW.stream().map(cluster::seats).toList());
       assertThat(texts(moved.path("safeToStop"))).containsExactlyInAnyOrder("n1", "n2", "n3");
 
       cluster.members(NEW);
@@ -67,8 +67,8 @@ class MovingServersTest {
   @Test
   void aNormalDayNeedsNoAttention() throws IOException {
     try (Incrementers load = new Incrementers(cluster, "day", 1)) {
-      set(0, Stream.of(0, 1, 2, 3).map(cluster::seat).toList());
-      set(1, Stream.of(1, 2, 3, 4).map(cluster::seat).toList());
+      set(0, Stream.of(0, 1, 2, 3).map(cluster::seats).toList());
+      set(1, Stream.of(1, 2, 3, 4).map(cluster::seats).toList());
       cluster.members(List.of(1, 2, 3, 4));
       cluster.node(0).terminate();
       load.awaitMore(SOME);
@@ -84,11 +84,11 @@ class MovingServersTest {
 
   @Test
   void redisBenchmarkRunsWithoutErrorsAtANewNode() throws IOException {
-    set(1, Stream.concat(OLD.stream().map(cluster::seat),
+    set(1, Stream.concat(OLD.stream().map(cluster::seats),
         NEW.stream().map(i -> cluster.seat(i) + "=learner")).toList());
     try (RedisBenchmark benchmark =
         RedisBenchmark.start(directory, cluster.respPort(3), 100_000)) {
-      set(1, NEW.stream().map(cluster::seat).toList());
+      set(1, NEW.stream().map(cluster::seats).toList());
       assertThat(benchmark.isRunning()).as("the change came while it ran").isTrue();
       cluster.members(NEW);
       OLD.forEach(i -> cluster.node(i).terminate());

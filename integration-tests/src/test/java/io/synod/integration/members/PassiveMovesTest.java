@@ -63,7 +63,7 @@ class PassiveMovesTest {
       cluster.set("majority", cluster.processes("acceptor"), PassiveAddresses.disks(directory, 2));
       load.awaitMore(SOME);
       cluster.set(
-          "cheap", Stream.of(cluster.seat(0), cluster.seat(1), cluster.seat(2) + "=auxiliary"),
+          "cheap", Stream.of(cluster.seats(0, 1), cluster.seats(2) + "=auxiliary"),
           Stream.of());
       cluster.members(List.of(0, 1));
       load.awaitMore(SOME);

@@ -13,7 +13,7 @@ import io.synod.api.node.NodeStatus;
 import io.synod.api.transport.PeerAddress;
 import io.synod.integration.harness.ChildProcess;
 import io.synod.integration.harness.ReplicaLog;
-import io.synod.tools.cluster.FreePorts;
+import io.synod.testkit.cluster.FreePorts;
 import io.synod.tools.cluster.LocalCluster;
 import io.synod.tools.cluster.SynodStarter;
 import java.nio.file.Path;
@@ -106,7 +106,7 @@ class ReplacedMembersTest {
 
   @Test
   void aMemberRestartsAtANewAddress() throws Exception {
-    PeerAddress moved = new PeerAddress("127.0.0.1", FreePorts.find(1).get(0));
+    PeerAddress moved = new PeerAddress("127.0.0.1", FreePorts.one());
     Map<String, String> keys = Map.of("synod.node", "n3", "synod.cluster", "replaced",
         "synod.listen", moved.toString(), "synod.data", directory.resolve("n3").toString(),
         "synod.members", String.join(",", List.of(cluster.seat(0).toString(),

@@ -14,6 +14,7 @@ import io.synod.integration.harness.CountingClient;
 import io.synod.integration.harness.Incrementers;
 import io.synod.integration.harness.OperatedCluster;
 import io.synod.integration.harness.ServersInProcess;
+import io.synod.testkit.cluster.RealCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.Certificate;
@@ -154,7 +155,7 @@ class SwapsTest {
   }
 
   private void variant(String name, List<Seat> seats) {
-    servers.at(leader(), "members", "variant", name, "--members", OperatedCluster.text(seats))
+    servers.at(leader(), "members", "variant", name, "--members", RealCluster.text(seats))
         .succeeded();
     assertThat(servers.get(leader(), "/members").path("members").findValuesAsText("role"))
         .containsExactlyInAnyOrderElementsOf(

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.synod.integration.harness.ChildProcess;
 import io.synod.integration.harness.RedisBenchmark;
 import io.synod.integration.harness.ShellWords;
-import io.synod.tools.cluster.FreePorts;
+import io.synod.testkit.cluster.FreePorts;
 import io.synod.tools.cluster.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.examples.embedding.Counter;
 import io.synod.integration.harness.ChildProcess;
 import io.synod.integration.harness.Examples;
-import io.synod.tools.cluster.FreePorts;
+import io.synod.testkit.cluster.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -81,7 +81,7 @@ class PublishedArtifactsTest {
           members: n1@127.0.0.1:%d
           data: %s
           storage: %s
-        """.formatted(FreePorts.find(1).get(0), directory.resolve("data-" + storage), storage));
+        """.formatted(FreePorts.one(), directory.resolve("data-" + storage), storage));
     Path program = directory.resolve("program");
     Path file = program.resolve(Counter.class.getName().replace('.', '/') + ".class");
     if (!Files.exists(file)) {
@@ -132,7 +132,8 @@ class PublishedArtifactsTest {
   void theDocumentationNamesAllArtifacts() throws IOException {
     // The others are parts of these.
     List<String> parts = List.of(
-        "synod-core", "synod-figures", "synod-runtime", "synod-transport-netty");
+        "synod-core", "synod-figures", "synod-runtime", "synod-test-cluster",
+        "synod-transport-netty");
     assertThat(Files.readString(Examples.root().resolve("docs/embedding.md")))
         .contains(artifacts.modules().keySet().stream().filter(name -> !parts.contains(name))
             .map(name -> "`" + name + "`").toList());

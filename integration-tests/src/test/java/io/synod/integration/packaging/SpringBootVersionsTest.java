@@ -3,7 +3,7 @@ package io.synod.integration.packaging;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.examples.embedding.Counter;
-import io.synod.tools.cluster.FreePorts;
+import io.synod.testkit.cluster.FreePorts;
 import io.synod.tools.cluster.ServerProcess;
 import java.io.IOException;
 import java.io.InputStream;

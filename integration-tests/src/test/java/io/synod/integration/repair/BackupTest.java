@@ -38,7 +38,7 @@ class BackupTest {
   void start() {
     cluster = new Cluster(directory, Map.of());
     backup = directory.resolve("backup.gz");
-    cluster.launch(0, Map.of("synod.members", cluster.seat(0))).awaitReady();
+    cluster.launch(0, Map.of("synod.members", cluster.seats(0))).awaitReady();
     cluster.members(List.of(0));
     cluster.awaitLeader();
   }
@@ -49,7 +49,7 @@ class BackupTest {
   }
 
   private Map<String, String> copy() {
-    return Map.of("synod.cluster", "copy", "synod.members", cluster.seat(RESTORED));
+    return Map.of("synod.cluster", "copy", "synod.members", cluster.seats(RESTORED));
   }
 
   private ChildProcess.Result restore(Map<String, String> keys, Path from) {
@@ -92,7 +92,7 @@ class BackupTest {
 
     cluster.launch(ADDED, copy()).awaitReady();
     succeeds(ChildProcess.run(directory, "members", "--server", cluster.admin(RESTORED), "add",
-        cluster.seat(ADDED)));
+        cluster.seats(ADDED)));
     cluster.members(List.of(RESTORED, ADDED));
     assertThat(cluster.awaitAgreement()).hasSize(KEYS + 2).containsEntry("new", "written");
     try (Jedis redis = cluster.redis(0)) {
@@ -108,7 +108,7 @@ class BackupTest {
         directory, "backup", "--server", cluster.admin(0), backup.toString());
     assertThat(again.sentences()).singleElement().asString().contains("exists");
 
-    refused(Map.of("synod.members", cluster.seat(RESTORED)), backup, 2, "another name");
+    refused(Map.of("synod.members", cluster.seats(RESTORED)), backup, 2, "another name");
     refused(Map.of("synod.cluster", "copy"), backup, 2, "must name only n2");
     byte[] bytes = Files.readAllBytes(backup);
     Path half = Files.write(directory.resolve("half.gz"), Arrays.copyOf(bytes, bytes.length / 2));

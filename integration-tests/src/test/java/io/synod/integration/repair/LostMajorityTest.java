@@ -61,15 +61,14 @@ class LostMajorityTest {
     List<String> arguments = new ArrayList<>(List.of("members", "force", "--config",
         Examples.root().resolve("examples/cluster/n3.properties").toString(),
         "-D", "synod.data=" + cluster.data(SURVIVOR),
-        "-D", "synod.members=" + String.join(",", cluster.seat(0), cluster.seat(1),
-            cluster.seat(SURVIVOR)),
+        "-D", "synod.members=" + cluster.seats(0, 1, SURVIVOR),
         "--cluster", name, "--data", anew.toString()));
     arguments.addAll(List.of(more));
     return ChildProcess.run(directory, arguments.toArray(String[]::new));
   }
 
   private Map<String, String> inTheNewCluster(Path data) {
-    return Map.of("synod.cluster", CLUSTER, "synod.members", cluster.seat(SURVIVOR),
+    return Map.of("synod.cluster", CLUSTER, "synod.members", cluster.seats(SURVIVOR),
         "synod.data", data.toString());
   }
 
@@ -105,7 +104,7 @@ class LostMajorityTest {
     cluster.launch(NEWCOMER, inTheNewCluster(cluster.data(NEWCOMER))).awaitReady();
     ChildProcess.Result added =
         ChildProcess.run(directory, "members", "--server", cluster.admin(SURVIVOR),
-            "add", cluster.seat(NEWCOMER));
+            "add", cluster.seats(NEWCOMER));
     assertThat(added.exit()).as(added.out() + added.err()).isZero();
     cluster.members(List.of(SURVIVOR, NEWCOMER));
     assertThat(cluster.awaitAgreement()).containsEntry("key:7", "value 7")

@@ -10,8 +10,8 @@ import io.synod.integration.harness.ChildProcess;
 import io.synod.integration.harness.ReplicaLog;
 import io.synod.runtime.Synod;
 import io.synod.server.command.LogCommand;
+import io.synod.testkit.cluster.FreePorts;
 import io.synod.tools.cluster.Directories;
-import io.synod.tools.cluster.FreePorts;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -28,7 +28,7 @@ import picocli.CommandLine;
 /** A node with incomplete files refuses to start and names the missing file. */
 @Tag("realtime")
 class MissingFilesTest {
-  private static final int PORT = FreePorts.find(1).get(0);
+  private static final int PORT = FreePorts.one();
 
   @TempDir
   private Path directory;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.synod.integration.harness.ChildProcess;
 import io.synod.integration.harness.Examples;
-import io.synod.tools.cluster.FreePorts;
+import io.synod.testkit.cluster.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

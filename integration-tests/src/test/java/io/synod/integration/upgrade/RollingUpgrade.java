@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.awaitility.core.ConditionFactory;
 
@@ -50,7 +49,7 @@ final class RollingUpgrade implements AutoCloseable {
     cluster = new Cluster(directory, Map.of());
     cluster.members(IntStream.range(0, nodes).boxed().toList());
     keys.put("synod.members",
-        cluster.members().stream().map(cluster::seat).collect(Collectors.joining(",")) + passive);
+        Cluster.text(cluster.members().stream().map(cluster::seat).toList()) + passive);
     keys.putAll(more);
   }
 
@@ -97,7 +96,8 @@ final class RollingUpgrade implements AutoCloseable {
   }
 
   private List<String> addresses() {
-    return cluster.members().stream().map(cluster::replication).toList();
+    return cluster.members().stream()
+        .map(node -> cluster.addresses(node).listen().toString()).toList();
   }
 
   private void startOld(int node) {

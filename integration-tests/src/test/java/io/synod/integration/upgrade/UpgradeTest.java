@@ -9,7 +9,7 @@ import io.synod.integration.harness.Cluster;
 import io.synod.integration.harness.Incrementers;
 import io.synod.integration.harness.PreviousRelease;
 import io.synod.replication.log.LogFormatUpgrade;
-import io.synod.tools.cluster.FreePorts;
+import io.synod.testkit.cluster.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +50,7 @@ class UpgradeTest {
   @ParameterizedTest
   @MethodSource("releases")
   void cheapPaxosAndItsWitnessAreUpgraded(String commit) throws Exception {
-    String address = "127.0.0.1:" + FreePorts.find(1).get(0);
+    String address = "127.0.0.1:" + FreePorts.one();
     String[] diskServer = {"disk-server", "--listen", address,
         "--data", Files.createDirectory(directory.resolve("disks")).toString()};
     try (ChildProcess old =
@@ -75,7 +75,7 @@ class UpgradeTest {
         RollingUpgrade upgrade = new RollingUpgrade(directory, commit, 2, "",
             Map.of("synod.variant", "vertical-paxos",
                 "synod.master.servers", "127.0.0.1:" + master.respPort(0)))) {
-      Map<String, String> alone = Map.of("synod.members", master.seat(0));
+      Map<String, String> alone = Map.of("synod.members", master.seats(0));
       master.launchRelease(0, PreviousRelease.classPath(commit), alone).awaitReady();
       upgrade.begin();
       assertThat(master.node(0).terminate().exit()).isZero();

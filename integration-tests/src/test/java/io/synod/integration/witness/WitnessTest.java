@@ -52,7 +52,7 @@ class WitnessTest {
 
   private void launch(int index) {
     cluster.launch(index, Map.of("synod.members",
-        cluster.seat(0) + "," + cluster.seat(1) + ",witness@s3://orders/demo=auxiliary"));
+        cluster.seats(0, 1) + ",witness@s3://orders/demo=auxiliary"));
   }
 
   @AfterEach

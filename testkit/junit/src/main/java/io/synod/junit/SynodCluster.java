@@ -6,22 +6,22 @@ import io.synod.api.replication.StateMachine;
 import io.synod.api.transport.PeerAddress;
 import io.synod.runtime.NodeBuilder;
 import io.synod.runtime.Synod;
+import io.synod.testkit.cluster.InProcessCluster;
+import io.synod.testkit.cluster.NodeAddresses;
+import io.synod.testkit.cluster.RealCluster;
+import io.synod.testkit.cluster.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -39,19 +39,22 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  */
 public final class SynodCluster
     implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
-  private static final long TIMEOUT_SECONDS = 60;
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final long TICK_MILLIS = 2;
 
   private final Supplier<? extends StateMachine> machines;
   private final Map<String, String> keys = new LinkedHashMap<>();
-  private final Map<String, Node> running = new LinkedHashMap<>();
-  private Map<String, PeerAddress> members = Map.of();
+  private InProcessCluster<Node> cluster = cluster(Path.of(""), 0);
   private int size = 3;
   private Optional<String> startedFor = Optional.empty();
-  private Path directory;
 
   private SynodCluster(Supplier<? extends StateMachine> machines) {
     this.machines = machines;
+  }
+
+  private static InProcessCluster<Node> cluster(Path directory, int size) {
+    return new InProcessCluster<>(
+        directory, NodeAddresses.free(size), size, Node::kill, Node::close);
   }
 
   /**
@@ -97,70 +100,58 @@ public final class SynodCluster
 
   /** The addresses of all nodes, running or not, for clients. */
   public List<PeerAddress> addresses() {
-    return List.copyOf(members.values());
+    return cluster.addresses();
   }
 
   /** A running node. */
   public Node node(String id) {
-    Node node = running.get(id);
+    Node node = cluster.node(ids().indexOf(id));
     if (node == null) {
-      throw new IllegalArgumentException(id + " does not run; running: " + running.keySet());
+      throw new IllegalArgumentException(id + " does not run; running: " + running());
     }
     return node;
   }
 
   /** The id of the node that leads. Blocks until there is one; fails after a minute. */
   public String leader() throws InterruptedException {
-    return await(running.keySet(), NodeStatus::leading, "no leader");
+    return await(running(), NodeStatus::leading, "no leader");
   }
 
   /** Blocks until one of these nodes has such a status, and returns its id. */
-  private String await(Set<String> ids, Predicate<NodeStatus> wanted, String failure)
+  private String await(List<String> ids, Predicate<NodeStatus> wanted, String failure)
       throws InterruptedException {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
-    CountDownLatch never = new CountDownLatch(1);
-    while (System.nanoTime() - end < 0) {
-      for (String id : ids) {
-        if (has(node(id), wanted)) {
-          return id;
-        }
-      }
-      never.await(TICK_MILLIS, TimeUnit.MILLISECONDS);
-    }
-    throw new AssertionError(failure + " after " + TIMEOUT_SECONDS + " s; running: "
-        + running.keySet() + " of " + members.keySet());
-  }
-
-  private static boolean has(Node node, Predicate<NodeStatus> wanted) throws InterruptedException {
-    try {
-      return wanted.test(
-          node.status().toCompletableFuture().get(TIMEOUT_SECONDS, TimeUnit.SECONDS));
-    } catch (ExecutionException | TimeoutException e) {
-      return false; // It has stopped, or its state machine does not return.
-    }
+    Predicate<String> has = id -> InProcessCluster.status(node(id), TIMEOUT).filter(wanted)
+        .isPresent();
+    return Wait.until(TIMEOUT, TICK_MILLIS, () -> ids.stream().filter(has).findFirst(),
+        Optional::isPresent).orElseThrow(() -> new AssertionError(failure + " after "
+            + TIMEOUT.toSeconds() + " s; running: " + running() + " of " + ids()));
   }
 
   /** Stops a node like a crash: what it had not forced to disk is lost. */
   public void kill(String id) {
-    node(id).kill();
-    running.remove(id);
+    node(id); // refuses a node that does not run
+    cluster.kill(RealCluster.index(id));
   }
 
   /** Starts a stopped node again, with the same address and files and a new state machine. */
   public void start(String id) throws Exception {
-    if (running.containsKey(id) || !members.containsKey(id)) {
+    if (running().contains(id) || !ids().contains(id)) {
       throw new IllegalArgumentException(
-          id + " cannot start; running: " + running.keySet() + " of " + members.keySet());
+          id + " cannot start; running: " + running() + " of " + ids());
     }
-    NodeBuilder builder = Synod.node();
-    keys.forEach(builder::set);
-    running.put(id, builder.set("synod.node", id).set("synod.members", memberList())
-        .set("synod.data", directory.resolve(id).toString()).stateMachine(machines.get()).start());
+    cluster.start(RealCluster.index(id), keys, own -> {
+      NodeBuilder builder = Synod.node();
+      own.forEach(builder::set);
+      return builder.stateMachine(machines.get()).start();
+    });
   }
 
-  private String memberList() {
-    return members.entrySet().stream().map(member -> member.getKey() + "@" + member.getValue())
-        .collect(Collectors.joining(","));
+  private List<String> ids() {
+    return IntStream.range(0, cluster.size()).mapToObj(RealCluster::id).toList();
+  }
+
+  private List<String> running() {
+    return cluster.running().stream().map(RealCluster::id).toList();
   }
 
   /** For JUnit. */
@@ -193,14 +184,13 @@ public final class SynodCluster
       return;
     }
     startedFor = Optional.of(context.getUniqueId());
-    directory = Files.createTempDirectory("synod-test");
-    members = FreePorts.addresses(size);
-    for (String id : members.keySet()) {
+    cluster = cluster(Files.createTempDirectory("synod-test"), size);
+    for (String id : ids()) {
       start(id);
     }
     // A new node gets its vote when it has met the others, so none may be killed before.
-    for (String id : members.keySet()) {
-      await(Set.of(id), NodeStatus::voting, "no vote for " + id);
+    for (String id : ids()) {
+      await(List.of(id), NodeStatus::voting, "no vote for " + id);
     }
     leader();
   }
@@ -210,9 +200,8 @@ public final class SynodCluster
       return;
     }
     startedFor = Optional.empty();
-    running.values().forEach(Node::close);
-    running.clear();
-    try (Stream<Path> files = Files.walk(directory)) {
+    cluster.close();
+    try (Stream<Path> files = Files.walk(cluster.directory)) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
         Files.delete(file);
       }

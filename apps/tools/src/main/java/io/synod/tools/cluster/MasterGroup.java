@@ -9,7 +9,6 @@ import io.synod.server.kv.KeyValueMachine;
 import io.synod.server.resp.RespServer;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -24,13 +23,10 @@ public final class MasterGroup implements AutoCloseable {
 
   private final LocalCluster cluster;
   private final Map<Integer, RespServer> servers = new TreeMap<>();
-  private final List<PeerAddress> addresses;
 
   private MasterGroup(Path directory, NodeStarter starter) {
     this.cluster = new LocalCluster(
         "masters", SIZE, 0, directory, Map.of(), KeyValueMachine::new, starter);
-    this.addresses = FreePorts.find(SIZE).stream()
-        .map(port -> new PeerAddress("127.0.0.1", port)).toList();
   }
 
   /**
@@ -70,11 +66,11 @@ public final class MasterGroup implements AutoCloseable {
   private void open(int index) {
     RespServer server = new RespServer(cluster.node(index), Settings.DEFAULTS);
     servers.put(index, server);
+    PeerAddress address = cluster.addresses(index).redis();
     try {
-      server.start(addresses.get(index));
+      server.start(address);
     } catch (IOException e) {
-      throw CommandFailedException.failed(
-          "the master cannot listen on " + addresses.get(index), e);
+      throw CommandFailedException.failed("the master cannot listen on " + address, e);
     }
   }
 
@@ -97,7 +93,8 @@ public final class MasterGroup implements AutoCloseable {
 
   /** The value for {@code synod.master.servers}. */
   public String servers() {
-    return addresses.stream().map(PeerAddress::toString).collect(Collectors.joining(","));
+    return cluster.redisAddresses().stream().map(PeerAddress::toString)
+        .collect(Collectors.joining(","));
   }
 
   @Override

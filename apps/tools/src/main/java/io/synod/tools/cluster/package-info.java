@@ -1,2 +1,7 @@
-/** A whole cluster inside this process, for the demonstration and the benchmark. */
+/**
+ * Clusters for the tools and the integration tests: {@code LocalCluster} in this process, and
+ * {@code ProcessCluster} with a process for each node.
+ *
+ * <p>May use {@code io.synod.testkit.cluster}, the libraries and the server, but no single tool.
+ */
 package io.synod.tools.cluster;

@@ -1,5 +1,6 @@
 package io.synod.tools.torture;
 
+import io.synod.testkit.cluster.Wait;
 import io.synod.tools.torture.cluster.TortureCluster;
 import io.synod.tools.torture.cluster.TorturePlan;
 import io.synod.tools.torture.cluster.Usage;
@@ -157,7 +158,7 @@ final class FaultRunner {
     long until = System.nanoTime() + plan.timeLimit().time().toNanos();
     Optional<String> growth = growth();
     while (growth.isPresent() && until - System.nanoTime() > 0) {
-      scene.pause(PAUSE_MILLIS);
+      Wait.pause(PAUSE_MILLIS);
       growth = growth();
     }
     growth.ifPresent(timeline::finding);

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.synod.api.passive.ConditionalStore;
 import io.synod.api.plugin.Settings;
 import io.synod.api.storage.StorageException;
+import io.synod.testkit.cluster.FreePorts;
 import io.synod.testkit.contracts.ConditionalStoreContract;
 import io.synod.testkit.servers.EtcdServer;
 import java.net.URI;
@@ -56,7 +57,7 @@ class EtcdUsersTest extends ConditionalStoreContract {
     trust.init(keys);
     tls = SSLContext.getInstance("TLS");
     tls.init(own.getKeyManagers(), trust.getTrustManagers(), null);
-    secureEndpoint = "https://127.0.0.1:" + EtcdServer.freePort();
+    secureEndpoint = "https://127.0.0.1:" + FreePorts.one();
     server = EtcdServer.startWithTls(secureEndpoint,
         pem("CERTIFICATE", keys.getCertificate("key").getEncoded()),
         pem("PRIVATE KEY", keys.getKey("key", PASSWORD.toCharArray()).getEncoded()));

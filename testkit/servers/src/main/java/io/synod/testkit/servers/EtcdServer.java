@@ -1,8 +1,9 @@
 package io.synod.testkit.servers;
 
+import io.synod.testkit.cluster.FreePorts;
+import io.synod.testkit.cluster.Wait;
 import java.io.File;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -15,15 +16,13 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
  * A real etcd on a free port; {@code etcd} must be on the PATH.
  */
 public final class EtcdServer implements AutoCloseable {
-  private static final long TIMEOUT_NANOS = Duration.ofMinutes(1).toNanos();
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final long PAUSE_MILLIS = 50;
   private static final Path MEMORY = Path.of("/dev/shm");
 
@@ -61,8 +60,9 @@ public final class EtcdServer implements AutoCloseable {
     // It forces each write; in memory this takes no time.
     Path directory = Files.isWritable(MEMORY) ? Files.createTempDirectory(MEMORY, "synod-etcd-")
         : Files.createTempDirectory("synod-etcd-");
-    String clients = "http://127.0.0.1:" + freePort();
-    String peers = "http://127.0.0.1:" + freePort();
+    List<Integer> ports = FreePorts.find(2);
+    String clients = "http://127.0.0.1:" + ports.get(0);
+    String peers = "http://127.0.0.1:" + ports.get(1);
     Path log = directory.resolve("etcd.log");
     List<String> command = new ArrayList<>(List.of("etcd",
         "--data-dir", directory.resolve("data").toString(),
@@ -80,14 +80,9 @@ public final class EtcdServer implements AutoCloseable {
 
   /** Waits until a server that was just started is ready, as long as its process runs. */
   public static void await(Callable<Boolean> ready, Process process, Path log) throws Exception {
-    long deadline = System.nanoTime() + TIMEOUT_NANOS;
-    CountDownLatch never = new CountDownLatch(1);
-    while (!ready.call()) {
-      if (!process.isAlive() || System.nanoTime() - deadline > 0) {
-        process.destroyForcibly();
-        throw new IOException("a server of the test does not start: " + Files.readString(log));
-      }
-      never.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+    if (!Wait.until(TIMEOUT, PAUSE_MILLIS, ready::call, yes -> yes || !process.isAlive())) {
+      process.destroyForcibly();
+      throw new IOException("a server of the test does not start: " + Files.readString(log));
     }
   }
 
@@ -97,13 +92,6 @@ public final class EtcdServer implements AutoCloseable {
           HttpResponse.BodyHandlers.discarding()).statusCode() == 200;
     } catch (IOException e) {
       return false; // it is starting
-    }
-  }
-
-  /** A port that no program listens on. */
-  public static int freePort() throws IOException {
-    try (ServerSocket free = new ServerSocket(0)) {
-      return free.getLocalPort();
     }
   }
 

@@ -1,5 +1,6 @@
 package io.synod.testkit.servers;
 
+import io.synod.testkit.cluster.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ public final class KubernetesServer implements AutoCloseable {
         TOKEN + ",synod,1,system:masters\n");
     Path token = Files.writeString(directory.resolve("token"), TOKEN + "\n");
     Path log = directory.resolve("apiserver.log");
-    int port = EtcdServer.freePort();
+    int port = FreePorts.one();
     String url = "https://127.0.0.1:" + port;
     Process process = new ProcessBuilder(PROGRAM, "--etcd-servers=" + etcd.endpoint(),
         "--bind-address=127.0.0.1", "--secure-port=" + port,

@@ -1,5 +1,6 @@
 package io.synod.testkit.servers;
 
+import io.synod.testkit.cluster.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -29,7 +30,7 @@ public final class PgBouncerServer implements AutoCloseable {
 
   /** Starts it with its files in {@code directory}; returns when it listens. */
   public static PgBouncerServer start(PostgresServer database, Path directory) throws Exception {
-    int port = EtcdServer.freePort();
+    int port = FreePorts.one();
     Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
     Path configuration = Files.writeString(directory.resolve("pgbouncer.ini"), """
         [databases]

@@ -1,5 +1,6 @@
 package io.synod.testkit.servers;
 
+import io.synod.testkit.cluster.FreePorts;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileSystems;
@@ -49,7 +50,7 @@ public final class PostgresServer implements AutoCloseable {
     Path directory = Files.createTempDirectory("synod-postgres");
     try {
       Optional<String> user = otherUser(directory);
-      PostgresServer server = new PostgresServer(directory, programs, user, EtcdServer.freePort());
+      PostgresServer server = new PostgresServer(directory, programs, user, FreePorts.one());
       server.make();
       server.up();
       return server;

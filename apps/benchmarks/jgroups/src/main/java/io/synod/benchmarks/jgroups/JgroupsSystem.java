@@ -2,9 +2,9 @@ package io.synod.benchmarks.jgroups;
 
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.Outcome;
+import io.synod.testkit.cluster.FreePorts;
 import io.synod.tools.bench.peers.ComparedSystem;
 import io.synod.tools.bench.peers.Setup;
-import io.synod.tools.cluster.FreePorts;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.synod.benchmarks.ratis;
 
 import io.synod.api.replication.Outcome;
+import io.synod.testkit.cluster.FreePorts;
 import io.synod.tools.bench.peers.ComparedSystem;
 import io.synod.tools.bench.peers.Setup;
-import io.synod.tools.cluster.FreePorts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.synod.benchmarks.ratis;
 
 import io.synod.api.replication.Outcome;
+import io.synod.testkit.cluster.FreePorts;
 import io.synod.tools.bench.move.ReconfigurableSystem;
-import io.synod.tools.cluster.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

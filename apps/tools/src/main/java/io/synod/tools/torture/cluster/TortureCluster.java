@@ -2,14 +2,12 @@ package io.synod.tools.torture.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.synod.api.membership.Seat;
-import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
-import io.synod.api.transport.PeerAddress;
 import io.synod.server.admin.client.AdminClient;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.command.ClusterLayout;
 import io.synod.tools.cluster.MasterGroup;
-import io.synod.tools.cluster.ServerProcess;
+import io.synod.tools.cluster.ProcessCluster;
 import io.synod.tools.cluster.SynodStarter;
 import io.synod.tools.torture.network.Network;
 import io.synod.tools.torture.network.Programs;
@@ -27,15 +25,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
- * The servers n1, n2, …: first the initial members, then one that is no member at first. The thread
- * of the faults starts and ends them; any thread may ask for their state.
+ * The servers of a fault test, with their disks, network and helpers: first the initial members,
+ * then one that is no member at first.
  */
-public final class TortureCluster implements AutoCloseable {
+public final class TortureCluster extends ProcessCluster {
   public static final String NAME = "torture";
   public static final int SEGMENT_BYTES = 256 << 10;
   /** How many commands may wait at a node. */
@@ -45,28 +41,25 @@ public final class TortureCluster implements AutoCloseable {
   private final TorturePlan plan;
   private final Network network;
   private final ClusterLayout layout;
-  public final Path directory;
   private final List<NodeDisk> disks = new ArrayList<>();
   private final Optional<MasterGroup> masters;
   private final Helper helper;
   private final AcceptorPlaces acceptors;
-  private final ServerProcess[] processes;
-  private final AdminClient[] admins;
+  private final List<AdminClient> admins = new ArrayList<>();
   private final Set<Integer> upgraded = ConcurrentHashMap.newKeySet();
   /** The nodes whose directories were emptied by an operator. */
   private final Set<Integer> replaced = ConcurrentHashMap.newKeySet();
 
   public TortureCluster(TorturePlan plan, Network network, Path directory, boolean realDisks)
       throws IOException, InterruptedException {
+    super(directory, IntStream.rangeClosed(0, plan.nodes()).mapToObj(network::addresses).toList(),
+        plan.nodes());
     this.plan = plan;
     this.network = network;
-    this.directory = directory;
     this.layout = new ClusterLayout(plan.subject().variant(), plan.nodes());
-    this.processes = new ServerProcess[plan.nodes() + 1];
-    this.admins = new AdminClient[processes.length];
-    for (int i = 0; i < processes.length; i++) {
+    for (int i = 0; i < size(); i++) {
       disks.add(new NodeDisk(directory, id(i), realDisks));
-      admins[i] = AdminClient.of(network.place(i).admin());
+      admins.add(AdminClient.of(addresses(i).admin().toString()));
     }
     masters = plan.subject().needsMaster() ? Optional.of(MasterGroup.start(
         directory.resolve("masters"), new SynodStarter())) : Optional.empty();
@@ -77,22 +70,22 @@ public final class TortureCluster implements AutoCloseable {
     acceptors = new AcceptorPlaces(layout, directory.resolve("acceptors"), network.host());
   }
 
-  public static String id(int node) {
-    return "n" + (node + 1);
-  }
-
-  static int index(String id) {
-    return Integer.parseInt(id.substring(1)) - 1;
-  }
-
-  public int size() {
-    return processes.length;
-  }
-
-  /** A node as a change of members names it. */
+  @Override
   public Seat seat(int node) {
-    return Seat.of(NodeId.of(id(node)), PeerAddress.parse(network.place(node).member()))
-        .as(layout.role(node));
+    return super.seat(node).as(layout.role(node));
+  }
+
+  @Override
+  protected List<Seat> founders() {
+    List<Seat> founders = super.founders();
+    founders.addAll(acceptors.seats());
+    founders.addAll(helper.seats());
+    return founders;
+  }
+
+  @Override
+  public Path data(int node) {
+    return disk(node).data();
   }
 
   /** The places of the passive acceptors, if the variant has some. */
@@ -146,19 +139,10 @@ public final class TortureCluster implements AutoCloseable {
     keys.putAll(plan.subject().keysOfVariant());
     keys.putAll(helper.keys());
     keys.putAll(plan.subject().keys());
-    Network.Place place = network.place(node);
     keys.put("synod.variant", plan.subject().variant().base());
-    keys.put("synod.node", id(node));
     keys.put("synod.cluster", NAME);
-    keys.put("synod.listen", place.listen());
-    keys.put("synod.members", Stream.of(IntStream.range(0, plan.nodes()).mapToObj(this::seat),
-        acceptors.seats().stream(), helper.seats().stream()).flatMap(seats -> seats)
-        .map(Seat::toString).collect(Collectors.joining(",")));
-    keys.put("synod.data", disk(node).data().toString());
-    keys.put("synod.resp.listen", place.redis());
-    keys.put("synod.admin.listen", place.admin());
-    Path file = directory.resolve(id(node) + ".properties");
-    Files.write(file, keys.entrySet().stream().map(e -> e.getKey() + "=" + e.getValue()).toList());
+    Path file = Files.write(directory.resolve(id(node) + ".properties"),
+        serverKeys(node, keys).entrySet().stream().map(Object::toString).sorted().toList());
     List<String> command = new ArrayList<>(network.inside(node));
     command.addAll(plan.subject().server(hasEarlierRelease(node)
         ? plan.earlier().orElseThrow() : System.getProperty("java.class.path"), file));
@@ -166,7 +150,7 @@ public final class TortureCluster implements AutoCloseable {
     // Only this machine reaches the nodes. A release without this key ignores the variable.
     variables.put("SYNOD_SECURITY", "none");
     variables.putAll(environment);
-    processes[node] = ServerProcess.start(directory, command, variables);
+    launch(node, command, variables);
   }
 
   /** Whether a server runs the release from which it will be upgraded. */
@@ -183,29 +167,14 @@ public final class TortureCluster implements AutoCloseable {
     start(node);
   }
 
-  /** Ends servers with SIGKILL, all at the same time. */
-  public synchronized void kill(List<Integer> nodes) {
-    nodes.forEach(node -> processes[node].kill());
-    nodes.forEach(node -> processes[node].close());
-  }
-
   /** Sends a signal, such as STOP. */
   public void signal(int node, String name) {
     Programs.run("sh", "-c", "kill -" + name + " " + process(node).pid());
   }
 
-  public synchronized ServerProcess process(int node) {
-    return processes[node];
-  }
-
-  public boolean isAlive(int node) {
-    ServerProcess process = process(node);
-    return process != null && process.isAlive();
-  }
-
   /** What a server uses; empty if it does not run. */
   public Optional<Usage> usage(int node) {
-    return isAlive(node) ? Usage.of(process(node).pid(), disk(node).data()) : Optional.empty();
+    return isAlive(node) ? Usage.of(process(node).pid(), data(node)) : Optional.empty();
   }
 
   /** The reason that a server gave for its end, or the end of its log. */
@@ -221,14 +190,14 @@ public final class TortureCluster implements AutoCloseable {
       return Optional.empty();
     }
     try {
-      return Optional.of(admins[node].get(path, STATUS));
+      return Optional.of(admin(node).get(path, STATUS));
     } catch (CommandFailedException e) {
       return Optional.empty();
     }
   }
 
   public AdminClient admin(int node) {
-    return admins[node];
+    return admins.get(node);
   }
 
   /** The status that knows the newest era, so that a node that was removed does not count. */
@@ -259,25 +228,9 @@ public final class TortureCluster implements AutoCloseable {
     return members;
   }
 
-  /** The addresses for Redis clients. */
-  public List<PeerAddress> redis() {
-    return IntStream.range(0, size())
-        .mapToObj(i -> PeerAddress.parse(network.place(i).redis())).toList();
-  }
-
-  /** The addresses for the Java client. */
-  public List<PeerAddress> clients() {
-    return IntStream.range(0, size())
-        .mapToObj(i -> PeerAddress.parse(network.place(i).listen())).toList();
-  }
-
   @Override
   public synchronized void close() {
-    for (ServerProcess process : processes) {
-      if (process != null) {
-        process.close();
-      }
-    }
+    super.close();
     disks.forEach(NodeDisk::close);
     helper.close();
     acceptors.close();

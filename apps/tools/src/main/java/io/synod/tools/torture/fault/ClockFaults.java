@@ -1,5 +1,6 @@
 package io.synod.tools.torture.fault;
 
+import io.synod.testkit.cluster.Wait;
 import io.synod.tools.torture.cluster.TortureCluster;
 import io.synod.tools.torture.fault.Fault.Loses;
 import io.synod.tools.torture.fault.Fault.Need;
@@ -60,7 +61,7 @@ final class ClockFaults {
     for (int i = 0; i < JUMPS; i++) {
       int seconds = scene.random.nextInt(2 * MAX_SECONDS) - MAX_SECONDS;
       Files.writeString(offset, (seconds < 0 ? "" : "+") + seconds);
-      scene.pause(JUMP_MILLIS);
+      Wait.pause(JUMP_MILLIS);
     }
     scene.cluster.kill(List.of(victim));
     scene.start(List.of(victim));
@@ -73,7 +74,7 @@ final class ClockFaults {
     scene.say("all clocks of " + TortureCluster.id(victim) + " run " + rate + " times as fast");
     restart(scene, victim,
         Map.of("FAKETIME", "+0 x" + rate, "FAKETIME_CACHE_DURATION", ONCE));
-    scene.pause(DRIFT_MILLIS);
+    Wait.pause(DRIFT_MILLIS);
     scene.cluster.kill(List.of(victim));
     scene.start(List.of(victim));
   }

@@ -2,6 +2,7 @@ package io.synod.tools.torture.fault;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.synod.api.model.Role;
+import io.synod.testkit.cluster.Wait;
 import io.synod.tools.torture.cluster.TortureCluster;
 import io.synod.tools.torture.fault.Fault.Loses;
 import io.synod.tools.torture.fault.Fault.Need;
@@ -35,7 +36,7 @@ final class FailoverFaults {
     long until = System.nanoTime() + scene.timeLimit(PROMOTION_SECONDS).toNanos();
     while (until - System.nanoTime() > 0 && others.stream().noneMatch(other ->
         scene.cluster.get(other, "/members").filter(now -> isPromoted(victim, now)).isPresent())) {
-      scene.pause(POLL_MILLIS);
+      Wait.pause(POLL_MILLIS);
     }
     scene.cluster.kill(List.of(victim));
     scene.holdWithout(victim);
@@ -49,7 +50,7 @@ final class FailoverFaults {
 
   /** All nodes end at once, and one member does not come back for a while. */
   private static void oneStaysDown(Scene scene) throws IOException, InterruptedException {
-    scene.pause(MARK_MILLIS);
+    Wait.pause(MARK_MILLIS);
     int victim = scene.replica();
     scene.say("kill -9 all nodes; " + TortureCluster.id(victim) + " stays down");
     scene.cluster.kill(scene.all());

@@ -1,6 +1,7 @@
 package io.synod.tools.torture.fault;
 
 import io.synod.api.membership.Seat;
+import io.synod.testkit.cluster.Wait;
 import io.synod.tools.cluster.MasterGroup;
 import io.synod.tools.torture.cluster.AcceptorPlaces;
 import io.synod.tools.torture.cluster.TortureCluster;
@@ -81,7 +82,7 @@ final class HelperFaults {
         scene.slow("the configuration master has stopped, but not all members say so");
         return;
       }
-      scene.pause(POLL_MILLIS);
+      Wait.pause(POLL_MILLIS);
     }
   }
 

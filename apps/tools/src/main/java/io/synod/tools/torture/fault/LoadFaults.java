@@ -1,6 +1,7 @@
 package io.synod.tools.torture.fault;
 
 import io.synod.api.transport.PeerAddress;
+import io.synod.testkit.cluster.Wait;
 import io.synod.tools.torture.cluster.TortureCluster;
 import io.synod.tools.torture.fault.Fault.Loses;
 import io.synod.tools.torture.fault.Fault.Need;
@@ -26,7 +27,7 @@ final class LoadFaults {
 
   private static void overload(Scene scene) throws InterruptedException {
     List<PeerAddress> nodes =
-        scene.replicas().stream().map(node -> scene.cluster.redis().get(node)).toList();
+        scene.replicas().stream().map(node -> scene.cluster.redisAddresses().get(node)).toList();
     Flood.Answers usual = answers(scene, nodes, CLIENTS);
     Flood.Answers overload = answers(scene, nodes, CLIENTS * TIMES);
     scene.say(String.format(Locale.ROOT, "%,d requests took effect; of ten times as many clients"
@@ -44,7 +45,7 @@ final class LoadFaults {
   private static Flood.Answers answers(Scene scene, List<PeerAddress> nodes, int clients)
       throws InterruptedException {
     try (Flood flood = new Flood(nodes, clients)) {
-      scene.pause(MILLIS);
+      Wait.pause(MILLIS);
       return flood.next();
     }
   }
@@ -54,7 +55,7 @@ final class LoadFaults {
     Duration time = Duration.ZERO;
     while (time.compareTo(scene.timeLimit()) < 0 && !scene.replicas().stream()
         .allMatch(node -> scene.workload.refusal(node).isEmpty())) {
-      scene.pause(PAUSE_MILLIS);
+      Wait.pause(PAUSE_MILLIS);
       time = Duration.ofNanos(System.nanoTime() - begin);
     }
     if (time.compareTo(scene.timeLimit(RECOVERY_SECONDS)) > 0) {

@@ -1,5 +1,6 @@
 package io.synod.tools.torture.fault;
 
+import io.synod.testkit.cluster.Wait;
 import io.synod.tools.torture.cluster.TortureCluster;
 import io.synod.tools.torture.fault.Fault.Loses;
 import io.synod.tools.torture.fault.Fault.Need;
@@ -97,11 +98,11 @@ final class NetworkFaults {
     for (int i = 0; i < FLAPS; i++) {
       cut(scene, links);
       try {
-        scene.pause(scene.random.nextInt(FLAP_MILLIS));
+        Wait.pause(scene.random.nextInt(FLAP_MILLIS));
       } finally {
         join(scene, links);
       }
-      scene.pause(scene.random.nextInt(FLAP_MILLIS));
+      Wait.pause(scene.random.nextInt(FLAP_MILLIS));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.synod.tools.torture.fault;
 
+import io.synod.testkit.cluster.Wait;
 import io.synod.tools.torture.cluster.TortureCluster;
 import io.synod.tools.torture.fault.Fault.Loses;
 import io.synod.tools.torture.fault.Fault.Need;
@@ -64,7 +65,7 @@ final class ProcessFaults {
     for (int i = 0; i < RESTARTS; i++) {
       scene.cluster.kill(List.of(victim));
       scene.start(List.of(victim));
-      scene.pause(scene.random.nextInt(1_000));
+      Wait.pause(scene.random.nextInt(1_000));
     }
   }
 
@@ -74,7 +75,7 @@ final class ProcessFaults {
     scene.say("SIGSTOP " + TortureCluster.id(victim));
     scene.cluster.signal(victim, "STOP");
     try {
-      scene.pause(STOP_MILLIS);
+      Wait.pause(STOP_MILLIS);
       scene.holdWithout(victim);
     } finally {
       scene.cluster.signal(victim, "CONT");

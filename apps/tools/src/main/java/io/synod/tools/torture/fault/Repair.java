@@ -5,6 +5,7 @@ import io.synod.api.membership.Change;
 import io.synod.api.model.NodeId;
 import io.synod.server.admin.ChangeRequest;
 import io.synod.server.cli.CommandFailedException;
+import io.synod.testkit.cluster.Wait;
 import io.synod.tools.torture.cluster.TortureCluster;
 import java.io.IOException;
 import java.time.Duration;
@@ -63,7 +64,7 @@ public final class Repair {
         return;
       } catch (CommandFailedException e) {
         failure = e.getMessage();
-        scene.pause(1_000);
+        Wait.pause(1_000);
       }
     }
   }

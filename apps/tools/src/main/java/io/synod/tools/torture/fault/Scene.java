@@ -186,7 +186,7 @@ public final class Scene {
   void write(int bytes) {
     String value = "x".repeat(VALUE_BYTES);
     try (Session session = new RedisSession(
-        cluster.redis(), random.nextInt(cluster.size()), "linearizable", ANSWER_MILLIS)) {
+        cluster.redisAddresses(), random.nextInt(cluster.size()), "linearizable", ANSWER_MILLIS)) {
       for (int i = 0; i < bytes / VALUE_BYTES; i++) {
         session.call("SET", "large", value);
       }

@@ -1,5 +1,6 @@
 package io.synod.tools.torture.network;
 
+import io.synod.testkit.cluster.NodeAddresses;
 import java.util.List;
 
 /**
@@ -48,11 +49,9 @@ public final class NamespaceNetwork implements Network {
   }
 
   @Override
-  public Place place(int node) {
-    String host = host(node) + ":";
+  public NodeAddresses addresses(int node) {
     // Shared memory between nodes needs different ports, whatever the hosts are.
-    String member = host + (FIRST_PORT + node);
-    return new Place(member, member, host + REDIS_PORT, host + ADMIN_PORT);
+    return NodeAddresses.at(host(node), FIRST_PORT + node, REDIS_PORT, ADMIN_PORT);
   }
 
   @Override

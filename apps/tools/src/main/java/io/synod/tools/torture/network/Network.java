@@ -1,20 +1,11 @@
 package io.synod.tools.torture.network;
 
+import io.synod.testkit.cluster.NodeAddresses;
 import java.util.List;
 
 /** The network between the nodes, with faults. Clients reach every node at any time. */
 public interface Network extends AutoCloseable {
-  /**
-   * The addresses of a node.
-   *
-   * @param listen where the node listens for nodes and for the Java client
-   * @param member where the other nodes connect to it
-   * @param redis its port for Redis clients
-   * @param admin its admin port
-   */
-  record Place(String listen, String member, String redis, String admin) {}
-
-  Place place(int node);
+  NodeAddresses addresses(int node);
 
   /** The host at which the nodes reach this process. */
   String host();

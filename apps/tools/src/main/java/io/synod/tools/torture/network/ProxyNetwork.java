@@ -1,6 +1,7 @@
 package io.synod.tools.torture.network;
 
-import io.synod.tools.cluster.FreePorts;
+import io.synod.testkit.cluster.FreePorts;
+import io.synod.testkit.cluster.NodeAddresses;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -9,7 +10,6 @@ import java.util.List;
  * bytes of interrupted connections.
  */
 public final class ProxyNetwork implements Network {
-  private static final String HOST = "127.0.0.1";
   private static final int PORTS = 4;
   private static final long DELAY_MILLIS = 100;
 
@@ -30,17 +30,14 @@ public final class ProxyNetwork implements Network {
   }
 
   @Override
-  public Place place(int node) {
-    return new Place(address(node, 0), address(node, 1), address(node, 2), address(node, 3));
-  }
-
-  private String address(int node, int which) {
-    return HOST + ":" + port(node, which);
+  public NodeAddresses addresses(int node) {
+    return NodeAddresses.at(host(), port(node, 0), port(node, 2), port(node, 3))
+        .behind(port(node, 1));
   }
 
   @Override
   public String host() {
-    return HOST;
+    return FreePorts.HOST;
   }
 
   @Override

@@ -61,9 +61,9 @@ public final class KeyValueWorkload implements Workload {
     ReadMode mode = readMode(client);
     return client % 2 == 0
         ? new RedisSession(
-            cluster.redis(), client / KINDS + client % KINDS, mode.name(), ANSWER_MILLIS)
+            cluster.redisAddresses(), client / KINDS + client % KINDS, mode.name(), ANSWER_MILLIS)
         : new JavaSession(
-            TortureCluster.NAME, cluster.clients(), mode, Duration.ofMillis(ANSWER_MILLIS));
+            TortureCluster.NAME, cluster.addresses(), mode, Duration.ofMillis(ANSWER_MILLIS));
   }
 
   private static ReadMode readMode(int client) {
@@ -84,7 +84,7 @@ public final class KeyValueWorkload implements Workload {
   @Override
   public Optional<String> refusal(int node) {
     try (Session session =
-        new RedisSession(List.of(cluster.redis().get(node)), 0, "linearizable", ANSWER_MILLIS)) {
+        new RedisSession(List.of(cluster.redisAddresses().get(node)), 0, "linearizable", ANSWER_MILLIS)) {
       Answer answer = session.call("SET", "health", TortureCluster.id(node));
       return answer instanceof Answer.Done ? Optional.empty() : Optional.of(answer.toString());
     }
@@ -94,7 +94,7 @@ public final class KeyValueWorkload implements Workload {
   @Override
   public Optional<Answer> writeLarge(int bytes, Duration timeLimit) {
     try (Session session =
-        new JavaSession(TortureCluster.NAME, cluster.clients(), ReadMode.LINEARIZABLE, timeLimit)) {
+        new JavaSession(TortureCluster.NAME, cluster.addresses(), ReadMode.LINEARIZABLE, timeLimit)) {
       return Optional.of(session.transaction(List.of(
           new String[] {"SET", "large", "x".repeat(bytes)}, new String[] {"DEL", "large"})));
     }
@@ -104,7 +104,7 @@ public final class KeyValueWorkload implements Workload {
   @Override
   public List<String> compare(List<Integer> members) throws InterruptedException {
     before = history.operations();
-    FinalState state = new FinalState(cluster.clients(), plan.timeLimit().time());
+    FinalState state = new FinalState(cluster.addresses(), plan.timeLimit().time());
     Optional<List<Operation>> reads = state.read(before);
     if (reads.isEmpty()) {
       return List.of("the cluster does not answer at the end");
@@ -122,7 +122,7 @@ public final class KeyValueWorkload implements Workload {
     all.removeIf(this::mayBeStale);
     all.addAll(end);
     if (more) {
-      new FinalState(cluster.clients(), SHORT).read(before).ifPresent(all::addAll);
+      new FinalState(cluster.addresses(), SHORT).read(before).ifPresent(all::addAll);
     }
     HistoryFile.write(cluster.directory.resolve("history.jsonl"), all);
     HistoryCheck check = HistoryCheck.of(before, history.rejected(), end, all);

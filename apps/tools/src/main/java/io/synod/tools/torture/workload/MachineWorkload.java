@@ -59,7 +59,7 @@ public final class MachineWorkload implements Workload {
     ReadMode mode = number % 2 == 0 ? ReadMode.LINEARIZABLE : ReadMode.LEASE;
     Random random = new Random(plan.seed() + number);
     return () -> {
-      try (SynodClient client = client(cluster.clients())) {
+      try (SynodClient client = client(cluster.addresses())) {
         while (!end.await(random.nextInt(MAX_PAUSE_MILLIS), TimeUnit.MILLISECONDS)) {
           if (random.nextInt(3) == 0) {
             read(client, mode, random);
@@ -127,7 +127,7 @@ public final class MachineWorkload implements Workload {
 
   @Override
   public Optional<String> refusal(int node) {
-    try (SynodClient client = client(List.of(cluster.clients().get(node)))) {
+    try (SynodClient client = client(List.of(cluster.addresses().get(node)))) {
       Answer answer = submit(client, new Random(PROBE));
       return answer instanceof Answer.Done ? Optional.empty() : Optional.of(answer.toString());
     }

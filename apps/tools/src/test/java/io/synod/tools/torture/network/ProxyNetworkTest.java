@@ -2,7 +2,7 @@ package io.synod.tools.torture.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.api.transport.PeerAddress;
+import io.synod.testkit.cluster.NodeAddresses;
 import io.synod.tools.torture.cluster.TortureCluster;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -66,10 +66,10 @@ class ProxyNetworkTest {
 
   private Ends connect(int from, int to) throws IOException {
     InetAddress host = InetAddress.getLoopbackAddress();
-    Network.Place place = network.place(to);
-    try (ServerSocket node = new ServerSocket(PeerAddress.parse(place.listen()).port(), 0, host)) {
+    NodeAddresses place = network.addresses(to);
+    try (ServerSocket node = new ServerSocket(place.listen().port(), 0, host)) {
       node.setSoTimeout(PATIENCE_MILLIS);
-      Socket caller = patient(new Socket(host, PeerAddress.parse(place.member()).port()));
+      Socket caller = patient(new Socket(host, place.member().port()));
       Socket called = patient(node.accept());
       byte[] hello = hello(from);
       caller.getOutputStream().write(hello);

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.transport.PeerAddress;
 import io.synod.server.kv.KeyValueMachine;
+import io.synod.testkit.cluster.FreePorts;
 import io.synod.testkit.linearizability.Operation;
-import io.synod.tools.cluster.FreePorts;
 import io.synod.tools.cluster.LocalCluster;
 import io.synod.tools.cluster.SynodStarter;
 import io.synod.tools.torture.cluster.TortureCluster;

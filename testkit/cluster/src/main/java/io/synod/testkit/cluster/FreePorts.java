@@ -1,4 +1,4 @@
-package io.synod.tools.cluster;
+package io.synod.testkit.cluster;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,11 +15,16 @@ import java.util.concurrent.ThreadLocalRandom;
  * connections. So they stay free until their node starts, also when it starts again.
  */
 public final class FreePorts {
+  public static final String HOST = "127.0.0.1";
   private static final int LOWEST = 12_000;
   private static final int HIGHEST = 32_000;
   private static final int MAX_ATTEMPTS = 1_000;
 
   private FreePorts() {}
+
+  public static int one() {
+    return find(1).get(0);
+  }
 
   /** Keeps all ports open until all are found, so that they are different. */
   public static List<Integer> find(int count) {
