@@ -1,5 +1,6 @@
 package io.synod.compatibility;
 
+import static io.synod.integration.harness.Waiting.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -35,12 +36,12 @@ final class KeyWriter {
     site.start(nodes);
     Node first = site.node(nodes[0]);
     // Refused until the log has the format of this command.
-    Site.eventually(() -> {
+    eventually(() -> {
       try (Jedis redis = site.redis(nodes[0])) {
         redis.getDel("nothing");
       }
     });
-    Site.eventually(() -> Site.result(first.changeLimits(now -> new Limits(
+    eventually(() -> Site.result(first.changeLimits(now -> new Limits(
         now.sessionTimeoutMillis(), now.resultBytes(), now.keptResultBytes(), MAX_DATA))));
     expected.put("maxData", MAX_DATA);
   }
@@ -105,7 +106,7 @@ final class KeyWriter {
     leaves(redis, "kept", "SETEX", prefix + "persist", 3600, "kept");
     redis.persist(prefix + "persist");
     StoredKeys.send(redis, "PSETEX", prefix + "ended", 1, "soon");
-    Site.eventually(() -> assertThat(redis.exists(prefix + "ended")).isFalse());
+    eventually(() -> assertThat(redis.exists(prefix + "ended")).isFalse());
     Object token = StoredKeys.send(redis, "LEASE", "ACQUIRE", prefix, "holder", SIXTY_YEARS * 1000);
     leases.putObject(prefix).put("holder", "holder").put("token", (Long) token)
         .put("until", now + SIXTY_YEARS);
@@ -120,7 +121,7 @@ final class KeyWriter {
   void snapshot(String... nodes) {
     for (String node : nodes) {
       try (Jedis redis = site.redis(node)) {
-        Site.eventually(() -> redis.exists("key"));
+        eventually(() -> redis.exists("key"));
       }
       Site.result(site.node(node).snapshot());
     }

@@ -1,5 +1,6 @@
 package io.synod.compatibility;
 
+import static io.synod.integration.harness.Waiting.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -45,7 +46,7 @@ final class KeysFixture implements Fixture {
       try (Jedis writer = site.redis("n1", tls(directory.resolve("writer")));
           Jedis later = site.redis("n1", tls(directory.resolve("later")));
           Jedis reader = site.redis("n1", tls(directory.resolve("reader")))) {
-        Site.eventually(() -> writer.set("key", "value"));
+        eventually(() -> writer.set("key", "value"));
         assertThat(later.get("key")).as("with a new certificate of the old authority")
             .isEqualTo("value");
         assertThat(reader.get("key")).isEqualTo("value");

@@ -1,5 +1,6 @@
 package io.synod.compatibility;
 
+import static io.synod.integration.harness.Waiting.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -29,8 +30,8 @@ final class MasterFixture implements Fixture {
       continueWithoutN2(site);
       keys.round("n1", "second");
       site.start("n2");
-      Site.eventually(() -> assertThat(site.roles("n2")).containsEntry("n2", "acceptor"));
-      Site.eventually(() -> assertThat(site.roles("n1")).containsEntry("n2", "acceptor"));
+      eventually(() -> assertThat(site.roles("n2")).containsEntry("n2", "acceptor"));
+      eventually(() -> assertThat(site.roles("n1")).containsEntry("n2", "acceptor"));
       keys.round("n2", "third");
       return keys.expected("n1", "n2");
     }
@@ -53,9 +54,9 @@ final class MasterFixture implements Fixture {
   /** Needs a new era, which the master makes only from the one that it has stored. */
   private static void continueWithoutN2(Site site) {
     site.kill("n2");
-    Site.eventually(() -> assertThat(site.roles("n1")).containsEntry("n2", "learner"));
+    eventually(() -> assertThat(site.roles("n1")).containsEntry("n2", "learner"));
     try (Jedis redis = site.redis("n1")) {
-      Site.eventually(() -> redis.del("nothing"));
+      eventually(() -> redis.del("nothing"));
     }
   }
 }

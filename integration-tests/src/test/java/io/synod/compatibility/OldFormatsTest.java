@@ -1,5 +1,6 @@
 package io.synod.compatibility;
 
+import static io.synod.integration.harness.Waiting.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -68,7 +69,7 @@ class OldFormatsTest {
     Path storage = directory.resolve("srv/earlier/d1");
     assertThat(storage.resolve("life-n1")).exists();
     try (Site site = start()) {
-      Site.eventually(() -> assertThat(storage.resolve("life-n1")).doesNotExist());
+      eventually(() -> assertThat(storage.resolve("life-n1")).doesNotExist());
     }
   }
 
@@ -82,7 +83,7 @@ class OldFormatsTest {
     start().close();
     String first = expected.get("nodes").get(0).asText();
     try (Site site = start()) {
-      Site.eventually(() -> Site.result(site.node(first).snapshot()));
+      eventually(() -> Site.result(site.node(first).snapshot()));
     }
     start().close();
   }

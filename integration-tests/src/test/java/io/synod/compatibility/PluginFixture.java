@@ -1,5 +1,6 @@
 package io.synod.compatibility;
 
+import static io.synod.integration.harness.Waiting.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -46,7 +47,7 @@ final class PluginFixture implements Fixture {
   public void check(Path directory, JsonNode expected) throws Exception {
     try (Site site = new Site(directory)) {
       StoredKeys.startAndCheck(site, expected);
-      Site.eventually(() -> assertThat(Site.result(site.node("n1").status()).leader())
+      eventually(() -> assertThat(Site.result(site.node("n1").status()).leader())
           .as("the highest").contains(NodeId.of("n2")));
     }
   }

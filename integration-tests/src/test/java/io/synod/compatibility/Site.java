@@ -1,6 +1,6 @@
 package io.synod.compatibility;
 
-import static org.awaitility.Awaitility.await;
+import static io.synod.integration.harness.Waiting.eventually;
 
 import io.synod.api.abd.AbdNode;
 import io.synod.api.node.Node;
@@ -36,7 +36,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.SocketFactory;
-import org.awaitility.core.ThrowingRunnable;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.Jedis;
 
@@ -71,12 +70,6 @@ final class Site implements AutoCloseable {
     }
     this.plugins = new URLClassLoader(jars.toArray(URL[]::new), getClass().getClassLoader());
     this.catalog = Catalog.discover(plugins, ServerSettings.all());
-  }
-
-  /** Waits until the assertion holds and throws nothing. */
-  static void eventually(ThrowingRunnable assertion) {
-    await().atMost(TIMEOUT).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(50))
-        .pollInSameThread().ignoreExceptions().untilAsserted(assertion);
   }
 
   static <T> T result(CompletionStage<T> stage) {

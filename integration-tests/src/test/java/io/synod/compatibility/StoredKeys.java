@@ -1,5 +1,6 @@
 package io.synod.compatibility;
 
+import static io.synod.integration.harness.Waiting.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -34,18 +35,18 @@ final class StoredKeys {
     for (String node : nodes) {
       try (Jedis redis = site.redis(node)) {
         // After one linearizable read, the replica has everything: then ask only the replica.
-        Site.eventually(() -> redis.exists("key"));
+        eventually(() -> redis.exists("key"));
         send(redis, "READMODE", "stale");
         checkValues(redis, node, expected);
         checkLeases(redis, node, expected.required("leases"));
       }
-      Site.eventually(() -> assertThat(site.roles(node)).as("members at " + node).isEqualTo(roles));
+      eventually(() -> assertThat(site.roles(node)).as("members at " + node).isEqualTo(roles));
       assertThat(Site.result(site.node(node).limits()).dataBytes()).as("max-data at " + node)
           .isEqualTo(expected.required("maxData").asLong());
     }
     site.write(nodes[0], "written-later", "yes");
     try (Jedis redis = site.redis(nodes[nodes.length - 1])) {
-      Site.eventually(() -> assertThat(redis.get("written-later")).isEqualTo("yes"));
+      eventually(() -> assertThat(redis.get("written-later")).isEqualTo("yes"));
     }
   }
 
@@ -80,7 +81,7 @@ final class StoredKeys {
 
   /** Soon after a start the log's time jumps over the pause, perhaps between the two answers. */
   private static void checkDeadline(Jedis redis, String what, LongSupplier left, JsonNode end) {
-    Site.eventually(() -> assertThat(now(redis) + left.getAsLong()).as("end of " + what)
+    eventually(() -> assertThat(now(redis) + left.getAsLong()).as("end of " + what)
         .isBetween(end.asLong() - SLACK_SECONDS, end.asLong() + SLACK_SECONDS));
   }
 

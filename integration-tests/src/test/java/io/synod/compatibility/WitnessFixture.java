@@ -1,5 +1,6 @@
 package io.synod.compatibility;
 
+import static io.synod.integration.harness.Waiting.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -29,9 +30,9 @@ final class WitnessFixture implements Fixture {
       keys.snapshot("n1", "n2");
       site.kill("n2");
       keys.round("n1", "second");
-      Site.eventually(() -> assertThat(site.roles("n1")).containsEntry("n2", "learner"));
+      eventually(() -> assertThat(site.roles("n1")).containsEntry("n2", "learner"));
       site.start("n2");
-      Site.eventually(() -> assertThat(site.roles("n1")).isEqualTo(roles));
+      eventually(() -> assertThat(site.roles("n1")).isEqualTo(roles));
       keys.round("n2", "third");
       awaitMarks(site);
       return keys.expected(roles, "n1", "n2").put("marks", true);
@@ -47,7 +48,7 @@ final class WitnessFixture implements Fixture {
         site.kill("n1");
       }
       StoredKeys.startAndCheck(site, expected);
-      Site.eventually(() -> assertThat(
+      eventually(() -> assertThat(
           Site.result(site.node("n1").membership().status()).memberStatuses())
           .allMatch(MembershipStatus.MemberStatus::votes));
       awaitMarks(site);
@@ -60,7 +61,7 @@ final class WitnessFixture implements Fixture {
 
   private static void awaitMarks(Site site) {
     for (String node : List.of("n1", "n2")) {
-      Site.eventually(() -> assertThat(
+      eventually(() -> assertThat(
           Site.result(site.node(node).membership().status()).memberStatuses())
           .anyMatch(MembershipStatus.MemberStatus::confirmsRestart));
     }

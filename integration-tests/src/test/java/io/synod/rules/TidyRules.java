@@ -14,6 +14,14 @@ final class TidyRules {
   private static final Pattern SLEEP =
       Pattern.compile("\\bThread\\s*\\.\\s*sleep\\b|\\bTimeUnit\\s*\\.\\s*\\w+\\s*\\.\\s*sleep\\b");
 
+  /** A new latch that gets a name (group 1), or that is awaited at once. */
+  private static final Pattern LATCH = Pattern.compile(
+      "(\\w+)\\s*=\\s*new\\s+CountDownLatch\\b|new\\s+CountDownLatch\\(\\w+\\)\\s*\\.\\s*await");
+
+  private static final Pattern PARK = Pattern.compile("\\bpark(Nanos|Until)\\s*\\(");
+
+  private static final Pattern PAUSE = Pattern.compile("\\bWait\\s*\\.\\s*pause\\b");
+
   private static final Pattern LOCK = Pattern.compile("\\b(synchronized|volatile)\\b");
 
   private static final Pattern MUTABLE_CONSTANT =
@@ -72,6 +80,15 @@ final class TidyRules {
 
   private void everyJavaFile() {
     refuse(code, SLEEP, "sleeps: wait for the event, or move the clock");
+    if (!file.isMainJava()) {
+      refuse(code, PARK, "sleeps: wait with Awaitility");
+    }
+    if (file.name().endsWith("Test.java")) {
+      refuse(code, PAUSE, "sleeps: wait with Awaitility, whose during() says that nothing happens");
+    }
+    if (!file.isMainJava() || file.module().startsWith("testkit/")) {
+      latchesAreCountedDown();
+    }
     if (file.isAlgorithm()) {
       refuse(code, LOCK, "one loop runs the algorithms: no locks in them");
     }
@@ -81,6 +98,20 @@ final class TidyRules {
     suppressionsHaveReasons();
     if (!file.isForeign()) {
       packageFitsModule();
+    }
+  }
+
+  /** A latch that is only awaited, and that no other file sees, is a sleep in disguise. */
+  private void latchesAreCountedDown() {
+    Matcher latch = LATCH.matcher(code);
+    while (latch.find()) {
+      int line = lineOf(code, latch.start());
+      String otherUse = "\\b" + latch.group(1) + "\\b(?!\\s*(=\\s*new\\b|\\.\\s*await\\b))";
+      boolean openField = file.lines().get(line - 1).matches("(?!.*\\bprivate\\b).*\\bfinal\\b.*");
+      if (latch.group(1) == null || !openField && !Pattern.compile(otherUse).matcher(code).find()) {
+        add(line, "sleeps: nothing counts this latch down; "
+            + "use Awaitility in tests, and Wait elsewhere");
+      }
     }
   }
 

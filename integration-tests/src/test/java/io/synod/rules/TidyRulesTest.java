@@ -20,6 +20,37 @@ class TidyRulesTest {
   }
 
   @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "new CountDownLatch(1).await(1, SECONDS);",
+        "CountDownLatch never = new CountDownLatch(1); never.await(1, SECONDS);",
+        "private final CountDownLatch idle =\n new CountDownLatch(1); void a() { idle\n.await(); }"
+      })
+  void refusesLatchesThatAreOnlyAwaited(String text) {
+    assertThat(check(TEST, text)).containsExactly("1 sleeps");
+    assertThat(check("testkit/fakes/src/main/java/io/synod/testkit/A.java", text)).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"done.countDown();", "on(done::countDown);", "start(done);"})
+  void acceptsLatchesThatMayBeCountedDown(String use) {
+    assertThat(check(TEST, "var done = new CountDownLatch(1); done.await(1, SECONDS);" + use))
+        .isEmpty();
+  }
+
+  @Test
+  void acceptsALatchThatOtherFilesSee() {
+    assertThat(check(TEST, "final CountDownLatch gate = new CountDownLatch(1);")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"LockSupport.parkNanos(1);", "parkUntil(1);", "Wait.pause(1);"})
+  void refusesPausesOnlyInTests(String statement) {
+    assertThat(check(TEST, statement)).containsExactly("1 sleeps");
+    assertThat(check("apps/tools/src/main/java/io/synod/tools/A.java", statement)).isEmpty();
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"// Thread.sleep(1)", "/* Thread.sleep(1) */", "\"Thread.sleep(1)\";"})
   void ignoresCommentsAndLiterals(String text) {
     assertThat(check(TEST, text)).isEmpty();

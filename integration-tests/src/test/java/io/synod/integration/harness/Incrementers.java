@@ -3,6 +3,7 @@ package io.synod.integration.harness;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.synod.testkit.cluster.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +11,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -45,7 +45,6 @@ public final class Incrementers implements AutoCloseable {
   private final AtomicLong shared = new AtomicLong();
   private final AtomicReferenceArray<String> refused;
   private final CountDownLatch stop = new CountDownLatch(1);
-  private final CountDownLatch pauses = new CountDownLatch(1);
   private final AtomicBoolean abandoned = new AtomicBoolean();
   private final ConcurrentLinkedQueue<String> wrong = new ConcurrentLinkedQueue<>();
 
@@ -118,7 +117,7 @@ public final class Incrementers implements AutoCloseable {
    */
   private void pause() {
     try {
-      pauses.await(20, TimeUnit.MILLISECONDS);
+      Wait.pause(20);
     } catch (InterruptedException e) {
       abandoned.set(true);
     }

@@ -1,15 +1,15 @@
 package io.synod.integration.harness;
 
+import io.synod.testkit.cluster.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 
 /** Passes TCP connections on to a local port, until they are interrupted. */
 public final class InterruptibleProxy implements AutoCloseable {
@@ -21,7 +21,7 @@ public final class InterruptibleProxy implements AutoCloseable {
   private volatile long bytesPerSecond;
 
   private interface Task {
-    void run() throws IOException;
+    void run() throws IOException, InterruptedException;
   }
 
   /** Listens on a free port. */
@@ -40,7 +40,7 @@ public final class InterruptibleProxy implements AutoCloseable {
     Thread thread = new Thread(() -> {
       try {
         task.run();
-      } catch (IOException e) {
+      } catch (IOException | InterruptedException e) {
         // One side has closed the connection, or the test is over.
       }
     }, "gate");
@@ -48,7 +48,7 @@ public final class InterruptibleProxy implements AutoCloseable {
     thread.start();
   }
 
-  private void pass(Socket caller) throws IOException {
+  private void pass(Socket caller) throws IOException, InterruptedException {
     try (caller; Socket target = new Socket(InetAddress.getLoopbackAddress(), port)) {
       open.add(caller);
       open.add(target);
@@ -61,13 +61,13 @@ public final class InterruptibleProxy implements AutoCloseable {
     }
   }
 
-  private void copy(Socket from, Socket to) throws IOException {
+  private void copy(Socket from, Socket to) throws IOException, InterruptedException {
     try (from; to) {
       byte[] buffer = new byte[8192];
       int length = from.getInputStream().read(buffer);
       while (length >= 0) {
         long rate = bytesPerSecond;
-        LockSupport.parkNanos(rate == 0 ? 0 : TimeUnit.SECONDS.toNanos(length) / rate);
+        Wait.pause(rate == 0 ? Duration.ZERO : Duration.ofSeconds(length).dividedBy(rate));
         to.getOutputStream().write(buffer, 0, length);
         carried.addAndGet(length);
         length = from.getInputStream().read(buffer);

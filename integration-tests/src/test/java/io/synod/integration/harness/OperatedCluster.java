@@ -1,7 +1,7 @@
 package io.synod.integration.harness;
 
+import static io.synod.integration.harness.Waiting.eventuallyInParallel;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.synod.api.membership.Seat;
@@ -11,14 +11,12 @@ import io.synod.testkit.cluster.RealCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.awaitility.core.ThrowingRunnable;
 import redis.clients.jedis.Jedis;
 
 /** A cluster of one shape, with the members and the data that its operator expects. */
@@ -123,15 +121,9 @@ public final class OperatedCluster implements AutoCloseable {
     return replicas().get(0).id();
   }
 
-  public static void eventually(ThrowingRunnable check) {
-    await().pollInSameThread().dontCatchUncaughtExceptions().pollDelay(Duration.ZERO)
-        .pollInterval(Duration.ofMillis(100)).atMost(Duration.ofSeconds(30)).ignoreExceptions()
-        .untilAsserted(check);
-  }
-
   void write(NodeId at) {
     String key = "key" + written.size();
-    eventually(() -> {
+    eventuallyInParallel(() -> {
       try (Jedis redis = servers.redis(at)) {
         assertThat(redis.set(key, at.name())).isEqualTo("OK");
       }
@@ -142,7 +134,7 @@ public final class OperatedCluster implements AutoCloseable {
   /** A restart of a process takes longer than the leader waits for it. */
   void awaitSuspension(Seat stopped, NodeId at) {
     if (shape.suspends(stopped)) {
-      eventually(() -> assertThat(servers.get(at, "/members").path("members"))
+      eventuallyInParallel(() -> assertThat(servers.get(at, "/members").path("members"))
           .anyMatch(member -> member.path("id").asText().equals(stopped.id().name())
               && member.path("role").asText().equals("learner")));
     }
@@ -152,7 +144,7 @@ public final class OperatedCluster implements AutoCloseable {
   void assertServes() {
     List<String> expected = members.stream().map(seat -> seat.id() + " " + seat.acceptor() + " "
         + seat.role().name().toLowerCase(Locale.ROOT) + " " + seat.role().votes()).toList();
-    eventually(() -> {
+    eventuallyInParallel(() -> {
       for (Seat seat : processes()) {
         servers.get(seat.id(), "/ready");
         assertThat(servers.get(seat.id(), "/status").path("speaking").asBoolean())
@@ -169,7 +161,7 @@ public final class OperatedCluster implements AutoCloseable {
     });
     write(first());
     for (Seat seat : replicas()) {
-      eventually(() -> {
+      eventuallyInParallel(() -> {
         try (Jedis redis = servers.redis(seat.id())) {
           assertThat(redis.mget(written.keySet().toArray(String[]::new)))
               .containsExactlyElementsOf(written.values());

@@ -1,6 +1,6 @@
 package io.synod.integration.harness;
 
-import static io.synod.integration.harness.OperatedCluster.eventually;
+import static io.synod.integration.harness.Waiting.eventuallyInParallel;
 import static io.synod.testkit.cluster.RealCluster.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -106,7 +106,7 @@ public final class Procedures {
     if (cluster.shape.name().equals("crash-stop")) {
       giveVote(seat);
     }
-    eventually(() -> servers.get(seat.id(), "/ready"));
+    eventuallyInParallel(() -> servers.get(seat.id(), "/ready"));
   }
 
   private NodeId other(Seat seat) {
@@ -120,9 +120,9 @@ public final class Procedures {
     // An auxiliary gets no messages, so with an empty store it may not know that it is a member.
     String advice =
         seat.role() == Role.AUXILIARY ? "replace" : "synod members replace " + id + " " + seat;
-    eventually(() ->
+    eventuallyInParallel(() ->
         assertThat(servers.get(seat.id(), "/status").toString()).contains(advice));
-    eventually(() ->
+    eventuallyInParallel(() ->
         servers.at(other(seat), "members", "plan", "replace", id, seat.toString()).succeeded());
     servers.at(other(seat), "members", "replace", id, seat.toString()).succeeded();
   }
@@ -132,7 +132,8 @@ public final class Procedures {
     NodeId next = other(members.stream().filter(seat -> seat.id().name().equals(leader))
         .findFirst().orElseThrow());
     servers.at(cluster.first(), "leader", "transfer", next.name()).succeeded();
-    eventually(() -> assertThat(servers.get(next, "/status").path("leading").asBoolean()).isTrue());
+    eventuallyInParallel(() ->
+        assertThat(servers.get(next, "/status").path("leading").asBoolean()).isTrue());
     cluster.assertServes();
     return Optional.empty();
   }
@@ -220,7 +221,8 @@ public final class Procedures {
       cluster.configure(seat);
       servers.start(seat.id(), Map.of());
       if (old.role() == Role.PROPOSER) { // it hears nobody, and needs only the disks to lead
-        eventually(() -> assertThat(servers.get(other(old), "/leader").path("leader").asText())
+        eventuallyInParallel(() ->
+            assertThat(servers.get(other(old), "/leader").path("leader").asText())
             .isEqualTo(old.id().name()));
       }
       servers.at(other(old), "members", "replace", old.id().name(), seat.toString()).succeeded();

@@ -1,5 +1,6 @@
 package io.synod.integration.members;
 
+import static io.synod.integration.harness.Waiting.eventuallyInParallel;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.model.NodeId;
@@ -29,7 +30,7 @@ class MismatchesTest {
   }
 
   private static void assertProblem(ServersInProcess servers, String... parts) {
-    OperatedCluster.eventually(() -> assertThat(servers.get(N3, "/status").path("problem").asText())
+    eventuallyInParallel(() -> assertThat(servers.get(N3, "/status").path("problem").asText())
         .contains(parts).doesNotContain("switch it off", "repair the network", "Upgrade"));
   }
 
@@ -43,7 +44,7 @@ class MismatchesTest {
           "synod.transport.shm.directory", directory.resolve("shm").toString()));
 
       assertProblem(cluster.servers, "n3 listens with the transport shm", "calls with netty");
-      OperatedCluster.eventually(() -> assertThat(
+      eventuallyInParallel(() -> assertThat(
           cluster.servers.get(cluster.first(), "/status").path("warning").asText())
           .contains("n3 listens with the transport shm"));
     }

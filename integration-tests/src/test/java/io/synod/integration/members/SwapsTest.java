@@ -1,5 +1,6 @@
 package io.synod.integration.members;
 
+import static io.synod.integration.harness.Waiting.eventuallyInParallel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -134,7 +135,7 @@ class SwapsTest {
     for (NodeId id : ids()) {
       Certificate before = servers.certificate(id);
       servers.keys("node", id.name());
-      OperatedCluster.eventually(() -> assertThat(servers.certificate(id)).isNotEqualTo(before));
+      eventuallyInParallel(() -> assertThat(servers.certificate(id)).isNotEqualTo(before));
     }
   }
 
@@ -143,7 +144,7 @@ class SwapsTest {
     round(Map.of("synod.lease.duration", "300ms", "synod.clock.drift-percent", "7"), stopped ->
         ids().stream().filter(id -> !id.equals(stopped)).forEach(id -> warnings.add(warning(id))));
     assertThat(warnings).anyMatch(text -> text.contains("LEASE reads ask a quorum"));
-    OperatedCluster.eventually(
+    eventuallyInParallel(
         () -> assertThat(ids()).noneMatch(id -> warning(id).contains("different settings")));
   }
 
@@ -173,7 +174,7 @@ class SwapsTest {
       java.awaitMore();
       replaceJavaClient(true); // it knows only the addresses that it was given
     }
-    OperatedCluster.eventually(() -> assertThat(servers.get(leader(), "/members")
+    eventuallyInParallel(() -> assertThat(servers.get(leader(), "/members")
         .findValuesAsText("storage")).containsExactly(storage, storage, storage));
   }
 
@@ -190,7 +191,7 @@ class SwapsTest {
   private void replace(Seat old, Seat seat, NodeId at) {
     servers.at(at, "members", "replace", old.id().name(), seat.toString()).succeeded();
     cluster.members.set(cluster.members.indexOf(old), seat);
-    OperatedCluster.eventually(() -> servers.get(seat.id(), "/ready"));
+    eventuallyInParallel(() -> servers.get(seat.id(), "/ready"));
   }
 
   private void verticalPaxosAndBack() throws Exception {
@@ -281,7 +282,7 @@ class SwapsTest {
       load.awaitMore(SOME);
       whileStopped.accept(id);
       servers.start(id, keys);
-      OperatedCluster.eventually(() -> servers.get(id, "/ready"));
+      eventuallyInParallel(() -> servers.get(id, "/ready"));
       java.awaitMore();
     }
   }

@@ -1,7 +1,7 @@
 package io.synod.integration.upgrade;
 
+import static io.synod.integration.harness.Waiting.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.synod.integration.harness.ChildProcess;
 import io.synod.integration.harness.Cluster;
@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
-import org.awaitility.core.ConditionFactory;
 
 /**
  * Upgrades a cluster of an earlier release node by node, under load. While releases are mixed, each
@@ -120,8 +119,7 @@ final class RollingUpgrade implements AutoCloseable {
     others.forEach(other -> post(other, "/snapshot"));
     start.accept(node);
     cluster.node(node).awaitReady();
-    patiently().untilAsserted(
-        () -> assertThat(cluster.node(node).log()).contains("caught up with a snapshot"));
+    eventually(() -> assertThat(cluster.node(node).log()).contains("caught up with a snapshot"));
     awaitAllVote();
   }
 
@@ -130,7 +128,7 @@ final class RollingUpgrade implements AutoCloseable {
     if (running.size() > 1) {
       running.forEach(this::lead);
     } else {
-      patiently().untilAsserted(() -> assertThat(cluster.get(running.get(0), "/members")
+      eventually(() -> assertThat(cluster.get(running.get(0), "/members")
           .path("members").findValuesAsText("role")).contains("learner"));
     }
   }
@@ -147,7 +145,7 @@ final class RollingUpgrade implements AutoCloseable {
   }
 
   private void post(int node, String path) {
-    patiently().untilAsserted(() -> {
+    eventually(() -> {
       HttpResponse<String> answer = cluster.post(node, path);
       assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
     });
@@ -155,13 +153,9 @@ final class RollingUpgrade implements AutoCloseable {
 
   private void awaitAllVote() {
     for (int node : cluster.members()) {
-      patiently().untilAsserted(() -> assertThat(cluster.get(node, "/members").path("members"))
+      eventually(() -> assertThat(cluster.get(node, "/members").path("members"))
           .isNotEmpty().allMatch(member -> member.path("votes").asBoolean()));
     }
-  }
-
-  private static ConditionFactory patiently() {
-    return await().atMost(ChildProcess.TIMEOUT).ignoreExceptions();
   }
 
   @Override

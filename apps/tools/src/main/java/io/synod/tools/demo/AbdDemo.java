@@ -1,13 +1,13 @@
 package io.synod.tools.demo;
 
 import io.synod.server.cli.Progress;
+import io.synod.testkit.cluster.Wait;
 import io.synod.testkit.linearizability.LinearizabilityChecker;
 import io.synod.testkit.linearizability.Operation;
 import io.synod.testkit.linearizability.ValueModel;
 import io.synod.testkit.linearizability.Verdict;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -25,7 +25,6 @@ final class AbdDemo {
   private final DemoPlan plan;
   private final Consumer<String> say;
   private final Progress progress;
-  private final CountDownLatch never = new CountDownLatch(1);
   private AbdCluster cluster;
   private AbdLoad traffic;
 
@@ -100,9 +99,7 @@ final class AbdDemo {
   private void pass(String what, long millis) throws InterruptedException {
     long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
     while (until - System.nanoTime() > 0) {
-      if (never.await(TICK_MILLIS, TimeUnit.MILLISECONDS)) {
-        throw new IllegalStateException("the pause ended early");
-      }
+      Wait.pause(TICK_MILLIS);
       long done = traffic.onThread(statistics -> statistics.reads() + statistics.writes());
       progress.show(String.format("%s: %,d operations answered", what, done));
     }

@@ -4,12 +4,13 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.node.Node;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
+import io.synod.testkit.cluster.Wait;
 import io.synod.tools.cluster.LocalCluster;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -26,8 +27,8 @@ import java.util.concurrent.TimeoutException;
  */
 record AcknowledgedWritesCheck(long lost, long duplicated, boolean agree, List<String> silent,
     Ledger state) {
-  private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(20);
-  private static final long LITTLE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration LITTLE_TIMEOUT = Duration.ofSeconds(1);
   private static final long PAUSE_MILLIS = 50;
 
   /**
@@ -38,21 +39,8 @@ record AcknowledgedWritesCheck(long lost, long duplicated, boolean agree, List<S
   static AcknowledgedWritesCheck of(LocalCluster cluster, List<Integer> replicas,
       ClientStatistics statistics)
       throws InterruptedException {
-    long until = System.nanoTime()
-        + (statistics.indeterminateCount() == 0 ? LITTLE_TIMEOUT_NANOS : TIMEOUT_NANOS);
-    AcknowledgedWritesCheck check = once(cluster, replicas, statistics);
-    while (!check.agree && until - System.nanoTime() > 0) {
-      pause();
-      check = once(cluster, replicas, statistics);
-    }
-    return check;
-  }
-
-  private static void pause() throws InterruptedException {
-    // The latch is never counted down, so this waits for the whole time.
-    if (new CountDownLatch(1).await(PAUSE_MILLIS, TimeUnit.MILLISECONDS)) {
-      throw new IllegalStateException("the pause ended early");
-    }
+    return Wait.until(statistics.indeterminateCount() == 0 ? LITTLE_TIMEOUT : TIMEOUT, PAUSE_MILLIS,
+        () -> once(cluster, replicas, statistics), AcknowledgedWritesCheck::agree);
   }
 
   private static AcknowledgedWritesCheck once(LocalCluster cluster, List<Integer> replicas,

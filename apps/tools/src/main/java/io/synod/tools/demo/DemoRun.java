@@ -2,10 +2,13 @@ package io.synod.tools.demo;
 
 import io.synod.api.membership.Change;
 import io.synod.api.membership.ChangeOutcome;
+import io.synod.api.node.NodeStatus;
 import io.synod.server.cli.Progress;
+import io.synod.testkit.cluster.Wait;
 import io.synod.tools.cluster.LocalCluster;
 import io.synod.tools.cluster.MasterGroup;
 import io.synod.tools.cluster.NodeStarter;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +24,7 @@ final class DemoRun {
   private static final long MAX_DOWN_MILLIS = 2_000;
   /** On a busy machine there may be no leader for some time, and changes are refused then. */
   private static final long REFUSED_NANOS = TimeUnit.SECONDS.toNanos(20);
-  private static final long READMITTED_NANOS = TimeUnit.SECONDS.toNanos(20);
+  private static final Duration READMITTED = Duration.ofSeconds(20);
 
   private final DemoPlan plan;
   private final NodeStarter starter;
@@ -104,7 +107,7 @@ final class DemoRun {
     while (outcome instanceof ChangeOutcome.Refused
         && System.nanoTime() - asked < REFUSED_NANOS) {
       say.accept("not replaced yet: " + outcome + "; trying again");
-      served.tick();
+      Wait.pause(ServedCluster.TICK_MILLIS);
       outcome = change(old, wanted);
     }
     Replacement replacement = new Replacement(LocalCluster.id(old), LocalCluster.id(fresh),
@@ -139,7 +142,7 @@ final class DemoRun {
         .change(wanted, doing::set)
         .toCompletableFuture();
     while (!change.isDone()) {
-      served.tick();
+      Wait.pause(ServedCluster.TICK_MILLIS);
       progress.show("replacing a member: " + doing.get());
     }
     return change.join();
@@ -149,16 +152,16 @@ final class DemoRun {
    * If nodes without their memory get their vote back automatically, waits until this one votes.
    */
   private boolean votesAgain(int recovered) throws InterruptedException {
-    long until = System.nanoTime() + READMITTED_NANOS;
-    while (plan.readmits() && System.nanoTime() - until < 0) {
-      if (cluster.status(recovered).filter(status -> status.voting()).isPresent()) {
-        say.accept(LocalCluster.id(recovered) + " votes again, with a new store");
-        return true;
+    String id = LocalCluster.id(recovered);
+    return plan.readmits() && Wait.until(READMITTED, ServedCluster.TICK_MILLIS, () -> {
+      boolean votes = cluster.status(recovered).filter(NodeStatus::voting).isPresent();
+      if (votes) {
+        say.accept(id + " votes again, with a new store");
+      } else {
+        progress.show(id + " catches up before it votes again");
       }
-      progress.show(LocalCluster.id(recovered) + " catches up before it votes again");
-      served.tick();
-    }
-    return false;
+      return votes;
+    });
   }
 
   /** Any node accepts a change. Chooses one that stays and keeps the state, if there is one. */

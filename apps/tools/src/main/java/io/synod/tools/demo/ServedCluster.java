@@ -1,15 +1,16 @@
 package io.synod.tools.demo;
 
 import io.synod.server.cli.Progress;
+import io.synod.testkit.cluster.Wait;
 import io.synod.tools.cluster.LocalCluster;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** A running cluster, and clients that increment and read counters. For one thread; blocks. */
 final class ServedCluster implements AutoCloseable {
-  private static final long TICK_MILLIS = 100;
+  /** How often a demo looks at its cluster. */
+  static final long TICK_MILLIS = 100;
   private static final long DRAIN_MILLIS = 30_000;
 
   private final DemoPlan plan;
@@ -17,7 +18,6 @@ final class ServedCluster implements AutoCloseable {
   private final Consumer<String> say;
   private final Progress progress;
   private final DemoLoad load;
-  private final CountDownLatch never = new CountDownLatch(1);
   private long began;
 
   ServedCluster(
@@ -46,7 +46,7 @@ final class ServedCluster implements AutoCloseable {
   void pass(String what, long millis) throws InterruptedException {
     long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
     while (until - System.nanoTime() > 0) {
-      tick();
+      Wait.pause(TICK_MILLIS);
       long done = increments();
       progress.show(String.format("%s: %,d increments acknowledged, %,d/s", what, done,
           (long) (done / seconds())));
@@ -55,13 +55,6 @@ final class ServedCluster implements AutoCloseable {
 
   private double seconds() {
     return (System.nanoTime() - began) / 1e9;
-  }
-
-  /** Waits for a short time. */
-  void tick() throws InterruptedException {
-    if (never.await(TICK_MILLIS, TimeUnit.MILLISECONDS)) {
-      throw new IllegalStateException("the pause ended early");
-    }
   }
 
   /** Stops the leader like a crash, and returns its index. */

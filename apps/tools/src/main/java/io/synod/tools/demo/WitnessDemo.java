@@ -4,7 +4,9 @@ import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.Progress;
+import io.synod.testkit.cluster.Wait;
 import io.synod.tools.cluster.LocalCluster;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,7 +20,7 @@ import java.util.function.Consumer;
  */
 final class WitnessDemo {
   static final int NODES = 2;
-  private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final DemoPlan plan;
@@ -106,7 +108,7 @@ final class WitnessDemo {
     long before = witness.requests().getAsLong();
     long since = System.nanoTime();
     while (System.nanoTime() - since < QUIET_NANOS) {
-      served.tick();
+      Wait.pause(ServedCluster.TICK_MILLIS);
       long now = witness.requests().getAsLong();
       since = now == before ? since : System.nanoTime();
       before = now;
@@ -117,14 +119,11 @@ final class WitnessDemo {
   /** Waits until the configuration gives the killed node that role. */
   private void awaitRole(int killed, Role role) throws InterruptedException {
     NodeId id = NodeId.of(LocalCluster.id(killed));
-    long began = System.nanoTime();
-    while (cluster.status(1 - killed).flatMap(status -> status.configuration().member(id))
-        .filter(member -> member.role() == role).isEmpty()) {
-      if (System.nanoTime() - began > TIMEOUT_NANOS) {
-        throw CommandFailedException.failed(id + " is no " + role + " after "
-            + TimeUnit.NANOSECONDS.toSeconds(TIMEOUT_NANOS) + " s");
-      }
-      served.tick();
+    if (!Wait.until(TIMEOUT, ServedCluster.TICK_MILLIS, () -> cluster.status(1 - killed)
+        .flatMap(status -> status.configuration().member(id))
+        .filter(member -> member.role() == role).isPresent())) {
+      throw CommandFailedException.failed(
+          id + " is no " + role + " after " + TIMEOUT.toSeconds() + " s");
     }
   }
 }

@@ -155,13 +155,8 @@ final class FaultRunner {
 
   /** After much load, a node needs a moment to delete its old files. */
   private void compareUsage() throws InterruptedException {
-    long until = System.nanoTime() + plan.timeLimit().time().toNanos();
-    Optional<String> growth = growth();
-    while (growth.isPresent() && until - System.nanoTime() > 0) {
-      Wait.pause(PAUSE_MILLIS);
-      growth = growth();
-    }
-    growth.ifPresent(timeline::finding);
+    Wait.until(plan.timeLimit().time(), PAUSE_MILLIS, this::growth, Optional::isEmpty)
+        .ifPresent(timeline::finding);
     for (int node : scene.all()) {
       heap.check(node, scene.cluster.process(node).pid())
           .ifPresent(text -> timeline.finding(TortureCluster.id(node) + " has " + text));

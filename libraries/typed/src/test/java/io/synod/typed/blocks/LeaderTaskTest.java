@@ -1,11 +1,12 @@
 package io.synod.typed.blocks;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -20,7 +21,7 @@ class LeaderTaskTest {
     LeaderTask task = new LeaderTask("task", token -> {
       events.add("begins " + token);
       try {
-        new CountDownLatch(1).await();
+        Thread.currentThread().join(); // until it is interrupted
       } finally {
         events.add("ends " + token);
       }
@@ -37,10 +38,11 @@ class LeaderTaskTest {
 
   @Test
   void aTaskWaitsForThePreviousOne() throws InterruptedException {
-    CountDownLatch release = new CountDownLatch(1);
+    Semaphore release = new Semaphore(0);
     LeaderTask task = new LeaderTask("task", token -> {
       events.add("begins " + token);
-      awaitInSpiteOfInterrupts(release);
+      release.acquireUninterruptibly();
+      release.release();
       events.add("ends " + token);
     });
 
@@ -50,15 +52,9 @@ class LeaderTaskTest {
     task.leadershipGained(2);
     task.leadershipLost();
     task.leadershipGained(3);
-    assertThat(events.poll(50, TimeUnit.MILLISECONDS)).isNull();
-    release.countDown();
+    await("no second task").during(Duration.ofMillis(50)).until(events::isEmpty);
+    release.release();
     assertThat(events.take()).isEqualTo("ends 1");
     assertThat(events.take()).as("2 does not lead any more").isEqualTo("begins 3");
-  }
-
-  private static void awaitInSpiteOfInterrupts(CountDownLatch latch) {
-    while (latch.getCount() > 0) {
-      Thread.onSpinWait();
-    }
   }
 }

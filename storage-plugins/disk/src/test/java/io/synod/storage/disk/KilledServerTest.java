@@ -23,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -52,7 +51,7 @@ class KilledServerTest extends PassiveFixture {
           DiskServer.start(
               Path.of(arguments[0]), new PeerAddress("127.0.0.1", 0), Optional.empty())) {
         out.println(server.port());
-        new CountDownLatch(1).await();
+        Thread.currentThread().join(); // until it is killed
       }
     }
   }

@@ -33,11 +33,8 @@ final class FailoverFaults {
     scene.holdWithout(victim);
     List<Integer> others = scene.replicas().stream().filter(node -> node != victim).toList();
     scene.cluster.start(victim);
-    long until = System.nanoTime() + scene.timeLimit(PROMOTION_SECONDS).toNanos();
-    while (until - System.nanoTime() > 0 && others.stream().noneMatch(other ->
-        scene.cluster.get(other, "/members").filter(now -> isPromoted(victim, now)).isPresent())) {
-      Wait.pause(POLL_MILLIS);
-    }
+    Wait.until(scene.timeLimit(PROMOTION_SECONDS), POLL_MILLIS, () -> others.stream().anyMatch(at ->
+        scene.cluster.get(at, "/members").filter(now -> isPromoted(victim, now)).isPresent()));
     scene.cluster.kill(List.of(victim));
     scene.holdWithout(victim);
     scene.start(List.of(victim));

@@ -2,6 +2,7 @@ package io.synod.tools.torture.fault;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.synod.api.model.Role;
+import io.synod.testkit.cluster.Wait;
 import io.synod.tools.torture.cluster.TortureCluster;
 import io.synod.tools.torture.report.Timeline;
 import io.synod.tools.torture.workload.Workload;
@@ -10,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
 /** Waits until the service works as if no fault had occurred. */
@@ -35,19 +36,15 @@ public final class Health {
    */
   public Optional<String> await(Duration timeLimit, BooleanSupplier hope)
       throws InterruptedException {
-    long until = System.nanoTime() + timeLimit.toNanos();
-    CountDownLatch never = new CountDownLatch(1);
-    Optional<String> problem = problem();
-    long told = System.nanoTime();
-    while (problem.isPresent() && hope.getAsBoolean() && until - System.nanoTime() > 0
-        && !never.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS)) {
-      if (System.nanoTime() - told > TELL_NANOS) {
+    AtomicLong told = new AtomicLong(System.nanoTime());
+    return Wait.until(timeLimit, PAUSE_MILLIS, () -> {
+      Optional<String> problem = problem();
+      if (problem.isPresent() && System.nanoTime() - told.get() > TELL_NANOS) {
         timeline.say("  waiting: " + problem.get());
-        told = System.nanoTime();
+        told.set(System.nanoTime());
       }
-      problem = problem();
-    }
-    return problem;
+      return problem;
+    }, problem -> problem.isEmpty() || !hope.getAsBoolean());
   }
 
   /** The first thing that is wrong now. */

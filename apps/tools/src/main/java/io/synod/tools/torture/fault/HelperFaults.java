@@ -76,13 +76,9 @@ final class HelperFaults {
   }
 
   private static void awaitComplaint(Scene scene) throws InterruptedException {
-    long until = System.nanoTime() + scene.timeLimit(NOTICE_SECONDS).toNanos();
-    while (!scene.replicas().stream().allMatch(node -> namesMaster(scene, node))) {
-      if (until - System.nanoTime() < 0) {
-        scene.slow("the configuration master has stopped, but not all members say so");
-        return;
-      }
-      Wait.pause(POLL_MILLIS);
+    if (!Wait.until(scene.timeLimit(NOTICE_SECONDS), POLL_MILLIS,
+        () -> scene.replicas().stream().allMatch(node -> namesMaster(scene, node)))) {
+      scene.slow("the configuration master has stopped, but not all members say so");
     }
   }
 

@@ -1,5 +1,6 @@
 package io.synod.tools.torture.fault;
 
+import io.synod.testkit.cluster.Wait;
 import io.synod.tools.torture.cluster.RecoveryTimeout;
 import io.synod.tools.torture.cluster.TortureCluster;
 import io.synod.tools.torture.cluster.TorturePlan;
@@ -15,8 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
@@ -87,7 +86,7 @@ public final class Scene {
 
   /** Lets the fault last for some seconds. */
   public void hold() throws InterruptedException {
-    pause(LEAST_HOLD_MILLIS + random.nextInt(HOLD_MILLIS));
+    Wait.pause(LEAST_HOLD_MILLIS + random.nextInt(HOLD_MILLIS));
   }
 
   /** Lets the fault of one node last until another member accepts a command, as it must. */
@@ -129,20 +128,13 @@ public final class Scene {
     long until = System.nanoTime() + limit.toNanos();
     Optional<String> refusal = Optional.of("no other member keeps the data");
     do {
-      pause(POLL_MILLIS);
+      Wait.pause(POLL_MILLIS);
       List<Integer> nodes = replicas().stream().filter(asked::test).toList();
       if (!nodes.isEmpty()) {
         refusal = workload.refusal(nodes.get(random.nextInt(nodes.size())));
       }
     } while (refusal.isPresent() && until - System.nanoTime() > 0);
     return refusal;
-  }
-
-  public void pause(long millis) throws InterruptedException {
-    // The latch is never counted down, so this waits for the whole time.
-    if (new CountDownLatch(1).await(millis, TimeUnit.MILLISECONDS)) {
-      throw new IllegalStateException("the pause ended early");
-    }
   }
 
   /** The members; all nodes if none answers. */
@@ -221,10 +213,7 @@ public final class Scene {
   }
 
   private void awaitStart(int node, Duration limit) throws InterruptedException {
-    long until = System.nanoTime() + limit.toNanos();
-    while (cluster.process(node).readyLine().isEmpty()
-        && cluster.process(node).exitCode(POLL_MILLIS).isEmpty() && until - System.nanoTime() > 0) {
-      // exitCode() has waited
-    }
+    Wait.until(limit, POLL_MILLIS,
+        () -> cluster.process(node).readyLine().isPresent() || !cluster.isAlive(node));
   }
 }

@@ -2,6 +2,7 @@ package io.synod.tools.torture.workload;
 
 import io.synod.api.replication.ReadMode;
 import io.synod.api.transport.PeerAddress;
+import io.synod.testkit.cluster.Wait;
 import io.synod.testkit.linearizability.Operation;
 import io.synod.tools.torture.cluster.TortureCluster;
 import io.synod.tools.torture.workload.KeyRing.Kind;
@@ -12,8 +13,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Reads what the cluster has at the end. */
@@ -66,14 +65,8 @@ final class FinalState {
    * Waits until all are equal, because commands with an unknown outcome may still arrive.
    */
   Map<String, String> digests(List<Integer> members) throws InterruptedException {
-    long until = System.nanoTime() + timeLimit.toNanos();
-    CountDownLatch never = new CountDownLatch(1);
-    Map<String, String> digests = digestsNow(members);
-    while (digests.values().stream().distinct().count() > 1 && until - System.nanoTime() > 0
-        && !never.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS)) {
-      digests = digestsNow(members);
-    }
-    return digests;
+    return Wait.until(timeLimit, PAUSE_MILLIS, () -> digestsNow(members),
+        digests -> digests.values().stream().distinct().count() <= 1);
   }
 
   private Map<String, String> digestsNow(List<Integer> members) {

@@ -83,8 +83,8 @@ public final class KeyValueWorkload implements Workload {
 
   @Override
   public Optional<String> refusal(int node) {
-    try (Session session =
-        new RedisSession(List.of(cluster.redisAddresses().get(node)), 0, "linearizable", ANSWER_MILLIS)) {
+    try (Session session = new RedisSession(
+        List.of(cluster.addresses(node).redis()), 0, "linearizable", ANSWER_MILLIS)) {
       Answer answer = session.call("SET", "health", TortureCluster.id(node));
       return answer instanceof Answer.Done ? Optional.empty() : Optional.of(answer.toString());
     }
@@ -93,8 +93,8 @@ public final class KeyValueWorkload implements Workload {
   /** The value does not stay, because it would be in all later snapshots. */
   @Override
   public Optional<Answer> writeLarge(int bytes, Duration timeLimit) {
-    try (Session session =
-        new JavaSession(TortureCluster.NAME, cluster.addresses(), ReadMode.LINEARIZABLE, timeLimit)) {
+    try (Session session = new JavaSession(
+        TortureCluster.NAME, cluster.addresses(), ReadMode.LINEARIZABLE, timeLimit)) {
       return Optional.of(session.transaction(List.of(
           new String[] {"SET", "large", "x".repeat(bytes)}, new String[] {"DEL", "large"})));
     }

@@ -8,6 +8,7 @@ import io.synod.api.replication.ReadOutcome;
 import io.synod.api.transport.PeerAddress;
 import io.synod.client.ClientSettings;
 import io.synod.client.SynodClient;
+import io.synod.testkit.cluster.Wait;
 import io.synod.testkit.simulator.TestedMachine;
 import io.synod.tools.torture.cluster.TortureCluster;
 import io.synod.tools.torture.cluster.TorturePlan;
@@ -142,14 +143,9 @@ public final class MachineWorkload implements Workload {
   /** Waits until all members have applied everything. {@link #check} compares what they did. */
   @Override
   public List<String> compare(List<Integer> members) throws InterruptedException {
-    long until = System.nanoTime() + plan.timeLimit().time().toNanos();
-    CountDownLatch never = new CountDownLatch(1);
-    while (members.stream().map(this::applied).distinct().count() > 1) {
-      if (until - System.nanoTime() < 0 || never.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS)) {
-        return List.of("not all members have applied the whole log");
-      }
-    }
-    return List.of();
+    boolean all = Wait.until(plan.timeLimit().time(), PAUSE_MILLIS,
+        () -> members.stream().map(this::applied).distinct().count() <= 1);
+    return all ? List.of() : List.of("not all members have applied the whole log");
   }
 
   private long applied(int node) {

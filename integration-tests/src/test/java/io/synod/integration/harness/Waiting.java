@@ -1,0 +1,28 @@
+package io.synod.integration.harness;
+
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import org.awaitility.core.ConditionFactory;
+import org.awaitility.core.ThrowingRunnable;
+
+/** Awaitility for questions to nodes, which may fail while these start or change their leader. */
+public final class Waiting {
+  private Waiting() {}
+
+  /** Waits until the assertion holds and throws nothing. */
+  public static void eventually(ThrowingRunnable assertion) {
+    patiently().untilAsserted(assertion);
+  }
+
+  /** The same beside other clusters or clients, whose uncaught exceptions are not its business. */
+  public static void eventuallyInParallel(ThrowingRunnable assertion) {
+    patiently().dontCatchUncaughtExceptions().atMost(Duration.ofSeconds(30))
+        .pollInterval(Duration.ofMillis(100)).untilAsserted(assertion);
+  }
+
+  private static ConditionFactory patiently() {
+    return await().atMost(ChildProcess.TIMEOUT).pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofMillis(50)).pollInSameThread().ignoreExceptions();
+  }
+}
