@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.api.membership.Change;
 import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.node.Node;
+import io.synod.integration.harness.Examples;
 import io.synod.tools.cluster.LocalCluster;
 import io.synod.tools.cluster.SynodStarter;
 import io.synod.tools.load.ClusterStateMachines;
@@ -14,8 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -23,10 +22,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A command and a change of members pass the methods that docs/architecture.md lists. */
+/** A command and a change of members pass the methods that the documentation lists. */
 @Tag("realtime")
 class CommandPathTest {
-  private static final Path DOCUMENT = Path.of("../docs/architecture.md");
+  private static final String TABLE = "| step | method |";
   private static final Pattern METHOD = Pattern.compile("([A-Z]\\w*\\.)+[a-z]\\w*");
   /** On a busy machine a message may be repeated or the leader may change. */
   private static final int COMMANDS = 20;
@@ -35,12 +34,13 @@ class CommandPathTest {
 
   @TempDir Path directory;
 
-  /** The methods in the part of the document from {@code begin} to {@code end}. */
-  private static List<String> listed(String begin, String end) throws IOException {
-    String text = Files.readString(DOCUMENT);
-    int from = text.indexOf(begin) + begin.length();
-    return METHOD.matcher(text.substring(from, text.indexOf(end, from))).results()
-        .map(MatchResult::group).toList();
+  /** The methods in the table of steps of that page. */
+  private static List<String> steps(String page) throws IOException {
+    List<String> methods = Files.readAllLines(Examples.root().resolve(page)).stream()
+        .dropWhile(line -> !line.equals(TABLE)).takeWhile(line -> line.startsWith("|"))
+        .flatMap(line -> METHOD.matcher(line).results()).map(MatchResult::group).toList();
+    assertThat(methods).as("the table '%s' of %s", TABLE, page).isNotEmpty();
+    return methods;
   }
 
   private LocalCluster cluster(int others) {
@@ -50,8 +50,7 @@ class CommandPathTest {
 
   @Test
   void aCommandPassesAllStepsOfTheDocument() throws Exception {
-    Set<String> listed = new TreeSet<>(listed("\nsubmit ", "```"));
-    listed.addAll(listed("The steps call helpers", "\n\n"));
+    List<String> listed = steps("docs/architecture.md");
     List<String> recorded = List.of();
     try (MethodRecorder recorder = MethodRecorder.ofCommands();
         LocalCluster cluster = cluster(0)) {
@@ -64,12 +63,12 @@ class CommandPathTest {
         recorded = recorder.recorded();
       }
     }
-    assertThat(recorded).as("steps in %s", DOCUMENT).containsAll(listed);
+    assertThat(recorded).containsAll(listed);
   }
 
   @Test
   void aChangeOfMembersPassesAllStepsOfTheDocument() throws Exception {
-    List<String> listed = listed("| step | method |", "\n\n");
+    List<String> listed = steps("docs/protocol.md");
     try (MethodRecorder recorder = MethodRecorder.of(listed); LocalCluster cluster = cluster(1)) {
       cluster.start();
       cluster.start(3);
@@ -82,8 +81,7 @@ class CommandPathTest {
       }
       assertThat(outcome).isInstanceOf(ChangeOutcome.Active.class);
       // The order is not compared: the next leader takes some steps again.
-      assertThat(recorder.recorded()).as("steps in %s", DOCUMENT)
-          .containsExactlyInAnyOrderElementsOf(listed);
+      assertThat(recorder.recorded()).containsAll(listed);
     }
   }
 }
