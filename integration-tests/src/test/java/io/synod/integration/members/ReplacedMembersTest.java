@@ -107,10 +107,8 @@ class ReplacedMembersTest {
   @Test
   void aMemberRestartsAtANewAddress() throws Exception {
     PeerAddress moved = new PeerAddress("127.0.0.1", FreePorts.one());
-    Map<String, String> keys = Map.of("synod.node", "n3", "synod.cluster", "replaced",
-        "synod.listen", moved.toString(), "synod.data", directory.resolve("n3").toString(),
-        "synod.members", String.join(",", List.of(cluster.seat(0).toString(),
-            cluster.seat(1).toString(), cluster.seat(2).toString())));
+    Map<String, String> keys = cluster.keys(AWAY, Map.of("synod.cluster", "replaced"));
+    keys.put("synod.listen", moved.toString());
     try (Node node = new SynodStarter().start(keys, new ReplicaLog(""))) {
       change(3, new Change.Replace(NodeId.of("n3"), Seat.of(NodeId.of("n3"), moved)));
       awaitCaughtUp(node);

@@ -3,18 +3,17 @@ package io.synod.integration.witness;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.synod.api.membership.Seat;
 import io.synod.api.node.Node;
 import io.synod.api.replication.Outcome;
 import io.synod.integration.harness.ChildProcess;
-import io.synod.integration.harness.Cluster;
 import io.synod.integration.harness.ReplicaLog;
-import io.synod.runtime.NodeBuilder;
-import io.synod.runtime.Synod;
-import io.synod.testkit.cluster.FreePorts;
 import io.synod.testkit.servers.S3Server;
+import io.synod.tools.cluster.LocalCluster;
+import io.synod.tools.cluster.SynodStarter;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -38,10 +37,10 @@ class IdleWitnessTest {
   @Test
   void commandsCauseNoRequestsToTheBucketWhileBothNodesAnswer() throws Exception {
     S3Server.login();
-    List<Integer> ports = FreePorts.find(2);
-    try (S3Server bucket = new S3Server(0);
-        Node first = start(0, ports, bucket, PATIENT);
-        Node second = start(1, ports, bucket, PATIENT)) {
+    try (S3Server bucket = new S3Server(0); LocalCluster cluster = cluster(bucket, PATIENT)) {
+      cluster.start();
+      Node first = cluster.node(0);
+      Node second = cluster.node(1);
       submit(first);
       submit(second);
       awaitIdle(bucket);
@@ -58,12 +57,12 @@ class IdleWitnessTest {
   @Test
   void aSlowBucketThatVotesIsWrittenToAndNotRead() throws Exception {
     S3Server.login();
-    List<Integer> ports = FreePorts.find(2);
-    try (S3Server bucket = new S3Server(0); Node first = start(0, ports, bucket, "100ms")) {
-      try (Node second = start(1, ports, bucket, "100ms")) {
-        submit(first);
-        submit(second);
-      }
+    try (S3Server bucket = new S3Server(0); LocalCluster cluster = cluster(bucket, "100ms")) {
+      cluster.start();
+      Node first = cluster.node(0);
+      submit(first);
+      submit(cluster.node(1));
+      cluster.stop(1);
       bucket.delay(SLOW_MILLIS);
       submit(first);
       long decided = decided(first);
@@ -92,17 +91,13 @@ class IdleWitnessTest {
     return bucket.reads() + bucket.writes() - before;
   }
 
-  private Node start(int index, List<Integer> ports, S3Server bucket, String interval)
-      throws Exception {
-    String members = "n1@127.0.0.1:" + ports.get(0) + ",n2@127.0.0.1:" + ports.get(1)
-        + ",witness@s3://orders/idle=auxiliary";
-    NodeBuilder builder = Synod.node().stateMachine(new ReplicaLog(""))
-        .set("synod.node", Cluster.id(index)).set("synod.members", members)
-        .set("synod.variant", "cheap-paxos").set("synod.s3.endpoint", bucket.endpoint())
-        .set("synod.data", directory.resolve(Cluster.id(index)).toString())
-        .set("synod.s3.timeout", "1m").set("synod.retransmission.interval", interval)
-        .set("synod.cheap.failure-timeout", "30s");
-    return builder.start();
+  private LocalCluster cluster(S3Server bucket, String interval) {
+    LocalCluster cluster = new LocalCluster("idle", 2, 0, directory, Map.of(
+        "synod.variant", "cheap-paxos", "synod.s3.endpoint", bucket.endpoint(),
+        "synod.s3.timeout", "1m", "synod.retransmission.interval", interval,
+        "synod.cheap.failure-timeout", "30s"), () -> new ReplicaLog(""), new SynodStarter());
+    cluster.witness(Seat.parse("witness@s3://orders/idle=auxiliary"));
+    return cluster;
   }
 
   /** The node that leads first needs the bucket until the other one votes. */
