@@ -20,7 +20,6 @@ import io.synod.runtime.config.ConfigurationInputs;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.injection.ApplicationBindings;
-import io.synod.runtime.node.AbdNodeStarter;
 import io.synod.runtime.node.BackupHeader;
 import io.synod.runtime.node.BackupRestorer;
 import io.synod.runtime.node.NodeStarter;
@@ -222,7 +221,7 @@ public final class NodeBuilder {
       throw new InvalidConfigurationException(List.of("synod.variant = " + config.variant().name()
           + " replicates a state machine and keeps no atomic registers: choose abd"));
     }
-    return AbdNodeStarter.start(assembly, executor);
+    return NodeStarter.startAbd(assembly, executor);
   }
 
   /**

@@ -25,24 +25,17 @@ final class DurablePrefix {
   private final NodeContext context;
   private final ProtocolStack layers;
   private final ActiveConfiguration eras;
-  private PassiveAcceptors passiveAcceptors = PassiveAcceptors.NONE;
+  private final PassiveAcceptors passiveAcceptors;
   private InstanceId own = InstanceId.NONE;
   private boolean asked;
   private boolean changed;
   private boolean waiting;
 
-  DurablePrefix(NodeContext context, ProtocolStack layers, ActiveConfiguration eras) {
-    this.context = context;
+  DurablePrefix(ProtocolStack layers, ActiveConfiguration eras, PassiveAcceptors passives) {
+    this.context = layers.context();
+    this.passiveAcceptors = passives;
     this.layers = layers;
     this.eras = eras;
-  }
-
-  void passives(PassiveAcceptors those) {
-    passiveAcceptors = those;
-  }
-
-  PassiveAcceptors passives() {
-    return passiveAcceptors;
   }
 
   /** A peer has reported its progress. */

@@ -1,7 +1,9 @@
 package io.synod.node;
 
 import io.synod.api.model.InstanceId;
+import io.synod.api.model.Invariant;
 import io.synod.api.model.KnownConfigurations;
+import io.synod.api.model.Value;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.register.LocalAcceptor;
@@ -38,23 +40,41 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
   private final ActiveConfiguration tracker;
   private final PluginHost plugins;
   private final SettingsAgreement settings;
+  private final SnapshotPolicy policy;
+  private final AuxiliaryVotes auxiliaryVotes;
   private long epoch;
   private boolean restored;
   /** Those of the snapshot from which the node has started. */
   private Optional<KnownConfigurations> firstEras = Optional.empty();
 
-  NodeState(
-      ProtocolStack layers, Replica replica, LogDigests digests, StoreChecks store, LogTime time,
+  NodeState(ProtocolStack layers, Replication replication, StoreChecks store,
       ActiveConfiguration tracker, PluginHost plugins, SettingsAgreement settings) {
     this.layers = layers;
     this.context = layers.context();
-    this.replica = replica;
-    this.digests = digests;
+    this.replica = replication.replica();
+    this.digests = replication.digests();
     this.store = store;
-    this.time = time;
+    this.time = replication.time();
     this.tracker = tracker;
     this.plugins = plugins;
     this.settings = settings;
+    this.policy = new SnapshotPolicy(context, layers.snapshots(), this);
+    this.auxiliaryVotes = new AuxiliaryVotes(layers, tracker, policy);
+  }
+
+  /** Decides when a snapshot is taken. */
+  SnapshotPolicy snapshots() {
+    return policy;
+  }
+
+  /** Called every second. */
+  void check() {
+    auxiliaryVotes.check();
+  }
+
+  void beforeApply(Value value) {
+    restoreOnce();
+    policy.applied(value.size());
   }
 
   /** Replays one record of the journal, in order. */
@@ -75,7 +95,7 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
   }
 
   /** Restores the newest snapshot, if there is one, before the first value is applied. */
-  void restoreOnce() {
+  private void restoreOnce() {
     if (!restored) {
       restored = true;
       layers.snapshots().newest().ifPresent(newest -> layers.snapshots()
@@ -105,9 +125,20 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
     return epoch;
   }
 
-  /** Replaces the state by the content of the snapshot up to {@code last}. */
-  void restore(InputStream snapshot, InstanceId last) throws IOException {
-    tracker.restored(read(snapshot, last));
+  /**
+   * Replaces the state by the snapshot up to {@code last}, which was copied from a peer.
+   *
+   * @param restored runs before the checkpoint of that snapshot is written
+   */
+  void install(InstanceId last, Runnable restored) {
+    layers.snapshots().restoreReceived(content -> {
+      tracker.restored(read(content, last));
+      Invariant.check(replica.applied().equals(last), "snapshot restored %s, expected %s",
+          replica.applied(), last);
+    });
+    restored.run();
+    policy.installed();
+    context.log().info("caught up with a snapshot up to instance " + last);
   }
 
   private KnownConfigurations read(InputStream snapshot, InstanceId last) throws IOException {

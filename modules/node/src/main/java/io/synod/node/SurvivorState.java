@@ -45,7 +45,7 @@ public final class SurvivorState {
   /** Uses the layers of a node that is not running. */
   public SurvivorState(ProtocolStack layers) {
     this.layers = layers;
-    this.core = new NodeCore(layers);
+    this.core = new NodeCore(layers, Surroundings.none());
   }
 
   /**

@@ -53,9 +53,9 @@ class DiagnosisTest {
   private Node follower;
   private Node third;
 
-  private record Node(LayerHarness harness, NodeCore core) {
+  private record Node(LayerHarness harness, FakeProcess process, NodeCore core) {
     NodeStatus status() {
-      return core.status();
+      return core.report().status();
     }
 
     Optional<String> problem() {
@@ -73,8 +73,9 @@ class DiagnosisTest {
         Settings.DEFAULTS.with(ReplicationSettings.REQUEST_TIMEOUT, Duration.ofSeconds(1));
     for (NodeId id : List.of(N1, N2, N3)) {
       LayerHarness harness = new LayerHarness(id, new Incarnation(100L + nodes.size()));
-      nodes.put(id, new Node(harness, RealLayers.core(
-          harness.context(settings), true, new ListMachine(), new FakeSnapshots())));
+      FakeProcess process = new FakeProcess();
+      nodes.put(id, new Node(harness, process, process.core(RealLayers.layers(
+          harness.context(settings), true, new ListMachine(), new FakeSnapshots()))));
     }
     nodes.values().forEach(node -> node.core().start(true));
     run(3000);
@@ -242,7 +243,7 @@ class DiagnosisTest {
 
   @Test
   void aContributedCauseShowsOnlyWithoutProgress() {
-    leader.core().concerns().cause(() -> Optional.of("the moon is full"));
+    leader.process().concerns.cause(() -> Optional.of("the moon is full"));
     assertThat(leader.problem()).isEmpty();
 
     loseVotesOfFollowers();
@@ -255,8 +256,8 @@ class DiagnosisTest {
   @Test
   void contributedWarningsAreShownTogetherAndLoggedWithTheirEnds() {
     AtomicReference<String> first = new AtomicReference<>("it rains");
-    leader.core().concerns().warning(() -> Optional.ofNullable(first.get()), "it is dry");
-    leader.core().concerns().warning(() -> Optional.of("it is cold"), "it is warm");
+    leader.process().concerns.warning(() -> Optional.ofNullable(first.get()), "it is dry");
+    leader.process().concerns.warning(() -> Optional.of("it is cold"), "it is warm");
     run(6000);
     assertThat(leader.status().warning()).hasValue("it rains. Also: it is cold");
     assertThat(leader.problem()).isEmpty();
@@ -272,13 +273,13 @@ class DiagnosisTest {
 
   @Test
   void aContributedProblemShowsWithoutAnyRequest() {
-    leader.core().concerns().problem(() -> Optional.of("the key is taken"), "the key is free");
+    leader.process().concerns.problem(() -> Optional.of("the key is taken"), "the key is free");
 
     assertThat(leader.problem()).hasValue("the key is taken");
   }
 
   private void fillDisk(Node node, DiskState state) {
-    node.core().disks().own(() -> state, why -> {});
+    node.process().disk = state;
   }
 
   @Test
@@ -306,7 +307,7 @@ class DiagnosisTest {
 
   @Test
   void aNodeWhoseHeapIsFullIsNotReady() {
-    follower.core().disks().ownHeap(() -> Optional.of("the heap is full"));
+    follower.process().heap = Optional.of("the heap is full");
     assertThat(follower.problem().orElseThrow()).contains("rejects writes", "the heap is full");
   }
 

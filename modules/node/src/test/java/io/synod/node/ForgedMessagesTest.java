@@ -106,7 +106,7 @@ class ForgedMessagesTest {
     run(600);
     cores.get(LayerHarness.N1).machine().submit(bytes("a"), outcome -> { });
     run(50);
-    assertThat(cores.get(LayerHarness.N1).status().leading()).isTrue();
+    assertThat(cores.get(LayerHarness.N1).report().status().leading()).isTrue();
   }
 
   /** All nodes start with what is on their disks. */
@@ -246,7 +246,7 @@ class ForgedMessagesTest {
   }
 
   private Ballot leading() {
-    return cores.get(LayerHarness.N1).status().promised();
+    return cores.get(LayerHarness.N1).report().status().promised();
   }
 
   private Ballot ballot(NodeId from) {

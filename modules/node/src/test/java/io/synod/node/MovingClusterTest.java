@@ -54,6 +54,7 @@ class MovingClusterTest {
     private LayerHarness harness;
     private final List<DurableRecord> journal = new ArrayList<>();
     private ListMachine machine;
+    private FakeProcess process;
     private NodeCore core;
 
     Node(NodeId id, int number) {
@@ -66,7 +67,9 @@ class MovingClusterTest {
       harness = new LayerHarness(id, store);
       machine = new ListMachine();
       Settings settings = Settings.DEFAULTS.with(ReplicationSettings.NEW_INCARNATION, true);
-      core = RealLayers.core(harness.context(settings), true, machine, new FakeSnapshots());
+      process = new FakeProcess();
+      core = process.core(
+          RealLayers.layers(harness.context(settings), true, machine, new FakeSnapshots()));
       List.copyOf(journal).forEach(core::recover);
       core.start(fresh);
     }
@@ -111,7 +114,7 @@ class MovingClusterTest {
 
   private Node leader() {
     List<Node> leading = nodes.entrySet().stream()
-        .filter(e -> !stopped.contains(e.getKey()) && e.getValue().core.status().leading())
+        .filter(e -> !stopped.contains(e.getKey()) && e.getValue().core.report().status().leading())
         .map(Map.Entry::getValue).toList();
     assertThat(leading).as("who leads").hasSize(1);
     return leading.get(0);
@@ -140,7 +143,7 @@ class MovingClusterTest {
   }
 
   private void request(Node at, Era expected, Change change) {
-    at.core.membership().change(
+    at.core.members().client().change(
         Optional.of(expected), change, new ReconfigurationClient.Listener() {
           @Override
           public void doing(String what) {}
@@ -175,7 +178,7 @@ class MovingClusterTest {
     submit(leader(), "after");
     run(1000);
     assertThat(outcomes).hasSize(2).allMatch(Outcome.Applied.class::isInstance);
-    assertThat(leader().core.status().configuration().ids()).contains(NodeId.of("n4"));
+    assertThat(leader().core.report().status().configuration().ids()).contains(NodeId.of("n4"));
     String history = node("n3").machine.history();
     assertThat(history).contains("before@").contains("after@");
     assertThat(List.of(node("n4").machine.history(), node("n5").machine.history()))
@@ -187,7 +190,7 @@ class MovingClusterTest {
     startAll();
     change(Era.ZERO, "n3", "n4", "n5");
     for (Node node : nodes.values()) {
-      assertThat(node.core.status().era()).isEqualTo(ONE);
+      assertThat(node.core.report().status().era()).isEqualTo(ONE);
     }
   }
 
@@ -215,7 +218,7 @@ class MovingClusterTest {
       node(id).start(false);
     }
     run(5000);
-    assertThat(leader().core.status().era()).isEqualTo(ONE);
+    assertThat(leader().core.report().status().era()).isEqualTo(ONE);
     submit(leader(), "after");
     run(1000);
     assertThat(outcomes).hasSize(2).allMatch(Outcome.Applied.class::isInstance);
@@ -241,7 +244,7 @@ class MovingClusterTest {
     startAll();
     lost = ElectionMessage.class::isInstance;
     run(20_000);
-    assertThat(node("n1").core.status().problem()).hasValueSatisfying(
+    assertThat(node("n1").core.report().status().problem()).hasValueSatisfying(
         problem -> assertThat(problem).contains("no leader is known, but a quorum answers"));
     assertThat(node("n1").harness.notes()).noneMatch(note -> note.contains("a quorum answers"));
     run(20_000);
@@ -258,12 +261,13 @@ class MovingClusterTest {
       nodes.put(emptied.id, emptied);
       emptied.start(true);
       run(3000);
-      assertThat(emptied.core.votes()).as("%s votes", emptied.id).isFalse();
+      assertThat(emptied.core.report().votes()).as("%s votes", emptied.id).isFalse();
 
       change(new Era(i - 1),
           new Change.Replace(emptied.id, Seat.parse(emptied.id + "@" + emptied.id + ":1")));
 
-      assertThat(emptied.core.votes()).as("%s votes after %s", emptied.id, changes).isTrue();
+      assertThat(emptied.core.report().votes()).as("%s votes after %s", emptied.id,
+          changes).isTrue();
     }
   }
 
@@ -313,7 +317,7 @@ class MovingClusterTest {
   void anAuxiliaryInReserveIsNoReasonForAWarning() {
     startWithAuxiliary();
 
-    assertThat(leader().core.status().warning()).isEmpty();
+    assertThat(leader().core.report().status().warning()).isEmpty();
   }
 
   @Test
@@ -326,8 +330,8 @@ class MovingClusterTest {
 
     change(ONE, new Change.Replace(emptied.id, Seat.parse("n3@n3:1").as(Role.AUXILIARY)));
     run(3000);
-    assertThat(emptied.core.status().problem()).isEmpty();
-    assertThat(emptied.core.votes()).isTrue();
+    assertThat(emptied.core.report().status().problem()).isEmpty();
+    assertThat(emptied.core.report().votes()).isTrue();
 
     stop(leader().id.name());
     run(3000);
@@ -342,7 +346,7 @@ class MovingClusterTest {
     stop(leader().id.name());
     run(5000);
 
-    assertThat(leader().core.status().problem()).isEmpty();
+    assertThat(leader().core.report().status().problem()).isEmpty();
   }
 
   @Test
@@ -353,8 +357,8 @@ class MovingClusterTest {
 
     change(ONE, new Change.Mode(ConsensusMode.CLASSIC));
 
-    assertThat(leader().core.membershipStatus().latestDecided()).isEqualTo(ONE);
-    assertThat(leader().core.membershipStatus().change().orElseThrow())
+    assertThat(leader().core.members().status().latestDecided()).isEqualTo(ONE);
+    assertThat(leader().core.members().status().change().orElseThrow())
         .endsWith("so the new era could not become active");
   }
 
@@ -387,11 +391,11 @@ class MovingClusterTest {
       run(1);
     }
 
-    assertThat(leader.core.status().era()).as("the auxiliary has no log").isEqualTo(ONE);
+    assertThat(leader.core.report().status().era()).as("the auxiliary has no log").isEqualTo(ONE);
 
     change(ONE.next(), leader.id.name());
 
-    assertThat(leader.core.status().era()).isEqualTo(new Era(3));
+    assertThat(leader.core.report().status().era()).isEqualTo(new Era(3));
     assertThat(changes).hasSize(3).allMatch(ChangeOutcome.Active.class::isInstance);
   }
 
@@ -405,13 +409,14 @@ class MovingClusterTest {
   void aLeaderWhoseDiskHangsLeavesInTheClassicMode() {
     startAll();
     change(Era.ZERO, new Change.Mode(ConsensusMode.CLASSIC));
-    assertThat(leader().core.status().configuration().mode()).contains(ConsensusMode.CLASSIC);
+    assertThat(leader().core.report().status().configuration().mode())
+        .contains(ConsensusMode.CLASSIC);
     commandsSucceedAfterTheDiskOfTheLeaderHangs();
   }
 
   private void commandsSucceedAfterTheDiskOfTheLeaderHangs() {
     Node former = leader();
-    former.core.disks().own(() -> DiskState.SLOW, why -> { });
+    former.process.disk = DiskState.SLOW;
     former.harness.hang();
     run(20_000);
     Node other = node(former.id.equals(NodeId.of("n1")) ? "n2" : "n1");

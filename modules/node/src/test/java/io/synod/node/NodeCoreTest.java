@@ -30,7 +30,6 @@ import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.storage.DurableRecord;
-import io.synod.api.transport.PeerAddress;
 import io.synod.node.store.StoreRefusedException;
 import io.synod.replication.apply.ApplyFailedException;
 import io.synod.replication.limits.ReplicationSettings;
@@ -58,13 +57,15 @@ class NodeCoreTest {
       new Configuration(List.of(Member.initial("n1", "h:1")), "majority");
 
   private final LayerHarness harness = new LayerHarness();
+  private final FakeProcess process = new FakeProcess();
   private ListMachine machine = new ListMachine();
   private final FakeSnapshots snapshots = new FakeSnapshots();
   private final List<Outcome> outcomes = new ArrayList<>();
   private final List<DurableRecord> journal = new ArrayList<>();
 
   private NodeCore core(Configuration initial, boolean stable, Settings settings) {
-    return RealLayers.core(harness.context(initial, settings), stable, machine, snapshots);
+    return process.core(
+        RealLayers.layers(harness.context(initial, settings), stable, machine, snapshots));
   }
 
   /** Runs turns of the loop: forces records, delivers messages to itself, advances the time. */
@@ -101,9 +102,9 @@ class NodeCoreTest {
     run(core, 100);
     assertThat(outcomes).hasSize(2).allMatch(Outcome.Applied.class::isInstance);
     assertThat(machine.applied()).isEqualTo(2);
-    assertThat(core.status().leading()).isTrue();
-    assertThat(core.status().voting()).isTrue();
-    assertThat(core.status().epoch()).isEqualTo(1);
+    assertThat(core.report().status().leading()).isTrue();
+    assertThat(core.report().status().voting()).isTrue();
+    assertThat(core.report().status().epoch()).isEqualTo(1);
   }
 
   @Test
@@ -116,9 +117,9 @@ class NodeCoreTest {
     };
     NodeCore core = alone();
     run(core, 5000);
-    InstanceId before = core.status().decided();
+    InstanceId before = core.report().status().decided();
     run(core, 5000);
-    assertThat(core.status().decided()).isEqualTo(before);
+    assertThat(core.report().status().decided()).isEqualTo(before);
   }
 
   @Test
@@ -164,12 +165,12 @@ class NodeCoreTest {
     NodeCore core = alone();
     submit(core, "a");
     run(core, 20_000);
-    final InstanceId before = core.status().decided();
+    final InstanceId before = core.report().status().decided();
     assertThat(harness.notes()).filteredOn(note -> note.contains("nextDeadlineMillis()"))
         .hasSize(1);
     fails.set(false);
     run(core, 10_000);
-    assertThat(before.before(core.status().decided())).isTrue();
+    assertThat(before.before(core.report().status().decided())).isTrue();
   }
 
   @Test
@@ -188,9 +189,9 @@ class NodeCoreTest {
 
   @Test
   void aForwardedChangeToAForbiddenAddressIsRefused() {
-    NodeCore core = core(ALONE, true, Settings.DEFAULTS);
     ForbiddenPlaces places = new ForbiddenPlaces();
-    core.passives(places);
+    process.passives = places;
+    NodeCore core = core(ALONE, true, Settings.DEFAULTS);
     core.start(true);
     run(core, 1000);
     List<Member> members = new ArrayList<>(ALONE.members());
@@ -224,7 +225,7 @@ class NodeCoreTest {
     after.start(false);
     run(after, 1000);
     assertThat(machine.history()).isEqualTo(history).contains("a@");
-    assertThat(after.status().epoch()).isEqualTo(2);
+    assertThat(after.report().status().epoch()).isEqualTo(2);
   }
 
   @Test
@@ -320,7 +321,7 @@ class NodeCoreTest {
     submit(core, "a");
     assertThat(forwardsIn(core, 300)).isZero();
     core.onMessage(N3, new KnownStore(STORE, STORE));
-    assertThat(core.status().leader()).contains(N2);
+    assertThat(core.report().status().leader()).contains(N2);
     assertThat(forwardsIn(core, 300)).isPositive();
   }
 
@@ -345,8 +346,8 @@ class NodeCoreTest {
     core.onMessage(N2, new KnownStore(STORE, OLD));
     core.onMessage(N3, new KnownStore(STORE, STORE));
     run(core, 2000);
-    assertThat(core.status().voting()).isFalse();
-    assertThat(core.status().leading()).isFalse();
+    assertThat(core.report().status().voting()).isFalse();
+    assertThat(core.report().status().leading()).isFalse();
     assertThat(harness.notes()).anyMatch(note -> note.contains("only learns"));
   }
 
@@ -356,8 +357,8 @@ class NodeCoreTest {
     core.recover(new DurableRecord.StoreConfirmed());
     core.start(false);
     run(core, 2000);
-    assertThat(core.status().voting()).isFalse();
-    assertThat(core.status().leading()).isFalse();
+    assertThat(core.report().status().voting()).isFalse();
+    assertThat(core.report().status().leading()).isFalse();
     assertThat(harness.notes())
         .anyMatch(note -> note.contains("from now on this node only learns"));
   }
@@ -366,20 +367,17 @@ class NodeCoreTest {
   @Test
   void acceptorsNamedOnlyInAVoteAreReachable() {
     NodeCore core = alone();
-    List<Map<NodeId, PeerAddress>> books = new ArrayList<>();
-    core.addressBook(books::add);
     core.onBroadcastEvent(new AcceptorsNeeded(LayerHarness.members("n1", "n9")));
-    assertThat(books.get(books.size() - 1)).containsKey(NodeId.of("n9"));
+    assertThat(process.addresses).containsKey(NodeId.of("n9"));
   }
 
   @Test
   void aPeerWithAnotherReleaseIsNotBlamedOnTheNetwork() {
     NodeCore core = core(LayerHarness.THREE, true, Settings.DEFAULTS);
-    core.peers().incompatibilities(
-        id -> id.equals(N2) ? Optional.of("n2 runs another release") : Optional.empty());
+    process.incompatible.put(N2, "n2 runs another release");
     core.start(true);
     run(core, 1000);
-    assertThat(core.status().problem().orElseThrow())
+    assertThat(core.report().status().problem().orElseThrow())
         .contains("n2 runs another release.").doesNotContain("network");
   }
 }

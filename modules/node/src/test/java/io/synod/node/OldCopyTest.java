@@ -183,7 +183,7 @@ class OldCopyTest {
     delivered = message -> !(message instanceof RegisterMessage);
     restart("n1", "n3");
     run(3000);
-    assertThat(nodes.get("n1").core.status().voting()).isTrue();
+    assertThat(nodes.get("n1").core.report().status().voting()).isTrue();
     restart("n2");
     assertRefused("n1");
   }
@@ -194,7 +194,7 @@ class OldCopyTest {
     StoreMark later = new StoreMark(new StoreStart(9, 9), Ballot.BOTTOM, InstanceId.NONE);
     nodes.get("n1").core.onMessage(NodeId.of("n2"), new Mark(0, later));
     run(3000);
-    assertThat(nodes.get("n1").core.status().voting()).isTrue();
+    assertThat(nodes.get("n1").core.report().status().voting()).isTrue();
   }
 
   /** A peer may hear an answer before it has recorded the start of the node. */
@@ -216,7 +216,7 @@ class OldCopyTest {
     nodes.get("n1").core.onMessage(NodeId.of("n2"), new Mark(
         question.get(), new StoreMark(before, Ballot.BOTTOM, learned)));
     run(100);
-    assertThat(nodes.get("n1").core.status().voting()).isTrue();
+    assertThat(nodes.get("n1").core.report().status().voting()).isTrue();
   }
 
   @Test
@@ -272,7 +272,7 @@ class OldCopyTest {
     stop("n1", "n2", "n3");
     restart("n2");
     run(3000);
-    assertThat(nodes.get("n2").core.status().voting()).isFalse();
+    assertThat(nodes.get("n2").core.report().status().voting()).isFalse();
   }
 
   /** Only n2 has a write; n1 gets an older copy of its store and continues with n3. */
@@ -309,7 +309,7 @@ class OldCopyTest {
     assertThat(accepts("n3")).isFalse();
     assertThat(nodes.get("n3").harness.notes())
         .anyMatch(n -> n.contains("no quorum has the same log"));
-    assertThat(nodes.get("n2").core.status().problem().orElseThrow())
+    assertThat(nodes.get("n2").core.report().status().problem().orElseThrow())
         .contains("differs from those of [n3]", "no quorum has the same log");
     nodes.get("n1").start();
     assertThatThrownBy(() -> run(3000)).hasMessageContaining("the log of n2 differs");
@@ -331,6 +331,6 @@ class OldCopyTest {
     startAll();
     restart("n1");
     run(5000);
-    assertThat(nodes.get("n1").core.status().voting()).isTrue();
+    assertThat(nodes.get("n1").core.report().status().voting()).isTrue();
   }
 }

@@ -25,7 +25,7 @@ public final class RealLayers {
 
   static NodeCore core(
       NodeContext context, boolean stable, StateMachine machine, Snapshots snapshots) {
-    return new NodeCore(layers(context, stable, machine, snapshots));
+    return new NodeCore(layers(context, stable, machine, snapshots), Surroundings.none());
   }
 
   public static ProtocolStack layers(

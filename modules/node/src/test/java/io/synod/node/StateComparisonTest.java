@@ -125,12 +125,12 @@ class StateComparisonTest {
   }
 
   private Optional<String> warning(NodeId id) {
-    return nodes.get(id).core.status().warning().filter(text -> text.contains("states"));
+    return nodes.get(id).core.report().status().warning().filter(text -> text.contains("states"));
   }
 
   private void ask(NodeId id) {
     results.clear();
-    nodes.get(id).core.verifier().verify(results::add, failures::add);
+    nodes.get(id).core.replication().verifier().verify(results::add, failures::add);
     run(4000);
   }
 

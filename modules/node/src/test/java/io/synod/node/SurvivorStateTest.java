@@ -109,8 +109,8 @@ class SurvivorStateTest {
 
     assertThat(outcomes).singleElement().isInstanceOf(Outcome.Applied.class);
     assertThat(copy.history()).startsWith(machine.history()).contains("after@");
-    assertThat(core.status().era()).isEqualTo(new Era(2));
-    assertThat(core.reconfiguration().eras().latestDecided()).as("the next change follows it")
+    assertThat(core.report().status().era()).isEqualTo(new Era(2));
+    assertThat(core.members().coordinator().eras().latestDecided()).as("the next change follows it")
         .isEqualTo(new Era(2));
   }
 

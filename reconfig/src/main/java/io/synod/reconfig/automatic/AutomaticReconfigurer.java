@@ -2,46 +2,30 @@ package io.synod.reconfig.automatic;
 
 import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.model.Ballot;
-import io.synod.api.model.Configuration;
-import io.synod.api.model.Era;
-import io.synod.api.model.Member;
-import io.synod.api.model.Role;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.reconfig.change.ActiveConfiguration;
 import io.synod.reconfig.change.ChangeRequest;
 import io.synod.reconfig.change.ChangeRequest.Kind;
-import io.synod.reconfig.change.ChangeSettings;
 import io.synod.reconfig.change.ReconfigurationCoordinator;
-import io.synod.reconfig.change.Suspension;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /**
- * Changes of members that the leader makes without a request. Loop thread only.
- *
- * <p>Quorums {@code cheap} (Cheap Paxos), and {@code all} with a master (Vertical Paxos): an
- * acceptor that has failed is {@linkplain Suspension suspended}, also in an era that is not active
- * yet. It gets its vote back when it has caught up. Other learners are left alone. Quorums
- * {@code diskless}: when a member that has lost its memory has caught up, the next configuration
- * names its new store, and it counts as one that never crashed.
+ * Decides when the leader changes the members without a request. {@link FailedMembers} and {@link
+ * ReturningMembers} say what is due. Loop thread only.
  */
 public final class AutomaticReconfigurer {
-  private static final String DISKLESS = "diskless";
-
   /** No vote is given back for this time after a change. A suspension never waits. */
   private static final long PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final NodeContext context;
   private final ProtocolStack layers;
-  private final ActiveConfiguration tracker;
   private final ReconfigurationCoordinator coordinator;
   private final Attendance attendance;
-  private final long cheapTimeout;
-  private final long masterTimeout;
-  private final boolean autoRejoin;
+  private final LatestEra latest;
+  private final FailedMembers failed;
+  private final ReturningMembers returning;
   private boolean checking;
   private boolean confirming;
   private boolean isNewLeader;
@@ -52,62 +36,33 @@ public final class AutomaticReconfigurer {
   /** The change that was started last; the coordinator may have ended it. */
   private Optional<Request> started = Optional.empty();
 
-  /** A change that should be made. */
-  private record Due(Kind kind, Era expected, Configuration wanted, String why) {}
-
   public AutomaticReconfigurer(
       NodeContext context, ProtocolStack layers, ActiveConfiguration tracker,
       ReconfigurationCoordinator coordinator) {
     this.context = context;
     this.layers = layers;
-    this.tracker = tracker;
     this.coordinator = coordinator;
     this.attendance = new Attendance(context, layers, tracker);
-    this.cheapTimeout = context.settings().nanos(ChangeSettings.CHEAP_FAILURE_TIMEOUT);
-    this.masterTimeout = context.settings().nanos(ChangeSettings.MASTER_FAILURE_TIMEOUT);
-    this.autoRejoin = context.settings().get(ChangeSettings.DISKLESS_AUTO_REJOIN);
+    this.latest = new LatestEra(context, layers);
+    this.returning = new ReturningMembers(latest, attendance, tracker);
+    this.failed = new FailedMembers(layers, latest, attendance, returning);
     this.changedAt = context.clock().nanos();
   }
 
   /** The configuration may have changed: starts the periodic check if it is needed. */
   public void check() {
-    if (!checking && (timeout() > 0 || rejoins())
+    if (!checking && (latest.timeout() > 0 || latest.rejoins())
         && layers.configurations().activeConfiguration().mayLead(context.self())) {
       checking = true;
       context.timers().after(Attendance.CHECK_NANOS, this::tick);
     }
   }
 
-  /** The last era, which need not be active. */
-  private Era era() {
-    return Era.max(layers.configurations().active(), layers.configurations().latestDecided());
-  }
-
-  private boolean isPending() {
-    return !era().equals(layers.configurations().active());
-  }
-
-  private Configuration last() {
-    return layers.configurations().configuration(era());
-  }
-
-  /** The time after which an acceptor that has failed is suspended; 0 for never. */
-  private long timeout() {
-    String quorum = last().quorum();
-    boolean vertical = quorum.equals(Suspension.ALL) && !layers.configurations().decidedByLog();
-    return quorum.equals(Suspension.CHEAP) ? cheapTimeout : vertical ? masterTimeout : 0;
-  }
-
-  /** The name may be followed by parameters. */
-  private boolean rejoins() {
-    return autoRejoin && last().quorum().startsWith(DISKLESS);
-  }
-
   private void tick() {
     checking = false;
     isNewLeader = false;
-    pendingNanos = isPending() ? pendingNanos + Attendance.CHECK_NANOS : 0;
-    attendance.check(last(), timeout());
+    pendingNanos = latest.isPending() ? pendingNanos + Attendance.CHECK_NANOS : 0;
+    attendance.check(latest.last(), latest.timeout());
     startIfDue();
     check();
   }
@@ -166,95 +121,13 @@ public final class AutomaticReconfigurer {
   }
 
   private Optional<Due> due() {
-    if (!layers.broadcast().leading() || !era().equals(layers.configurations().current())
-        || attendance.awaitsFounders(timeout())) {
+    if (!layers.broadcast().leading() || !latest.era().equals(layers.configurations().current())
+        || attendance.awaitsFounders(latest.timeout())) {
       return Optional.empty();
     }
-    boolean settled = !isPending() && context.clock().nanos() - changedAt >= PAUSE_NANOS;
-    return suspension().or(() -> settled ? restoration() : Optional.empty());
-  }
-
-  private Optional<Due> suspension() {
-    long timeout = timeout();
-    List<String> reasons = new ArrayList<>();
-    List<Member> members = new ArrayList<>(last().members());
-    members.replaceAll(member -> {
-      String failure = timeout > 0 && member.role() == Role.ACCEPTOR
-          ? attendance.failure(member, timeout) : "";
-      if (failure.isEmpty()) {
-        return member;
-      }
-      reasons.add(member.id() + " " + failure);
-      return Suspension.suspend(member);
-    });
-    if (!hasAcceptor(members)) {
-      members.replaceAll(member -> isRestorable(member) ? Suspension.restore(member) : member);
-    }
-    if (!reasons.isEmpty() && pendingNanos >= Attendance.MUTE_TIMEOUTS * timeout) {
-      keepOnlyHolders(members, reasons);
-    }
-    // A leader that is leaving must not hand everything to acceptors that may just have failed.
-    return members.stream().anyMatch(m -> m.role() == Role.ACCEPTOR && attendance.isPresent(m))
-        ? due(Kind.SUSPEND, members, reasons) : Optional.empty();
-  }
-
-  /**
-   * A pending era is replaced only by acceptors that have answered its leader. One that a rival
-   * binds with a lease never does, and no leadership lasts long enough to call it mute.
-   */
-  private void keepOnlyHolders(List<Member> members, List<String> reasons) {
-    List<Member> kept = new ArrayList<>(members);
-    kept.replaceAll(member -> member.role() == Role.ACCEPTOR && !member.id().equals(context.self())
-        ? Suspension.suspend(member) : member);
-    if (!mayReplace(kept)) {
-      return;
-    }
-    for (int i = 0; i < members.size(); i++) {
-      Member suspended = kept.set(i, members.get(i));
-      if (!mayReplace(kept)) {
-        kept.set(i, suspended);
-        members.set(i, suspended);
-        reasons.add(suspended.id() + " does not vote");
-      }
-    }
-  }
-
-  private boolean mayReplace(List<Member> members) {
-    return hasAcceptor(members) && layers.consensus().mayReplacePendingEra(last().members(members));
-  }
-
-  /** A leader that is leaving may find that all acceptors of the next era have failed. */
-  private static boolean hasAcceptor(List<Member> members) {
-    return members.stream().anyMatch(member -> member.role() == Role.ACCEPTOR);
-  }
-
-  private Optional<Due> restoration() {
-    List<String> reasons = new ArrayList<>();
-    List<Member> members = new ArrayList<>(last().members());
-    members.replaceAll(member -> {
-      boolean restored = isRestorable(member);
-      if (restored || hasRejoined(member)) {
-        reasons.add(member.id() + " answers again and has caught up");
-      }
-      return restored ? Suspension.restore(member) : member;
-    });
-    return due(Kind.RESTORE, members, reasons);
-  }
-
-  private boolean isRestorable(Member member) {
-    return timeout() > 0 && Suspension.of(last(), member.id()) && attendance.isBack(member)
-        && tracker.couldVote(member.id());
-  }
-
-  /** It may have to say so itself: a leader with a new store need not have met its old one. */
-  private boolean hasRejoined(Member member) {
-    return rejoins() && member.role().votes() && tracker.isWithoutVote(member)
-        && attendance.isBack(member);
-  }
-
-  private Optional<Due> due(Kind kind, List<Member> members, List<String> reasons) {
-    return reasons.isEmpty() ? Optional.empty()
-        : Optional.of(new Due(kind, era(), last().members(members), String.join(", ", reasons)));
+    boolean settled = !latest.isPending() && context.clock().nanos() - changedAt >= PAUSE_NANOS;
+    return failed.suspension(pendingNanos)
+        .or(() -> settled ? returning.restoration() : Optional.empty());
   }
 
   private final class Request implements ChangeRequest {

@@ -50,11 +50,11 @@ public final class ActiveConfiguration {
   private final Supplier<Map<NodeId, Incarnation>> seenStores;
   private final Predicate<NodeId> saysWithoutVote;
   private final Map<NodeId, PeerAddress> addresses = new TreeMap<>();
-  private Consumer<Map<NodeId, PeerAddress>> addressBook = book -> {};
+  private final Consumer<Map<NodeId, PeerAddress>> addressBook;
   private List<Member> passive = List.of();
   /** When this node began to use another address for a passive acceptor. */
   private final Map<NodeId, Long> movedAt = new TreeMap<>();
-  private PassiveAcceptors passiveAcceptors = PassiveAcceptors.NONE;
+  private final PassiveAcceptors passiveAcceptors;
   /** The members of a change that is being prepared. */
   private Set<NodeId> invited = new TreeSet<>();
   private long changedAt;
@@ -67,30 +67,26 @@ public final class ActiveConfiguration {
   private Era recorded = Era.ZERO;
   /** The last configuration that this class has reported as active. */
   private Configuration last;
+
   /**
-   * The last two parameters only answer questions.
+   * Nothing happens before {@link #start}.
    *
    * @param seenStores the first store that this node has met under each id
    * @param saysWithoutVote whether a member has reported recently that its store has no vote
+   * @param addressBook receives the addresses of the nodes whenever they change
+   * @param passiveAcceptors receives the passive acceptors that this node must reach
    */
   public ActiveConfiguration(
       NodeContext context, ConfigurationSource configurations, TotalOrderBroadcast broadcast,
-      Supplier<Map<NodeId, Incarnation>> seenStores, Predicate<NodeId> saysWithoutVote) {
+      Supplier<Map<NodeId, Incarnation>> seenStores, Predicate<NodeId> saysWithoutVote,
+      Consumer<Map<NodeId, PeerAddress>> addressBook, PassiveAcceptors passiveAcceptors) {
+    this.addressBook = addressBook;
+    this.passiveAcceptors = passiveAcceptors;
     this.context = context;
     this.configurations = configurations;
     this.broadcast = broadcast;
     this.seenStores = seenStores;
     this.saysWithoutVote = saysWithoutVote;
-  }
-
-  /** Sets the receiver of the nodes' addresses; it is called whenever they change. */
-  public void addressBook(Consumer<Map<NodeId, PeerAddress>> listener) {
-    addressBook = listener;
-  }
-
-  /** Sets the receiver of the passive acceptors that this node must reach. */
-  public void passives(PassiveAcceptors those) {
-    passiveAcceptors = those;
   }
 
   /** Whether an era in use has passive acceptors. */

@@ -22,6 +22,7 @@ import io.synod.api.model.Role;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Settings;
 import io.synod.api.reconfig.ConfigurationSource;
+import io.synod.api.register.PassiveAcceptors;
 import io.synod.api.storage.DurableRecord.Activated;
 import io.synod.api.transport.PeerAddress;
 import io.synod.reconfig.log.LogReconfigPlugin;
@@ -52,11 +53,11 @@ class ActiveConfigurationTest {
   private final List<Map<NodeId, PeerAddress>> books = new ArrayList<>();
   private final Map<NodeId, Incarnation> seenStores = new TreeMap<>();
   private final ActiveConfiguration tracker =
-      new ActiveConfiguration(context, configurations, broadcast, () -> seenStores, id -> false);
+      new ActiveConfiguration(context, configurations, broadcast, () -> seenStores, id -> false,
+          books::add, PassiveAcceptors.NONE);
 
   @BeforeEach
   void started() {
-    tracker.addressBook(books::add);
     tracker.start();
   }
 
@@ -126,7 +127,8 @@ class ActiveConfigurationTest {
     ConfigurationSource source = new MasterReconfigPlugin()
         .create(context, (expected, update, then) -> then.accept(state.encode()));
     ActiveConfiguration alone =
-        new ActiveConfiguration(context, source, broadcast, () -> seenStores, id -> false);
+        new ActiveConfiguration(context, source, broadcast, () -> seenStores, id -> false,
+            book -> {}, PassiveAcceptors.NONE);
     List<ConfigurationActivated> events = new ArrayList<>();
     alone.start();
     alone.askMaster(events::add);

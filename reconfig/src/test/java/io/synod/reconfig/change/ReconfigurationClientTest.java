@@ -55,9 +55,9 @@ class ReconfigurationClientTest {
   @BeforeEach
   void following() {
     ActiveConfiguration tracker =
-        new ActiveConfiguration(context, configurations, broadcast, Map::of, id -> false);
+        new ActiveConfiguration(context, configurations, broadcast, Map::of, id -> false,
+            book -> {}, new ForbiddenPlaces());
     tracker.start();
-    tracker.passives(new ForbiddenPlaces());
     ProtocolStack layers = new ProtocolStack(
         context, true, true, Majorities.of(context), configurations, null, null,
         BallotOnly.of(() -> Ballot.BOTTOM), new FakeElection(), broadcast, null, null);

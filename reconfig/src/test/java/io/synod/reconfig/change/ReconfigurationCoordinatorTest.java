@@ -23,6 +23,7 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.plugin.Settings;
 import io.synod.api.reconfig.ConfigurationSource;
+import io.synod.api.register.PassiveAcceptors;
 import io.synod.quorum.FlexiblePlugin;
 import io.synod.reconfig.log.LogReconfigPlugin;
 import io.synod.testkit.fake.FakeBroadcast;
@@ -64,7 +65,8 @@ class ReconfigurationCoordinatorTest {
   @BeforeEach
   void leading() {
     tracker =
-        new ActiveConfiguration(context, configurations, broadcast, () -> seenStores, id -> false);
+        new ActiveConfiguration(context, configurations, broadcast, () -> seenStores, id -> false,
+            book -> {}, PassiveAcceptors.NONE);
     tracker.start();
     reconfiguration = reconfiguration(context);
     broadcast.leading(true);

@@ -90,7 +90,7 @@ class PassiveAcceptorThreadsTest implements MessageHandler {
   }
 
   private PassiveAcceptorThreads threads(NodeConfig config, NodeContext context) {
-    return new PassiveAcceptorThreads(config, context, this,
+    return new PassiveAcceptorThreads(config, context, this::onMessage,
         to -> (from, message) -> queue.add(() -> to.onMessage(from, message)), Measurements.NONE);
   }
 

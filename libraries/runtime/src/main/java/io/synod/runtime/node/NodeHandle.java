@@ -22,6 +22,7 @@ import io.synod.runtime.node.loop.EventLoop;
 import io.synod.runtime.node.members.LeadershipTransfer;
 import io.synod.runtime.node.members.NodeMembership;
 import io.synod.runtime.node.request.LoopQuery;
+import io.synod.runtime.node.request.MachineAccess;
 import io.synod.runtime.node.request.ReadRequest;
 import io.synod.runtime.node.request.RequestContext;
 import io.synod.runtime.node.request.SubmitRequest;
@@ -44,6 +45,7 @@ final class NodeHandle implements Node {
   private final NodeResources resources;
   private final EventLoop loop;
   private final NodeCore core;
+  private final MachineAccess machine;
   private final RequestContext requests;
   private final Shutdown shutdown;
   private final LeadershipTransfer leadership;
@@ -53,7 +55,7 @@ final class NodeHandle implements Node {
   private final Timers timers;
 
   NodeHandle(
-      NodeResources resources, EventLoop loop, NodeCore core, RequestContext requests,
+      NodeResources resources, EventLoop loop, NodeCore core, MachineAccess machine,
       Shutdown shutdown, NodeNotifier notifier, SnapshotThread snapshots,
       NodeMembership.MembershipServices services) {
     this.resources = resources;
@@ -62,7 +64,8 @@ final class NodeHandle implements Node {
     this.timers = services.timers();
     this.loop = loop;
     this.core = core;
-    this.requests = requests;
+    this.machine = machine;
+    this.requests = machine.requests();
     this.shutdown = shutdown;
     this.leadership = new LeadershipTransfer(loop, core, timers);
     this.notifier = notifier;
@@ -75,10 +78,10 @@ final class NodeHandle implements Node {
     if (refusal.isPresent()) {
       return CompletableFuture.completedFuture(refusal.get());
     }
-    SubmitRequest request = new SubmitRequest(requests, command);
-    requests.measurements().submitted(request);
+    SubmitRequest request = new SubmitRequest(machine, command);
+    machine.measurements().submitted(request);
     if (!loop.offer(request, requests.queueBytes())) {
-      requests.measurements().dropped(request);
+      machine.measurements().dropped(request);
       return CompletableFuture.completedFuture(
           new Outcome.Rejected(Outcome.Rejected.Reason.OVERLOADED, TOO_MANY));
     }
@@ -93,14 +96,14 @@ final class NodeHandle implements Node {
     if (refusal.isPresent()) {
       return CompletableFuture.completedFuture(refusal.get());
     }
-    ReadRequest request = new ReadRequest(requests, mode, minIndex, query);
+    ReadRequest request = new ReadRequest(machine, mode, minIndex, query);
     return loop.offer(request, requests.queueBytes()) ? request.stage
         : CompletableFuture.completedFuture(new ReadOutcome.Unavailable(TOO_MANY));
   }
 
   @Override
   public CompletionStage<NodeStatus> status() {
-    return ask(query -> query.answer(core.status()));
+    return ask(query -> query.answer(core.report().status()));
   }
 
   @Override
@@ -110,7 +113,7 @@ final class NodeHandle implements Node {
 
   @Override
   public CompletionStage<Limits> limits() {
-    return ask(query -> query.answer(core.limits().valid()));
+    return ask(query -> query.answer(core.replication().limits().valid()));
   }
 
   @Override
@@ -118,7 +121,7 @@ final class NodeHandle implements Node {
     Objects.requireNonNull(change, "change");
     return ask(query -> whenQuorumAnswers(query, "nothing was changed", () -> {
       try {
-        core.limits().change(change, query::answer, query::refuse);
+        core.replication().limits().change(change, query::answer, query::refuse);
       } catch (Throwable e) { // from the caller's function, or because of its result
         query.refuse(e);
       }
@@ -167,7 +170,7 @@ final class NodeHandle implements Node {
         then.run();
       } else {
         query.refuse(new IllegalStateException("no quorum answered in time, so " + otherwise
-            + core.status().problem().map(problem -> ": " + problem).orElse("")));
+            + core.report().status().problem().map(problem -> ": " + problem).orElse("")));
       }
     });
   }
@@ -186,7 +189,7 @@ final class NodeHandle implements Node {
 
   @Override
   public CompletionStage<StateComparison> verify() {
-    return ask(query -> core.verifier().verify(query::answer, query::refuse));
+    return ask(query -> core.replication().verifier().verify(query::answer, query::refuse));
   }
 
   @Override

@@ -20,7 +20,8 @@ record NodeTurn(
 
   @Override
   public String current() {
-    return core.applying().map(position -> "It applies command " + position + ". If no replica can"
+    return core.replication().applying().map(position -> "It applies command " + position
+        + ". If no replica can"
         + " apply it, docs/operations.md says how to skip it. ").orElse("");
   }
 

@@ -3,6 +3,7 @@ package io.synod.runtime.node;
 import io.synod.api.model.NodeId;
 import io.synod.api.storage.Journal;
 import io.synod.api.storage.StorageException;
+import io.synod.callbacks.CallbackExecutor;
 import io.synod.callbacks.Watchdog;
 import io.synod.node.store.StoreRefusedException;
 import io.synod.replication.apply.ApplyFailedException;
@@ -26,8 +27,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class Shutdown {
   /** What must be closed. What was opened last is closed first. */
   record Resources(
-      Runnable network, Journal journal, Runnable snapshotsAndStore, Runnable callers,
-      Runnable executor) {}
+      Runnable network, Journal journal, Runnable snapshotsAndStore, Runnable callers) {}
 
   private static final SafeLog LOG = SafeLog.of(Shutdown.class);
   private static final long LAST_FORCE_SECONDS = 10;
@@ -40,16 +40,18 @@ final class Shutdown {
   private final NodeId self;
   private final EventLoop loop;
   private final CallerFutures completions;
+  private final CallbackExecutor callbacks;
   private final Resources resources;
   private final AtomicBoolean orderly = new AtomicBoolean();
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
   private final CompletableFuture<Optional<Throwable>> done = new CompletableFuture<>();
   private final CountDownLatch released = new CountDownLatch(1);
 
-  Shutdown(NodeId self, EventLoop loop, CallerFutures completions, Resources resources) {
+  Shutdown(NodeId self, NodeThreads threads, Resources resources) {
     this.self = self;
-    this.loop = loop;
-    this.completions = completions;
+    this.loop = threads.loop();
+    this.completions = threads.completions();
+    this.callbacks = threads.callbacks();
     this.resources = resources;
   }
 
@@ -148,14 +150,14 @@ final class Shutdown {
       completions.add(stopped, null);
     }
     attempt(completions::handOver);
-    attempt(resources.executor);
+    attempt(callbacks::close);
     done.complete(failure);
     released.countDown();
   }
 
   /** Without a stack trace if the message already says everything. */
   private void report(Throwable cause) {
-    if (cause instanceof StartupTask.NotListening) {
+    if (cause instanceof NotListening) {
       return; // the caller that starts the node gets the exception
     }
     if (cause instanceof StoreRefusedException

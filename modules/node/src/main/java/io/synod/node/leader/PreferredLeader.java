@@ -28,7 +28,7 @@ import java.util.function.BooleanSupplier;
  * <p>Both must give that member the same rank. So each transfer lowers the rank that the leader has
  * in its own list, and different lists cannot pass the leadership around. Loop thread only.
  */
-public final class PreferredLeader {
+final class PreferredLeader {
   private static final String CHANNEL = "synod.prefer";
   private static final long TICK_NANOS = Duration.ofMillis(200).toNanos();
   /** A member has caught up if it has applied what was decided so many ticks ago. */
@@ -62,7 +62,7 @@ public final class PreferredLeader {
    * @param healthy whether the store and the disk of this node allow it to lead
    * @param changing whether this node is changing the members, or waits for a slow link
    */
-  public PreferredLeader(
+  PreferredLeader(
       ProtocolStack layers, PluginHost plugins, ConnectedPeers peers, BooleanSupplier healthy,
       BooleanSupplier changing) {
     this.layers = layers;

@@ -1,24 +1,47 @@
 package io.synod.node.leader;
 
 import io.synod.api.election.WeakLeaderElection;
+import io.synod.api.membership.DiskState;
 import io.synod.api.model.NodeId;
+import io.synod.api.plugin.ProtocolStack;
+import io.synod.node.peers.Peers;
+import io.synod.node.plugin.PluginHost;
 import io.synod.reconfig.change.ActiveConfiguration;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
-/** Passes leadership on, by request or because this node stops. Loop thread only. */
+/**
+ * Passes leadership on: to a preferred member, by request, or because this node stops. Loop thread
+ * only.
+ */
 public final class Succession {
   private final NodeId self;
   private final WeakLeaderElection election;
   private final PreferredLeader preferred;
   private final ActiveConfiguration tracker;
 
-  public Succession(NodeId self, WeakLeaderElection election, PreferredLeader preferred,
-      ActiveConfiguration tracker) {
-    this.self = self;
-    this.election = election;
-    this.preferred = preferred;
-    this.tracker = tracker;
+  /**
+   * Nothing happens before {@link #start}.
+   *
+   * @param mayLead whether the store of this node allows it to lead
+   * @param busy whether a change of the leader would disturb work that is under way
+   */
+  public Succession(ProtocolStack layers, PluginHost plugins, Peers peers, BooleanSupplier mayLead,
+      BooleanSupplier busy) {
+    this.self = layers.context().self();
+    this.election = layers.election();
+    this.tracker = peers.eras();
+    this.preferred = new PreferredLeader(layers, plugins, peers.connected(),
+        () -> mayLead.getAsBoolean() && peers.disks().of(self) == DiskState.GOOD, busy);
+  }
+
+  public void start() {
+    preferred.start();
+  }
+
+  public void onLeader(NodeId leader) {
+    preferred.onLeader(leader);
   }
 
   /** Asks for that member as the leader. */

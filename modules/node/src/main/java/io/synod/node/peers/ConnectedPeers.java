@@ -11,9 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -40,45 +37,29 @@ public final class ConnectedPeers {
   private final ActiveConfiguration eras;
   /** The time of each node's last message; in an array, so that a message allocates nothing. */
   private final Map<NodeId, long[]> heardAt = new LinkedHashMap<>();
-  private Consumer<Boolean> listensToAll = all -> {};
-  private BiConsumer<NodeId, LeaderChange> leaderListener = (leader, reason) -> {};
-  private Function<NodeId, Optional<String>> incompatibility = id -> Optional.empty();
-  private Predicate<NodeId> awaited = id -> false;
+  private final PeerNetwork network;
+  private final Predicate<NodeId> awaited;
   private Optional<NodeId> lastLeader = Optional.empty();
 
-  public ConnectedPeers(NodeContext context, ProtocolStack layers, ActiveConfiguration eras) {
-    this.context = context;
+  /** {@code awaited} knows the nodes that must still be asked, also by a node that has left. */
+  ConnectedPeers(ProtocolStack layers, ActiveConfiguration eras, PeerNetwork network,
+      Predicate<NodeId> awaited) {
+    this.context = layers.context();
+    this.network = network;
+    this.awaited = awaited;
     this.startedAt = context.clock().nanos();
     this.layers = layers;
     this.eras = eras;
   }
 
-  /**
-   * Sets the listener that is told each second whether to accept messages of unknown nodes. Set
-   * once, before the start.
-   */
-  public void listensToAll(Consumer<Boolean> listener) {
-    listensToAll = listener;
-  }
-
-  /** Sets who knows whether the release, transport or TLS of a peer does not fit. */
-  public void incompatibilities(Function<NodeId, Optional<String>> transport) {
-    incompatibility = transport;
-  }
-
   public Optional<String> incompatibility(NodeId id) {
-    return incompatibility.apply(id);
-  }
-
-  /** Sets the listener that is told of each new leader. Set once, before the start. */
-  public void onNewLeader(BiConsumer<NodeId, LeaderChange> listener) {
-    leaderListener = listener;
+    return network.incompatibility(id);
   }
 
   /** This node follows that leader now, perhaps again. */
   public void leads(NodeId leader) {
     if (!lastLeader.equals(Optional.of(leader))) {
-      leaderListener.accept(leader, lastLeader.map(this::whyReplaced).orElse(LeaderChange.FIRST));
+      network.leaderChanged(leader, lastLeader.map(this::whyReplaced).orElse(LeaderChange.FIRST));
       lastLeader = Optional.of(leader);
     }
   }
@@ -110,11 +91,6 @@ public final class ConnectedPeers {
     return isMember() && eras.contacts(id) || heardWithin(id, ANSWER_NANOS) || awaited.test(id);
   }
 
-  /** Sets who knows the nodes that must still be asked, also by a node that has just left. */
-  public void awaited(Predicate<NodeId> those) {
-    awaited = those;
-  }
-
   private boolean isMember() {
     return active().member(context.self()).isPresent();
   }
@@ -144,7 +120,7 @@ public final class ConnectedPeers {
     others.remove(context.self());
     TreeSet<NodeId> silent = new TreeSet<>(others);
     silent.removeIf(this::hears);
-    listensToAll.accept(!others.isEmpty() && silent.equals(others));
+    network.listenToAll(!others.isEmpty() && silent.equals(others));
     if (isMember() && (layers.broadcast().leading() || lacksLeader())) {
       silent.forEach(eras::remind);
     }

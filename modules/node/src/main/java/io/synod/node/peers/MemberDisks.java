@@ -13,8 +13,6 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
  * Knows the state of the members' disks, and which have no space for more commands. Commands need
@@ -29,41 +27,23 @@ public final class MemberDisks {
   private final ProtocolStack layers;
   private final Notices notices;
   private final ConnectedPeers peers;
-  private Supplier<DiskState> disk = () -> DiskState.GOOD;
-  private Consumer<Optional<String>> refusal = why -> {};
-  private Supplier<Optional<String>> heap = Optional::empty;
+  private final OwnSpace space;
   private Optional<String> clusterFull = Optional.empty();
   private DiskState state = DiskState.GOOD;
   private long changedAt;
 
-  public MemberDisks(
-      NodeContext context, ProtocolStack layers, Notices notices, ConnectedPeers peers) {
-    this.context = context;
+  MemberDisks(ProtocolStack layers, Notices notices, ConnectedPeers peers, OwnSpace space) {
+    this.context = layers.context();
+    this.space = space;
     this.layers = layers;
     this.notices = notices;
     this.peers = peers;
   }
 
-  /**
-   * Set once, before the start.
-   *
-   * @param ownDisk the state of this node's disk
-   * @param refused receives the reason why the cluster has no space for commands; empty if it
-   *     has
-   */
-  public void own(Supplier<DiskState> ownDisk, Consumer<Optional<String>> refused) {
-    disk = ownDisk;
-    refusal = refused;
-  }
-
-  /** Set once, before the start: says why this node has no memory for commands, if it has none. */
-  public void ownHeap(Supplier<Optional<String>> full) {
-    heap = full;
-  }
-
   /** Why this node rejects commands for lack of space. */
   public Optional<Finding> problem() {
-    Optional<String> own = !isFull() ? heap.get() : Optional.of("the disk of " + context.self()
+    Optional<String> own = !isFull() ? space.fullHeap() : Optional.of("the disk of "
+        + context.self()
         + " is almost full; free some space there, or enlarge the file system");
     return clusterFull.map(why -> rejecting(Finding.Kind.CLUSTER_FULL, why))
         .or(() -> own.map(why -> rejecting(Finding.Kind.NO_SPACE, why)));
@@ -84,7 +64,7 @@ public final class MemberDisks {
   }
 
   public void endOfTurn() {
-    DiskState now = disk.get();
+    DiskState now = space.disk();
     if (state != now) {
       state = now;
       changedAt = context.clock().nanos();
@@ -118,7 +98,7 @@ public final class MemberDisks {
 
   private void refuse(Optional<String> why) {
     clusterFull = why;
-    refusal.accept(why);
+    space.refusedByCluster(why);
   }
 
   /**

@@ -32,7 +32,7 @@ public final class Notices {
 
   private record Heard(Notice notice, long atNanos) {}
 
-  public Notices(NodeContext context, Supplier<Notice> own, Supplier<Configuration> members) {
+  Notices(NodeContext context, Supplier<Notice> own, Supplier<Configuration> members) {
     this.context = context;
     this.own = own;
     this.members = members;

@@ -36,7 +36,7 @@ import java.util.stream.Collectors;
  * Keeps settings that differ from doing harm: between this start and the store, between this node
  * and its peers, and between the file and the log. Differences between running nodes are normal
  * while an operator changes them one by one; they are named, and what relies on equal values is
- * replaced or suspended meanwhile. Does nothing until {@link #use} is called. Loop thread only.
+ * replaced or suspended meanwhile. Does nothing for a node without settings. Loop thread only.
  */
 public final class SettingsAgreement {
   private static final String OVER = "the members have the same settings again";
@@ -53,13 +53,15 @@ public final class SettingsAgreement {
   private final FormerReadLease formerLease;
   private final PeerSettings peers;
   private final IgnoredKeys ignored;
-  private NodeSettings own;
+  /** Null if the node has no settings to compare. */
+  private final NodeSettings own;
   private List<Difference> differences = List.of();
   private boolean leasesSuspended;
 
   public SettingsAgreement(
       ProtocolStack layers, CommonElection election, LogFormatUpgrade formats, StoreChecks store,
-      ConnectedPeers connected) {
+      ConnectedPeers connected, Optional<NodeSettings> settings) {
+    this.own = settings.orElse(null);
     this.layers = layers;
     this.context = layers.context();
     this.election = election;
@@ -69,19 +71,26 @@ public final class SettingsAgreement {
     this.formerLease = new FormerReadLease(layers);
     this.peers = new PeerSettings(layers, formats, connected::hears, this::message);
     this.ignored = new IgnoredKeys(context);
+    settings.ifPresent(given -> election.prepare(
+        common -> given.commonElection().create(common, this::support),
+        peer -> formats.peerReads(peer, PeerSettings.FORMAT)));
   }
 
-  public void use(NodeSettings settings, Concerns concerns) {
-    own = settings;
-    election.prepare(common -> settings.commonElection().create(common, this::support),
-        peer -> formats.peerReads(peer, PeerSettings.FORMAT));
-    concerns.warning(this::warning, OVER, REMIND_NANOS);
-    concerns.cause(this::warning);
-    concerns.cause(this::notCompared);
+  public void reportTo(Concerns concerns) {
+    if (own != null) {
+      concerns.warning(this::warning, OVER, REMIND_NANOS);
+      concerns.cause(this::warning);
+      concerns.cause(this::notCompared);
+    }
   }
 
   private LeaderSupport support(Configuration era) {
     return LeaderSupport.of(layers.quorums(), layers.configurations().decidedByLog(era)).apply(era);
+  }
+
+  /** Asks nothing, because the answer could wait behind a large message. */
+  public boolean readsLinkMessages(NodeId peer) {
+    return formats.logHas(PeerSettings.FORMAT) || setupOf(peer).isPresent();
   }
 
   public void recover(DurableRecord record) {

@@ -52,7 +52,7 @@ public final class Diagnosis {
   /** The last time at which commands were decided, or at which they might have been. */
   private long workedAt;
 
-  public Diagnosis(
+  Diagnosis(
       ProtocolStack layers, Replica replica, StoreChecks store, ConnectedPeers peers,
       MemberView members, MemberDisks disks, StallCauses causes) {
     this.context = layers.context();

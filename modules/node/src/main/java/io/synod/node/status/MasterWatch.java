@@ -15,20 +15,20 @@ import java.util.Optional;
  * Connects the node to the checks of the configuration master: tells them what the store has seen,
  * and reports their result. Loop thread only.
  */
-public final class MasterWatch {
+final class MasterWatch {
   private static final String OVER = "the configuration master can be used again";
 
   private final ProtocolStack layers;
   private final StoreChecks store;
   private final MemberView members;
 
-  public MasterWatch(ProtocolStack layers, StoreChecks store, MemberView members) {
+  MasterWatch(ProtocolStack layers, StoreChecks store, MemberView members) {
     this.layers = layers;
     this.store = store;
     this.members = members;
   }
 
-  public void start(Concerns concerns) {
+  void start(Concerns concerns) {
     layers.configurations().watch(this::history);
     concerns.problem(() -> trouble().filter(text -> isNeeded())
         .map(text -> "the service has stopped, because " + text), "the service goes on again");

@@ -40,7 +40,7 @@ public final class MemberView {
   private final MemberDisks disks;
   private final SettingsAgreement settings;
 
-  public MemberView(
+  MemberView(
       ProtocolStack layers, ActiveConfiguration eras, StoreChecks store, ConnectedPeers peers,
       MemberDisks disks, SettingsAgreement settings) {
     this.context = layers.context();

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * Collects what this node knows that may explain why requests make no progress. It only improves a
  * text: whether there is a problem does not depend on it. Loop thread only.
  */
-public final class StallCauses {
+final class StallCauses {
   /** The number of checks that are remembered, one for each second. */
   private static final int HISTORY = 4;
 
@@ -39,22 +39,20 @@ public final class StallCauses {
   private final Supplier<InstanceId> applied;
   private final Map<NodeId, Accepted> lastVotes = new LinkedHashMap<>();
   private final ArrayDeque<Sample> history = new ArrayDeque<>();
-  private PassiveAcceptors passives = PassiveAcceptors.NONE;
+  private final PassiveAcceptors passives;
 
   private record Sample(Ballot promised, InstanceId decided) {}
 
-  public StallCauses(ProtocolStack layers, MemberView members, Supplier<InstanceId> applied) {
+  StallCauses(ProtocolStack layers, MemberView members, Supplier<InstanceId> applied,
+      PassiveAcceptors passives) {
+    this.passives = passives;
     this.context = layers.context();
     this.layers = layers;
     this.members = members;
     this.applied = applied;
   }
 
-  public void passives(PassiveAcceptors those) {
-    passives = those;
-  }
-
-  public void voted(NodeId acceptor, Accepted vote) {
+  void voted(NodeId acceptor, Accepted vote) {
     lastVotes.put(acceptor, vote);
   }
 

@@ -6,10 +6,12 @@ import io.synod.api.node.NodeStatus;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.storage.SnapshotInfo;
+import io.synod.node.store.StoreChecks;
 import io.synod.reconfig.change.PlanInput;
 import io.synod.replication.Replica;
 import io.synod.replication.SnapshotPolicy;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /** Collects from the layers what a node reports about itself. */
 public final class StatusReport {
@@ -17,9 +19,14 @@ public final class StatusReport {
   private final Replica machine;
   private final SnapshotPolicy policy;
   private final Diagnosis diagnosis;
+  private final StoreChecks store;
+  private final LongSupplier epoch;
 
-  public StatusReport(
-      ProtocolStack layers, Replica machine, SnapshotPolicy policy, Diagnosis diagnosis) {
+  /** {@code epoch} counts the starts of the node. */
+  public StatusReport(ProtocolStack layers, Replica machine, SnapshotPolicy policy,
+      Diagnosis diagnosis, StoreChecks store, LongSupplier epoch) {
+    this.store = store;
+    this.epoch = epoch;
     this.layers = layers;
     this.machine = machine;
     this.policy = policy;
@@ -30,14 +37,24 @@ public final class StatusReport {
     return layers.snapshots().newest();
   }
 
-  /** The state of the node, which has started {@code epoch} times. */
-  public NodeStatus status(long epoch, boolean voting) {
+  /** Whether the store of this node has a vote. */
+  public boolean votes() {
+    return store.mayLead();
+  }
+
+  /** Why commands should be rejected at once: none was decided for a whole request time-out. */
+  public Optional<String> outage() {
+    return diagnosis.outage();
+  }
+
+  /** The current state of the node. */
+  public NodeStatus status() {
     NodeContext context = layers.context();
     var configurations = layers.configurations();
     var broadcast = layers.broadcast();
     return new NodeStatus(
-        context.self(), context.incarnation(), epoch, layers.election().leader(),
-        broadcast.leading(), voting, layers.acceptor().promised(), configurations.active(),
+        context.self(), context.incarnation(), epoch.getAsLong(), layers.election().leader(),
+        broadcast.leading(), votes(), layers.acceptor().promised(), configurations.active(),
         configurations.activeConfiguration(), broadcast.decided(),
         machine.applied(), machine.commands(), broadcast.firstIndex(),
         snapshot().map(SnapshotInfo::last).orElse(InstanceId.NONE), policy.problem(),

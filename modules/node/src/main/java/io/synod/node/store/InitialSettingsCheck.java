@@ -35,18 +35,16 @@ public final class InitialSettingsCheck {
   private final NodeContext context;
   private final ConfigurationSource configurations;
   private final Map<NodeId, AnnounceStore> waiting = new TreeMap<>();
-  private SortedMap<String, String> more = new TreeMap<>();
+  private final SortedMap<String, String> more;
   private final Set<NodeId> shown = new TreeSet<>();
   private boolean recorded;
 
-  InitialSettingsCheck(NodeContext context, ConfigurationSource configurations) {
+  /** {@code more} has further values that must be equal, by their keys. */
+  InitialSettingsCheck(
+      NodeContext context, ConfigurationSource configurations, SortedMap<String, String> more) {
+    this.more = more;
     this.context = context;
     this.configurations = configurations;
-  }
-
-  /** Sets further values that must be equal, by their keys. */
-  void requireEqual(SortedMap<String, String> values) {
-    more = values;
   }
 
   void recover(DurableRecord record) {

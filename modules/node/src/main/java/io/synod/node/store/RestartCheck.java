@@ -89,7 +89,7 @@ final class RestartCheck {
   /** {@code logs} asks the same peers for the state of their logs. */
   RestartCheck(
       ProtocolStack layers, StartHistory starts, PeerStores peers, LogComparison logs,
-      Consumer<StoreEvent> events) {
+      PassiveAcceptors passives, Consumer<StoreEvent> events) {
     this.layers = layers;
     this.context = layers.context();
     this.starts = starts;
@@ -98,11 +98,7 @@ final class RestartCheck {
     this.events = events;
     this.resend = new Retransmission(
         context.timers(), context.clock(), RESEND_NANOS, RESEND_MAX_NANOS, this::askAgain);
-    this.witnesses = new WitnessMarks(context, this::ownMark);
-  }
-
-  void passives(PassiveAcceptors those) {
-    witnesses.passives(those);
+    this.witnesses = new WitnessMarks(context, passives, this::ownMark);
   }
 
   void recover(DurableRecord record) {

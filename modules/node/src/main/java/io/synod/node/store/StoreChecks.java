@@ -45,8 +45,9 @@ public final class StoreChecks {
   private boolean mayParticipate;
   private boolean hasMasterIfNeeded = true;
 
-  public StoreChecks(
-      ProtocolStack layers, Replica replica, LogDigests log, LayerEventQueue events) {
+  /** {@code equalAtFounders} has further settings that the first members must share, by key. */
+  public StoreChecks(ProtocolStack layers, Replica replica, LogDigests log, LayerEventQueue events,
+      PassiveAcceptors passives, SortedMap<String, String> equalAtFounders) {
     this.layers = layers;
     this.context = layers.context();
     this.replica = replica;
@@ -54,11 +55,11 @@ public final class StoreChecks {
     this.admission = new StoreAdmission(
         context, layers.quorums().apply(context.initialConfiguration()),
         layers.stable() && layers.durable(), results);
-    this.first = new InitialSettingsCheck(context, layers.configurations());
+    this.first = new InitialSettingsCheck(context, layers.configurations(), equalAtFounders);
     StartHistory starts = new StartHistory();
     this.stores = new PeerStores(context.effects());
     this.logs = new LogComparison(layers, log, starts, stores, results);
-    this.restart = new RestartCheck(layers, starts, stores, logs, results);
+    this.restart = new RestartCheck(layers, starts, stores, logs, passives, results);
     this.losses = new LostStoreNotifier(context, layers.configurations());
   }
 
@@ -66,10 +67,6 @@ public final class StoreChecks {
     admission.recover(record);
     first.recover(record);
     restart.recover(record);
-  }
-
-  public void passives(PassiveAcceptors those) {
-    restart.passives(those);
   }
 
   /** Starts the checks after all records are replayed. */
@@ -298,10 +295,5 @@ public final class StoreChecks {
   /** A checkpoint was persisted, so older records may be deleted. */
   public void checkpointed() {
     restart.checkpointed();
-  }
-
-  /** See {@code NodeCore.requireEqual}. */
-  public void requireEqual(SortedMap<String, String> values) {
-    first.requireEqual(values);
   }
 }

@@ -36,7 +36,7 @@ final class WitnessMarks {
   private final Map<NodeId, Stage> witnesses = new TreeMap<>();
   /** The witnesses that have recorded this start, in any round since the members changed. */
   private final Set<NodeId> marked = new TreeSet<>();
-  private PassiveAcceptors stores = PassiveAcceptors.NONE;
+  private final PassiveAcceptors stores;
   private long question;
   private boolean started;
   private boolean renews;
@@ -53,15 +53,12 @@ final class WitnessMarks {
   }
 
   /** {@code own} is what the store has when all its records are on disk. */
-  WitnessMarks(NodeContext context, Supplier<StoreMark> own) {
+  WitnessMarks(NodeContext context, PassiveAcceptors stores, Supplier<StoreMark> own) {
+    this.stores = stores;
     this.context = context;
     this.own = own;
     this.resend = new Retransmission(
         context.timers(), context.clock(), RESEND_NANOS, RESEND_MAX_NANOS, this::ask);
-  }
-
-  void passives(PassiveAcceptors those) {
-    stores = those;
   }
 
   /** The start is persisted; answers will repeat {@code asked}. */

@@ -1,11 +1,16 @@
 package io.synod.node.time;
 
 import io.synod.api.model.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** The current time on the clock of one replica, and its possible error. */
 record ClockReading(NodeId node, long millis, long errorMillis) {
+  /** Clocks that are synchronized by NTP differ by less. */
+  static final long TOLERANCE_MILLIS = 500;
+
   /** A range of times in which several clocks agree, within their errors. */
   record Agreement(long fromMillis, long toMillis) {
     boolean has(ClockReading reading) {
@@ -45,5 +50,19 @@ record ClockReading(NodeId node, long millis, long errorMillis) {
       }
     }
     return Optional.ofNullable(best);
+  }
+
+  static String difference(long millis) {
+    return Duration.ofMillis(Math.abs(millis)).toSeconds() + " s "
+        + (millis > 0 ? "ahead of" : "behind");
+  }
+
+  static String differences(List<ClockReading> clocks) {
+    List<String> each = new ArrayList<>();
+    for (ClockReading other : clocks.subList(1, clocks.size())) {
+      each.add(other.node() + " is " + difference(other.millis() - clocks.get(0).millis()) + " "
+          + clocks.get(0).node());
+    }
+    return String.join(", ", each);
   }
 }

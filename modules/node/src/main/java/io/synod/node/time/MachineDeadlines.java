@@ -1,34 +1,56 @@
 package io.synod.node.time;
 
 import io.synod.api.plugin.NodeContext;
-import io.synod.api.replication.StateMachine;
+import io.synod.api.plugin.ProtocolStack;
 import io.synod.replication.apply.UserCode;
 import java.time.Duration;
+import java.util.function.LongSupplier;
 
-/** Asks the state machine for its next deadline, and outlasts its failures. Loop thread only. */
+/**
+ * Writes the time into an idle log when a deadline of the state machine has passed. Outlasts the
+ * failures of the state machine.
+ */
 final class MachineDeadlines {
-  static final long NONE = Long.MAX_VALUE;
-
+  private static final long NONE = Long.MAX_VALUE;
   private static final Duration RETRY = Duration.ofSeconds(5);
+  /** A leader that runs writes the time sooner after a deadline. */
+  private static final long OVERDUE_MILLIS = 250;
 
   private final NodeContext context;
-  private final StateMachine machine;
+  private final ProtocolStack layers;
+  private final LogClock clock;
+  private final LongSupplier deliveredMillis;
   private boolean failed;
   private long failedNanos;
 
-  MachineDeadlines(NodeContext context, StateMachine machine) {
-    this.context = context;
-    this.machine = machine;
+  MachineDeadlines(ProtocolStack layers, LogClock clock, LongSupplier deliveredMillis) {
+    this.context = layers.context();
+    this.layers = layers;
+    this.clock = clock;
+    this.deliveredMillis = deliveredMillis;
   }
 
-  /** The first deadline that a log with this time has not reached, or {@link #NONE}. */
-  long after(long logMillis) {
+  void proposeIfDue(long now) {
+    if (layers.broadcast().leading() && next() <= clock.read(now)) {
+      layers.broadcast().proposeLogTime();
+    }
+  }
+
+  /** Whether a deadline has passed, or may have, and the log does not show it. */
+  boolean mayBeOverdue() {
+    return clock.running()
+        ? next() <= clock.read(context.clock().nanos()) - OVERDUE_MILLIS : next() != NONE;
+  }
+
+  /** The first deadline that the delivered log has not reached, or {@link #NONE}. */
+  private long next() {
+    long logMillis = deliveredMillis.getAsLong();
     long now = context.clock().nanos();
     if (failed && now - failedNanos < RETRY.toNanos()) {
       return NONE;
     }
     try {
-      long due = machine.nextDeadlineMillis(logMillis).orElse(NONE);
+      long due = layers.machine().nextDeadlineMillis(logMillis).orElse(NONE);
       failed = false;
       return due > logMillis ? due : NONE;
     } catch (Throwable thrown) { // user code may throw anything

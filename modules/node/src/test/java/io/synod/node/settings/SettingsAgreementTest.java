@@ -37,6 +37,7 @@ import io.synod.api.storage.DurableRecord.StoredSetting;
 import io.synod.election.omega.OmegaPlugin;
 import io.synod.node.NodeCore;
 import io.synod.node.RealLayers;
+import io.synod.node.Surroundings;
 import io.synod.node.store.StoreRefusedException;
 import io.synod.testkit.fake.FakeSnapshots;
 import io.synod.testkit.fake.LayerHarness;
@@ -87,8 +88,8 @@ class SettingsAgreementTest {
     NodeCore core = new NodeCore(new ProtocolStack(context, real.stable(), false,
         era -> real.quorums().apply(era.quorum("majority")),
         eras, real.acceptor(), real.register(), real.consensus(), real.election(),
-        real.broadcast(), real.machine(), real.snapshots()));
-    core.settings(new NodeSettings(values, lease, OmegaPlugin::besideAnother, () -> masterHasKey));
+        real.broadcast(), real.machine(), real.snapshots()), Surroundings.none().with(
+            new NodeSettings(values, lease, OmegaPlugin::besideAnother, () -> masterHasKey)));
     journal.forEach(core::recover);
     core.start(journal.isEmpty());
     journal.addAll(harness.takePersisted());
@@ -204,13 +205,13 @@ class SettingsAgreementTest {
     NodeCore core = start();
     core.onMessage(N2, ofPeer("synod.election", "lease"));
     core.onMessage(N3, ofPeer("synod.storage", "rocksdb"));
-    assertThat(core.status().warning().orElseThrow())
+    assertThat(core.report().status().warning().orElseThrow())
         .contains("synod.election is omega at n1 and lease at n2").doesNotContain("n3");
-    assertThat(core.membershipStatus().memberStatuses())
+    assertThat(core.members().status().memberStatuses())
         .map(member -> member.setup().orElseThrow().storage())
         .containsExactly("file", "file", "rocksdb");
     core.onMessage(N2, ofPeer("synod.election", "omega"));
-    assertThat(core.status().warning()).isEmpty();
+    assertThat(core.report().status().warning()).isEmpty();
   }
 
   @Test
@@ -222,7 +223,7 @@ class SettingsAgreementTest {
       core.onMessage(N2, new CommonHeartbeat(FOR_N2, false, false));
       harness.advance(50);
     }
-    assertThat(core.status().leader()).contains(N2);
+    assertThat(core.report().status().leader()).contains(N2);
     core.onMessage(N2, WITHDRAWAL);
     assertThat(harness.notes()).contains("all members have the same election, which counts again");
   }

@@ -25,8 +25,14 @@ class InitialSettingsCheckTest {
   private static final NodeId N2 = NodeId.of("n2");
 
   private static InitialSettingsCheck of(LayerHarness harness, Configuration initial) {
+    return of(harness, initial, Map.of());
+  }
+
+  private static InitialSettingsCheck of(
+      LayerHarness harness, Configuration initial, Map<String, String> more) {
     NodeContext context = harness.context(initial, Settings.DEFAULTS);
-    return new InitialSettingsCheck(context, new LogReconfigPlugin().create(context));
+    return new InitialSettingsCheck(
+        context, new LogReconfigPlugin().create(context), new TreeMap<>(more));
   }
 
   private static CompareSettings shownBy(LayerHarness harness, InitialSettingsCheck peer) {
@@ -40,8 +46,8 @@ class InitialSettingsCheckTest {
     LayerHarness two = new LayerHarness(N2, LayerHarness.STORE);
     InitialSettingsCheck first = of(one, LayerHarness.THREE.quorum("weighted:n1=2,n2=1,n3=1"));
     InitialSettingsCheck other =
-        of(two, LayerHarness.members("n1", "n2").quorum("weighted:n1=1,n2=2"));
-    other.requireEqual(new TreeMap<>(Map.of("synod.lease.duration", "1s")));
+        of(two, LayerHarness.members("n1", "n2").quorum("weighted:n1=1,n2=2"),
+            Map.of("synod.lease.duration", "1s"));
     assertThatThrownBy(() -> first.compare(N2, shownBy(two, other)))
         .isInstanceOf(StoreRefusedException.class).hasMessageContainingAll(
             "synod.quorum is weighted:n1=2,n2=1,n3=1 at n1 and weighted:n1=1,n2=2 at n2",

@@ -38,14 +38,15 @@ class LogTimeTest {
   private static final long LAST = 4000 - 8 * HOUR;
 
   private final LayerHarness harness = new LayerHarness();
+  private final List<NodeId> lostStores = new ArrayList<>();
   private long applied = LAST;
   private LogTime time = of(LayerHarness.THREE);
 
   private LogTime of(Configuration members) {
     NodeContext context = harness.context(members, Settings.DEFAULTS);
     LogTime created = new LogTime(
-        context, RealLayers.layers(context, true, new ListMachine(), new FakeSnapshots()),
-        () -> applied);
+        RealLayers.layers(context, true, new ListMachine(), new FakeSnapshots()), () -> applied,
+        member -> lostStores.contains(member.id()));
     created.recover(new DurableRecord.ClockOffset(0));
     return created;
   }
@@ -61,11 +62,11 @@ class LogTimeTest {
     ProtocolStack layers = RealLayers.layers(
         harness.context(Settings.DEFAULTS), true, new ListMachine(), new FakeSnapshots());
     return new LogTime(
-        layers.context(), new ProtocolStack(
+        new ProtocolStack(
             layers.context(), true, true, layers.quorums(), layers.configurations(),
             layers.acceptor(), layers.register(), layers.consensus(), layers.election(), broadcast,
             layers.machine(), layers.snapshots()),
-        () -> applied);
+        () -> applied, member -> false);
   }
 
   private void reply(NodeId from, long wall, long age, long shown) {
@@ -177,7 +178,7 @@ class LogTimeTest {
 
   @Test
   void aWriterThatHasLostItsStoreCountsAsAbsent() {
-    time.lostStores(member -> member.id().equals(N3));
+    lostStores.add(N3);
     leads();
     applied++;
     reply(N2, now(), UNCERTAIN, now());
@@ -219,7 +220,7 @@ class LogTimeTest {
     ProtocolStack layers =
         RealLayers.layers(context, true, new ListMachine(), new FakeSnapshots());
     layers.configurations().activate(new Era(1), LayerHarness.THREE);
-    time = new LogTime(context, layers, () -> applied);
+    time = new LogTime(layers, () -> applied, member -> false);
     leads();
     assertThat(harness.takeSent()).extracting(LayerHarness.Sent::to).contains(former);
     reply(N2, now(), UNCERTAIN, now());

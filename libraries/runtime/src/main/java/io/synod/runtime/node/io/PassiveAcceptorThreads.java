@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
@@ -38,7 +39,7 @@ public final class PassiveAcceptorThreads implements PassiveAcceptors, AutoClose
   private final NodeConfig config;
   private final PassiveMembers allowed;
   private final NodeContext context;
-  private final MessageHandler node;
+  private final BiConsumer<NodeId, Message> node;
   private final Function<MessageHandler, Transport.PeerReceiver> inboxes;
   private final Measurements measurements;
   private final SecureRandom random = new SecureRandom();
@@ -49,7 +50,8 @@ public final class PassiveAcceptorThreads implements PassiveAcceptors, AutoClose
   private InstanceId durableAtMost = InstanceId.NONE;
 
   /** {@code inboxes} returns a receiver that passes messages to a handler, on the loop. */
-  public PassiveAcceptorThreads(NodeConfig config, NodeContext context, MessageHandler node,
+  public PassiveAcceptorThreads(NodeConfig config, NodeContext context,
+      BiConsumer<NodeId, Message> node,
       Function<MessageHandler, Transport.PeerReceiver> inboxes, Measurements measurements) {
     this.config = config;
     this.allowed = new PassiveMembers(config);
@@ -135,7 +137,7 @@ public final class PassiveAcceptorThreads implements PassiveAcceptors, AutoClose
     public void onMessage(NodeId from, Message message) {
       PassiveAcceptorThread current = threads.get(from);
       if (current == null || current.member().acceptor().equals(address)) {
-        node.onMessage(from, message);
+        node.accept(from, message);
       }
     }
 

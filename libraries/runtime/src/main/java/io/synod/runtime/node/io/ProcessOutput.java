@@ -53,19 +53,16 @@ public final class ProcessOutput implements DurabilityRule.Output {
     this.effects = new DurabilityRule(self, durable, this);
   }
 
-  /** Sets who is told of records and forces. Set once, before the start. */
-  public void measure(Measurements these) {
-    measurements = these;
-  }
-
-  /** Sets the threads of passive acceptors. Set once, before the start. */
-  public void passives(PassiveAcceptorThreads those) {
-    passives = those;
-  }
-
-  /** Drops messages to nodes outside this set from now on. */
-  public void sendsTo(Predicate<NodeId> those) {
-    sendsTo = those;
+  /**
+   * Adds the parts of a node with a log, which are created after its layers.
+   *
+   * @param receivers messages to other nodes are dropped
+   */
+  public void connect(
+      PassiveAcceptorThreads threads, Predicate<NodeId> receivers, Measurements observers) {
+    passives = threads;
+    sendsTo = receivers;
+    measurements = observers;
   }
 
   /** What the algorithms of the node use. */

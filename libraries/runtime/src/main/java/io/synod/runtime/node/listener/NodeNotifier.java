@@ -84,7 +84,7 @@ public final class NodeNotifier {
     if (listeners.isEmpty()) {
       return;
     }
-    Optional<Long> led = core.leaderToken();
+    Optional<Long> led = core.replication().leaderToken();
     if (led.isEmpty() && broadcast.leading()) {
       broadcast.proposeLogTime(); // proposes an entry, whose instance gives the token
     }
@@ -103,7 +103,8 @@ public final class NodeNotifier {
 
   private State current() {
     Era era = configurations.active();
-    return new State(core.leaderToken(), era, configurations.configuration(era), caughtUp);
+    return new State(core.replication().leaderToken(), era, configurations.configuration(era),
+        caughtUp);
   }
 
   private void tell(State now) {

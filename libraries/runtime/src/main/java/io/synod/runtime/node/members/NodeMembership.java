@@ -60,7 +60,7 @@ public final class NodeMembership implements Membership {
 
   @Override
   public CompletionStage<MembershipStatus> status() {
-    return caller.ask(query -> query.answer(core.membershipStatus()));
+    return caller.ask(query -> query.answer(core.members().status()));
   }
 
   @Override
@@ -73,7 +73,7 @@ public final class NodeMembership implements Membership {
   }
 
   private CompletionStage<PlanInput> facts() {
-    return caller.ask(query -> query.answer(core.planInput()));
+    return caller.ask(query -> query.answer(core.report().planInput(core.members().status())));
   }
 
   /**
@@ -97,7 +97,7 @@ public final class NodeMembership implements Membership {
     Configuration before = facts.status().configuration();
     Configuration after = change.applyTo(before);
     return caller.<List<String>>ask(
-        query -> core.reconfiguration().inspection().check(after, query::answer))
+        query -> core.members().coordinator().inspection().check(after, query::answer))
         .thenApply(why -> planner(facts).also(why, change.warnings(before, after)).plan(after));
   }
 
@@ -135,7 +135,7 @@ public final class NodeMembership implements Membership {
       VariantChange change = found.get();
       Configuration after = change.applyTo(status.configuration());
       return caller.<List<String>>ask(
-          query -> core.reconfiguration().inspection().check(after, query::answer))
+          query -> core.members().coordinator().inspection().check(after, query::answer))
           .thenCompose(why -> why.isEmpty()
               ? request(expected, what, change::applyTo, progress)
               : refused(String.join("; ", why) + "; nothing was changed"));
@@ -152,7 +152,8 @@ public final class NodeMembership implements Membership {
       Optional<Era> expected, String what, UnaryOperator<Configuration> change,
       Consumer<String> progress) {
     return caller.ask(query ->
-        core.membership().change(expected, what, change, new ReconfigurationClient.Listener() {
+        core.members().client().change(expected, what, change,
+        new ReconfigurationClient.Listener() {
           @Override
           public void doing(String what) {
             services.completions.run(() -> progress.accept(what));
@@ -167,14 +168,14 @@ public final class NodeMembership implements Membership {
 
   @Override
   public CompletionStage<Cancellation> cancel() {
-    return caller.ask(query -> core.cancelChanges(query::answer));
+    return caller.ask(query -> core.members().cancel(query::answer));
   }
 
   @Override
   public CompletionStage<NodeId> transferLeadership(NodeId to) {
     Objects.requireNonNull(to, "to");
     return caller.ask(query -> {
-      NodeStatus status = core.status();
+      NodeStatus status = core.report().status();
       Configuration members = status.configuration();
       if (members.member(to).isEmpty()) {
         query.refuse(new IllegalArgumentException(
@@ -195,7 +196,7 @@ public final class NodeMembership implements Membership {
   }
 
   private void awaitLeader(LoopQuery<NodeId> query, NodeId to, long deadline) {
-    Optional<NodeId> leader = core.status().leader();
+    Optional<NodeId> leader = core.report().status().leader();
     if (leader.equals(Optional.of(to))) {
       query.answer(to);
     } else if (services.clock.nanos() - deadline >= 0) {

@@ -49,7 +49,7 @@ public final class Measurements {
     forced = new AtomicLongArray(size);
   }
 
-  boolean isOn() {
+  public boolean isOn() {
     return !observers.isEmpty();
   }
 

@@ -10,14 +10,14 @@ import java.util.concurrent.CompletableFuture;
 public final class ReadRequest extends Request implements ReplicatedStateMachine.Reader {
   static final ReadOutcome STOPPED = new ReadOutcome.Unavailable("the node is stopped");
 
-  private final RequestContext context;
+  private final MachineAccess access;
   private final ReadMode mode;
   private final InstanceId minIndex;
   private final byte[] query;
   public final CompletableFuture<ReadOutcome> stage = new CompletableFuture<>();
 
-  public ReadRequest(RequestContext context, ReadMode mode, InstanceId minIndex, byte[] query) {
-    this.context = context;
+  public ReadRequest(MachineAccess access, ReadMode mode, InstanceId minIndex, byte[] query) {
+    this.access = access;
     this.mode = mode;
     this.minIndex = minIndex;
     this.query = query;
@@ -30,28 +30,28 @@ public final class ReadRequest extends Request implements ReplicatedStateMachine
 
   @Override
   public void run() {
-    context.waiting().add(this);
-    context.machine().read(mode, minIndex, query, this);
+    access.requests().waiting().add(this);
+    access.machine().read(mode, minIndex, query, this);
   }
 
   @Override
   public boolean hasRoom() {
-    return context.hasRoom();
+    return access.requests().hasRoom();
   }
 
   @Override
   public void accept(ReadOutcome outcome) {
-    context.waiting().remove(this);
-    context.completions().add(stage, outcome);
+    access.requests().waiting().remove(this);
+    access.requests().completions().add(stage, outcome);
   }
 
   @Override
   void giveUp() {
-    context.completions().add(stage, STOPPED);
+    access.requests().completions().add(stage, STOPPED);
   }
 
   @Override
   public void abandoned() {
-    context.completeLate(stage, STOPPED);
+    access.requests().completeLate(stage, STOPPED);
   }
 }

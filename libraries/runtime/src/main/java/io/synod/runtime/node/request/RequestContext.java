@@ -2,15 +2,12 @@ package io.synod.runtime.node.request;
 
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadOutcome;
-import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.callbacks.CallbackExecutor;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.runtime.node.loop.EventLoop;
 import io.synod.runtime.node.monitor.Capacity;
-import io.synod.runtime.node.monitor.Measurements;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 
 /**
  * What the requests of the embedding program have in common: their limits, those that wait, and how
@@ -24,23 +21,14 @@ public final class RequestContext {
       Outcome.Rejected.Reason.CLOSED, "the node is stopped");
 
   private final EventLoop loop;
-  private final ReplicatedStateMachine machine;
   private final CallerFutures completions;
   private final CallbackExecutor callbacks;
   private final Limits limits;
-  private final Measurements measurements;
-  private final Supplier<Optional<String>> outage;
   private final Request.Waiting waiting = new Request.Waiting();
 
-  /** {@code outage} says on the loop why commands cannot be decided now. */
   public RequestContext(
-      EventLoop loop, ReplicatedStateMachine machine, CallerFutures completions,
-      CallbackExecutor callbacks, Limits limits, Measurements measurements,
-      Supplier<Optional<String>> outage) {
-    this.measurements = measurements;
-    this.outage = outage;
+      EventLoop loop, CallerFutures completions, CallbackExecutor callbacks, Limits limits) {
     this.loop = loop;
-    this.machine = machine;
     this.completions = completions;
     this.callbacks = callbacks;
     this.limits = limits;
@@ -90,20 +78,6 @@ public final class RequestContext {
   private String tooLarge(int bytes) {
     return bytes + " bytes are more than " + ReplicationSettings.MAX_COMMAND.key() + " = "
         + limits.requestBytes;
-  }
-
-  public Measurements measurements() {
-    return measurements;
-  }
-
-  /** Why commands cannot be decided now. Loop thread only. */
-  Optional<String> outage() {
-    return outage.get();
-  }
-
-  /** Loop thread only. */
-  ReplicatedStateMachine machine() {
-    return machine;
   }
 
   /** Loop thread only. */

@@ -10,12 +10,12 @@ import java.util.function.Consumer;
  * list of waiting requests, and the callback.
  */
 public final class SubmitRequest extends Request implements Consumer<Outcome> {
-  private final RequestContext context;
+  private final MachineAccess access;
   private final byte[] command;
   public final CompletableFuture<Outcome> stage = new CompletableFuture<>();
 
-  public SubmitRequest(RequestContext context, byte[] command) {
-    this.context = context;
+  public SubmitRequest(MachineAccess access, byte[] command) {
+    this.access = access;
     this.command = command;
   }
 
@@ -26,31 +26,31 @@ public final class SubmitRequest extends Request implements Consumer<Outcome> {
 
   @Override
   public void run() {
-    context.measurements().started(this);
-    context.waiting().add(this);
-    Optional<String> outage = context.outage();
+    access.measurements().started(this);
+    access.requests().waiting().add(this);
+    Optional<String> outage = access.outage().get();
     if (outage.isPresent()) {
       accept(new Outcome.Rejected(Outcome.Rejected.Reason.UNAVAILABLE, outage.get()));
     } else {
-      context.machine().submit(command, this);
+      access.machine().submit(command, this);
     }
   }
 
   @Override
   public void accept(Outcome outcome) {
-    context.measurements().answered(this, outcome);
-    context.waiting().remove(this);
-    context.completions().add(stage, outcome);
+    access.measurements().answered(this, outcome);
+    access.requests().waiting().remove(this);
+    access.requests().completions().add(stage, outcome);
   }
 
   @Override
   void giveUp() {
-    context.completions().add(stage, new Outcome.Indeterminate(
+    access.requests().completions().add(stage, new Outcome.Indeterminate(
         "the node stopped before the command's outcome was known"));
   }
 
   @Override
   public void abandoned() {
-    context.completeLate(stage, RequestContext.CLOSED);
+    access.requests().completeLate(stage, RequestContext.CLOSED);
   }
 }

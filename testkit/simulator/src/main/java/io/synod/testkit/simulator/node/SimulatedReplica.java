@@ -15,6 +15,7 @@ import io.synod.api.storage.DurableRecord;
 import io.synod.election.omega.OmegaPlugin;
 import io.synod.node.LayerPlugins.LayerInputs;
 import io.synod.node.NodeCore;
+import io.synod.node.Surroundings;
 import io.synod.node.settings.NodeSettings;
 import io.synod.reconfig.change.ReconfigurationClient;
 import io.synod.reconfig.log.LogReconfigPlugin;
@@ -62,12 +63,12 @@ public final class SimulatedReplica implements NodeProcess {
         AlteredParts parts = AlteredParts.of(variant, world, alteration).observed();
         NodeInputs inputs = parts.world();
         ProtocolStack layers = VariantTraits.of(parts.variant()).layers().create(parts.context(),
-            new LayerInputs(
-            variant.register().stable(), inputs.master(), inputs.machine(), inputs.snapshots()));
-        NodeCore core = new NodeCore(layers);
-        core.settings(settingsOf(variant, parts.context().settings()));
-        core.passives(PassiveProxies.compose(inputs.passives(),
-            parts.context(), context -> new LogReconfigPlugin().create(context)));
+            new LayerInputs(variant.register().stable(), inputs.master(), inputs.machine(),
+                inputs.snapshots()));
+        NodeCore core = new NodeCore(layers, Surroundings.none()
+            .with(settingsOf(variant, parts.context().settings()))
+            .with(PassiveProxies.compose(inputs.passives(), parts.context(),
+                context -> new LogReconfigPlugin().create(context))));
         return parts.finished(new SimulatedReplica(core, layers));
       }
     };
@@ -112,22 +113,22 @@ public final class SimulatedReplica implements NodeProcess {
 
   @Override
   public ReconfigurationClient membership() {
-    return core.membership();
+    return core.members().client();
   }
 
   @Override
   public MembershipStatus membershipStatus() {
-    return core.membershipStatus();
+    return core.members().status();
   }
 
   @Override
   public Optional<String> problem() {
-    return core.status().problem();
+    return core.report().status().problem();
   }
 
   @Override
   public Optional<String> warning() {
-    return core.status().warning();
+    return core.report().status().warning();
   }
 
   @Override
@@ -138,7 +139,7 @@ public final class SimulatedReplica implements NodeProcess {
 
   @Override
   public KnownConfigurations eras() {
-    return core.reconfiguration().eras();
+    return core.members().coordinator().eras();
   }
 
   @Override
@@ -148,7 +149,7 @@ public final class SimulatedReplica implements NodeProcess {
 
   @Override
   public boolean votes() {
-    return core.votes();
+    return core.report().votes();
   }
 
   @Override
@@ -158,6 +159,6 @@ public final class SimulatedReplica implements NodeProcess {
 
   @Override
   public Optional<NodeId> leader() {
-    return core.leader();
+    return layers.election().leader();
   }
 }

@@ -1,0 +1,248 @@
+package io.synod.runtime.node;
+
+import io.synod.api.effect.MessageHandler;
+import io.synod.api.message.Message;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.Era;
+import io.synod.api.model.InstanceId;
+import io.synod.api.model.KnownConfigurations;
+import io.synod.api.model.NodeId;
+import io.synod.api.node.Node;
+import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.replication.StateMachine;
+import io.synod.api.storage.DurableRecord;
+import io.synod.api.storage.SnapshotInfo;
+import io.synod.api.storage.Storage;
+import io.synod.api.storage.StorageException;
+import io.synod.api.transport.ClientReceiver;
+import io.synod.api.transport.Transport;
+import io.synod.node.NodeCore;
+import io.synod.node.Surroundings;
+import io.synod.node.finding.Concerns;
+import io.synod.node.store.StoreRefusedException;
+import io.synod.replication.limits.ReplicationSettings;
+import io.synod.runtime.config.HeapShare;
+import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.config.RuntimeSettings;
+import io.synod.runtime.config.check.FrameLimit;
+import io.synod.runtime.config.check.SwapWarnings;
+import io.synod.runtime.node.gateway.ClientGateway;
+import io.synod.runtime.node.gateway.ClientGuide;
+import io.synod.runtime.node.io.PassiveAcceptorThreads;
+import io.synod.runtime.node.io.ProcessEnvironment;
+import io.synod.runtime.node.io.ProcessOutput;
+import io.synod.runtime.node.io.ProcessSpace;
+import io.synod.runtime.node.io.TransportNetwork;
+import io.synod.runtime.node.listener.NodeNotifier;
+import io.synod.runtime.node.loop.EventLoop;
+import io.synod.runtime.node.members.NodeMembership;
+import io.synod.runtime.node.monitor.Capacity;
+import io.synod.runtime.node.monitor.CertificateWatch;
+import io.synod.runtime.node.monitor.MeasuredMachine;
+import io.synod.runtime.node.monitor.Measurements;
+import io.synod.runtime.node.monitor.ProcessResources;
+import io.synod.runtime.node.request.MachineAccess;
+import io.synod.runtime.node.request.RequestContext;
+import io.synod.runtime.wiring.AssembledNode;
+import io.synod.runtime.wiring.NodeAssembly;
+import io.synod.security.SafeLog;
+import java.util.Optional;
+
+/** Puts a {@link NodeCore} into this process: gives it disk, network, clients and listeners. */
+final class LogNode implements NodeKind<Node> {
+  private static final SafeLog LOG = SafeLog.of(NodeStarter.class);
+
+  private final NodeConfig config;
+  private final AssembledNode assembled;
+  private final ProcessEnvironment environment;
+  private final NodeThreads threads;
+  private final CertificateWatch certificate;
+  private final Measurements measurements;
+  private final long queueBytes;
+  private final TransportNetwork network;
+  private final PassiveAcceptorThreads passives;
+  private final NodeCore core;
+  private final RequestContext requests;
+  private final NodeNotifier notifier;
+  private final ClientGateway clients;
+
+  static LogNode open(NodeAssembly assembly, StateMachine machine, Measurements measurements,
+      NodeThreads threads, CertificateWatch certificate) throws StorageException {
+    NodeConfig config = assembly.config();
+    ProcessEnvironment environment = new ProcessEnvironment(config.node(),
+        measurements.isOn() ? new MeasuredMachine(machine, measurements) : machine, threads.loop(),
+        threads.timers(), threads.clock(), threads.callbacks().watchdog(), config.data(),
+        measurements);
+    AssembledNode assembled = null;
+    try {
+      assembled = assembly.compose(environment);
+      return new LogNode(config, assembled, environment, threads, certificate, measurements);
+    } catch (StorageException | RuntimeException | Error e) {
+      closeSnapshots(config, environment);
+      if (assembled != null) {
+        assembled.storage().close();
+      }
+      throw e;
+    }
+  }
+
+  private LogNode(NodeConfig config, AssembledNode assembled, ProcessEnvironment environment,
+      NodeThreads threads, CertificateWatch certificate, Measurements measurements) {
+    this.config = config;
+    this.assembled = assembled;
+    this.environment = environment;
+    this.threads = threads;
+    this.certificate = certificate;
+    this.measurements = measurements;
+    ProtocolStack layers = assembled.layers();
+    Capacity capacity = new Capacity(config.node(), environment.space());
+    long requestBytes = config.get(ReplicationSettings.MAX_COMMAND);
+    queueBytes = HeapShare.limited(config).get(RuntimeSettings.QUEUE_BYTES);
+    network = new TransportNetwork(assembled.transport(), config.members(), measurements);
+    passives = new PassiveAcceptorThreads(
+        config, layers.context(), this::fromPassive, this::inbox, measurements);
+    core = new NodeCore(layers, new Surroundings(network, new ProcessSpace(capacity, output()),
+        passives, Optional.of(OwnSettings.of(config)), config.equalAtAllNodes(),
+        limits -> FrameLimit.validationError(config, limits), this::addWarnings));
+    output().connect(passives, core.peers()::sendsTo, measurements);
+    requests = new RequestContext(threads.loop(), threads.completions(), threads.callbacks(),
+        new RequestContext.Limits(queueBytes / 2, requestBytes, capacity));
+    notifier =
+        new NodeNotifier(layers.broadcast(), layers.configurations(), core, threads.callbacks());
+    clients = new ClientGateway(config.node(), threads.loop(), core.machine(),
+        new ClientGateway.Limits(
+            queueBytes / 2, requestBytes, config.get(ReplicationSettings.MAX_WAITING), capacity,
+            environment.machine()::isForMembers, notifier::isMember),
+        new ClientGuide(config.node(), layers.configurations(), core.report()::status,
+            config.get(RuntimeSettings.ADVERTISE_MEMBERS)));
+  }
+
+  private void fromPassive(NodeId from, Message message) {
+    core.onMessage(from, message);
+  }
+
+  private Transport.PeerReceiver inbox(MessageHandler handler) {
+    return threads.loop().receiver(handler, queueBytes);
+  }
+
+  private void addWarnings(Concerns concerns) {
+    SwapWarnings.of(config.settings())
+        .forEach(text -> concerns.warning(() -> Optional.of(text), ""));
+    // For the status only: its source logs it.
+    concerns.warning(certificate::warning, "certificate", Long.MAX_VALUE);
+  }
+
+  @Override
+  public Storage storage() {
+    return assembled.storage();
+  }
+
+  @Override
+  public Transport transport() {
+    return assembled.transport();
+  }
+
+  @Override
+  public ProcessOutput output() {
+    return environment.output();
+  }
+
+  @Override
+  public EventLoop.Turn turn() {
+    return new NodeTurn(core, output().effects(), clients, notifier, threads.completions());
+  }
+
+  @Override
+  public void recover(DurableRecord record) {
+    core.recover(record);
+  }
+
+  @Override
+  public void replayed(InstanceId neededSnapshot) throws StorageException {
+    refuseWithoutSnapshot(neededSnapshot);
+    logMembers();
+  }
+
+  private void refuseWithoutSnapshot(InstanceId needed) throws StorageException {
+    InstanceId newest = assembled.storage().snapshots().newest()
+        .map(SnapshotInfo::last).orElse(InstanceId.NONE);
+    if (newest.before(needed)) {
+      throw new StorageException("a snapshot is missing in directory " + config.data() + ": the"
+          + " journal there needs the one as of instance " + needed + " or a later one, but "
+          + (newest.equals(InstanceId.NONE) ? "there is none" : "the newest is as of " + newest)
+          + ". Restore the file (snapshot-….snap); if it is gone, the disk counts as lost: start"
+          + " the node with an empty directory, as docs/operations.md says under 'Lost disk'");
+    }
+  }
+
+  /** The configuration file names only the first members, quorums and mode. */
+  private void logMembers() {
+    KnownConfigurations eras = core.members().coordinator().eras();
+    Configuration active = eras.configurations().get(eras.active());
+    if (!eras.active().equals(Era.ZERO) && active != null) {
+      LOG.info("[{}] the members are {} (era {}), quorum {}{}, from the log; synod.members in the"
+          + " configuration file is used for new clusters only", config.node(), active.ids(),
+          eras.active(), active.quorum(),
+          active.mode().map(mode -> ", mode " + mode.label()).orElse(""));
+    }
+  }
+
+  @Override
+  public Transport.PeerReceiver peers() {
+    return measurements.measured(inbox(core));
+  }
+
+  @Override
+  public ClientReceiver clients() {
+    return clients;
+  }
+
+  @Override
+  public void start() throws StorageException {
+    network.listening();
+    try {
+      core.start(storage().fresh());
+    } catch (StoreRefusedException e) {
+      throw new StorageException(e.getMessage(), e);
+    }
+    LOG.info("[{}] listens on {}, store {}{}", config.node(), transport().listening(),
+        storage().identity().incarnation(), storage().fresh() ? " (new)" : "");
+  }
+
+  @Override
+  public Node handle(Shutdown shutdown) {
+    return new NodeHandle(new ProcessResources(config.data(), certificate::end), threads.loop(),
+        core, new MachineAccess(requests, core.machine(), core.report()::outage, measurements),
+        shutdown, notifier, environment.snapshots(),
+        new NodeMembership.MembershipServices(threads.timers(), threads.clock(),
+            threads.completions(), assembled.layers().quorums(), config));
+  }
+
+  @Override
+  public Shutdown.Resources resources() {
+    return new Shutdown.Resources(
+        this::closeNetwork, storage().journal(), this::closeStore, this::releaseCallers);
+  }
+
+  private void closeNetwork() {
+    transport().close();
+    passives.close();
+  }
+
+  private void closeStore() {
+    closeSnapshots(config, environment);
+    storage().close();
+  }
+
+  private void releaseCallers() {
+    notifier.ended();
+    requests.waiting().giveUpAll();
+  }
+
+  private static void closeSnapshots(NodeConfig config, ProcessEnvironment environment) {
+    environment.closeMasterRegister();
+    if (environment.snapshots() != null && !environment.snapshots().close()) {
+      LOG.warn("[{}] a snapshot is still being written while the store is closed", config.node());
+    }
+  }
+}

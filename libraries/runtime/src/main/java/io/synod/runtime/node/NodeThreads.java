@@ -1,0 +1,27 @@
+package io.synod.runtime.node;
+
+import io.synod.api.effect.Clock;
+import io.synod.callbacks.CallbackExecutor;
+import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.config.RuntimeSettings;
+import io.synod.runtime.node.loop.EventLoop;
+import io.synod.runtime.node.loop.LoopTimers;
+import io.synod.runtime.node.loop.SystemClock;
+import io.synod.runtime.node.request.CallerFutures;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+
+/** The loop of a node, and the threads that run the callbacks of its users. */
+record NodeThreads(
+    Clock clock, LoopTimers timers, EventLoop loop, CallbackExecutor callbacks,
+    CallerFutures completions) {
+  /** Does not start the loop. Without {@code callers}, a thread of the node runs the callbacks. */
+  static NodeThreads of(NodeConfig config, Optional<Executor> callers) {
+    String name = "synod-" + config.node();
+    Clock clock = new SystemClock();
+    LoopTimers timers = new LoopTimers(clock);
+    EventLoop loop = new EventLoop(name, timers, config.get(RuntimeSettings.SPIN).toNanos());
+    CallbackExecutor callbacks = new CallbackExecutor("node " + config.node(), name, callers);
+    return new NodeThreads(clock, timers, loop, callbacks, new CallerFutures(callbacks, loop));
+  }
+}

@@ -1,0 +1,27 @@
+package io.synod.runtime.node.io;
+
+import io.synod.api.membership.DiskState;
+import io.synod.node.peers.OwnSpace;
+import io.synod.runtime.node.monitor.Capacity;
+import java.util.Optional;
+
+/** Tells the core of a node how its disk and its heap are. */
+public record ProcessSpace(Capacity capacity, ProcessOutput output) implements OwnSpace {
+  @Override
+  public DiskState disk() {
+    if (capacity.disk().isFull()) {
+      return DiskState.FULL;
+    }
+    return output.isDiskSlow() ? DiskState.SLOW : DiskState.GOOD;
+  }
+
+  @Override
+  public Optional<String> fullHeap() {
+    return capacity.fullHeap();
+  }
+
+  @Override
+  public void refusedByCluster(Optional<String> why) {
+    capacity.disk().refusedByCluster(why);
+  }
+}

@@ -1,0 +1,16 @@
+package io.synod.runtime.node.request;
+
+import io.synod.api.replication.ReplicatedStateMachine;
+import io.synod.runtime.node.monitor.Measurements;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * What commands and reads need besides the context of all requests.
+ *
+ * @param machine for the loop only
+ * @param outage says on the loop why commands cannot be decided now
+ */
+public record MachineAccess(
+    RequestContext requests, ReplicatedStateMachine machine, Supplier<Optional<String>> outage,
+    Measurements measurements) {}

@@ -1,0 +1,149 @@
+package io.synod.node;
+
+import io.synod.api.event.ConfigurationActivated;
+import io.synod.api.event.LayerEventQueue;
+import io.synod.api.membership.Cancellation;
+import io.synod.api.membership.MembershipStatus;
+import io.synod.api.message.ReconfigMessage;
+import io.synod.api.message.ReconfigMessage.PendingChange;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.NodeContext;
+import io.synod.api.plugin.ProtocolStack;
+import io.synod.node.peers.Peers;
+import io.synod.node.settings.SettingsAgreement;
+import io.synod.node.status.Health;
+import io.synod.node.status.MemberView;
+import io.synod.node.store.StoreChecks;
+import io.synod.reconfig.automatic.AutomaticReconfigurer;
+import io.synod.reconfig.change.ReconfigurationClient;
+import io.synod.reconfig.change.ReconfigurationCoordinator;
+import io.synod.reconfig.change.ReconfigurationServer;
+import io.synod.reconfig.change.Suspension;
+import io.synod.replication.log.LogFormatUpgrade;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The changes of members at one node: it takes requests, runs them while it leads, and follows the
+ * era that is active. Loop thread only.
+ */
+public final class MemberChanges {
+  private final NodeContext context;
+  private final Peers peers;
+  private final StoreChecks store;
+  private final SettingsAgreement settings;
+  private final MemberView members;
+  private final ReconfigurationCoordinator coordinator;
+  private final ReconfigurationServer server;
+  private final ReconfigurationClient client;
+  private final AutomaticReconfigurer automatic;
+
+  MemberChanges(ProtocolStack layers, Replication replication, Peers peers, StoreChecks store,
+      SettingsAgreement settings, Health health, LayerEventQueue events) {
+    this.context = layers.context();
+    this.peers = peers;
+    this.store = store;
+    this.settings = settings;
+    this.members = health.members();
+    this.coordinator = new ReconfigurationCoordinator(context, layers, peers.eras());
+    this.server = new ReconfigurationServer(context, layers, coordinator);
+    this.client =
+        new ReconfigurationClient(context, layers, peers.eras(), health.diagnosis()::problem);
+    this.automatic = new AutomaticReconfigurer(context, layers, peers.eras(), coordinator);
+    LogFormatUpgrade formats = replication.formats();
+    coordinator.inspection().formats(() -> formats.logHas(3), id -> formats.peerReads(id, 3));
+    replication.replica().joining(coordinator::wantedReplicas);
+    client.onEvent(events.to(changed -> peers.notices().tell()));
+  }
+
+  void start() {
+    peers.eras().start();
+    store.members(members.active());
+    afterRestore();
+  }
+
+  /** A snapshot may have shown a later era. */
+  void afterRestore() {
+    peers.eras().afterRestore().ifPresent(this::onActivated);
+  }
+
+  /** A new configuration is active. The own ballot, the log, a peer or a snapshot shows this. */
+  void onActivated(ConfigurationActivated event) {
+    peers.eras().activated(event.era(), event.configuration());
+    context.effects().afterSync(coordinator::onProgress);
+    store.members(event.configuration());
+    if (Suspension.of(event.configuration(), context.self())) {
+      peers.notices().tell();
+    }
+    peers.eras().announce(event.era(), event.configuration());
+    settings.check();
+  }
+
+  void onMessage(NodeId from, ReconfigMessage message) {
+    if (message instanceof ReconfigMessage.ConfigurationActive m) {
+      peers.eras().onMessage(from, m).ifPresent(this::onActivated);
+      settings.onAskedBy(from);
+      if (Suspension.mayHappenTo(members.active(), context.self())) {
+        peers.notices().onAskedBy(from);
+      }
+    } else if (message instanceof ReconfigMessage.RequestReconfiguration m) {
+      server.onRequest(from, m);
+    } else if (message instanceof ReconfigMessage.ReconfigurationProgress m) {
+      client.onProgress(from, m);
+    } else if (message instanceof ReconfigMessage.ChangeSignal m) {
+      server.onSignal(from, m);
+      client.onSignal(from, m);
+    } else if (message instanceof ReconfigMessage.InspectMaster m) {
+      coordinator.inspection().onQuestion(from, m);
+    } else if (message instanceof ReconfigMessage.MasterInspected m) {
+      coordinator.inspection().onAnswer(from, m);
+    } else if (message instanceof ReconfigMessage.Notice m) {
+      peers.notices().onNotice(from, m);
+      peers.disks().check();
+    }
+  }
+
+  /** What this node tells the others about itself. */
+  ReconfigMessage.Notice notice() {
+    // A suspended member must not get its vote back while the check after its restart lasts.
+    boolean unchecked = !store.mayAnswer() && Suspension.of(members.active(), context.self());
+    return new ReconfigMessage.Notice(members.isWithoutVote() || unchecked,
+        peers.disks().of(context.self()), client.pending());
+  }
+
+  /** Whether a change waits for an answer of that node. */
+  boolean awaits(NodeId id) {
+    return client.awaitsOutcomeFrom(id)
+        || coordinator.awaitsReports() && peers.eras().contacts(id);
+  }
+
+  AutomaticReconfigurer automatic() {
+    return automatic;
+  }
+
+  /** Runs changes while this node leads. */
+  public ReconfigurationCoordinator coordinator() {
+    return coordinator;
+  }
+
+  /** Accepts changes at any node. */
+  public ReconfigurationClient client() {
+    return client;
+  }
+
+  /** The members and a pending change, as far as this node knows. */
+  public MembershipStatus status() {
+    Optional<String> change = Stream.concat(
+            client.pending().stream().map(PendingChange::what),
+            peers.notices().changes().stream()
+                .map(other -> other.change().what() + " (requested at " + other.asked() + ")"))
+        .findFirst().or(coordinator::doing);
+    return members.status(change, coordinator.concerned());
+  }
+
+  /** Cancels all pending changes of all nodes, as far as this node knows them. */
+  public void cancel(Consumer<Cancellation> then) {
+    client.cancel(peers.notices().changes(), then);
+  }
+}

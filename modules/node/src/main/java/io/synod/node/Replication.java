@@ -1,0 +1,122 @@
+package io.synod.node;
+
+import io.synod.api.message.BroadcastMessage.FetchDecisions;
+import io.synod.api.message.BroadcastMessage.NodeProgress;
+import io.synod.api.message.Message;
+import io.synod.api.message.RegisterMessage.Prepare;
+import io.synod.api.message.ReplicationMessage;
+import io.synod.api.model.InstanceId;
+import io.synod.api.model.Member;
+import io.synod.api.model.NodeId;
+import io.synod.api.model.Value;
+import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.replication.Limits;
+import io.synod.node.time.LogTime;
+import io.synod.replication.Replica;
+import io.synod.replication.apply.LimitsUpdate;
+import io.synod.replication.log.LogDigests;
+import io.synod.replication.log.LogFormatUpgrade;
+import io.synod.replication.verify.StateVerifier;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * The replicated state machine of a node, with the format, the time and the digests of its log.
+ * Loop thread only, unless a method says otherwise.
+ */
+public final class Replication {
+  private final ProtocolStack layers;
+  private final LogDigests digests = new LogDigests();
+  private final Replica replica;
+  private final StateVerifier verifier;
+  private final LogFormatUpgrade formats;
+  private final LogTime time;
+
+  /** {@code hasLostStore} says whether a member has started with a new store. */
+  Replication(ProtocolStack layers, Predicate<Member> hasLostStore,
+      Function<Limits, Optional<String>> refusedLimits) {
+    this.layers = layers;
+    this.replica = new Replica(layers.context(), layers.broadcast(), layers.machine(),
+        () -> time().nowMillis(), layers.configurations()::learners);
+    this.verifier = replica.verifier(layers.machine(), layers.snapshots());
+    this.formats = new LogFormatUpgrade(layers.context(), layers.configurations()::eras,
+        layers.broadcast(), replica::format, LogFormatUpgrade.SUPPORTED);
+    this.time = new LogTime(layers, replica::timeMillis, hasLostStore);
+    replica.limits().refusalReason(refusedLimits);
+    replica.holdFirstReadsWhile(time::isMissingInLog);
+    layers.broadcast().timeFrom(time);
+    layers.broadcast().keepLogWhile(replica::waitsForSkip);
+  }
+
+  void deliver(InstanceId instance, Value value) {
+    digests.add(instance, value);
+    replica.deliver(instance, value);
+  }
+
+  void onMessage(NodeId from, ReplicationMessage message) {
+    if (message instanceof ReplicationMessage.RequestTime m) {
+      time.onRequest(from, m);
+    } else if (message instanceof ReplicationMessage.TimeReply m) {
+      time.onReply(from, m);
+    } else if (message instanceof ReplicationMessage.RequestStateHash m) {
+      verifier.onRequest(from, m);
+    } else if (message instanceof ReplicationMessage.StateHash m) {
+      verifier.onAnswer(from, m);
+    } else {
+      replica.onMessage(from, message);
+    }
+  }
+
+  /** A peer that asks for the log may stand at a command that the others have skipped. */
+  void tellSkipped(NodeId from, Message message) {
+    if (message instanceof Prepare m) {
+      replica.tellSkipped(from, m.from());
+    } else if (message instanceof FetchDecisions m) {
+      replica.tellSkipped(from, m.from());
+    } else if (message instanceof NodeProgress m) {
+      replica.tellSkipped(from, m.decided().next());
+    }
+  }
+
+  void endOfTurn() {
+    formats.endOfTurn();
+    replica.endOfTurn();
+  }
+
+  /** The limits that all replicas apply. */
+  public LimitsUpdate limits() {
+    return replica.limits();
+  }
+
+  /** Compares the states of the replicas. */
+  public StateVerifier verifier() {
+    return verifier;
+  }
+
+  /** The position of the command that is being applied; for a thread that watches the loop. */
+  public Optional<String> applying() {
+    return replica.applying();
+  }
+
+  /** The fencing token of this node, if it leads and has applied what earlier leaders decided. */
+  public Optional<Long> leaderToken() {
+    return layers.broadcast().leadingSince().map(replica::leaderToken);
+  }
+
+  Replica replica() {
+    return replica;
+  }
+
+  LogDigests digests() {
+    return digests;
+  }
+
+  LogFormatUpgrade formats() {
+    return formats;
+  }
+
+  LogTime time() {
+    return time;
+  }
+}

@@ -1,0 +1,62 @@
+package io.synod.node;
+
+import io.synod.api.message.RegisterMessage.Accept;
+import io.synod.api.message.RegisterMessage.Accepted;
+import io.synod.api.message.RegisterMessage.Reply;
+import io.synod.api.message.RegisterMessage.Request;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.register.PassiveAcceptors;
+import io.synod.node.store.StoreChecks;
+import io.synod.reconfig.change.ActiveConfiguration;
+
+/** Passes the messages of phases 1 and 2 to the acceptor and to the proposer's register. */
+final class Voting {
+  private final ProtocolStack layers;
+  private final StoreChecks store;
+  private final FollowerVoteCounter votes;
+  private final DurablePrefix durablePrefix;
+
+  Voting(ProtocolStack layers, StoreChecks store, ActiveConfiguration eras,
+      PassiveAcceptors passives) {
+    this.layers = layers;
+    this.store = store;
+    this.votes = new FollowerVoteCounter(layers.context().self(),
+        layers.acceptor()::currentBallot, layers.broadcast(), layers.quorums());
+    this.durablePrefix = new DurablePrefix(layers, eras, passives);
+    layers.broadcast().limitUndecided(() -> Math.min(layers.register().room(), passives.room()));
+  }
+
+  /** A 1a, 1c or 2a. A store that may have lost promises or votes does not answer. */
+  void onRequest(NodeId from, Request request) {
+    if (!store.mayAnswer()) {
+      return;
+    }
+    if (request instanceof Accept accept) {
+      durablePrefix.beforeVotes(from, accept.ballot(), accept.first(), accept.decided());
+    }
+    layers.acceptor().onRequest(from, request);
+    layers.consensus().onBallotSeen(layers.acceptor().promised());
+    if (request instanceof Accept accept) {
+      layers.broadcast().onDecisions(from, accept.ballot(), accept.decided());
+    }
+  }
+
+  /** A 1b, a 2b or another answer of an acceptor. */
+  void onReply(NodeId from, Reply reply) {
+    layers.register().onReply(from, reply);
+    store.answered(from, reply);
+    if (reply instanceof Accepted accepted) {
+      votes.onAccepted(from, accepted);
+    }
+  }
+
+  /** A peer has reported how much of the log it has. */
+  void onProgress() {
+    durablePrefix.onProgress();
+  }
+
+  void endOfTurn() {
+    durablePrefix.endOfTurn();
+  }
+}

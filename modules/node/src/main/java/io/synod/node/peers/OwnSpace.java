@@ -1,0 +1,22 @@
+package io.synod.node.peers;
+
+import io.synod.api.membership.DiskState;
+import java.util.Optional;
+
+/** The disk and the heap of this node. Called on the loop. */
+public interface OwnSpace {
+  /** Space that never runs out. */
+  OwnSpace ENOUGH = new OwnSpace() {};
+
+  default DiskState disk() {
+    return DiskState.GOOD;
+  }
+
+  /** Why this node has no memory for commands. */
+  default Optional<String> fullHeap() {
+    return Optional.empty();
+  }
+
+  /** Receives the reason why the cluster has no space for commands; empty if it has. */
+  default void refusedByCluster(Optional<String> why) {}
+}

@@ -1,0 +1,27 @@
+package io.synod.node.peers;
+
+import io.synod.api.model.NodeId;
+import io.synod.api.node.NodeObserver.LeaderChange;
+import io.synod.api.transport.PeerAddress;
+import java.util.Map;
+import java.util.Optional;
+
+/** What a node tells its network about its peers, and asks it. Called on the loop. */
+public interface PeerNetwork {
+  /** A network that reaches every node by its id. */
+  PeerNetwork BY_ID = new PeerNetwork() {};
+
+  /** The addresses of the nodes have changed; also called while the journal is replayed. */
+  default void reach(Map<NodeId, PeerAddress> addresses) {}
+
+  /** Called every second: whether to accept messages of unknown nodes. */
+  default void listenToAll(boolean all) {}
+
+  /** Why the release, the transport or the TLS of a peer does not fit. */
+  default Optional<String> incompatibility(NodeId id) {
+    return Optional.empty();
+  }
+
+  /** This node follows another leader than before. */
+  default void leaderChanged(NodeId leader, LeaderChange reason) {}
+}

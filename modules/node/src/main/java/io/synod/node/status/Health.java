@@ -1,0 +1,47 @@
+package io.synod.node.status;
+
+import io.synod.api.message.RegisterMessage.Accepted;
+import io.synod.api.message.RegisterMessage.Reply;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.register.PassiveAcceptors;
+import io.synod.node.peers.Peers;
+import io.synod.node.settings.SettingsAgreement;
+import io.synod.node.store.StoreChecks;
+import io.synod.replication.Replica;
+
+/** Puts together what a node says about itself and its members. Loop thread only. */
+public final class Health {
+  private final MemberView members;
+  private final StallCauses stallCauses;
+  private final Diagnosis diagnosis;
+  private final MasterWatch master;
+
+  public Health(ProtocolStack layers, Replica replica, StoreChecks store, Peers peers,
+      SettingsAgreement settings, PassiveAcceptors passives) {
+    this.members =
+        new MemberView(layers, peers.eras(), store, peers.connected(), peers.disks(), settings);
+    this.stallCauses = new StallCauses(layers, members, replica::applied, passives);
+    this.diagnosis = new Diagnosis(
+        layers, replica, store, peers.connected(), members, peers.disks(), stallCauses);
+    this.master = new MasterWatch(layers, store, members);
+  }
+
+  public void start() {
+    master.start(diagnosis.concerns());
+  }
+
+  public void onReply(NodeId from, Reply reply) {
+    if (reply instanceof Accepted accepted) {
+      stallCauses.voted(from, accepted);
+    }
+  }
+
+  public MemberView members() {
+    return members;
+  }
+
+  public Diagnosis diagnosis() {
+    return diagnosis;
+  }
+}

@@ -1,0 +1,48 @@
+package io.synod.node;
+
+import io.synod.api.membership.DiskState;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.register.PassiveAcceptors;
+import io.synod.api.transport.PeerAddress;
+import io.synod.node.finding.Concerns;
+import io.synod.node.peers.OwnSpace;
+import io.synod.node.peers.PeerNetwork;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The surroundings of a node, which a test can change while the node runs. */
+final class FakeProcess implements PeerNetwork, OwnSpace {
+  final Map<NodeId, String> incompatible = new TreeMap<>();
+  Map<NodeId, PeerAddress> addresses = Map.of();
+  DiskState disk = DiskState.GOOD;
+  Optional<String> heap = Optional.empty();
+  PassiveAcceptors passives = PassiveAcceptors.NONE;
+  Concerns concerns;
+
+  NodeCore core(ProtocolStack layers) {
+    return new NodeCore(layers, new Surroundings(this, this, passives, Optional.empty(),
+        new TreeMap<>(), limits -> Optional.empty(), given -> concerns = given));
+  }
+
+  @Override
+  public void reach(Map<NodeId, PeerAddress> known) {
+    addresses = known;
+  }
+
+  @Override
+  public Optional<String> incompatibility(NodeId id) {
+    return Optional.ofNullable(incompatible.get(id));
+  }
+
+  @Override
+  public DiskState disk() {
+    return disk;
+  }
+
+  @Override
+  public Optional<String> fullHeap() {
+    return heap;
+  }
+}
