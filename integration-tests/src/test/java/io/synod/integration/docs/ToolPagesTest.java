@@ -69,6 +69,7 @@ class ToolPagesTest extends PageTest {
     shell.run(Section.BENCH_PARTS.commands(ONE_SECOND));
     shell.run(Section.BENCH_MOVE.commands(ONE_SECOND));
     shell.run(Section.BENCH_READS.commands(ONE_SECOND));
+    shell.run(Section.BENCH_VARIANTS.commands(",.*", " --seconds 1"));
     shell.run(Section.BENCH_WITNESS.commands(ONE_SECOND));
     shell.run(Section.BENCH_RECOVERY.commands("$", " --seconds 1"));
     shell.run(Section.BENCH_SCALING.commands("--seconds \\d+", "--seconds 1 --only nodes"));

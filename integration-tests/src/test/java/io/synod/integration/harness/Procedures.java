@@ -23,9 +23,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The procedures of docs/operations.md, in an order in which one cluster can pass through all. Each
- * returns the message of its refusal, after it has checked that nothing has changed. If it is not
- * refused, it checks the result.
+ * The procedures of docs/operations.md and docs/repair.md, in an order in which one cluster can
+ * pass through all. Each returns the message of its refusal, after it has checked that nothing has
+ * changed. If it is not refused, it checks the result.
  */
 public final class Procedures {
   private static final Pattern KEY = Pattern.compile("(?m)^  (synod\\.\\S+) = ?(.*)$");

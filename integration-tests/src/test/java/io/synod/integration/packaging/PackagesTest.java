@@ -31,7 +31,7 @@ class PackagesTest {
 
   @BeforeAll
   static void build() throws Exception {
-    run(ShellWords.root() + "/operations/build-packages");
+    run(ShellWords.root() + "/apps/packaging/build-packages");
     packages = ShellWords.root() + "/target/packages";
   }
 

@@ -12,6 +12,37 @@ import java.util.Optional;
  * {@linkplain MasterInspection inspected}. If the master is to take over, it then registers its
  * ballot there, and all members that may lead must see that ballot: so they use the same key. Loop
  * thread only.
+ *
+ * <p>Only the authority of an era, the log or the master, makes the next one. Four rules keep a
+ * new leader from missing an era when the authority changes:
+ * <ol>
+ * <li>A leader registers before it reads an era that names the master, even one that it has only
+ * found in a vote ({@code Proposer.registersFor}). That era may be decided, and an old leader may
+ * be asking for its successor.
+ * <li>A leader registers before it proposes such an era; if there is no key, it creates a
+ * <em>closed</em> one (this class). With rule 1, every ballot that chooses the era is registered.
+ * So a leader that hears of the era from the master knows that no higher ballot has chosen it. And
+ * a missing key still means a loss.
+ * <li>A closed key registers ballots, but makes no era. A node that knows of a decided era that
+ * names the master <em>opens</em> it by compare-and-set ({@code KeyCheck.opened}). The key keeps
+ * the highest ballot, so a leader that has registered at the closed key keeps older leaders out.
+ * <li>The compare-and-set that makes an era which names the log also closes the key
+ * ({@code MasterState.isClosed}). A later leader either finds that era, or has registered first,
+ * and then the era is not made. The closed key keeps the era for leaders that have missed it.
+ * </ol>
+ *
+ * <p>A crash between two steps leaves a closed key, which has no effect, or an era that the next
+ * leader finds. A late request of an old leader fails, because no value of the key comes twice.
+ * Deleting the key breaks that, so all members must first have recorded that the cluster has left.
+ *
+ * <p>A node that only hears that an era is active never continues there in its own ballot, because
+ * a higher ballot may have made the era. For the same reason a snapshot has an active era and those
+ * that the log has made after it, but none that only the master has told. Linearizable reads follow
+ * the authority of the ballot's era.
+ *
+ * <p>{@code AuthorityTest} visits all states with one acceptor in each era, and finds two values
+ * for one instance without rule 1, 3 or 4. {@code synod sim --change-variant} covers larger
+ * quorums, snapshots, lost disks and a failing master.
  */
 final class AuthorityChange {
   private final NodeContext context;

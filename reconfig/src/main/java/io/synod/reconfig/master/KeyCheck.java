@@ -115,7 +115,7 @@ record KeyCheck(
   private static Refused lost(String what) {
     return new Refused(what + ": has it lost its data? Check " + MasterSettings.SERVERS.key()
         + " and " + MasterSettings.KEY.key() + ". If the data is gone, see 'The master' in"
-        + " docs/variants/vertical-paxos.md");
+        + " docs/variants.md");
   }
 
   /** Nodes may use different addresses in era 0. */

@@ -102,7 +102,7 @@ public final class ServerCommand implements Callable<Integer> {
   private static RunningServer start(NodeConfig config) {
     if (config.variant().keepsRegisters()) {
       throw CommandFailedException.usage("synod.variant = abd has only a Java API, and no server:"
-          + " choose another variant, or see docs/variants/abd.md");
+          + " choose another variant, or see docs/variants.md#abd");
     }
     try {
       return RunningServer.start(config);

@@ -91,7 +91,7 @@ public final class CompareCommand implements Tool {
   private CompositionProperties costs(Variant variant) {
     if (variant.keepsRegisters()) {
       throw CommandFailedException.usage("--variant " + variant.name() + ": it has registers"
-          + " instead of a log, and cannot be compared with the others; see docs/variants/abd.md");
+          + " instead of a log, and cannot be compared with the others; see docs/variants.md#abd");
     }
     return CompositionProperties.of(
         ConfigurationLoader.checked(variant, nodes, Map.of(), spec.commandLine().getErr()));

@@ -78,7 +78,7 @@ public final class SimCommand implements Tool {
   private int shrinkRuns;
 
   @Option(names = "--trace", paramLabel = "FILE",
-      description = "writes the events of one seed as JSON lines, see docs/trace-format.md")
+      description = "writes the events of one seed as JSON lines, see docs/formats.md")
   private Path trace;
 
   @Mixin

@@ -171,7 +171,7 @@ final class LogNode implements NodeKind<Node> {
           + " journal there needs the one as of instance " + needed + " or a later one, but "
           + (newest.equals(InstanceId.NONE) ? "there is none" : "the newest is as of " + newest)
           + ". Restore the file (snapshot-….snap); if it is gone, the disk counts as lost: start"
-          + " the node with an empty directory, as docs/operations.md says under 'Lost disk'");
+          + " the node with an empty directory, as docs/repair.md says under 'Lost disk'");
     }
   }
 

@@ -22,7 +22,7 @@ record NodeTurn(
   public String current() {
     return core.replication().applying().map(position -> "It applies command " + position
         + ". If no replica can"
-        + " apply it, docs/operations.md says how to skip it. ").orElse("");
+        + " apply it, docs/repair.md says how to skip it. ").orElse("");
   }
 
   @Override

@@ -235,7 +235,7 @@ public final class Diagnosis {
       return Optional.of(new Finding(Kind.LOGS_DIFFER, "the log of this node differs from those"
           + " of " + store.waitsBecauseOf() + ", and no quorum has the same log: this node serves"
           + " no requests until one has. Start the other members, or see 'Replicas that differ' in"
-          + " docs/operations.md"));
+          + " docs/repair.md"));
     }
     return Optional.empty();
   }

@@ -54,7 +54,7 @@ public final class StoreRefusedException extends RuntimeException {
         + " differs from that of a quorum (so says "
         + peer + ") at or before instance " + at + ". Probably an old copy of another member was"
         + " restored, and this data directory may have the only copy of acknowledged writes: keep"
-        + " it, and see 'Replicas that differ' in docs/operations.md. To continue without these"
+        + " it, and see 'Replicas that differ' in docs/repair.md. To continue without these"
         + " writes, move the directory away, " + startOver(self, place), true);
   }
 

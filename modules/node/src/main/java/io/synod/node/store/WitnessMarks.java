@@ -23,7 +23,24 @@ import java.util.function.Supplier;
  * Keeps the mark of this node's store at each witness, which is a passive auxiliary: its start,
  * promise and durable position. A witness sees no answers of the store, so the node renews the mark
  * itself: at its start, after each change of members, and every minute. Each round first reads the
- * mark, which {@link RestartCheck} compares with the store. docs/witness.md says why this is safe.
+ * mark, which {@link RestartCheck} compares with the store.
+ *
+ * <p>Why a restarted node may then continue with the witness alone:
+ * <ol>
+ * <li>A node whose directory is not a copy has lost nothing. It and the witness are a quorum, so
+ * phase 1 finds every chosen value. The mark only decides whether the node may take part.
+ * <li>A learner never continues alone, even if it does not know that it is one. A write quorum has
+ * chosen that change, so its own vote or that of the witness shows it in phase 1. The node must
+ * then also read the new configuration, each quorum of which contains the other node. A witness
+ * that has deleted its vote says so, and the node must first learn those instances from the other.
+ * <li>A mark is written only when all that it says is on the node's disk. So the latest directory
+ * is not refused, and a copy that lacks a part of the mark is.
+ * <li>A node replaces a mark only after it has compared it, and writes its first mark only after it
+ * has passed the check without one. So a copy cannot confirm itself by a second start.
+ * <li>The new start is written after the other node has answered, if it answers. So a copy that
+ * only the other node recognizes leaves the mark as it is, and the latest directory can be put
+ * back.
+ * </ol>
  */
 final class WitnessMarks {
   private static final long RENEW_NANOS = Duration.ofMinutes(1).toNanos();

@@ -61,12 +61,12 @@ final class DiskMutants {
             parts -> parts.effects(MutationPoints.persisted(DiskMutants::withoutVotes))),
         new Mutant(
             "lying-disk", "a crash loses the last record, although it was forced",
-            "forced data is not lost (fault D8)",
+            "forced data is not lost",
             parts -> forgetful(parts, size -> size - 1)),
         new Mutant(
             "truncating-recovery", "a node drops a damaged record in the middle of the journal"
                 + " and everything after it",
-            "only a torn tail may be cut (fault D3)",
+            "only a torn tail may be cut",
             parts -> forgetful(parts, size -> parts.context().random().nextInt(size + 1))),
         new Mutant(
             "decision-not-recorded",

@@ -37,7 +37,7 @@ final class MembershipMutants {
     return List.of(
         new Mutant(
             "empty-store-votes", "a node that has lost its store votes under its old id",
-            "promises are lost with a store (fault D12)",
+            "promises are lost with a store",
             parts -> parts.process(MutationPoints.recovered(MembershipMutants::admittedOnly))),
         new Mutant(
             "starts-forgotten", "a restarted node has forgotten which starts of others it recorded",

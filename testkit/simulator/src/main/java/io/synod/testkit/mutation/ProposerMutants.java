@@ -35,7 +35,7 @@ final class ProposerMutants {
     return List.of(
         new Mutant(
             "stale-promise", "a promise counts even if it is of another ballot",
-            "a quorum of promises is of one ballot (D fig. 5, fault N2)",
+            "a quorum of promises is of one ballot (D fig. 5)",
             parts -> parts.register(StalePromise::new)),
         new Mutant(
             "stale-ack", "a 2b of another ballot counts in the current one",

@@ -39,7 +39,7 @@ final class ReadMutants {
             })),
         new Mutant(
             "read-unconfirmed", "a leader gives read indices without asking a quorum",
-            "a read is valid only in the highest ballot (L reads, fault N5)",
+            "a read is valid only in the highest ballot (L reads)",
             ReadMutants::unconfirmed),
         new Mutant(
             "stale-read", "a read is answered at once from the current state",

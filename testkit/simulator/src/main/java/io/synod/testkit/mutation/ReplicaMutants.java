@@ -45,15 +45,15 @@ final class ReplicaMutants {
         new Mutant(
             "dedup-at-propose", "copies of a command in the log take effect: only proposers drop"
                 + " them",
-            "exactly once, across leaders (fault C1)",
+            "exactly once, across leaders",
             ReplicaMutants::applyCopies),
         new Mutant(
             "retry-with-new-number", "a node sends an unanswered command under a new number",
-            "a retry is the same command (fault C2)",
+            "a retry is the same command",
             parts -> parts.process(replica(machine -> new EarlyTimeout(machine, parts.context())))),
         new Mutant(
             "timeout-as-rejected", "an unknown outcome is reported as a refusal",
-            "a refused command never takes effect (fault C6)",
+            "a refused command never takes effect",
             parts -> parts
                 .settings(s -> s.with(ReplicationSettings.REQUEST_TIMEOUT, Duration.ofMillis(300)))
                 .process(replica(AllRejected::new))),

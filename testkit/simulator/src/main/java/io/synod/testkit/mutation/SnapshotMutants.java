@@ -26,6 +26,9 @@ import java.util.function.UnaryOperator;
 /**
  * Mutants of snapshots. The rule: a snapshot and the rest of the log give the same state as the
  * whole log.
+ *
+ * <p>No mutant keeps a conflicting tail when a snapshot is installed, because that does no harm:
+ * everything above a snapshot is votes, and each counts only with its ballot.
  */
 final class SnapshotMutants {
   /** The offset of the applied instance, after the digests: it follows two versions. */

@@ -9,7 +9,7 @@ import io.synod.api.MayGrow;
 import java.util.List;
 
 /**
- * One line of a trace, as defined in docs/trace-format.md: {@code at} is the virtual time in
+ * One line of a trace, as defined in docs/formats.md: {@code at} is the virtual time in
  * nanoseconds since the start of the run, {@code kind} names the type of the record. Immutable.
  *
  * <p>Later releases may add kinds.

@@ -1,7 +1,7 @@
 /* exported SpaceTime */
 /*
  * Draws the events of a run as an SVG text. It uses no browser, because the command line draws .svg
- * files with the same code. docs/trace-format.md describes the events.
+ * files with the same code. docs/formats.md describes the events.
  */
 const SpaceTime = (() => {
   'use strict';

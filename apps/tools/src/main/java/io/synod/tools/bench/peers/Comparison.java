@@ -56,7 +56,7 @@ public final class Comparison {
 
   private static Map<String, String> built() throws IOException {
     Map<String, String> found = new LinkedHashMap<>();
-    String root = System.getProperty(BUILT, "benchmarks");
+    String root = System.getProperty(BUILT, "apps/benchmarks");
     if (!Files.isDirectory(Path.of(root))) {
       return found;
     }

@@ -133,7 +133,7 @@ final class DiskFaults {
     startOrRepair(scene, victim);
   }
 
-  /** A node may refuse damaged files. Then it is repaired as docs/operations.md says. */
+  /** A node may refuse damaged files. Then it is repaired as docs/repair.md says. */
   private static void startOrRepair(Scene scene, int victim)
       throws IOException, InterruptedException {
     scene.start(List.of(victim));
