@@ -57,6 +57,12 @@ class ArchitectureTest {
   }
 
   @Test
+  void everyPackageSaysWhatItMayUse() throws IOException {
+    assertThat(LayerRules.withoutMayUse(SourceTree.read(SourceTree.root())))
+        .as("files without a paragraph that begins with '<p>May use'").isEmpty();
+  }
+
+  @Test
   void everyDirectoryOfModulesIsALayer() throws IOException {
     Path modules = SourceTree.root().resolve("modules");
     assertThat(SourceTree.directoriesIn(modules)).isSubsetOf(LayerRules.LAYERS.keySet());

@@ -10,6 +10,9 @@
  * does not use its own.
  *
  * <p>{@code KeyCheck} keeps a node from using the key of another cluster, or an outdated one.
+ *
+ * <p>May use {@code reconfig}, {@code change} and {@code retransmission}. It reaches the master
+ * through the API only.
  */
 @Internal(except = {MasterCommand.class, MasterState.class})
 package io.synod.reconfig.master;

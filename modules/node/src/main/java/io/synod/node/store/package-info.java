@@ -1,4 +1,10 @@
-/** Decides whether a store may vote: finds an empty store, an old copy, and a log that differs. */
+/**
+ * Decides whether a store may vote: finds an empty store, an old copy, and a log that differs.
+ * {@code StoreChecks} joins these checks.
+ *
+ * <p>May use {@code finding}, {@code replication}, {@code reconfig} and {@code retransmission}, and
+ * no other part of the node.
+ */
 @Internal
 package io.synod.node.store;
 

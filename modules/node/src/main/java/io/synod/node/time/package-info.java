@@ -1,4 +1,9 @@
-/** The time of the log: this node's estimate, the comparison of clocks, and deadlines. */
+/**
+ * The time of the log: the time of each entry, this node's estimate between entries and after a
+ * restart, the comparison of clocks, and the deadlines of the state machine.
+ *
+ * <p>May use {@code replication}, and no other part of the node.
+ */
 @Internal
 package io.synod.node.time;
 

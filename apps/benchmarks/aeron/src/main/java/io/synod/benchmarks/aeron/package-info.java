@@ -1,7 +1,7 @@
 /**
  * Aeron Cluster for {@code synod bench --peers}.
  *
- * <p>May use Aeron, the API, and {@code bench} and the clusters of the tools. Nothing uses this
- * package: it has a process and a class path of its own.
+ * <p>May use Aeron, the API, {@code tools.bench} and {@code testkit.cluster}. The tools find this
+ * package only as a service.
  */
 package io.synod.benchmarks.aeron;

@@ -1,7 +1,7 @@
 /**
  * jgroups-raft for {@code synod bench --peers}.
  *
- * <p>May use JGroups, the API, and {@code bench} and the clusters of the tools. Nothing uses this
- * package: it has a process and a class path of its own.
+ * <p>May use JGroups, the API, {@code tools.bench} and {@code testkit.cluster}. The tools find this
+ * package only as a service.
  */
 package io.synod.benchmarks.jgroups;

@@ -1,7 +1,7 @@
 /**
  * SOFAJRaft for {@code synod bench --peers}.
  *
- * <p>May use SOFAJRaft, the API, and {@code bench} and the clusters of the tools. Nothing uses this
- * package: it has a process and a class path of its own.
+ * <p>May use SOFAJRaft, the API, {@code tools.bench} and {@code testkit.cluster}. The tools find
+ * this package only as a service.
  */
 package io.synod.benchmarks.jraft;
