@@ -38,11 +38,9 @@ public class InProcessCluster<N> extends RealCluster {
   }
 
   /** Starts one node with the same id, address and files as before. */
-  public <E extends Exception> N start(int index, Map<String, String> shared, Starter<N, E> starter)
-      throws E {
-    N node = starter.start(keys(index, shared));
-    running.put(index, node);
-    return node;
+  public <E extends Exception> void start(
+      int index, Map<String, String> shared, Starter<N, E> starter) throws E {
+    running.put(index, starter.start(keys(index, shared)));
   }
 
   /** A running node, or null. */
