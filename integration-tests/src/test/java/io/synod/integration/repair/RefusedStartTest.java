@@ -4,13 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.synod.integration.harness.ChildProcess;
-import io.synod.integration.harness.Examples;
-import io.synod.testkit.cluster.FreePorts;
+import io.synod.integration.harness.Cluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
@@ -19,8 +16,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import redis.clients.jedis.DefaultJedisClientConfig;
-import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 
 /**
@@ -30,58 +25,42 @@ import redis.clients.jedis.Jedis;
 @Tag("slow")
 @Tag("realtime")
 class RefusedStartTest {
-  private static final String HOST = "127.0.0.1:";
-
   @TempDir
   private static Path directory;
-  private static final List<Integer> PORTS = FreePorts.find(6);
-  private static ChildProcess node;
+  private static Cluster running;
+  /** The same node with ports of its own. */
+  private static Cluster other;
 
   @BeforeAll
   static void start() {
-    node = ChildProcess.start(directory, arguments(Map.of()));
-    node.awaitReady();
-    try (Jedis redis = redis()) {
+    running = new Cluster(directory, Map.of());
+    alone(running, Map.of()).awaitReady();
+    other = new Cluster(directory, Map.of()); // after the start, so that it finds other ports
+    try (Jedis redis = running.redis(0)) {
       assertThat(redis.set("acknowledged", "kept")).isEqualTo("OK");
     }
   }
 
   @AfterAll
   static void stop() {
-    node.close();
+    running.close();
   }
 
   @AfterEach
   void whatWasAcknowledgedIsStillThere() {
-    try (Jedis redis = redis()) {
+    try (Jedis redis = running.redis(0)) {
       assertThat(redis.get("acknowledged")).isEqualTo("kept");
     }
   }
 
-  private static Jedis redis() {
-    return new Jedis(HostAndPort.from(HOST + PORTS.get(1)), DefaultJedisClientConfig.builder()
-        .socketTimeoutMillis(30_000).autoNegotiateProtocol(false).build());
+  private static ChildProcess alone(Cluster cluster, Map<String, String> different) {
+    Map<String, String> keys = new TreeMap<>(different);
+    keys.putIfAbsent("synod.members", cluster.seats(0));
+    return cluster.launch(0, keys);
   }
 
-  private static String[] arguments(Map<String, String> different) {
-    Map<String, String> keys = new TreeMap<>(Map.of(
-        "synod.listen", HOST + PORTS.get(0), "synod.members", "n1@" + HOST + PORTS.get(0),
-        "synod.resp.listen", HOST + PORTS.get(1), "synod.admin.listen", HOST + PORTS.get(2),
-        "synod.data", directory.resolve("data").toString()));
-    keys.putAll(different);
-    List<String> arguments = new ArrayList<>(List.of("server", "--config",
-        Examples.root().resolve("examples/cluster/n1.properties").toString()));
-    keys.forEach((key, value) -> arguments.addAll(List.of("-D", key + "=" + value)));
-    return arguments.toArray(String[]::new);
-  }
-
-  /** With ports of its own. */
   private static ChildProcess second(Map<String, String> different) {
-    Map<String, String> keys = new TreeMap<>(Map.of(
-        "synod.listen", HOST + PORTS.get(3), "synod.members", "n1@" + HOST + PORTS.get(3),
-        "synod.resp.listen", HOST + PORTS.get(4), "synod.admin.listen", HOST + PORTS.get(5)));
-    keys.putAll(different);
-    return ChildProcess.start(directory, arguments(keys));
+    return alone(other, different);
   }
 
   private static void isRefused(ChildProcess child, int exit, String... because) {
@@ -97,13 +76,13 @@ class RefusedStartTest {
 
   @Test
   void anyPortInUseIsNamedAndIsNoWrongConfiguration() {
-    portInUse(0, "synod.listen");
-    portInUse(1, "synod.resp.listen");
-    portInUse(2, "synod.admin.listen");
+    portInUse("synod.listen");
+    portInUse("synod.resp.listen");
+    portInUse("synod.admin.listen");
   }
 
-  private static void portInUse(int port, String key) {
-    String taken = HOST + PORTS.get(port);
+  private static void portInUse(String key) {
+    String taken = running.serverKeys(0, Map.of()).get(key);
     Map<String, String> different =
         new TreeMap<>(Map.of("synod.data", directory.resolve("with-" + key).toString()));
     different.put(key, taken);
@@ -112,7 +91,7 @@ class RefusedStartTest {
 
   @Test
   void aDirectoryInUseIsNamed() {
-    isRefused(second(Map.of()), 1, directory.resolve("data").toString(),
+    isRefused(second(Map.of()), 1, running.data(0).toString(),
         "in use by a running node");
   }
 
@@ -128,17 +107,16 @@ class RefusedStartTest {
 
   @Test
   void theDirectoryOfAnotherNodeOrClusterIsRefused() {
-    Path others = directory.resolve("data");
-    node.terminate();
+    Path others = running.data(0);
+    running.node(0).terminate();
     try {
-      isRefused(second(Map.of("synod.node", "n2", "synod.members", "n2@" + HOST + PORTS.get(3))),
+      isRefused(second(Map.of("synod.node", "n2",
+          "synod.members", "n2@" + other.addresses(0).listen())),
           1, others.toString(), "belongs to node n1", "not to node n2");
       isRefused(second(Map.of("synod.cluster", "another")), 1, others.toString(),
           "belongs to node n1 of cluster 'example'", "of cluster 'another'");
     } finally {
-      node.close();
-      node = ChildProcess.start(directory, arguments(Map.of()));
-      node.awaitReady();
+      alone(running, Map.of()).awaitReady();
     }
   }
 
