@@ -7,7 +7,7 @@ CONSTANTS Scenario, \* stores, ballots, configurations and proposals: see Scenar
           Broken    \* the rule that is switched off, or "none"
 
 Rules == {"firstReconfigure", "countStores", "closeBallot", "carryWindow", "depose", "readDecidedEras", "readVotedEras",
-          "fetchDeleted", "decidedBelow", "durablePrefix", "handOver", "forgetEndedEras", "reportActive"}
+          "fetchDeleted", "decidedBelow", "durablePrefix", "handOver", "forgetEndedEras", "reportActive", "readAgain"}
 ASSUME Broken \in Rules \cup {"none"}
 Holds(rule) == Broken # rule
 
@@ -128,8 +128,8 @@ SendPhase1c(b, era, log, values, adopted) ==
                                adoptedInRead |-> adopted]}
   /\ written' = [written EXCEPT ![b] = values]
 
-(* The read began in the active era `from`. Since then the leader has got the promises `read`, has fetched decisions, and
-   may have heard of a later active era. Below decidedBelow, it takes the highest votes as decided. *)
+(* The read began in the active era `from`. Since then the leader has got the promises `read`, and has fetched decisions. It
+   reads again if it has heard of a later active era (isOutdated). Below decidedBelow, it takes the highest votes as decided. *)
 Open(b) ==
   /\ \E from \in 0..NewestActive, read \in (SUBSET {p \in promises : p.ballot = b}) \ {{}}, fetched \in Learnable(b) :
        LET answered == {p.store : p \in read}
@@ -142,7 +142,8 @@ Open(b) ==
            /\ \A i \in (Len(fetched) + 1)..decided : HighestVote(read, i).ballot > 0
            /\ \E active \in Max({from, LatestDecided(fetched) - 1} \cup reported)..NewestActive :
                 LET log == Prefix(values, decided)
-                IN  /\ HasReadAfter(from, active, fetched, values, answered)
+                IN  /\ Holds("readAgain") => active = from
+                    /\ HasReadAfter(from, active, fetched, values, answered)
                     /\ SendPhase1c(b, Max({active, LatestDecided(log)}), log, values, Max({p.adopted : p \in read}))
   /\ promises' = {p \in promises : p.ballot # b}
   /\ UNCHANGED <<acceptor, acked>>

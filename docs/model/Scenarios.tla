@@ -60,7 +60,7 @@ SameEra ==
   [World({"a", "b"}, {10, 11, 20}, 2, WriteAll({"a", "b"}), <<{Command("x")}, {Command("y")}>>)
    EXCEPT !.nextBallotInSameEra = TRUE]
 
-(* Era 1 has write quorums that do not intersect. See "Known defect" in README.md. *)
+(* Era 1 has write quorums that do not intersect. *)
 DisjointWrites ==
   World({"a", "b"}, {10, 20, 21}, 1, Only("a"), <<{Command("x")}, {Reconfigure(0, Flexible({"a", "b"}, 1))}>>)
 =============================================================================

@@ -33,23 +33,17 @@ final class ConfigurationsToRead {
   }
 
   /**
-   * The era to read after {@code read}, the highest one read so far: first the active era; then
-   * each next one that was decided; then one whose Reconfigure is found in a vote, because that era
-   * may have been decided, and its acceptors may have voted too.
+   * The era to read after {@code read}, the highest one read so far: the next one if it is decided,
+   * else one whose Reconfigure is found in a vote. That era may have been decided, and its
+   * acceptors may have voted too.
    */
   static Optional<NextConfiguration> after(
       Era read, ConfigurationSource configurations, SafeValues safe, InstanceId undecided) {
-    if (read.compareTo(configurations.active()) < 0) {
-      return link(configurations.active(), configurations);
-    }
     if (read.compareTo(configurations.latestDecided()) < 0) {
-      return link(read.next(), configurations);
+      Era next = read.next();
+      return Optional.of(new NextConfiguration(next, configurations.configuration(next)));
     }
     return safe.change(read, undecided)
         .map(change -> new NextConfiguration(change.nextEra(), change.configuration()));
-  }
-
-  private static Optional<NextConfiguration> link(Era era, ConfigurationSource configurations) {
-    return Optional.of(new NextConfiguration(era, configurations.configuration(era)));
   }
 }

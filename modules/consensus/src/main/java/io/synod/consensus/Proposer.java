@@ -248,9 +248,13 @@ final class Proposer implements RoundBasedConsensus {
         || !isLearned(learning.read().firstVote(), learning.read())) {
       return;
     }
+    Reading reading = learning.reading();
+    if (isOutdated(reading)) {
+      readInPlace();
+      return;
+    }
     Phase1Outcome.Committed read = learning.read();
     SafeValues safe = new SafeValues(read);
-    Reading reading = learning.reading();
     Optional<NextConfiguration> further = ConfigurationsToRead.firstUnread(
         reading.from(), reading.others(), configurations, safe, undecided);
     if (further.isPresent()) {
@@ -271,6 +275,15 @@ final class Proposer implements RoundBasedConsensus {
       open(read, safe, isFollowedByLog(reading.from()) && reading.others().stream()
           .allMatch(other -> configurations.decidedByLog(other.configuration())));
     }
+  }
+
+  /**
+   * Whether a later era has become active since the read began. A higher ballot may have activated
+   * it after the promises were given, so they do not show that ballot. Its 1c is at a write quorum
+   * of that era: a new read meets it.
+   */
+  private boolean isOutdated(Reading reading) {
+    return reading.from().compareTo(configurations.active()) < 0;
   }
 
   /** These values are decided, starting with the first undecided instance. */
@@ -543,9 +556,8 @@ final class Proposer implements RoundBasedConsensus {
 
   @Override
   public boolean flush() {
-    if (phase instanceof Reading reading
-        && reading.from().compareTo(configurations.active()) < 0) {
-      readInPlace(); // the acceptors of an era that has ended may no longer run
+    if (phase instanceof Reading reading && isOutdated(reading)) {
+      readInPlace(); // at once: the acceptors of an era that has ended may no longer run
     } else if (phase instanceof Registering waits
         && waits.from().compareTo(configurations.active()) < 0
         && isFollowedByLog(configurations.active())) {

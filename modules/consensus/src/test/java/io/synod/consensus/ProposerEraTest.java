@@ -122,14 +122,14 @@ class ProposerEraTest {
   }
 
   @Test
-  void anEraReportedAsActiveIsRead() {
+  void anEraReportedAsActiveIsReadInTheNextBallot() {
     leading(ConsensusMode.FAST);
     Said said = Said.NOTHING.eras(TWO, ONE, Map.of(ONE, NEW, TWO, LATEST));
     register.commitRead(said);
     assertThat(listener.take()).containsExactly("active 2 of [n3]");
-    assertThat(register.take()).containsExactly("read also [n3]");
+    assertThat(register.take()).containsExactly("read (1,n1,1) from 1 in era 2");
     register.commitRead(said);
-    assertThat(register.take()).containsExactly("1c (1,n1,0) from 1 [] in era 2");
+    assertThat(register.take()).containsExactly("1c (1,n1,1) from 1 [] in era 2");
   }
 
   @Test
