@@ -90,7 +90,10 @@ class NodeListenerTest {
   }
 
   private void transferTo(String id) throws Exception {
-    calls.clear();
+    // A node that leads already is not told so again.
+    if (!nodes.get(id).status().toCompletableFuture().get().leading()) {
+      calls.clear();
+    }
     nodes.get("n1").membership().transferLeadership(NodeId.of(id)).toCompletableFuture().get();
     awaitCall(id + " leads");
   }

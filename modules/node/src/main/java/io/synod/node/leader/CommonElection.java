@@ -13,6 +13,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.storage.DurableRecord;
+import io.synod.retransmission.LinkWatch;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -52,6 +53,8 @@ public final class CommonElection implements WeakLeaderElection {
   private Optional<NodeId> reported = Optional.empty();
   private Configuration members;
   private boolean eligible = true;
+  private boolean knowsDifference;
+  /** What this node tells the others. */
   private boolean differs;
   private long quietUntil;
   /** Null while the configured election counts. */
@@ -80,7 +83,9 @@ public final class CommonElection implements WeakLeaderElection {
 
   /** Whether this node knows a member with another election; called at least every second. */
   public void differs(boolean known) {
-    differs = known;
+    knowsDifference = known;
+    // To leave may change the leader, who would send the large message again.
+    differs = known || common != null && LinkWatch.of(context).isAnyBusy();
     saidDiffers.values().removeIf(at -> context.clock().nanos() - at > WORD_NANOS);
     boolean needed = differs || !saidDiffers.isEmpty();
     if (needed && common == null) {
@@ -113,7 +118,7 @@ public final class CommonElection implements WeakLeaderElection {
       changed = true;
     }
     if (changed) {
-      differs(differs);
+      differs(knowsDifference);
     }
     if (common != null) {
       Alive alive = heartbeat.alive();

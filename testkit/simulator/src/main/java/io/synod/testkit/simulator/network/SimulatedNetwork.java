@@ -1,5 +1,6 @@
 package io.synod.testkit.simulator.network;
 
+import io.synod.api.message.BroadcastMessage.SnapshotChunk;
 import io.synod.api.message.Message;
 import io.synod.api.transport.MessageCodec;
 import io.synod.testkit.simulator.MessageChange;
@@ -8,7 +9,10 @@ import io.synod.testkit.simulator.world.SeededRandom;
 import io.synod.testkit.simulator.world.TraceHash;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.zip.CRC32C;
 
 /**
@@ -27,6 +31,7 @@ public final class SimulatedNetwork {
   private final LinkQueues queues;
   private final long[][] lastArrival;
   private final long[][] payload;
+  private final Set<List<Object>> chunks = new HashSet<>();
   private final CRC32C crc = new CRC32C();
   private Message lastMessage;
   private byte[] lastBytes;
@@ -69,7 +74,7 @@ public final class SimulatedNetwork {
   /** With {@code ahead}, the message does not wait for earlier ones. */
   public void send(int from, int to, Message message, boolean ahead) {
     byte[] bytes = encode(message);
-    payload[from][to] += message.payloadBytes();
+    count(from, to, message);
     simulator.trace(TraceHash.mix(lastSum, from * 64L + to));
     if (faults.keepsCopies()) {
       copies.sent(from, to, message, bytes);
@@ -135,8 +140,17 @@ public final class SimulatedNetwork {
     return longest;
   }
 
+  /** A snapshot is no copy of a command, so its chunks count only when they are repeated. */
+  private void count(int from, int to, Message message) {
+    if (!(message instanceof SnapshotChunk chunk)
+        || !chunks.add(List.of(from, to, chunk.last(), chunk.offset()))) {
+      payload[from][to] += message.payloadBytes();
+    }
+  }
+
   /** The most bytes of values and commands that one link was given since the last call. */
   public long takeLargestPayload() {
+    chunks.clear();
     long largest = 0;
     for (long[] row : payload) {
       largest = Math.max(largest, Arrays.stream(row).max().orElse(0));
