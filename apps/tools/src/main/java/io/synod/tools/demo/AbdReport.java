@@ -1,5 +1,7 @@
 package io.synod.tools.demo;
 
+import static io.synod.tools.report.Numbers.whole;
+
 import io.synod.api.abd.AbdStatistics;
 import io.synod.server.cli.JsonLine;
 import io.synod.server.cli.Table;
@@ -44,19 +46,19 @@ record AbdReport(DemoPlan plan, ClientStatistics statistics, AbdStatistics abdSt
     table.row("nodes agree", run.agree ? "yes" : "NO",
         "each register read at each node at the end");
     table.row("answered", run.drained ? "all" : "NOT ALL", "requests that were open at the end");
-    table.row("written", count(statistics.writes()), "acknowledged writes, two round trips each");
-    table.row("read", count(statistics.reads()), "reads, one or two round trips each");
-    table.row("unknown outcome", count(statistics.indeterminateCount()),
+    table.row("written", whole(statistics.writes()), "acknowledged writes, two round trips each");
+    table.row("read", whole(statistics.reads()), "reads, one or two round trips each");
+    table.row("unknown outcome", whole(statistics.indeterminateCount()),
         "writes in progress at a killed node: this is allowed");
-    table.row("propagated", count(abdStatistics.propagations()),
+    table.row("propagated", whole(abdStatistics.propagations()),
         "reads that wrote the value back to a quorum");
-    table.row("spared: agreed", count(abdStatistics.agreed()),
+    table.row("spared: agreed", whole(abdStatistics.agreed()),
         "reads that did not: a write quorum had the same value");
-    table.row("spared: announced", count(abdStatistics.announced()),
+    table.row("spared: announced", whole(abdStatistics.announced()),
         "reads that did not: a replica knew that a write quorum has it");
     table.row("worst stall ms", run.stallMillis,
         "longest time without any answer while a node was down");
-    table.row("operations/s", count(throughput()), "reads and writes together");
+    table.row("operations/s", whole(throughput()), "reads and writes together");
     table.row("p50 µs", statistics.micros(50), "median time to an answer");
     table.row("p99 µs", statistics.micros(99), "99 of 100 operations were faster");
     table.print(out);
@@ -64,10 +66,6 @@ record AbdReport(DemoPlan plan, ClientStatistics statistics, AbdStatistics abdSt
       out.println(verdict);
     }
     out.flush();
-  }
-
-  private static String count(long number) {
-    return String.format("%,d", number);
   }
 
   /**

@@ -1,5 +1,7 @@
 package io.synod.tools.demo;
 
+import static io.synod.tools.report.Numbers.whole;
+
 import io.synod.server.cli.JsonLine;
 import io.synod.server.cli.Table;
 import io.synod.testkit.linearizability.LinearizabilityChecker;
@@ -38,32 +40,28 @@ record CheckedRun(DemoPlan plan, ClientStatistics statistics, AcknowledgedWrites
   }
 
   void addChecks(Table table) {
-    table.row("acknowledged", count(statistics.increments()), "increments that a client got an"
+    table.row("acknowledged", whole(statistics.increments()), "increments that a client got an"
         + " answer for");
-    table.row("lost", count(check.lost()), "acknowledged increments that some replica does not"
+    table.row("lost", whole(check.lost()), "acknowledged increments that some replica does not"
         + " have");
-    table.row("duplicated", count(check.duplicated()), "increments that took effect twice");
+    table.row("duplicated", whole(check.duplicated()), "increments that took effect twice");
     table.row("linearizable", DemoOutcome.word(verdict), history.size()
         + " operations: everything on " + DemoLoad.RECORDED_COUNTERS + " counters of their own, by "
         + DemoLoad.recorded(plan.clients()) + " clients");
     table.row("replicas agree", check.agree() ? "yes" : "NO", check.silent().isEmpty()
         ? "state of all " + plan.nodes() + " members compared"
         : "no state from " + String.join(", ", check.silent()));
-    table.row("unknown outcome", count(statistics.indeterminateCount()),
+    table.row("unknown outcome", whole(statistics.indeterminateCount()),
         "increments that may have taken effect: this is allowed");
-    table.row("refused", count(statistics.refusedCount()), "requests that did not take effect");
+    table.row("refused", whole(statistics.refusedCount()), "requests that did not take effect");
     table.row("failover ms", statistics.failoverMillis(),
         "from the kill to the first answer to an increment submitted after it");
   }
 
   void addSpeed(Table table) {
-    table.row("operations/s", count(throughput()), "increments and reads together");
+    table.row("operations/s", whole(throughput()), "increments and reads together");
     table.row("p50 µs", statistics.micros(50), "median time to an answer");
     table.row("p99 µs", statistics.micros(99), "99 of 100 operations were faster");
-  }
-
-  static String count(long number) {
-    return String.format("%,d", number);
   }
 
   JsonLine json() {

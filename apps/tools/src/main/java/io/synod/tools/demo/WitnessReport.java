@@ -1,5 +1,7 @@
 package io.synod.tools.demo;
 
+import static io.synod.tools.report.Numbers.whole;
+
 import io.synod.server.cli.JsonLine;
 import io.synod.server.cli.Table;
 import io.synod.testkit.linearizability.Operation;
@@ -28,8 +30,8 @@ record WitnessReport(CheckedRun run, List<Phase> phases, long stallMillis) imple
   @Override
   public void printTable(PrintWriter out) {
     Table requests = new Table("", "increments", "requests to the witness");
-    phases.forEach(phase -> requests.row(phase.name(), CheckedRun.count(phase.commands()),
-        CheckedRun.count(phase.requests())));
+    phases.forEach(phase -> requests.row(phase.name(), whole(phase.commands()),
+        whole(phase.requests())));
     requests.print(out);
     out.println();
     Table table = new Table("check", "result", "meaning");

@@ -11,6 +11,7 @@ import io.synod.server.cli.Tool;
 import io.synod.server.command.ConfigurationLoader;
 import io.synod.tools.cluster.Directories;
 import io.synod.tools.cluster.NodeLogs;
+import io.synod.tools.report.Numbers;
 import io.synod.tools.torture.cluster.Helper;
 import io.synod.tools.torture.cluster.RecoveryTimeout;
 import io.synod.tools.torture.cluster.Sandbox;
@@ -254,8 +255,7 @@ public final class TortureCommand implements Tool {
         "recovery", "findings");
     for (TortureResult result : results) {
       table.row(result.name(), result.timeline().faults().size(),
-          String.format(Locale.ROOT, "%,d", result.acknowledged()), result.lost(),
-          result.duplicated(),
+          Numbers.whole(result.acknowledged()), result.lost(), result.duplicated(),
           result.linearizable().map(good -> good ? "yes" : "NO").orElse("undecided"),
           String.format(Locale.ROOT, "%.0f s", result.longestRecovery()),
           result.timeline().findings().size());
