@@ -76,10 +76,7 @@ final class LayerRules {
     return slices().matching(parent + ".(*)..").should().beFreeOfCycles()
         // This stable type draws the diagram of a failure, and a diagram repeats the run.
         .ignoreDependency(name(simulator + "SimulatedCluster"),
-            resideInAPackage(root + ".testkit.diagram"))
-        // The node keeps the file that this fault gives it.
-        .ignoreDependency(name(simulator + "node.SimulatedNode"),
-            name(simulator + "fault.SettingsFaults$OtherFile"));
+            resideInAPackage(root + ".testkit.diagram"));
   }
 
   /** The packages of main code whose description does not say what they may use. */

@@ -86,7 +86,7 @@ final class TidyRules {
     if (file.name().endsWith("Test.java")) {
       refuse(code, PAUSE, "sleeps: wait with Awaitility, whose during() says that nothing happens");
     }
-    if (!file.isMainJava() || file.module().startsWith("testkit/")) {
+    if (!file.isMainJava() || file.module().matches("(testkit|apps)/.*")) {
       latchesAreCountedDown();
     }
     if (file.isAlgorithm()) {

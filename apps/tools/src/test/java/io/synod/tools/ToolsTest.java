@@ -160,7 +160,7 @@ class ToolsTest {
       "bench --variant abd | --variant abd: it has no commands",
       "compare --variant paxos,nope | --variant: no variant",
       "explain --variant nope | --variant: no variant",
-      "server --config ../examples/cluster/n1.properties -D synod.variant=abd | synod.variant"})
+      "server --config ../../examples/cluster/n1.properties -D synod.variant=abd | synod.variant"})
   void aWrongNameIsReportedWithTheOptionThatWasTyped(String words, String start) {
     assertThat(run(words.split(" "))).isEqualTo(2);
     assertThat(err.toString()).hasLineCount(1).startsWith("synod: " + start).doesNotContain("()");

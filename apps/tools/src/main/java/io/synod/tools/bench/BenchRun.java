@@ -7,18 +7,19 @@ import io.synod.client.ClientSettings;
 import io.synod.client.SynodClient;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.Progress;
+import io.synod.testkit.cluster.Wait;
 import io.synod.tools.cluster.LocalCluster;
 import io.synod.tools.cluster.NodeStarter;
 import io.synod.tools.load.ClosedLoop;
 import io.synod.tools.load.ClusterStateMachines;
 import io.synod.tools.report.Numbers;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -38,7 +39,6 @@ final class BenchRun {
   private final ClusterStateMachines clusterStateMachines = new ClusterStateMachines();
   private final Map<Integer, BenchResult> results = new LinkedHashMap<>();
   private final PhysicalLimits limits = new PhysicalLimits();
-  private final CountDownLatch never = new CountDownLatch(1);
   private Recovery recovery;
 
   /** {@code parts} learns which load runs, in case it observes the nodes. */
@@ -126,13 +126,10 @@ final class BenchRun {
   private long failover(LocalCluster cluster, int survivor) throws InterruptedException {
     cluster.kill(cluster.awaitLeader());
     long from = System.nanoTime();
-    while (!(applied(cluster, survivor) instanceof Outcome.Applied)) {
-      if (millisSince(from) > TimeUnit.SECONDS.toMillis(RECOVERY_SECONDS)) {
-        throw CommandFailedException.failed("no new leader accepted a command within "
-            + RECOVERY_SECONDS
-            + " s after the old one was killed");
-      }
-      never.await(UNTAKEN_PAUSE, TimeUnit.MILLISECONDS);
+    if (!Wait.until(Duration.ofSeconds(RECOVERY_SECONDS), UNTAKEN_PAUSE,
+        () -> applied(cluster, survivor) instanceof Outcome.Applied)) {
+      throw CommandFailedException.failed("no new leader accepted a command within "
+          + RECOVERY_SECONDS + " s after the old one was killed");
     }
     return millisSince(from);
   }

@@ -2,11 +2,11 @@ package io.synod.tools.load;
 
 import io.synod.api.replication.StateMachine;
 import io.synod.server.cli.CommandFailedException;
+import io.synod.testkit.cluster.Wait;
 import io.synod.tools.cluster.LocalCluster;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -14,11 +14,10 @@ import java.util.function.Supplier;
  * For one thread.
  */
 public final class ClusterStateMachines implements Supplier<StateMachine> {
-  private static final long TIMEOUT_SECONDS = 60;
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final int TICK_MILLIS = 1;
 
   private final List<CountingMachine> machines = new ArrayList<>();
-  private final CountDownLatch never = new CountDownLatch(1);
   private CountingMachine newest;
 
   /** The state machine for the next node. */
@@ -36,13 +35,9 @@ public final class ClusterStateMachines implements Supplier<StateMachine> {
 
   /** Waits until a node has applied this number of commands. */
   public void await(int node, long commands) throws InterruptedException {
-    long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
-    while (commands(node) < commands) {
-      if (until - System.nanoTime() < 0) {
-        throw CommandFailedException.failed(LocalCluster.id(node) + " did not"
-            + " apply " + commands + " commands within " + TIMEOUT_SECONDS + " s");
-      }
-      never.await(TICK_MILLIS, TimeUnit.MILLISECONDS);
+    if (!Wait.until(TIMEOUT, TICK_MILLIS, () -> commands(node) >= commands)) {
+      throw CommandFailedException.failed(LocalCluster.id(node) + " did not apply " + commands
+          + " commands within " + TIMEOUT.toSeconds() + " s");
     }
   }
 

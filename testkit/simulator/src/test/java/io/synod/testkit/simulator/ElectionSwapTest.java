@@ -11,7 +11,7 @@ import io.synod.election.omega.OmegaPlugin;
 import io.synod.election.omega.QuorumConnectedPlugin;
 import io.synod.election.omega.RoundTripPlugin;
 import io.synod.election.omega.UnstableProcessesPlugin;
-import io.synod.testkit.simulator.fault.SettingsFaults.OtherFile;
+import io.synod.testkit.simulator.node.OtherFile;
 import io.synod.testkit.simulator.node.SimulatedNode;
 import io.synod.testkit.simulator.node.SimulatedReplica;
 import io.synod.testkit.simulator.world.EventSimulator;

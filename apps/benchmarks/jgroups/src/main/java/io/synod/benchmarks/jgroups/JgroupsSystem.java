@@ -3,6 +3,7 @@ package io.synod.benchmarks.jgroups;
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.Outcome;
 import io.synod.testkit.cluster.FreePorts;
+import io.synod.testkit.cluster.Wait;
 import io.synod.tools.bench.peers.ComparedSystem;
 import io.synod.tools.bench.peers.Setup;
 import java.io.ByteArrayInputStream;
@@ -11,8 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jgroups.JChannel;
@@ -51,9 +50,8 @@ final class JgroupsSystem implements ComparedSystem {
   }
 
   private void awaitLeader() throws InterruptedException {
-    CountDownLatch never = new CountDownLatch(1);
     while (leader == null) {
-      never.await(10, TimeUnit.MILLISECONDS);
+      Wait.pause(10);
       leader = handles.stream().filter(RaftHandle::isLeader).findFirst().orElse(null);
     }
   }

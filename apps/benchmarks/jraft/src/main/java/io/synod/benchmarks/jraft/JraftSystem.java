@@ -9,6 +9,7 @@ import com.alipay.sofa.jraft.option.NodeOptions;
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.Outcome;
 import io.synod.testkit.cluster.FreePorts;
+import io.synod.testkit.cluster.Wait;
 import io.synod.tools.bench.peers.ComparedSystem;
 import io.synod.tools.bench.peers.Setup;
 import java.io.IOException;
@@ -19,8 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
 /** The nodes of one group; commands are sent to the leader. */
 final class JraftSystem implements ComparedSystem {
@@ -61,9 +60,8 @@ final class JraftSystem implements ComparedSystem {
   }
 
   private void awaitLeader() throws InterruptedException {
-    CountDownLatch never = new CountDownLatch(1);
     while (leader == null) {
-      never.await(10, TimeUnit.MILLISECONDS);
+      Wait.pause(10);
       leader = members.stream().filter(Node::isLeader).findFirst().orElse(null);
     }
   }

@@ -1,17 +1,19 @@
 package io.synod.tools.bench.peers;
 
 import io.synod.server.cli.JsonLine;
+import io.synod.testkit.cluster.Wait;
 import io.synod.tools.cluster.NodeLogs;
 import io.synod.tools.load.ClosedLoop;
 import io.synod.tools.load.StolenTime;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.ServiceLoader;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -92,16 +94,12 @@ public final class OneSystem {
    * Waits until every replica has applied all answered commands, and all replicas the same number.
    */
   private void awaitEqual() throws InterruptedException {
-    long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(APPLY_SECONDS);
-    CountDownLatch never = new CountDownLatch(1);
-    List<Long> applied = applied();
-    while (applied.stream().distinct().count() > 1 || applied.get(0) < answered) {
-      if (System.nanoTime() - until > 0) {
-        throw new IllegalStateException("the replicas have applied " + applied + " commands, but "
-            + answered + " were answered");
-      }
-      never.await(10, TimeUnit.MILLISECONDS);
-      applied = applied();
+    Predicate<List<Long>> equal =
+        counts -> counts.stream().distinct().count() == 1 && counts.get(0) >= answered;
+    List<Long> applied = Wait.until(Duration.ofSeconds(APPLY_SECONDS), 10, this::applied, equal);
+    if (!equal.test(applied)) {
+      throw new IllegalStateException("the replicas have applied " + applied + " commands, but "
+          + answered + " were answered");
     }
   }
 

@@ -4,6 +4,7 @@ import io.synod.api.membership.Seat;
 import io.synod.api.node.Node;
 import io.synod.api.replication.Outcome;
 import io.synod.server.cli.CommandFailedException;
+import io.synod.testkit.cluster.Wait;
 import io.synod.testkit.servers.S3Server;
 import io.synod.tools.cluster.LocalCluster;
 import io.synod.tools.cluster.SynodStarter;
@@ -14,7 +15,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
@@ -33,7 +33,6 @@ final class Measurement {
   private final int seconds;
   private final int delayMillis;
   private final boolean witness;
-  private final CountDownLatch never = new CountDownLatch(1);
 
   private interface Task {
     long run(LocalCluster cluster) throws InterruptedException;
@@ -63,7 +62,7 @@ final class Measurement {
       bucket.delay(delayMillis);
       cluster.start();
       cluster.awaitLeader();
-      never.await(SETTLE_MILLIS, TimeUnit.MILLISECONDS); // the witness is idle then
+      Wait.pause(SETTLE_MILLIS); // the witness is idle then
       results.computeIfAbsent(what, key -> new ArrayList<>()).add(task.run(cluster));
     }
   }

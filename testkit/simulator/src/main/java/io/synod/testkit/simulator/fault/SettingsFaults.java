@@ -2,7 +2,6 @@ package io.synod.testkit.simulator.fault;
 
 import io.synod.api.model.Authority;
 import io.synod.api.plugin.Plugins;
-import io.synod.api.plugin.Settings;
 import io.synod.election.fixed.FixedPlugin;
 import io.synod.election.lease.LeaseElectionPlugin;
 import io.synod.election.omega.LowestIdPlugin;
@@ -16,6 +15,7 @@ import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.NodeProcess;
 import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.VariantTraits;
+import io.synod.testkit.simulator.node.OtherFile;
 import io.synod.testkit.simulator.node.SimulatedNode;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
@@ -30,15 +30,6 @@ public final class SettingsFaults implements FaultInjector {
   private final SeededRandom random;
   private final Variant variant;
   private final Function<Variant, NodeProcess.Factory> processes;
-
-  /**
-   * The configuration file of one node.
-   *
-   * @param quorum the quorum system that it names for era 0, if that is another one
-   * @param refused whether a store that has recorded its settings must refuse the start
-   */
-  public record OtherFile(
-      NodeProcess.Factory processes, Settings settings, Optional<String> quorum, boolean refused) {}
 
   SettingsFaults(
       FaultContext context, Variant variant, Function<Variant, NodeProcess.Factory> processes) {

@@ -26,7 +26,6 @@ import io.synod.testkit.simulator.PassiveAcceptorDriver;
 import io.synod.testkit.simulator.PassiveProxies;
 import io.synod.testkit.simulator.disk.CorruptionFoundException;
 import io.synod.testkit.simulator.disk.SimulatedDisk;
-import io.synod.testkit.simulator.fault.SettingsFaults.OtherFile;
 import io.synod.testkit.simulator.machine.BrokenCommand;
 import io.synod.testkit.simulator.machine.CheckedStateMachine;
 import io.synod.testkit.simulator.network.SimulatedNetwork;

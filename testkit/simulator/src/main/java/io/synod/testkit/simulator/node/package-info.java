@@ -3,7 +3,7 @@
  * production classes on simulated effects.
  *
  * <p>May use the algorithms, {@code oracle}, {@code trace}, and the parts that nodes consist of.
- * Never {@code workload} or {@code run}; of {@code fault} only {@code SettingsFaults.OtherFile}.
+ * Never {@code fault}, {@code workload} or {@code run}.
  */
 @Internal
 package io.synod.testkit.simulator.node;
