@@ -17,7 +17,7 @@ class DocumentedMethodsTest {
       Pattern.compile("\\b(?:class|interface|record|enum)\\s+([A-Z]\\w*)");
   private static final Pattern JAVA_EXAMPLE = Pattern.compile("(?s)```java.*?```");
   private static final Pattern IN_DOCUMENT = Pattern.compile(
-      "(?<![\\w.-])(?:[A-Z]\\w*\\.)*([A-Z]\\w*[a-z]\\w*)\\.(?!(?:java|html)\\b)([a-z]\\w*)");
+      "(?<![\\w.-])(?:[A-Z]\\w*\\.)*([A-Z]\\w*[a-z]\\w*)\\.(?!(?:java|html|tla)\\b)([a-z]\\w*)");
   /** With the package, because a comment cannot link to a class of a module that depends on it. */
   private static final Pattern IN_COMMENT = Pattern.compile(
       "\\bio\\.synod(?:\\.[a-z]\\w*)*(?:\\.[A-Z]\\w*)*\\.([A-Z]\\w*)\\.([a-z]\\w*)");

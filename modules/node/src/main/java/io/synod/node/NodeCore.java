@@ -63,7 +63,7 @@ public final class NodeCore implements MessageHandler {
   private final Replication replication;
   private final StoreChecks store;
   private final Peers peers;
-  private final Voting voting;
+  private final RegisterMessages register;
   private final SettingsAgreement settings;
   private final Health health;
   private final MemberChanges members;
@@ -85,7 +85,7 @@ public final class NodeCore implements MessageHandler {
     store = new StoreChecks(layers, replica, replication.digests(), events, around.passives(),
         around.equalAtFounders());
     peers = Peers.of(layers, around.network(), around.space(), around.passives(), questions);
-    voting = new Voting(layers, store, peers.eras(), around.passives());
+    register = new RegisterMessages(layers, store, peers.eras(), around.passives());
     settings = new SettingsAgreement(
         layers, election, replication.formats(), store, peers.connected(), around.settings());
     health = new Health(layers, replica, store, peers, settings, around.passives());
@@ -189,9 +189,9 @@ public final class NodeCore implements MessageHandler {
 
   private void route(NodeId from, Message message) {
     if (message instanceof Request m) {
-      voting.onRequest(from, m);
+      register.onRequest(from, m);
     } else if (message instanceof Reply m) {
-      voting.onReply(from, m);
+      register.onReply(from, m);
       health.onReply(from, m);
     } else if (message instanceof NodeProgress m) {
       onProgress(from, m);
@@ -226,7 +226,7 @@ public final class NodeCore implements MessageHandler {
   private void onProgress(NodeId from, NodeProgress progress) {
     layers.broadcast().onMessage(from, progress);
     members.coordinator().onProgress();
-    voting.onProgress();
+    register.onProgress();
     store.heard(from);
   }
 
@@ -286,7 +286,7 @@ public final class NodeCore implements MessageHandler {
     replication.endOfTurn();
     layers.broadcast().endOfTurn();
     state.snapshots().endOfTurn();
-    voting.endOfTurn();
+    register.endOfTurn();
     replication.time().endOfTurn();
     settings.endOfTurn();
     events.dispatch();

@@ -68,7 +68,8 @@ final class CommandReference {
     if (!onlyNamed.get(true).isEmpty()) {
       words.add("Takes " + names(onlyNamed.get(true).stream().map(OptionSpec::longestName)) + ".");
     }
-    if (options(command).anyMatch(option -> option.scopeType() == ScopeType.INHERIT)) {
+    if (!below(command).isEmpty()
+        && options(command).anyMatch(option -> option.scopeType() == ScopeType.INHERIT)) {
       words.add("Its subcommands take its options.");
     }
     page.paragraph(String.join(" ", words))

@@ -44,6 +44,11 @@ public final class Succession {
     preferred.onLeader(leader);
   }
 
+  /** The node that this one follows. */
+  public Optional<NodeId> leader() {
+    return election.leader();
+  }
+
   /** Asks for that member as the leader. */
   public void prefer(NodeId successor) {
     election.transferTo(successor);

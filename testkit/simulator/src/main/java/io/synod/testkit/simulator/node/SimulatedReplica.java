@@ -159,6 +159,6 @@ public final class SimulatedReplica implements NodeProcess {
 
   @Override
   public Optional<NodeId> leader() {
-    return layers.election().leader();
+    return core.succession().leader();
   }
 }

@@ -11,13 +11,13 @@ import io.synod.node.store.StoreChecks;
 import io.synod.reconfig.change.ActiveConfiguration;
 
 /** Passes the messages of phases 1 and 2 to the acceptor and to the proposer's register. */
-final class Voting {
+final class RegisterMessages {
   private final ProtocolStack layers;
   private final StoreChecks store;
   private final FollowerVoteCounter votes;
   private final DurablePrefix durablePrefix;
 
-  Voting(ProtocolStack layers, StoreChecks store, ActiveConfiguration eras,
+  RegisterMessages(ProtocolStack layers, StoreChecks store, ActiveConfiguration eras,
       PassiveAcceptors passives) {
     this.layers = layers;
     this.store = store;
