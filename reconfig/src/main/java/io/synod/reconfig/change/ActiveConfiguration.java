@@ -50,11 +50,11 @@ public final class ActiveConfiguration {
   private final Supplier<Map<NodeId, Incarnation>> seenStores;
   private final Predicate<NodeId> saysWithoutVote;
   private final Map<NodeId, PeerAddress> addresses = new TreeMap<>();
-  private final Consumer<Map<NodeId, PeerAddress>> addressBook;
+  private Consumer<Map<NodeId, PeerAddress>> addressBook;
   private List<Member> passive = List.of();
   /** When this node began to use another address for a passive acceptor. */
   private final Map<NodeId, Long> movedAt = new TreeMap<>();
-  private final PassiveAcceptors passiveAcceptors;
+  private PassiveAcceptors passiveAcceptors;
   /** The members of a change that is being prepared. */
   private Set<NodeId> invited = new TreeSet<>();
   private long changedAt;
@@ -87,6 +87,27 @@ public final class ActiveConfiguration {
     this.broadcast = broadcast;
     this.seenStores = seenStores;
     this.saysWithoutVote = saysWithoutVote;
+  }
+
+  /** @deprecated Use the constructor that takes the address book and the passive acceptors. */
+  @Deprecated
+  public ActiveConfiguration(
+      NodeContext context, ConfigurationSource configurations, TotalOrderBroadcast broadcast,
+      Supplier<Map<NodeId, Incarnation>> seenStores, Predicate<NodeId> saysWithoutVote) {
+    this(context, configurations, broadcast, seenStores, saysWithoutVote, book -> {},
+        PassiveAcceptors.NONE);
+  }
+
+  /** @deprecated Give it to the constructor. */
+  @Deprecated
+  public void addressBook(Consumer<Map<NodeId, PeerAddress>> listener) {
+    addressBook = listener;
+  }
+
+  /** @deprecated Give them to the constructor. */
+  @Deprecated
+  public void passives(PassiveAcceptors those) {
+    passiveAcceptors = those;
   }
 
   /** Whether an era in use has passive acceptors. */
