@@ -29,6 +29,10 @@ public final class Numbers {
     return Math.round(value * 100) / 100.0;
   }
 
+  public static String whole(long value) {
+    return String.format(Locale.ROOT, "%,d", value);
+  }
+
   /** For example "12,346". */
   public static String whole(double value) {
     return text(value, 0);

@@ -28,8 +28,8 @@ final class LoadFaults {
   private static void overload(Scene scene) throws InterruptedException {
     List<PeerAddress> nodes =
         scene.replicas().stream().map(node -> scene.cluster.redisAddresses().get(node)).toList();
-    Flood.Answers usual = answers(scene, nodes, CLIENTS);
-    Flood.Answers overload = answers(scene, nodes, CLIENTS * TIMES);
+    Flood.Answers usual = answers(nodes, CLIENTS);
+    Flood.Answers overload = answers(nodes, CLIENTS * TIMES);
     scene.say(String.format(Locale.ROOT, "%,d requests took effect; of ten times as many clients"
         + " %,d, 99 %% within %,d ms, and %,d were rejected",
         usual.done(), overload.done(), overload.p99Millis(), overload.rejected()));
@@ -42,7 +42,7 @@ final class LoadFaults {
     awaitRecovery(scene);
   }
 
-  private static Flood.Answers answers(Scene scene, List<PeerAddress> nodes, int clients)
+  private static Flood.Answers answers(List<PeerAddress> nodes, int clients)
       throws InterruptedException {
     try (Flood flood = new Flood(nodes, clients)) {
       Wait.pause(MILLIS);
