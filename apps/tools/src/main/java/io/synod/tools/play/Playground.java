@@ -7,6 +7,7 @@ import io.synod.runtime.config.Catalog;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.Variant;
 import io.synod.runtime.config.VariantLookup;
+import io.synod.server.admin.AdminServer;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.command.ConfigurationLoader;
 import io.synod.server.command.OptionValues;
@@ -56,7 +57,7 @@ final class Playground implements AutoCloseable {
     this.directory = directory;
     HttpRoutes routes = new HttpRoutes();
     routes.files(Playground.class, "play.html", "play.css", "play.js");
-    routes.files(HttpPort.class, "dashboard.css", "page.js");
+    routes.files(AdminServer.class, "dashboard.css", "page.js");
     routes.get("/variants", request -> CompletableFuture.completedFuture(variants()));
     routes.postWithBody("/do", this::act);
     new StepPage(name -> offered.stream().map(Variant::name).anyMatch(name::equals)).addTo(routes);
