@@ -162,7 +162,8 @@ class PlaygroundTest {
     shows("#health", " leads");
     act("fast", "n1");
     act("replace", "n1");
-    shows("#latest", "n4 started empty, copied the state and replaced n1");
+    // The new leader may be told of later.
+    shows("#latest, #earlier", "n4 started empty, copied the state and replaced n1");
     shows("#logs h3", "n4");
 
     newCluster("disk-paxos");
