@@ -76,7 +76,7 @@ class SabotageTest {
       retry-with-new-number         2 CLIENT
       timeout-as-rejected           2 CLIENT
       failure-as-result             8 CLIENT
-      read-before-settled         715 CLIENT
+      read-before-settled        1183 CLIENT
       read-unconfirmed              2 CLIENT
       stale-read                    2 CLIENT
       read-unasked                  2 CLIENT
