@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.api.membership.Change;
 import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.model.Configuration;
-import io.synod.api.model.StoreStart;
 import io.synod.reconfig.change.ReconfigurationClient;
 import io.synod.testkit.oracle.ballot.OldCopyRejected;
 import io.synod.testkit.simulator.disk.SimulatedDisk;
@@ -109,10 +108,9 @@ final class Story implements RunScript {
   void copy(int number, double taken, double putBack) {
     at(taken, () -> {
       SimulatedDisk.Copy copy = node(number).disk().copy();
-      StoreStart last = copies.last(node(number).id());
       at(putBack, () -> {
         node(number).disk().restore(copy);
-        copies.putBack(node(number).id(), last);
+        copies.putBack(node(number).id());
       });
     });
   }

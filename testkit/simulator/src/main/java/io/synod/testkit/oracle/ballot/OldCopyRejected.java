@@ -36,8 +36,6 @@ import java.util.TreeSet;
 public final class OldCopyRejected extends Oracle {
   /** The store of each node. */
   private final Map<NodeId, Incarnation> stores = new TreeMap<>();
-  /** The last start on the disk of each node. */
-  private final Map<NodeId, StoreStart> starts = new TreeMap<>();
   /** For each node, the start that each peer has recorded of it. */
   private final Map<NodeId, Map<NodeId, StoreStart>> recorded = new TreeMap<>();
   private final Map<NodeId, Copy> copies = new TreeMap<>();
@@ -49,11 +47,10 @@ public final class OldCopyRejected extends Oracle {
   private final Runnable undetected;
 
   /**
-   * An old copy of a store, the peers that have recorded later starts, and the peers that have
-   * answered it.
+   * An old copy of a store, the peers that have recorded a start which it lacks, and the peers that
+   * have answered it. Only the replay shows what it has, because a copy includes unforced records.
    */
-  private record Copy(
-      StoreStart last, Map<NodeId, StoreStart> later, Set<NodeId> answered) {}
+  private record Copy(Map<NodeId, StoreStart> later, Set<NodeId> answered) {}
 
   /**
    * Reports to {@code reporter}; must see a message before other oracles do.
@@ -66,28 +63,19 @@ public final class OldCopyRejected extends Oracle {
     this.undetected = undetected;
   }
 
-  /** The last start on the current disk of that node. */
-  public StoreStart last(NodeId node) {
-    return starts.getOrDefault(node, StoreStart.NONE);
-  }
-
   /** Whether that peer or witness has recorded a start of the node's current store. */
   public boolean isKnownTo(NodeId node, NodeId peer) {
     return recorded.containsKey(node) && recorded.get(node).containsKey(peer);
   }
 
-  /** The store of that node was replaced by an older copy, whose last start is {@code last}. */
-  public void putBack(NodeId node, StoreStart last) {
+  /** The store of that node was replaced by an older copy. */
+  public void putBack(NodeId node) {
     forgetsPeers(node);
-    Map<NodeId, StoreStart> later = new TreeMap<>();
-    recorded.getOrDefault(node, Map.of()).forEach((peer, start) -> {
-      if (start.epoch() > last.epoch()) {
-        later.put(peer, start);
-      }
-    });
+    Map<NodeId, StoreStart> later = new TreeMap<>(recorded.getOrDefault(node, Map.of()));
+    later.values().removeIf(StoreStart.NONE::equals);
     former.computeIfAbsent(node, id -> new ArrayList<>()).add(contents.get(node));
     contents.put(node, new StoreContent());
-    copies.put(node, new Copy(last, later, new TreeSet<>()));
+    copies.put(node, new Copy(later, new TreeSet<>()));
   }
 
   /** The store of that node was deleted; the next one is a new store. */
@@ -97,7 +85,6 @@ public final class OldCopyRejected extends Oracle {
     copies.remove(node);
     former.remove(node);
     recorded.remove(node);
-    starts.remove(node);
   }
 
   /** What that node had recorded of its peers is lost, unless it finds it in its journal. */
@@ -112,6 +99,8 @@ public final class OldCopyRejected extends Oracle {
     if (record instanceof PeerStore peer && peer.store().equals(stores.get(peer.node()))) {
       recorded.computeIfAbsent(peer.node(), id -> new TreeMap<>())
           .put(run.node(), peer.mark().start());
+    } else if (record instanceof RecentStarts starts && copies.containsKey(run.node())) {
+      copies.get(run.node()).later().values().removeAll(starts.starts());
     }
   }
 
@@ -134,9 +123,6 @@ public final class OldCopyRejected extends Oracle {
       violated(
           "the store of " + run.node() + " is not an old copy",
           run + " treats it as an old copy, because of " + found.peer());
-    }
-    if (record instanceof RecentStarts recentStarts) {
-      starts.put(run.node(), recentStarts.starts().get(recentStarts.starts().size() - 1));
     }
   }
 
@@ -187,6 +173,6 @@ public final class OldCopyRejected extends Oracle {
     copy.later().keySet().retainAll(copy.answered());
     copy.later().forEach((peer, start) -> violated(
         peer + " has recorded start " + start + " of " + from.node() + ", and has answered it",
-        from + " votes with an old copy of its store that ends with start " + copy.last()));
+        from + " votes with an old copy of its store, which lacks that start"));
   }
 }

@@ -1,6 +1,5 @@
 package io.synod.testkit.simulator.fault;
 
-import io.synod.api.model.StoreStart;
 import io.synod.testkit.oracle.ballot.OldCopyRejected;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.disk.DiskFaults;
@@ -114,14 +113,13 @@ final class StorageFaults implements FaultInjector {
       return;
     }
     SimulatedDisk.Copy copy = node.disk().copy();
-    StoreStart last = copies.last(node.id());
     boolean unseen = random.chance(UNSEEN_COPIES);
     LinkSet later = unseen ? half(node.index(), false) : new LinkSet();
     LinkSet before = unseen ? half(node.index(), true) : new LinkSet();
     network.cut(before);
     context.later(random.exponential(EventSimulator.SECOND), () -> {
       network.join(before);
-      if (putBack(node, copy, last)) {
+      if (putBack(node, copy)) {
         network.cut(later);
         context.later(
             UNSEEN + random.exponential(EventSimulator.SECOND), () -> network.join(later));
@@ -149,14 +147,14 @@ final class StorageFaults implements FaultInjector {
   }
 
   /** Restores the copy; false if the node has a new store by now, or must not lose its store. */
-  private boolean putBack(SimulatedNode node, SimulatedDisk.Copy copy, StoreStart last) {
+  private boolean putBack(SimulatedNode node, SimulatedDisk.Copy copy) {
     boolean may = copy.incarnation().equals(node.disk().incarnation())
         && !damaged.contains(node.index()) && context.budget().damage(node.id());
     if (may) {
       context.count(FaultKind.OLD_COPY);
       node.crash();
       node.disk().restore(copy);
-      copies.putBack(node.id(), last);
+      copies.putBack(node.id());
       restored.add(node.index());
     }
     return may;

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.api.message.RegisterMessage.Accepted;
 import io.synod.api.message.RegisterMessage.Prepare;
 import io.synod.api.message.RegisterMessage.Promise;
+import io.synod.api.message.StoreCheckMessage.Mark;
 import io.synod.api.message.StoreCheckMessage.StartRecorded;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Era;
 import io.synod.api.model.Incarnation;
+import io.synod.api.model.StoreMark;
 import io.synod.api.model.StoreStart;
 import io.synod.api.storage.DurableRecord;
 import io.synod.testkit.oracle.NodeRun;
@@ -19,6 +21,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** n1 has voted up to instance 2 in the ballot LOW; a copy that no peer detects has only 1. */
 class OldCopyRejectedTest {
@@ -31,7 +34,7 @@ class OldCopyRejectedTest {
   private void putBack(int votes) {
     oracle.started(Recorded.L1);
     oracle.forced(Recorded.L1, voted(2));
-    oracle.putBack(Recorded.N1, StoreStart.NONE);
+    oracle.putBack(Recorded.N1);
     oracle.started(COPY);
     oracle.recovered(COPY, voted(votes));
   }
@@ -58,7 +61,7 @@ class OldCopyRejectedTest {
     oracle.started(Recorded.L1);
     oracle.forced(Recorded.L1, voted(2));
     oracle.started(COPY);
-    oracle.putBack(Recorded.N1, StoreStart.NONE);
+    oracle.putBack(Recorded.N1);
     oracle.started(Recorded.restarted(COPY));
     oracle.queued(Recorded.restarted(COPY), Recorded.N1,
         new Accepted(new Ballot(0, Recorded.N3, 0), COPY.incarnation(), Recorded.at(3)));
@@ -84,5 +87,25 @@ class OldCopyRejectedTest {
     oracle.queued(COPY, Recorded.N1,
         new Accepted(new Ballot(0, Recorded.N3, 0), COPY.incarnation(), Recorded.at(3)));
     assertThat(lost).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aCopyMayVoteOnlyIfItHasTheRecordedStartEvenIfThatWasNotForcedYet(boolean hasIt) {
+    StoreStart start = new StoreStart(2, 7);
+    oracle.started(Recorded.L1);
+    oracle.sent(Recorded.L2, Recorded.N1, new StartRecorded(Recorded.L1.incarnation(), start));
+    oracle.putBack(Recorded.N1);
+    oracle.started(COPY);
+    oracle.recovered(
+        COPY, new DurableRecord.RecentStarts(List.of(hasIt ? start : new StoreStart(1, 5))));
+    oracle.received(COPY, Recorded.N2, new Mark(1, StoreMark.NONE));
+    oracle.queued(
+        COPY, Recorded.N2, new Accepted(Recorded.LOW, COPY.incarnation(), Recorded.at(1)));
+    if (hasIt) {
+      findings.green();
+    } else {
+      findings.red(OldCopyRejected.class, "lacks that start");
+    }
   }
 }
