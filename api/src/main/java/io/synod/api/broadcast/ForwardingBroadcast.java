@@ -125,6 +125,11 @@ public abstract class ForwardingBroadcast implements TotalOrderBroadcast {
   }
 
   @Override
+  public void onRoundTrip(long nanos) {
+    inner.onRoundTrip(nanos);
+  }
+
+  @Override
   public Optional<InstanceId> leadingSince() {
     return inner.leadingSince();
   }

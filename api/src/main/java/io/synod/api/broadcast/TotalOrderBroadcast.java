@@ -179,6 +179,12 @@ public interface TotalOrderBroadcast {
    */
   void limitUndecided(LongSupplier bytes);
 
+  /**
+   * The network needs this many nanoseconds to a write quorum and back, without disks; 0 if that is
+   * not known. An estimate for the timing of proposals, which is renewed about every second.
+   */
+  default void onRoundTrip(long nanos) {}
+
   /** Ends a turn of the loop: proposes the queued messages and sends the messages that are due. */
   void endOfTurn();
 

@@ -57,6 +57,16 @@ public abstract class ForwardingElection implements WeakLeaderElection {
   }
 
   @Override
+  public void onDown(NodeId peer) {
+    inner.onDown(peer);
+  }
+
+  @Override
+  public Set<NodeId> suspected() {
+    return inner.suspected();
+  }
+
+  @Override
   public void transferTo(NodeId successor) {
     inner.transferTo(successor);
   }

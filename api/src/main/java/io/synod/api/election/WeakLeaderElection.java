@@ -44,6 +44,20 @@ public interface WeakLeaderElection {
   }
 
   /**
+   * The process of that peer seems to have ended, so it may be suspected without a time-out, until
+   * its next message. The hint may be wrong: it must not shorten a lease.
+   */
+  default void onDown(NodeId peer) {}
+
+  /**
+   * The members that this process has heard, and now believes to have failed; in order. The node
+   * asks in every turn, so the answer must be cheap. It uses them only to stop waiting sooner.
+   */
+  default Set<NodeId> suspected() {
+    return Set.of();
+  }
+
+  /**
    * Asks for {@code successor} as the next leader. It leads once a majority knows of the request,
    * unless it fails. Nothing happens if it may not lead, or if this process is not a member.
    * Implement it: the default serves plugins of earlier releases.

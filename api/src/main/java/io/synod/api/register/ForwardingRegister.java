@@ -98,6 +98,16 @@ public abstract class ForwardingRegister implements RoundBasedRegister {
   }
 
   @Override
+  public void onSuspected(Set<NodeId> peers) {
+    inner.onSuspected(peers);
+  }
+
+  @Override
+  public boolean isHeldUp() {
+    return inner.isHeldUp();
+  }
+
+  @Override
   public long room() {
     return inner.room();
   }

@@ -104,6 +104,20 @@ public interface RoundBasedRegister {
   }
 
   /**
+   * From now on these peers are believed to have failed, so the register may call the auxiliaries
+   * without a time-out. The hint may be wrong, and never names an auxiliary.
+   */
+  default void onSuspected(Set<NodeId> peers) {}
+
+  /**
+   * Whether requests wait, or will soon, until a {@linkplain #onSuspected suspected} acceptor
+   * answers or loses its vote. Asked in every turn.
+   */
+  default boolean isHeldUp() {
+    return false;
+  }
+
+  /**
    * How many bytes of commands may be undecided, so that auxiliary processes can take them;
    * {@link Long#MAX_VALUE} if the next value may have any size. Changes of members may be written
    * beyond it.

@@ -184,5 +184,13 @@ public interface Transport extends AutoCloseable {
      * twice. Must not block. A decorator must forward it.
      */
     default void onBytes(NodeId from) {}
+
+    /**
+     * The process of that peer seems to have ended: all connections with it have closed, and its
+     * address refuses a new one. This hint saves a time-out, and may be wrong or repeated. A
+     * transport need not give it, and must not give it for a peer that is only slow or silent.
+     * Must not block. A decorator must forward it.
+     */
+    default void onDown(NodeId peer) {}
   }
 }

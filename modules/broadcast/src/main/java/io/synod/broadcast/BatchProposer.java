@@ -1,6 +1,7 @@
 package io.synod.broadcast;
 
 import io.synod.api.broadcast.Batch;
+import io.synod.api.broadcast.TotalOrderBroadcast.SubmitResult;
 import io.synod.api.broadcast.TotalOrderBroadcast.TimeSource;
 import io.synod.api.consensus.RoundBasedConsensus;
 import io.synod.api.consensus.RoundBasedConsensus.Status;
@@ -19,6 +20,7 @@ final class BatchProposer {
   private final Learner learner;
   private final ProposalQueue queue;
   private final BatchDelay delay;
+  private final Overlap overlap;
   private final int window;
   private final int batchCount;
   private final long batchBytes;
@@ -41,6 +43,7 @@ final class BatchProposer {
     this.queue = queue;
     this.delay = new BatchDelay(context);
     this.window = context.settings().get(BroadcastSettings.WINDOW);
+    this.overlap = new Overlap(context, window);
     this.batchCount = context.settings().get(BroadcastSettings.BATCH_COUNT);
     this.batchBytes = context.settings().get(BroadcastSettings.BATCH_BYTES);
     this.windowBytes = context.settings().get(BroadcastSettings.QUEUE_BYTES) / 2;
@@ -52,6 +55,15 @@ final class BatchProposer {
 
   void limitUndecided(LongSupplier bytes) {
     undecidedLimit = bytes;
+  }
+
+  SubmitResult add(byte[] message) {
+    overlap.arrived();
+    return queue.add(message);
+  }
+
+  void roundTrip(long nanos) {
+    overlap.roundTrip(nanos);
   }
 
   /** The log time must be proposed soon, also if no message waits. */
@@ -70,9 +82,10 @@ final class BatchProposer {
     return consensus.status() == Status.READY;
   }
 
-  /** An instance of this leader is decided. */
-  void decided() {
-    if (consensus.inFlight() == 0) {
+  /** The instances of this leader up to that one are decided. */
+  void decided(InstanceId upTo) {
+    overlap.decided(upTo);
+    if (consensus.inFlight() == 0 && !overlap.pays()) {
       delay.decided(queue.count());
     }
   }
@@ -83,17 +96,19 @@ final class BatchProposer {
     skipped = 0;
     timeDue = false;
     queue.clear();
+    overlap.stop();
   }
 
   /**
    * Proposes at once if no instance is running. Otherwise collects messages until that instance is
    * decided or their batch is full, so that each instance, and each force of the disk, serves as
-   * many messages as possible.
+   * many messages as possible. It stops collecting earlier if an {@link Overlap} is due.
    */
   void propose() {
     boolean idle = consensus.inFlight() == 0;
     boolean wanted = idle && !delay.shouldWait(queue.count())
-        ? !queue.isEmpty() || timeDue : queue.fills(batchCount, batchBytes);
+        ? !queue.isEmpty() || timeDue
+        : queue.fills(batchCount, batchBytes) || !queue.isEmpty() && overlap.isDue();
     timeDue = false;
     // The log time continues from the time in the entries of earlier leaders.
     boolean may =
@@ -117,6 +132,7 @@ final class BatchProposer {
       Value batch = queue.takeBatch(now, batchCount, Math.min(batchBytes, room));
       delay.proposed(before - queue.count());
       consensus.propose(batch);
+      overlap.proposed(learner.decided().plus(consensus.inFlight()));
       wanted = queue.fills(batchCount, batchBytes);
       may = leading();
     }

@@ -214,6 +214,9 @@ final class CatchUpClient {
     resend.answered();
     if (!isBehind()) {
       done();
+    } else if (receiving == null && !decided.get().before(decisions.decided())
+        && nextPeer().isPresent()) {
+      ask(nextPeer()); // this one has no more, as a former leader
     } else if (progress) {
       // ask again at once only after progress, because duplicate answers must not multiply
       ask(asked);

@@ -221,7 +221,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
 
   @Override
   public SubmitResult broadcast(byte[] message) {
-    return leading() ? queue.add(message) : SubmitResult.NOT_LEADER;
+    return leading() ? proposer.add(message) : SubmitResult.NOT_LEADER;
   }
 
   @Override
@@ -391,7 +391,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
     }
     announceIn = event.ballot();
     learningFrom(event.ballot());
-    proposer.decided();
+    proposer.decided(event.first().plus(event.values().size() - 1));
     learner.learnOwn(event.first(), event.values());
     learner.deliver();
     consensus.resume();
@@ -429,6 +429,11 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
   @Override
   public void limitUndecided(LongSupplier bytes) {
     proposer.limitUndecided(bytes);
+  }
+
+  @Override
+  public void onRoundTrip(long nanos) {
+    proposer.roundTrip(nanos);
   }
 
   @Override

@@ -134,13 +134,14 @@ class CatchUpClientTest {
   }
 
   @Test
-  void afterAUselessAnswerTheNextPeerIsAskedLater() {
+  void afterAUselessAnswerTheNextPeerIsAskedAtOnce() {
     progress(N3, 9);
     catchUp.behind(at(9), Optional.of(N2));
     harness.takeSent();
     receive(N2, new Decisions(MINE, at(1), values(), at(0)));
-    harness.advance(100);
     assertThat(harness.takeSent()).containsExactly(asks(N3, 1));
+    receive(N3, new Decisions(MINE, at(1), values(), at(0)));
+    assertThat(harness.takeSent()).as("when nobody has more").isEmpty();
   }
 
   @Test

@@ -490,4 +490,28 @@ class PipelinedBroadcastTest {
     harness.takeSent();
     broadcast.onMessage(from, decisions);
   }
+
+  @ParameterizedTest
+  @CsvSource({"40, 41, 0, true", "40, 45, 0, true", "0, 5, 0, false", "1, 6, 0, false",
+      "40, 200, 0, false", "0, 6, 4, true", "0, 6, 1, false", "0, 2, 4, false"})
+  void instancesOverlapForLongRoundTripsAndForSlowDisksWithUnhurriedCallers(
+      long roundTrip, long instance, long callersPause, boolean overlap) {
+    PipelinedBroadcast broadcast = leading(Settings.DEFAULTS);
+    broadcast.onRoundTrip(Duration.ofMillis(roundTrip).toNanos());
+    for (int i = 0; i < 20; i++) {
+      broadcast.broadcast(message(i));
+      broadcast.endOfTurn();
+      harness.advance(instance);
+      consensus.decideNext();
+      harness.advance(callersPause);
+    }
+    broadcast.broadcast(message(20));
+    broadcast.endOfTurn();
+    broadcast.broadcast(message(21));
+    broadcast.endOfTurn();
+    assertThat(consensus.inFlight()).as("the work for the first one comes first").isOne();
+    harness.advance(instance / 2);
+    broadcast.endOfTurn();
+    assertThat(consensus.inFlight()).isEqualTo(overlap ? 2 : 1);
+  }
 }

@@ -50,7 +50,8 @@ public final class MemberChanges {
     this.server = new ReconfigurationServer(context, layers, coordinator);
     this.client =
         new ReconfigurationClient(context, layers, peers.eras(), health.diagnosis()::problem);
-    this.automatic = new AutomaticReconfigurer(context, layers, peers.eras(), coordinator);
+    this.automatic = new AutomaticReconfigurer(
+        context, layers, peers.eras(), coordinator, peers.suspicions()::hasFailed);
     LogFormatUpgrade formats = replication.formats();
     coordinator.inspection().formats(() -> formats.logHas(3), id -> formats.peerReads(id, 3));
     replication.replica().joining(coordinator::wantedReplicas);
@@ -72,11 +73,12 @@ public final class MemberChanges {
   void onActivated(ConfigurationActivated event) {
     peers.eras().activated(event.era(), event.configuration());
     context.effects().afterSync(coordinator::onProgress);
+    // Before the election's messages, or peers would elect another leader of the previous era.
+    peers.eras().announce(event.era(), event.configuration());
     store.members(event.configuration());
     if (Suspension.of(event.configuration(), context.self())) {
       peers.notices().tell();
     }
-    peers.eras().announce(event.era(), event.configuration());
     settings.check();
   }
 

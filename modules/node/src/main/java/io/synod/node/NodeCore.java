@@ -167,10 +167,16 @@ public final class NodeCore implements MessageHandler {
   public void onMessage(NodeId from, Message message) {
     events.dispatch(); // of timers
     if (accepts(from, message)) {
-      replication.tellSkipped(from, message);
+      replication.observe(from, message);
       route(from, message);
       events.dispatch();
     }
+  }
+
+  @Override
+  public void onDown(NodeId peer) {
+    peers.suspicions().onDown(peer);
+    events.dispatch();
   }
 
   /** Whether the layers may handle the message. */
@@ -182,6 +188,7 @@ public final class NodeCore implements MessageHandler {
       }
       layers.election().onHeartbeat(from);
       links.heard(from);
+      peers.suspicions().heard(from, message);
     }
     return message instanceof StoreCheckMessage
         || !settings.blocks(from, message) && store.accepts(from, message);
@@ -280,6 +287,7 @@ public final class NodeCore implements MessageHandler {
 
   @Override
   public void endOfTurn() {
+    peers.suspicions().endOfTurn();
     events.dispatch();
     members.automatic().endOfTurn();
     peers.disks().endOfTurn();

@@ -1,9 +1,11 @@
 package io.synod.node;
 
+import io.synod.api.message.BroadcastMessage.Decided;
 import io.synod.api.message.BroadcastMessage.FetchDecisions;
 import io.synod.api.message.BroadcastMessage.NodeProgress;
 import io.synod.api.message.Message;
 import io.synod.api.message.RegisterMessage.Prepare;
+import io.synod.api.message.RegisterMessage.StartBallot;
 import io.synod.api.message.ReplicationMessage;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Member;
@@ -68,9 +70,16 @@ public final class Replication {
     }
   }
 
-  /** A peer that asks for the log may stand at a command that the others have skipped. */
-  void tellSkipped(NodeId from, Message message) {
-    if (message instanceof Prepare m) {
+  /**
+   * Sees the messages of lower layers before they do. A peer that asks for the log may stand at a
+   * command that the others have skipped.
+   */
+  void observe(NodeId from, Message message) {
+    if (message instanceof StartBallot m && !from.equals(layers.context().self())) {
+      replica.onProposing(m.ballot());
+    } else if (message instanceof Decided m) { // learners get no 1c
+      replica.onProposing(m.ballot());
+    } else if (message instanceof Prepare m) {
       replica.tellSkipped(from, m.from());
     } else if (message instanceof FetchDecisions m) {
       replica.tellSkipped(from, m.from());

@@ -11,6 +11,7 @@ import io.synod.api.message.ReplicationMessage.LeaseReadIndex;
 import io.synod.api.message.ReplicationMessage.ReadIndex;
 import io.synod.api.message.ReplicationMessage.ReadIndexReply;
 import io.synod.api.message.ReplicationMessage.Skip;
+import io.synod.api.model.Ballot;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Invariant;
 import io.synod.api.model.KnownConfigurations;
@@ -57,6 +58,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -96,7 +98,9 @@ public final class Replica implements ReplicatedStateMachine {
   private final MachineNotes notes;
   private final int maxCommand;
   private final long requestTimeoutNanos;
-  private boolean retrySoon;
+  /** When a leader has refused entries that were not sent again yet. */
+  private OptionalLong refusedNanos = OptionalLong.empty();
+  private Ballot readyIn = Ballot.BOTTOM;
   private boolean led;
 
   /** {@code now} estimates the current log time. */
@@ -311,21 +315,45 @@ public final class Replica implements ReplicatedStateMachine {
    * again.
    */
   private void onRefused(ForwardRefused refused) {
-    if (!refused.overloaded() && !retrySoon) {
-      retrySoon = true;
-      retryWhenLost(context.clock().nanos());
+    if (!refused.overloaded() && refusedNanos.isEmpty()) {
+      refusedNanos = OptionalLong.of(context.clock().nanos());
+      retryWhenLost(refusedNanos.getAsLong());
     }
   }
 
-  private void retryWhenLost(long refusedNanos) {
+  private void retryWhenLost(long nanos) {
     context.timers().after(RETRY_NANOS, () -> {
-      if (receipts.areUnderWay(refusedNanos)) {
-        retryWhenLost(refusedNanos);
+      if (!refusedNanos.equals(OptionalLong.of(nanos))) {
+        return;
+      }
+      if (receipts.areUnderWay(nanos)) {
+        retryWhenLost(nanos);
       } else {
-        retrySoon = false;
-        sendAgain();
+        retry();
       }
     });
+  }
+
+  private void retry() {
+    refusedNanos = OptionalLong.empty();
+    sendAgain();
+  }
+
+  /**
+   * The owner of that ballot proposes. If it is new, it has refused what this node sent during its
+   * phase 1, and takes it now.
+   */
+  public void onProposing(Ballot ballot) {
+    if (ballot.sameLeader(readyIn) || !forwarder.leader().equals(Optional.of(ballot.proposer()))) {
+      return;
+    }
+    readyIn = ballot;
+    if (refusedNanos.isPresent()
+        && !context.effects().links().isUnderWay(ballot.proposer(), refusedNanos.getAsLong())) {
+      retry();
+    } else {
+      readService.askAgain();
+    }
   }
 
   public void leader(Optional<NodeId> leader) {

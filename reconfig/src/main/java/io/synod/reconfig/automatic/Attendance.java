@@ -12,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Which members have failed, and which could vote again. Every node that may lead keeps count, also
@@ -39,6 +40,7 @@ final class Attendance {
   private final NodeContext context;
   private final ProtocolStack layers;
   private final ActiveConfiguration tracker;
+  private final Predicate<NodeId> seemsFailed;
   private final Map<NodeId, Absence> absences = new TreeMap<>();
   private final ArrayDeque<InstanceId> decided = new ArrayDeque<>();
   private long checkedAt;
@@ -57,7 +59,9 @@ final class Attendance {
     private long barred;
   }
 
-  Attendance(NodeContext context, ProtocolStack layers, ActiveConfiguration tracker) {
+  Attendance(NodeContext context, ProtocolStack layers, ActiveConfiguration tracker,
+      Predicate<NodeId> seemsFailed) {
+    this.seemsFailed = seemsFailed;
     this.context = context;
     this.layers = layers;
     this.tracker = tracker;
@@ -104,10 +108,16 @@ final class Attendance {
     return timeout > 0 && absence.mute >= MUTE_TIMEOUTS * timeout;
   }
 
-  /** Why another member counts as failed; empty if it does not. */
-  String failure(Member member, long timeout) {
+  /**
+   * Why another member counts as failed; empty if it does not.
+   *
+   * @param urgent whether it is enough that the member seems to have failed
+   */
+  String failure(Member member, long timeout, boolean urgent) {
     Absence absence = absences.get(member.id());
-    if (absence == null || member.id().equals(context.self())) {
+    if (urgent && seemsFailed.test(member.id())) {
+      return "does not answer";
+    } else if (absence == null || member.id().equals(context.self())) {
       return "";
     } else if (absence.away >= timeout) {
       return tracker.isAlive(member.id(), timeout)
@@ -119,13 +129,13 @@ final class Attendance {
   /** Whether the member has reported since the check before the last, with its voting store. */
   boolean isPresent(Member member) {
     Absence absence = absences.get(member.id());
-    return absence != null && absence.away == 0;
+    return absence != null && absence.away == 0 && !seemsFailed.test(member.id());
   }
 
   /** Whether the member answers and has caught up. */
   boolean isBack(Member member) {
     Absence absence = absences.get(member.id());
     return absence != null && absence.barred == 0 && tracker.isAlive(member.id(), 2 * ASK_NANOS)
-        && !tracker.decided(member.id()).before(decided.peek());
+        && !seemsFailed.test(member.id()) && !tracker.decided(member.id()).before(decided.peek());
   }
 }

@@ -2,6 +2,7 @@ package io.synod.reconfig.automatic;
 
 import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.model.Ballot;
+import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.reconfig.change.ActiveConfiguration;
@@ -10,6 +11,7 @@ import io.synod.reconfig.change.ChangeRequest.Kind;
 import io.synod.reconfig.change.ReconfigurationCoordinator;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Decides when the leader changes the members without a request. {@link FailedMembers} and {@link
@@ -36,13 +38,14 @@ public final class AutomaticReconfigurer {
   /** The change that was started last; the coordinator may have ended it. */
   private Optional<Request> started = Optional.empty();
 
+  /** {@code seemsFailed} knows failures sooner than the reports of members show them. */
   public AutomaticReconfigurer(
       NodeContext context, ProtocolStack layers, ActiveConfiguration tracker,
-      ReconfigurationCoordinator coordinator) {
+      ReconfigurationCoordinator coordinator, Predicate<NodeId> seemsFailed) {
     this.context = context;
     this.layers = layers;
     this.coordinator = coordinator;
-    this.attendance = new Attendance(context, layers, tracker);
+    this.attendance = new Attendance(context, layers, tracker, seemsFailed);
     this.latest = new LatestEra(context, layers);
     this.returning = new ReturningMembers(latest, attendance, tracker);
     this.failed = new FailedMembers(layers, latest, attendance, returning);
@@ -69,7 +72,7 @@ public final class AutomaticReconfigurer {
 
   /**
    * A node that has begun to lead acts as soon as it can. Until the next check, a rival that
-   * reaches the same acceptor could depose it, again and again.
+   * reaches the same acceptor could depose it, again and again. So does one whose writes wait.
    */
   public void endOfTurn() {
     if (checking && layers.broadcast().leading()) {
@@ -79,7 +82,7 @@ public final class AutomaticReconfigurer {
         isNewLeader = true;
         coordinator.onProgress(); // ends a change of the ballot before
       }
-      if (isNewLeader) {
+      if (isNewLeader || failed.isUrgent()) {
         startIfDue();
       }
     }

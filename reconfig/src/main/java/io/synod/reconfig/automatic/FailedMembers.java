@@ -18,11 +18,12 @@ record FailedMembers(
   /** {@code pendingNanos} says for how long the last era has not become active. */
   Optional<Due> suspension(long pendingNanos) {
     long timeout = latest.timeout();
+    boolean urgent = isUrgent();
     List<String> reasons = new ArrayList<>();
     List<Member> members = new ArrayList<>(latest.last().members());
     members.replaceAll(member -> {
       String failure = timeout > 0 && member.role() == Role.ACCEPTOR
-          ? attendance.failure(member, timeout) : "";
+          ? attendance.failure(member, timeout, urgent) : "";
       if (failure.isEmpty()) {
         return member;
       }
@@ -39,6 +40,11 @@ record FailedMembers(
     // A leader that is leaving must not hand everything to acceptors that may just have failed.
     return members.stream().anyMatch(m -> m.role() == Role.ACCEPTOR && attendance.isPresent(m))
         ? latest.due(Kind.SUSPEND, members, reasons) : Optional.empty();
+  }
+
+  /** Whether writes wait for a suspension, which then does not wait for its time-out. */
+  boolean isUrgent() {
+    return layers.register().isHeldUp() && latest.hurries();
   }
 
   /**

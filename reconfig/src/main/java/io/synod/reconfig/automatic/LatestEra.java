@@ -5,6 +5,7 @@ import io.synod.api.model.Era;
 import io.synod.api.model.Member;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.plugin.Settings;
 import io.synod.reconfig.change.ChangeRequest.Kind;
 import io.synod.reconfig.change.ChangeSettings;
 import io.synod.reconfig.change.Suspension;
@@ -19,9 +20,11 @@ final class LatestEra {
   private final long cheapTimeout;
   private final long masterTimeout;
   private final boolean autoRejoin;
+  private final Settings settings;
 
   LatestEra(NodeContext context, ProtocolStack layers) {
     this.layers = layers;
+    this.settings = context.settings();
     this.cheapTimeout = context.settings().nanos(ChangeSettings.CHEAP_FAILURE_TIMEOUT);
     this.masterTimeout = context.settings().nanos(ChangeSettings.MASTER_FAILURE_TIMEOUT);
     this.autoRejoin = context.settings().get(ChangeSettings.DISKLESS_AUTO_REJOIN);
@@ -45,6 +48,12 @@ final class LatestEra {
     String quorum = last().quorum();
     boolean vertical = quorum.equals(Suspension.ALL) && !layers.configurations().decidedByLog();
     return quorum.equals(Suspension.CHEAP) ? cheapTimeout : vertical ? masterTimeout : 0;
+  }
+
+  /** Whether an acceptor that holds up writes is suspended before that time. */
+  boolean hurries() {
+    return timeout() > 0 && !settings.has(last().quorum().equals(Suspension.CHEAP)
+        ? ChangeSettings.CHEAP_FAILURE_TIMEOUT : ChangeSettings.MASTER_FAILURE_TIMEOUT);
   }
 
   /** The name may be followed by parameters. */

@@ -16,7 +16,8 @@ public final class ChangeSettings {
   public static final Setting<Duration> CHEAP_FAILURE_TIMEOUT = Setting.duration(
       "synod.cheap.failure-timeout", Duration.ofSeconds(1), Duration.ZERO, Duration.ofHours(1),
       "quorums cheap: a main acceptor that does not answer for this time becomes a learner until"
-          + " it has caught up; 0s: only by command");
+          + " it has caught up; unless this key is set, sooner if writes wait for it; 0s: only by"
+          + " command");
 
   /** Whether a witness counts among those that confirm the store of a restarted node. */
   public static final Setting<Boolean> WITNESS_CONFIRMS_RESTART = Setting.flag(
@@ -32,7 +33,8 @@ public final class ChangeSettings {
   public static final Setting<Duration> MASTER_FAILURE_TIMEOUT = Setting.duration(
       "synod.master.failure-timeout", Duration.ofSeconds(1), Duration.ZERO, Duration.ofHours(1),
       "synod.reconfig = master with quorums all: an acceptor that does not answer for this time"
-          + " becomes a learner until it has caught up; 0s: only by command");
+          + " becomes a learner until it has caught up; unless this key is set, sooner if writes"
+          + " wait for it; 0s: only by command");
 
   /**
    * Whether the leader changes the configuration by itself so that recovered members vote again.

@@ -216,6 +216,16 @@ final class LeaseElection implements WeakLeaderElection {
   }
 
   @Override
+  public void onDown(NodeId peer) {
+    candidates.onDown(peer);
+  }
+
+  @Override
+  public Set<NodeId> suspected() {
+    return candidates.suspected();
+  }
+
+  @Override
   public void transferTo(NodeId successor) {
     candidates.transferTo(successor);
     check();

@@ -31,6 +31,7 @@ final class OmegaElection implements WeakLeaderElection {
   private Optional<NodeId> leader = Optional.empty();
   /** The output of Ω; null if there is none. */
   private Peer trusted;
+  private Set<NodeId> suspected = Set.of();
   private boolean eligible = true;
   private boolean started;
   /** The assumed leader after a change of members, before any leader was heard; usually null. */
@@ -152,6 +153,19 @@ final class OmegaElection implements WeakLeaderElection {
     if (peer != null) {
       peer.onHeartbeat();
     }
+  }
+
+  @Override
+  public void onDown(NodeId id) {
+    Peer peer = peers.find(id);
+    if (started && peer != null && peer != self && peer.down()) {
+      update(false);
+    }
+  }
+
+  @Override
+  public Set<NodeId> suspected() {
+    return suspected;
   }
 
   @Override
@@ -282,6 +296,7 @@ final class OmegaElection implements WeakLeaderElection {
     if (!started) {
       return;
     }
+    suspected = peers.suspected();
     settled = settled || waited >= timeouts.timeout()
         || peers.hearsMost() && peers.hearsQuorum();
     boolean isCandidate = eligible && self.mayLead() && settled && hearsEnough();

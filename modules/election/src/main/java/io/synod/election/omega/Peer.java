@@ -19,10 +19,13 @@ final class Peer {
   private boolean aliveHeard;
   private boolean trusted;
   private boolean candidate;
-  private boolean suspectedBefore;
+  private Suspicion suspicion = Suspicion.NONE;
   private long silence;
   private NodeId report;
   private long reportAge;
+
+  /** Why a peer that was trusted is not any more. */
+  private enum Suspicion { NONE, SILENT, DOWN }
 
   Peer(NodeId id, AdaptiveTimeout timeout) {
     this.id = id;
@@ -134,7 +137,7 @@ final class Peer {
    */
   void recovered() {
     heard = true;
-    suspectedBefore = false;
+    suspicion = Suspicion.NONE;
     trust();
     forgetWord();
   }
@@ -159,10 +162,28 @@ final class Peer {
     if (!trusted || silence < timeout.nanos()) {
       return false;
     }
-    trusted = false;
-    suspectedBefore = true;
-    forgetWord();
+    suspect(Suspicion.SILENT);
     return true;
+  }
+
+  /** Its process seems to have ended. Returns whether it is suspected from now on. */
+  boolean down() {
+    heard = false;
+    boolean wasTrusted = trusted;
+    if (wasTrusted) {
+      suspect(Suspicion.DOWN);
+    }
+    return wasTrusted;
+  }
+
+  private void suspect(Suspicion why) {
+    trusted = false;
+    suspicion = why;
+    forgetWord();
+  }
+
+  boolean isSuspected() {
+    return suspicion != Suspicion.NONE;
   }
 
   long silence() {
@@ -170,9 +191,10 @@ final class Peer {
   }
 
   private void trust() {
-    if (!trusted && suspectedBefore) {
+    if (suspicion == Suspicion.SILENT) {
       timeout.wasTooShort(silence);
     }
+    suspicion = Suspicion.NONE;
     trusted = true;
     silence = 0;
   }

@@ -8,6 +8,7 @@ import io.synod.api.model.Role;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -158,6 +159,17 @@ final class PeerTable {
       electing.clear();
     }
     return electing.computeIfAbsent(positions, these -> support.elects(ids(these)));
+  }
+
+  /** The members that send heartbeats, and have stopped to do so. */
+  Set<NodeId> suspected() {
+    Set<NodeId> ids = new TreeSet<>();
+    for (Peer peer : members) {
+      if (peer.isSuspected() && !peer.isPassiveVoter()) {
+        ids.add(peer.id());
+      }
+    }
+    return Collections.unmodifiableSet(ids);
   }
 
   /** The other processes that stand for election. */

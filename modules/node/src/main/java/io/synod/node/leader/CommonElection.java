@@ -198,6 +198,19 @@ public final class CommonElection implements WeakLeaderElection {
   }
 
   @Override
+  public void onDown(NodeId peer) {
+    own.onDown(peer);
+    if (common != null) {
+      common.election.onDown(peer);
+    }
+  }
+
+  @Override
+  public Set<NodeId> suspected() {
+    return counting().suspected();
+  }
+
+  @Override
   public void transferTo(NodeId successor) {
     counting().transferTo(successor);
   }

@@ -38,12 +38,14 @@ public final class ConnectedPeers {
   /** The time of each node's last message; in an array, so that a message allocates nothing. */
   private final Map<NodeId, long[]> heardAt = new LinkedHashMap<>();
   private final PeerNetwork network;
+  private final Suspicions suspicions;
   private final Predicate<NodeId> awaited;
   private Optional<NodeId> lastLeader = Optional.empty();
 
   /** {@code awaited} knows the nodes that must still be asked, also by a node that has left. */
   ConnectedPeers(ProtocolStack layers, ActiveConfiguration eras, PeerNetwork network,
-      Predicate<NodeId> awaited) {
+      Suspicions suspicions, Predicate<NodeId> awaited) {
+    this.suspicions = suspicions;
     this.context = layers.context();
     this.network = network;
     this.awaited = awaited;
@@ -68,7 +70,8 @@ public final class ConnectedPeers {
     if (active().member(former).filter(member -> member.role().leads()).isEmpty()) {
       return LeaderChange.REMOVED;
     }
-    boolean answers = former.equals(context.self()) || heardWithin(former, LEADER_NANOS);
+    boolean answers = former.equals(context.self())
+        || heardWithin(former, LEADER_NANOS) && !suspicions.isDown(former);
     return answers ? LeaderChange.REPLACED : LeaderChange.SILENT;
   }
 

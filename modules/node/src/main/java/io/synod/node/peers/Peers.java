@@ -14,10 +14,12 @@ import java.util.Map;
  * @param eras which era is active, and who knows it
  * @param notices what members report about themselves
  * @param connected whom this node talks to
+ * @param suspicions who seems to have failed
  * @param disks who has space for commands
  */
 public record Peers(
-    ActiveConfiguration eras, Notices notices, ConnectedPeers connected, MemberDisks disks) {
+    ActiveConfiguration eras, Notices notices, ConnectedPeers connected, Suspicions suspicions,
+    MemberDisks disks) {
   /** What the parts of the node above its peers know. The answers change nothing. */
   public interface Questions {
     /** The first store that this node has met under each id. */
@@ -36,7 +38,9 @@ public record Peers(
         layers.context(), node::notice, layers.configurations()::activeConfiguration);
     ActiveConfiguration eras = new ActiveConfiguration(layers.context(), layers.configurations(),
         layers.broadcast(), node::seenStores, notices::withoutVote, network::reach, passives);
-    ConnectedPeers connected = new ConnectedPeers(layers, eras, network, node::awaits);
-    return new Peers(eras, notices, connected, new MemberDisks(layers, notices, connected, space));
+    Suspicions suspicions = new Suspicions(layers);
+    ConnectedPeers connected = new ConnectedPeers(layers, eras, network, suspicions, node::awaits);
+    return new Peers(
+        eras, notices, connected, suspicions, new MemberDisks(layers, notices, connected, space));
   }
 }

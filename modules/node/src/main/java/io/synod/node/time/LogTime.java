@@ -40,6 +40,7 @@ public final class LogTime implements TotalOrderBroadcast.TimeSource {
   private final Replicas replicas;
   private final StoredOffset offset;
   private final PeerClocks peers;
+  private final RoundTrips roundTrips;
   private final TimeAfterRestart afterRestart;
   private final ClockComparison comparison;
   private final MachineDeadlines deadlines;
@@ -63,6 +64,7 @@ public final class LogTime implements TotalOrderBroadcast.TimeSource {
     this.replicas = new Replicas(layers);
     this.offset = new StoredOffset(context, clock);
     this.peers = new PeerClocks(context, replicas, clock, offset);
+    this.roundTrips = new RoundTrips(layers);
     this.afterRestart = new TimeAfterRestart(context, replicas, clock, offset, peers, hasLostStore);
     this.comparison = new ClockComparison(context, replicas, clock, peers);
     this.deadlines = new MachineDeadlines(layers, clock, deliveredMillis);
@@ -99,6 +101,9 @@ public final class LogTime implements TotalOrderBroadcast.TimeSource {
 
   public void onReply(NodeId from, TimeReply time) {
     peers.onReply(from, time);
+    if (time.asked() != PeerClocks.NOT_REQUESTED) {
+      roundTrips.add(from, new PeerTime(time, now()));
+    }
   }
 
   @Override

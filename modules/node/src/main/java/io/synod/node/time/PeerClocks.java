@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** Asks the other replicas for their time, answers them, and keeps the last answer of each. */
 final class PeerClocks {
-  private static final long NOT_REQUESTED = 0;
+  static final long NOT_REQUESTED = 0;
 
   private final NodeContext context;
   private final Replicas replicas;

@@ -109,11 +109,20 @@ final class Phase1 {
    * are any.
    */
   boolean called() {
-    boolean any = !left.isEmpty() && !ownFirst() && !areAnswersUnderWay();
-    if (any) {
-      left.clear();
-    }
+    return !ownFirst() && !areAnswersUnderWay() && callReserve();
+  }
+
+  /** The acceptors in reserve are asked from now on. True if there are any. */
+  boolean callReserve() {
+    boolean any = !left.isEmpty();
+    left.clear();
     return any;
+  }
+
+  /** Whether acceptors are in reserve, while one of these has not answered. */
+  boolean awaitsAnyOf(Set<NodeId> nodes) {
+    return !left.isEmpty()
+        && nodes.stream().anyMatch(id -> acceptors.contains(id) && !answered(id));
   }
 
   private boolean areAnswersUnderWay() {

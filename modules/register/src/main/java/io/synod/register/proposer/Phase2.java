@@ -29,6 +29,7 @@ import io.synod.retransmission.LinkWatch;
 import io.synod.retransmission.Retransmission;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -190,7 +191,20 @@ final class Phase2 {
     }
   }
 
-  private void onSilent() {
+  /** Whether one of these nodes is an acceptor that takes part in this ballot. */
+  boolean asksAnyOf(Set<NodeId> nodes) {
+    return !nodes.isEmpty() && !Collections.disjoint(nodes, acceptors.keySet());
+  }
+
+  /** Whether a request is open that no acceptors but these can complete. */
+  boolean waitsFor(Set<NodeId> nodes) {
+    return (!settled || opens && !activated || chosenUpTo.before(last()) || confirming())
+        && !hasReserve
+        && !quorums.isWriteQuorum(acceptorsWhere(stream -> !nodes.contains(stream.acceptor())));
+  }
+
+  /** An acceptor does not answer: asks for a ballot with those in reserve, if there are any. */
+  void onSilent() {
     if (hasReserve && !toldSilent) {
       toldSilent = true;
       events.accept(new NextBallotNeeded(ballot()));

@@ -20,11 +20,13 @@ import io.synod.api.model.Value;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.register.RoundBasedRegister;
 import io.synod.register.readlease.LeaderLease;
+import io.synod.register.readlease.LeaseSettings;
 import io.synod.retransmission.LinkWatch;
 import io.synod.retransmission.Retransmission;
 import io.synod.retransmission.VoteDelivery;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,6 +41,8 @@ import java.util.function.Function;
  * Answers to other ballots are ignored.
  */
 public final class QuorumRegister implements RoundBasedRegister {
+  /** A lease may end later by this part of its duration, because of clocks and late requests. */
+  private static final int LEASE_MARGIN = 20;
   /** For this time at least, the acceptors in reserve take part once they are needed. */
   private static final long RESERVE_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -64,6 +68,7 @@ public final class QuorumRegister implements RoundBasedRegister {
   private boolean callsReserve;
   /** The bytes written since then. */
   private long reserveBytes;
+  private Set<NodeId> suspected = Set.of();
 
   /** When they were called. */
   private long calledNanos;
@@ -111,19 +116,37 @@ public final class QuorumRegister implements RoundBasedRegister {
     if (ballot.k() == 0) {
       callsReserve = false;
       reserveBytes = 0;
+      askAgainAfterLeases(ballot);
     }
     also(configuration);
     reading.ask();
     reminder.start();
   }
 
+  /** Acceptors ignore a 1a during the last leader's read lease. A reminder may come much later. */
+  private void askAgainAfterLeases(Ballot ballot) {
+    long nanos = context.settings().nanos(LeaseSettings.DURATION);
+    if (nanos > 0) {
+      context.timers().after(nanos + nanos / LEASE_MARGIN, () -> {
+        if (reading != null && reading.ballot().sameLeader(ballot)) {
+          reading.ask();
+        }
+      });
+    }
+  }
+
   private void also(Configuration configuration) {
     reading.also(configuration, quorums.apply(configuration));
     reading.leave(reserve(configuration));
+    if (callsReserve) {
+      reading.callReserve(); // also that of the configurations before
+    }
   }
 
   /** The auxiliaries, as long as all other acceptors answer. */
   private Set<NodeId> reserve(Configuration configuration) {
+    callReserveIf(!configuration.auxiliaries().isEmpty()
+        && !Collections.disjoint(configuration.acceptors(), suspected));
     return callsReserve ? new TreeSet<>() : configuration.auxiliaries();
   }
 
@@ -203,6 +226,23 @@ public final class QuorumRegister implements RoundBasedRegister {
   @Override
   public Set<NodeId> silentAcceptors() {
     return writing == null ? new TreeSet<>() : writing.silent();
+  }
+
+  @Override
+  public void onSuspected(Set<NodeId> peers) {
+    suspected = peers;
+    if (reading != null && reading.awaitsAnyOf(peers)) {
+      callReserveIf(reading.callReserve());
+      reading.ask();
+    } else if (writing != null && writing.asksAnyOf(peers)) {
+      writing.onSilent();
+    }
+  }
+
+  @Override
+  public boolean isHeldUp() {
+    return writing != null && writing.asksAnyOf(suspected)
+        && (reserveBytes > LIGHT_BYTES || writing.waitsFor(suspected));
   }
 
   @Override
@@ -326,6 +366,7 @@ public final class QuorumRegister implements RoundBasedRegister {
   private void leaveReserve(Phase2 phase) {
     if (callsReserve && phase == writing
         && context.clock().nanos() - calledNanos >= RESERVE_NANOS && phase.mainAcceptorsKeepUp()
+        && !phase.asksAnyOf(suspected)
         && (reserveBytes > LIGHT_BYTES || phase.unchosenBytes() < LinkWatch.LARGE_BYTES)) {
       callsReserve = false;
       phase.requestNextBallot();

@@ -191,7 +191,7 @@ class RegisterEraTest {
     register.readConfiguration(LATER);
     register.onReply(N4, promise(STORE, false));
     asked.take();
-    timers.advance(Duration.ofSeconds(3).toNanos());
+    timers.advance(RegisterSettings.RESEND.defaultValue().toNanos());
     assertThat(whomItAsked()).containsExactlyInAnyOrder(N3, N5);
   }
 

@@ -45,6 +45,8 @@ public final class SessionTable {
    * state: snapshots do not contain it.
    */
   private final Map<Long, Long> lastOfClosed = new LinkedHashMap<>();
+  /** The result of the last {@link #get}, or null: a batch has long runs of one session. */
+  private Session recent;
   private ResultCache answers = new ResultCache();
   /** The last instance in which a session was closed. */
   private InstanceId closed = InstanceId.NONE;
@@ -76,13 +78,17 @@ public final class SessionTable {
   /** Becomes a table in which no session was ever opened. */
   public void clear(long lastSweep) {
     byNumber.clear();
+    recent = null;
     answers = new ResultCache();
     closed = InstanceId.NONE;
     sweptAt = lastSweep;
   }
 
   public Session get(long number) {
-    return byNumber.get(number);
+    if (recent == null || recent.number() != number) {
+      recent = byNumber.get(number);
+    }
+    return recent;
   }
 
   public int size() {
@@ -105,6 +111,7 @@ public final class SessionTable {
 
   private void close(InstanceId instance, Session session) {
     session.close();
+    recent = null;
     closed = instance;
     lastOfClosed.put(session.number(), session.last());
     if (lastOfClosed.size() > MAX_CLOSED) {

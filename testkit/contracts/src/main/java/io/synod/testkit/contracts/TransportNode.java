@@ -47,6 +47,7 @@ public final class TransportNode implements AutoCloseable {
   private final BlockingQueue<Received> received = new LinkedBlockingQueue<>();
   private final BlockingDeque<String> lines = new LinkedBlockingDeque<>();
   private final Set<NodeId> arriving = ConcurrentHashMap.newKeySet();
+  private final Set<NodeId> down = ConcurrentHashMap.newKeySet();
   private final ClientRecorder clients = new ClientRecorder();
 
   /** A message and its sender. */
@@ -149,6 +150,11 @@ public final class TransportNode implements AutoCloseable {
   /** The peers for which the transport has reported parts of a message. */
   public Set<NodeId> arriving() {
     return Set.copyOf(arriving);
+  }
+
+  /** The peers that the transport has reported as down. */
+  public Set<NodeId> down() {
+    return Set.copyOf(down);
   }
 
   /** Sends messages with this mark until one arrives, then removes all messages with this mark. */
@@ -264,6 +270,11 @@ public final class TransportNode implements AutoCloseable {
     @Override
     public void onBytes(NodeId from) {
       arriving.add(from);
+    }
+
+    @Override
+    public void onDown(NodeId peer) {
+      down.add(peer);
     }
   }
 

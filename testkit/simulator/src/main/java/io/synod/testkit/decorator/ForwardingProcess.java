@@ -36,6 +36,11 @@ public abstract class ForwardingProcess implements NodeProcess {
   }
 
   @Override
+  public void onDown(NodeId peer) {
+    inner.onDown(peer);
+  }
+
+  @Override
   public void endOfTurn() {
     inner.endOfTurn();
   }

@@ -209,12 +209,13 @@ class RareSituationsTest {
         }));
     tell(untold, story -> story.at(1.9, () -> {
       int leader = story.node(1).leading() ? 1 : 2;
+      story.links.refusing(false);
       story.change(2, leader, new Change.Add(Seat.parse("n3@n3:1")));
       story.when(2, () -> story.node(leader).eras().active().number() == 1, () -> {
         story.links.cut(new LinkSet().addBoth(0, 2).addBoth(1, 2));
         story.node(3 - leader).crash();
       });
-      story.at(2.5, () -> {
+      story.at(2.3, () -> {
         assertThat(story.node(3).eras().active()).isEqualTo(Era.ZERO);
         story.node(leader).crash();
       });

@@ -3,7 +3,6 @@ package io.synod.testkit.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.testkit.simulator.node.SimulatedNode;
-import io.synod.testkit.simulator.world.EventSimulator;
 import java.util.EnumSet;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -17,9 +16,9 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Tag("slow")
 class UnstableProcessTest {
-  private static final long FROM = 2 * EventSimulator.SECOND;
-  private static final long UNTIL = 6 * EventSimulator.SECOND;
-  private static final long DOWN = 200 * EventSimulator.MILLI;
+  private static final double FROM = 2;
+  private static final double UNTIL = 6;
+  private static final double DOWN = 0.2;
 
   /** Draws the kind of fault. */
   private static final long SEED = 2;
@@ -27,42 +26,36 @@ class UnstableProcessTest {
   private final Variants variants = new Variants();
 
   /** How many instances the last node, which is stable, applies meanwhile. */
-  private long applied(String election, int unstable, long up) {
+  private long applied(String election, int unstable, double up) {
     int size = 2 * unstable + 1;
     long[] applied = new long[2];
     SimulationReport report = Simulation.of(variants.electing(variants.multiPaxos(), election))
         .nodes(size).seconds(7).seed(SEED).load(3, 20)
         .faults(EnumSet.of(FaultKind.CRASH)).onlyFaults(Set.of()) // so that it is no calm time
-        .script((simulator, nodes) -> {
+        .script(new Story(story -> {
+          story.links.refusing(false); // a refused connection would end the trust at once
           for (int i = 0; i < unstable; i++) {
-            SimulatedNode node = nodes.get(i);
-            simulator.after(EventSimulator.SECOND
-                + i * DOWN / 3, () -> crashForEver(simulator, node, up));
+            crashForEver(story, story.node(i + 1), 1 + i * DOWN / 3, up);
           }
-          SimulatedNode stable = nodes.get(size - 1);
-          simulator.after(FROM, () -> applied[0] = stable.applied());
-          simulator.after(UNTIL, () -> applied[1] = stable.applied());
-        }, false).run();
+          story.at(FROM, () -> applied[0] = story.node(size).applied());
+          story.at(UNTIL, () -> applied[1] = story.node(size).applied());
+        }), false).run();
     assertThat(report.firstViolation()).as(report.toString()).isEmpty();
     assertThat(report.faults()).isNotEmpty();
     return applied[1] - applied[0];
   }
 
-  private static void crashForEver(EventSimulator simulator, SimulatedNode node, long up) {
-    if (simulator.now() > UNTIL) {
-      return;
+  private static void crashForEver(Story story, SimulatedNode node, double from, double up) {
+    for (double at = from; at <= UNTIL; at += DOWN + up) {
+      story.at(at, node::crash);
+      story.at(at + DOWN, node::start);
     }
-    node.crash();
-    simulator.after(DOWN, () -> {
-      node.start();
-      simulator.after(up, () -> crashForEver(simulator, node, up));
-    });
   }
 
   /** One that is up for less takes no part, since it asks its peers about its store first. */
   @Test
   void plainOmegaKeepsUnstableLeaders() {
-    long up = 20 * EventSimulator.MILLI;
+    double up = 0.02;
     assertThat(applied("plain", 1, up)).isLessThan(applied("omega", 1, up) / 4);
   }
 
@@ -70,6 +63,6 @@ class UnstableProcessTest {
   @CsvSource({"spring, 1, 1", "spring, 1, 5", "spring, 2, 3", "omega, 1, 5"})
   void anElectionThatCountsStartsReplacesUnstableLeaders(String election, int unstable,
       int upMillis) {
-    assertThat(applied(election, unstable, upMillis * EventSimulator.MILLI)).isGreaterThan(200);
+    assertThat(applied(election, unstable, upMillis / 1e3)).isGreaterThan(200);
   }
 }

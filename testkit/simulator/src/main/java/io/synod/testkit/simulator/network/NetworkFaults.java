@@ -28,6 +28,7 @@ public final class NetworkFaults {
   private double stale;
   private double held;
   private boolean lateCopies = true;
+  private boolean refusing;
   private MessageChanges changes = new MessageChanges(Map.of());
 
   public NetworkFaults(int nodes) {
@@ -180,6 +181,15 @@ public final class NetworkFaults {
 
   public boolean cut(int from, int to) {
     return cuts[from][to] > 0;
+  }
+
+  /** Whether crashed nodes, and links that are cut in both directions, refuse connections. */
+  public void refusing(boolean refuses) {
+    refusing = refuses;
+  }
+
+  boolean refusing() {
+    return refusing;
   }
 
   /** Cuts one direction of a link. */

@@ -29,6 +29,7 @@ public final class SimulatedNetwork {
   private final Receiver receiver;
   private final DelayedDuplicates copies;
   private final LinkQueues queues;
+  private final Refusals refusals;
   private final long[][] lastArrival;
   private final long[][] payload;
   private final Set<List<Object>> chunks = new HashSet<>();
@@ -47,6 +48,14 @@ public final class SimulatedNetwork {
     /** A part of a message has arrived. */
     default void partArrived(int from, int to) {}
 
+    /** Whether the process of that node runs. */
+    default boolean listens(int node) {
+      return true;
+    }
+
+    /** Node {@code by} has refused a connection of {@code to}. */
+    default void refused(int by, int to) {}
+
     /** The node must crash. */
     default void crash(int node) {
       throw new UnsupportedOperationException("no node here can crash");
@@ -63,6 +72,7 @@ public final class SimulatedNetwork {
     this.receiver = receiver;
     this.copies = new DelayedDuplicates(simulator.stream("copies"), faults, this::deliverCopy);
     this.queues = new LinkQueues(simulator, faults, receiver);
+    this.refusals = new Refusals(simulator, faults, receiver);
     this.lastArrival = new long[nodes][nodes];
     this.payload = new long[nodes][nodes];
   }
@@ -75,6 +85,7 @@ public final class SimulatedNetwork {
   public void send(int from, int to, Message message, boolean ahead) {
     byte[] bytes = encode(message);
     count(from, to, message);
+    refusals.sent(from, to);
     simulator.trace(TraceHash.mix(lastSum, from * 64L + to));
     if (faults.keepsCopies()) {
       copies.sent(from, to, message, bytes);
@@ -200,6 +211,7 @@ public final class SimulatedNetwork {
       } else if (creeps && !faults.lateCopies()) {
         simulator.observer().lost(from, to, message, "late");
       } else {
+        refusals.arrived(from, to);
         receiver.arrived(from, to, bytes);
       }
     });

@@ -339,6 +339,11 @@ public final class SimulatedNode implements SimulatedEffects.Outlet {
     event(() -> process.onMessage(from, new LinkMessage.Arriving()));
   }
 
+  /** The connections with that peer have closed, and a new one was refused. */
+  public void refusedBy(NodeId peer) {
+    event(() -> process.onDown(peer));
+  }
+
   private void take(NodeId from, Message message) {
     observer.received(nodeRun, from, message);
     process.onMessage(from, message);

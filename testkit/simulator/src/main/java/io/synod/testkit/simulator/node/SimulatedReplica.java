@@ -102,6 +102,11 @@ public final class SimulatedReplica implements NodeProcess {
   }
 
   @Override
+  public void onDown(NodeId peer) {
+    core.onDown(peer);
+  }
+
+  @Override
   public void endOfTurn() {
     core.endOfTurn();
   }

@@ -89,6 +89,16 @@ public final class ClusterBuilder {
           }
 
           @Override
+          public boolean listens(int node) {
+            return nodes.get(node).up();
+          }
+
+          @Override
+          public void refused(int by, int to) {
+            nodes.get(to).refusedBy(ids.get(by));
+          }
+
+          @Override
           public void crash(int node) {
             nodes.get(node).crash();
           }

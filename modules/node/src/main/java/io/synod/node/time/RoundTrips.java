@@ -1,0 +1,57 @@
+package io.synod.node.time;
+
+import io.synod.api.model.Configuration;
+import io.synod.api.model.NodeId;
+import io.synod.api.model.QuorumSystem;
+import io.synod.api.plugin.ProtocolStack;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The time that the network needs to a write quorum and back, from the answers about the time.
+ * These wait for no disk. The shortest of the last few has waited least for anything else.
+ */
+final class RoundTrips {
+  private static final int SAMPLES = 5;
+  private static final long UNKNOWN = Long.MAX_VALUE;
+
+  private final ProtocolStack layers;
+  private final Map<NodeId, ArrayDeque<Long>> samples = new TreeMap<>();
+  private Configuration members;
+  private QuorumSystem quorums;
+
+  RoundTrips(ProtocolStack layers) {
+    this.layers = layers;
+  }
+
+  /** Takes an answer, and tells the broadcast the new estimate. */
+  void add(NodeId from, PeerTime answer) {
+    if (!layers.configurations().activeConfiguration().equals(members)) {
+      members = layers.configurations().activeConfiguration();
+      quorums = layers.quorums().apply(members);
+      samples.keySet().retainAll(members.acceptors());
+    }
+    if (answer.arrivedWithin(PeerTime.FRESH_NANOS) && members.acceptors().contains(from)) {
+      ArrayDeque<Long> last = samples.computeIfAbsent(from, id -> new ArrayDeque<>());
+      last.add(2 * answer.halfTripNanos());
+      if (last.size() > SAMPLES) {
+        last.poll();
+      }
+    }
+    // The watermark is the highest number that a write quorum reaches, so near must be high.
+    long nanos = UNKNOWN - quorums.quorumWatermark(
+        quorums.acceptors().stream().mapToLong(id -> UNKNOWN - to(id)).toArray());
+    layers.broadcast().onRoundTrip(nanos == UNKNOWN ? 0 : nanos);
+  }
+
+  /** A near member that has failed must not hide the distance to the others. */
+  private long to(NodeId id) {
+    if (id.equals(layers.context().self())) {
+      return 0;
+    }
+    return samples.containsKey(id) && !layers.election().suspected().contains(id)
+        ? Collections.min(samples.get(id)) : UNKNOWN;
+  }
+}
