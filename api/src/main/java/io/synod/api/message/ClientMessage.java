@@ -13,7 +13,7 @@ import java.util.OptionalLong;
  * Messages between a client and the node that it is connected to.
  * <pre>
  * client --- OpenSession ---&gt; node --- SessionOpened ---&gt;
- * client --- Submit --------&gt; node --- Result | Refusal --&gt;
+ * client --- Submit --------&gt; node --- Result | Results | Refusal --&gt;
  * client --- Query ---------&gt; node --- QueryResult | Refusal --&gt;
  * client --- Ping ----------&gt; node --- Pong | Working | Stalled | Refusal --&gt;
  * </pre>
@@ -97,6 +97,41 @@ public sealed interface ClientMessage {
     }
   }
 
+  /**
+   * The commands {@code sequence}, {@code sequence + 1}, … were applied in one instance, with these
+   * results. A node sends only short results in this way, and only so many that they fit into a
+   * frame of 4,096 bytes.
+   */
+  record Results(long session, long sequence, InstanceId instance, List<byte[]> results)
+      implements ClientMessage {
+    /** Copies the list. */
+    public Results {
+      results = List.copyOf(results);
+    }
+
+    /** The result at this index, as a message of its own. */
+    public Result at(int index) {
+      return new Result(
+          session, sequence + index, new Outcome.Applied(instance, results.get(index)));
+    }
+
+    /** As much as the single messages. */
+    @Override
+    public long size() {
+      long size = 0;
+      for (int i = 0; i < results.size(); i++) {
+        size += BASE_SIZE + results.get(i).length;
+      }
+      return size;
+    }
+
+    /** The message itself, because a reason in place of each result would be no shorter. */
+    @Override
+    public Optional<ClientMessage> withoutContent(String why) {
+      return Optional.of(this);
+    }
+  }
+
   /** A read; {@code minIndex} is used for stale reads only. */
   record Query(long request, ReadMode mode, InstanceId minIndex,
       byte[] query) implements ClientMessage {
@@ -171,8 +206,9 @@ public sealed interface ClientMessage {
   /** Keeps a connection and its session alive. Each ping gets exactly one answer. */
   record Ping(long session) implements ClientMessage {
     /**
-     * In place of a session: the client reads {@link Members}, {@link Working} and {@link Stalled}.
-     * A node sends these only after such a ping. Nodes that do not know them answer it as usual.
+     * In place of a session: the client reads {@link Members}, {@link Results}, {@link Working} and
+     * {@link Stalled}. A node sends these only after such a ping. Nodes that do not know them
+     * answer it as usual.
      */
     public static final long GREETING = -1;
   }

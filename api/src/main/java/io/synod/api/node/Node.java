@@ -9,6 +9,7 @@ import io.synod.api.replication.ReadOutcome;
 import io.synod.api.replication.StateComparison;
 import io.synod.api.storage.SnapshotInfo;
 import java.io.InputStream;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
 
@@ -23,6 +24,14 @@ public interface Node extends AutoCloseable {
    * not change the array afterwards.
    */
   CompletionStage<Outcome> submit(byte[] command);
+
+  /**
+   * As {@link #submit} for each command, in this order. The node gets them together, so they
+   * usually share one force of the disks. They are no transaction: each has its own outcome.
+   */
+  default List<CompletionStage<Outcome>> submitAll(List<byte[]> commands) {
+    return commands.stream().map(this::submit).toList();
+  }
 
   /** Reads; {@code minIndex} is used for {@link ReadMode#STALE} only. */
   CompletionStage<ReadOutcome> read(ReadMode mode, InstanceId minIndex, byte[] query);

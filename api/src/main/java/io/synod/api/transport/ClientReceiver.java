@@ -1,6 +1,7 @@
 package io.synod.api.transport;
 
 import io.synod.api.message.ClientMessage;
+import java.util.List;
 
 /** Receives the messages of clients at a node; called on threads of the transport. */
 public interface ClientReceiver {
@@ -28,6 +29,14 @@ public interface ClientReceiver {
      * read.
      */
     void send(ClientMessage message);
+
+    /**
+     * As {@link #send} for each of these messages. A transport may send them together. The caller
+     * may change the list afterwards.
+     */
+    default void sendAll(List<ClientMessage> messages) {
+      messages.forEach(this::send);
+    }
 
     /**
      * The size of the messages that were sent here and that the other side has not received yet, in

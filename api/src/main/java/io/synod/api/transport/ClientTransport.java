@@ -1,6 +1,7 @@
 package io.synod.api.transport;
 
 import io.synod.api.message.ClientMessage;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -21,6 +22,11 @@ public interface ClientTransport extends AutoCloseable {
   interface Listener {
     /** An answer, in order. */
     void onMessage(ClientMessage message);
+
+    /** Answers that have arrived together, in order. The listener may keep the list. */
+    default void onMessages(List<ClientMessage> messages) {
+      messages.forEach(this::onMessage);
+    }
 
     /** A part of a large answer has arrived. Called a few times a second until it is complete. */
     default void onPart() {}

@@ -8,6 +8,7 @@ import io.synod.api.message.ClientMessage.Query;
 import io.synod.api.message.ClientMessage.QueryResult;
 import io.synod.api.message.ClientMessage.Refusal;
 import io.synod.api.message.ClientMessage.Result;
+import io.synod.api.message.ClientMessage.Results;
 import io.synod.api.message.ClientMessage.SessionOpened;
 import io.synod.api.message.ClientMessage.Stalled;
 import io.synod.api.message.ClientMessage.Submit;
@@ -77,6 +78,14 @@ final class ClientMessages {
           out.outcome(m.outcome());
         },
         in -> new Result(in.any(), in.number(), in.outcome()));
+    registry.add(WireIds.RESULTS, Results.class,
+        (out, m) -> {
+          out.any(m.session());
+          out.number(m.sequence());
+          out.instance(m.instance());
+          out.blobs(m.results());
+        },
+        in -> new Results(in.any(), in.number(), in.instance(), in.blobs()));
   }
 
   private static void queries(TypeRegistry registry) {

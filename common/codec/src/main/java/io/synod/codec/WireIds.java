@@ -86,6 +86,7 @@ final class WireIds {
   static final int MEMBERS = 81;
   static final int WORKING = 82;
   static final int STALLED = 83;
+  static final int RESULTS = 84;
 
   // The journal: 96 to 119.
   static final int EPOCH_STARTED = 96;

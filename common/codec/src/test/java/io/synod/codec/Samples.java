@@ -231,6 +231,7 @@ final class Samples {
         new Refusal(Refusal.Kind.INVALID, -1, -2, "über 1 MB"), new Ping(44), new Pong(),
         new ClientMessage.Members(new Era(3), List.of("a:1", "[::1]:7371")),
         new ClientMessage.Working(true), new ClientMessage.Working(false),
+        new ClientMessage.Results(44, 7, InstanceId.of(9), List.of(new byte[0], new byte[] {1})),
         new ClientMessage.Stalled("no leader is known"));
   }
 

@@ -9,6 +9,7 @@ import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
@@ -32,6 +33,8 @@ import javax.net.ssl.X509ExtendedKeyManager;
  */
 public final class Keys {
   private static final String PROTOCOL = "TLSv1.3";
+  /** Preferred, unless the configuration of the JDK forbids it. */
+  private static final String FASTEST = "TLS_AES_128_GCM_SHA256";
   private static final String ALIAS = "synod";
   private static final int IDLE_SECONDS = 10;
 
@@ -139,6 +142,8 @@ public final class Keys {
     SSLEngine engine = context.createSSLEngine();
     engine.setUseClientMode(client);
     engine.setEnabledProtocols(new String[] {PROTOCOL});
+    engine.setEnabledCipherSuites(Stream.of(engine.getEnabledCipherSuites())
+        .sorted(Comparator.comparing(suite -> !suite.equals(FASTEST))).toArray(String[]::new));
     return engine;
   }
 

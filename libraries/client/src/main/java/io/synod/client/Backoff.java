@@ -24,6 +24,14 @@ final class Backoff {
 
   long next() {
     current = current == 0 ? min : Math.min(max, current * 2);
-    return current - random.nextLong(current / 2 + 1);
+    return withJitter(current);
+  }
+
+  long shortest() {
+    return withJitter(min);
+  }
+
+  private long withJitter(long pause) {
+    return pause - random.nextLong(pause / 2 + 1);
   }
 }

@@ -7,15 +7,26 @@ package io.synod.client;
 final class BatchesInFlight {
   private static final int ROOM = 4;
 
+  /** With a distant node or distant members, the answers come too late to wait for them. */
+  private static final long HOLD_NANOS = 1_000_000;
+
   private final long[] ends = new long[ROOM];
   private int count;
+  private long addedNanos;
 
-  boolean hasRoom() {
-    return count < ROOM;
+  /** Whether a small message should be sent now. */
+  boolean hasRoom(long now) {
+    return count < ROOM || now - roomAt() >= 0;
+  }
+
+  /** When that will be so at the latest. */
+  long roomAt() {
+    return addedNanos + HOLD_NANOS;
   }
 
   /** Remembers a message whose last command is before {@code end}, if there is space. */
-  void add(long end) {
+  void add(long end, long now) {
+    addedNanos = now;
     if (count < ROOM) {
       ends[count++] = end;
     } else {

@@ -102,10 +102,13 @@ final class ClientCore {
     }
     connection.watch().heard(now);
     if (message instanceof ClientMessage.Result result) {
-      connection.succeeded();
-      connection.watch().applied();
-      commandsRefused.end();
+      commandsGoOn();
       commands.answered(result, now);
+    } else if (message instanceof ClientMessage.Results run) {
+      commandsGoOn();
+      for (int i = 0; i < run.results().size(); i++) {
+        commands.answered(run.at(i), now);
+      }
     } else if (message instanceof ClientMessage.QueryResult result) {
       connection.succeeded();
       readsRefused.end();
@@ -122,6 +125,12 @@ final class ClientCore {
       moveOn("the node sent a " + message.getClass().getSimpleName()
           + ", which only clients send", now);
     }
+  }
+
+  private void commandsGoOn() {
+    connection.succeeded();
+    connection.watch().applied();
+    commandsRefused.end();
   }
 
   private boolean isOpen(long attempt) {
@@ -293,7 +302,8 @@ final class ClientCore {
   /** The time at which {@link #endOfTurn} must be called again even if no event arrives. */
   long nextTime(long now) {
     long next = connection.nextTime(owedSince(), now + limits.ping());
-    return commands.nextTimeout(reads.nextTimeout(next));
+    return commands.nextTimeout(
+        reads.nextTimeout(connection.isReady() ? commands.nextSend(next) : next));
   }
 
   /** Accepts nothing new from now on; outstanding commands and reads continue. */

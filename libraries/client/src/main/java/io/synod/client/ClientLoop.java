@@ -4,8 +4,10 @@ import io.synod.api.message.ClientMessage;
 import io.synod.api.transport.ClientReceiver.ClientLink;
 import io.synod.api.transport.ClientTransport;
 import io.synod.api.transport.PeerAddress;
+import io.synod.callbacks.DeferredWakeUp;
 import io.synod.callbacks.Watchdog;
 import io.synod.security.SafeLog;
+import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -20,6 +22,7 @@ final class ClientLoop implements Connector {
   private static final long LEAVING_NANOS = TimeUnit.SECONDS.toNanos(15);
 
   private final EventQueue events = new EventQueue();
+  private final DeferredWakeUp wakeUp = new DeferredWakeUp(this::wake);
   private final ClientTransport transport;
   private final Thread thread;
   private volatile boolean asleep;
@@ -46,10 +49,20 @@ final class ClientLoop implements Connector {
     if (!events.push(event)) {
       return false;
     }
-    if (asleep) {
-      LockSupport.unpark(thread);
+    if (!wakeUp.isDeferred()) {
+      wake();
     }
     return true;
+  }
+
+  private void wake() {
+    if (asleep && !events.isEmpty()) {
+      LockSupport.unpark(thread);
+    }
+  }
+
+  DeferredWakeUp wakeUp() {
+    return wakeUp;
   }
 
   /**
@@ -140,7 +153,7 @@ final class ClientLoop implements Connector {
     }
     asleep = true;
     if (events.isEmpty() && until - now > 0) {
-      LockSupport.parkNanos(this, until - now);
+      LockSupport.parkNanos(this, wakeUp.limit(until - now));
     }
     asleep = false;
   }
@@ -177,7 +190,12 @@ final class ClientLoop implements Connector {
 
     @Override
     public void onMessage(ClientMessage message) {
-      offer(new Heard(attempt, message));
+      onMessages(List.of(message));
+    }
+
+    @Override
+    public void onMessages(List<ClientMessage> messages) {
+      offer(new Heard(attempt, messages));
     }
 
     @Override
@@ -208,16 +226,16 @@ final class ClientLoop implements Connector {
 
   private static final class Heard extends ClientEvent {
     private final long attempt;
-    private final ClientMessage message;
+    private final List<ClientMessage> messages;
 
-    Heard(long attempt, ClientMessage message) {
+    Heard(long attempt, List<ClientMessage> messages) {
       this.attempt = attempt;
-      this.message = message;
+      this.messages = messages;
     }
 
     @Override
     void deliver(ClientCore core, long now) {
-      core.message(attempt, message, now);
+      messages.forEach(message -> core.message(attempt, message, now));
     }
   }
 

@@ -31,7 +31,7 @@ public final class ClientSettings {
 
   /** First pause between connection attempts. */
   public static final Setting<Duration> BACKOFF_MIN = duration("backoff-min", 10,
-      "first pause after a failed attempt; it doubles, with jitter, until an attempt succeeds");
+      "pause before the next node is tried; after each round of all nodes it doubles, with jitter");
 
   /** Longest pause between connection attempts. */
   public static final Setting<Duration> BACKOFF_MAX = duration("backoff-max", 500,

@@ -93,7 +93,10 @@ final class CommandWindow {
     runs.clear();
   }
 
-  /** Sends the commands that may be sent now. */
+  /**
+   * Sends the commands that may be sent now. While several messages are unanswered, small ones are
+   * delayed, so that later commands can share the next message.
+   */
   void send(MessageSender link, long now) {
     if (session == 0) {
       return;
@@ -105,23 +108,24 @@ final class CommandWindow {
     while (next < limit) {
       link.send(submit(limit));
     }
-    while (mayTakeMore()) {
+    while (hasMore() && (runs.hasRoom(now) || waitingBytes >= batchBytes)) {
       takeRun(probing ? 1 : MAX_PER_MESSAGE);
       link.send(submit(end));
-      runs.add(end);
+      runs.add(end, now);
     }
   }
 
   /**
    * While no node is known to accept commands, new ones stay unsent, so that their outcome can be a
-   * plain rejection. While several messages are unanswered, small ones are delayed, so that later
-   * commands can share the next message.
+   * plain rejection.
    */
-  private boolean mayTakeMore() {
-    if (waiting.isEmpty() || probing && end > head || invalidAt != NEVER) {
-      return false;
-    }
-    return runs.hasRoom() || waitingBytes >= batchBytes;
+  private boolean hasMore() {
+    return session != 0 && !waiting.isEmpty() && !(probing && end > head) && invalidAt == NEVER;
+  }
+
+  /** The time at which {@link #send} must be called next, if a connection is ready. */
+  long nextSend(long otherwise) {
+    return hasMore() ? NanoTime.earlier(otherwise, runs.roomAt()) : otherwise;
   }
 
   private void takeRun(int max) {

@@ -3,19 +3,20 @@ package io.synod.client;
 import io.synod.callbacks.CallbackExecutor;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Completes the stages of callers on their executor, with one task per turn of the client's thread,
  * so that not every command costs a task.
  */
 final class Completions {
-  private final CallbackExecutor callbacks;
+  private final Consumer<CallbackExecutor.Batch> callbacks;
   private final InFlightLimit limit;
   private List<Pending<?>> settled = new ArrayList<>();
   private int freedCount;
   private long freedBytes;
 
-  Completions(CallbackExecutor callbacks, InFlightLimit limit) {
+  Completions(Consumer<CallbackExecutor.Batch> callbacks, InFlightLimit limit) {
     this.callbacks = callbacks;
     this.limit = limit;
   }
@@ -40,7 +41,7 @@ final class Completions {
     if (!settled.isEmpty()) {
       List<Pending<?>> batch = settled;
       settled = new ArrayList<>(batch.size());
-      callbacks.run(new Settled(batch));
+      callbacks.accept(new Settled(batch));
     }
   }
 

@@ -74,15 +74,16 @@ final class Connection implements MessageSender {
     ping(ClientMessage.Ping.GREETING, now);
   }
 
-  /** Leaves this node. The next one is tried after a pause. */
+  /** Leaves this node. The next one is tried after a pause, which is long only if all failed. */
   void moveOn(String reason, long now) {
     drop();
     failures.add(nodes.current(), reason, now);
-    if (nodes.next()) {
+    boolean allFailed = nodes.next();
+    if (allFailed) {
       failures.allFailed(now);
     }
     phase = Phase.PAUSING;
-    phaseEnds = now + backoff.next();
+    phaseEnds = now + (allFailed ? backoff.next() : backoff.shortest());
   }
 
   /** The next node gets more time than this one has had. */

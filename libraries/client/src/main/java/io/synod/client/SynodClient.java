@@ -147,7 +147,8 @@ public final class SynodClient implements AutoCloseable {
         new CallbackExecutor("a client of cluster '" + from.cluster() + "'",
             "synod-client-" + from.cluster(), Optional.of(from.executor()));
     ClientCore core = new ClientCore(List.copyOf(from.nodes()), loop, ClientLimits.of(settings),
-        from.random(), new Completions(callbacks, limit), loop::warn);
+        from.random(), new Completions(batch -> callbacks.run(loop.wakeUp().after(batch)), limit),
+        loop::warn);
     loop.start(core, () -> {
       callbacks.close();
       if (own) {

@@ -67,6 +67,27 @@ class ClientCoreTest {
   }
 
   @Test
+  void aSmallCommandDoesNotWaitForTheAnswersOfADistantNode() {
+    ClientHarness.Link link = harness.withSession(stages, "1");
+    for (int i = 2; i <= 5; i++) {
+      harness.submit("" + i);
+      harness.turn();
+    }
+    assertThat(link.all(Submit.class)).hasSize(4);
+    harness.pass(Duration.ofMillis(2));
+    assertThat(link.all(Submit.class)).hasSize(5);
+  }
+
+  @Test
+  void thePauseDoesNotGrowWhileOtherNodesAreUntried() {
+    harness.withSession(stages, "a").lose();
+    harness.pass(ClientSettings.BACKOFF_MIN.defaultValue());
+    harness.refuseConnection();
+    harness.pass(ClientSettings.BACKOFF_MIN.defaultValue());
+    assertThat(harness.asked).hasSize(3).doesNotHaveDuplicates();
+  }
+
+  @Test
   void confirmsTheResultsThatTheNodeMayDelete() {
     ClientHarness.Link link = harness.withSession(stages, "a", "b");
     link.applied(2, "B");

@@ -43,7 +43,7 @@ final class ClientHarness {
     List<PeerAddress> nodes =
         List.of(new PeerAddress("a", 1), new PeerAddress("b", 2), new PeerAddress("c", 3));
     core = new ClientCore(nodes, this::connect, ClientLimits.of(settings), new Random(1),
-        new Completions(AT_ONCE, limit), log::add);
+        new Completions(AT_ONCE::run, limit), log::add);
     core.start(now);
   }
 

@@ -62,7 +62,7 @@ class ExactlyOnceTest {
     core = new ClientCore(
         List.of(new PeerAddress("a", 1), new PeerAddress("b", 2), new PeerAddress("c", 3)),
         cluster::connect, ClientLimits.of(Settings.DEFAULTS), new Random(seed),
-        new Completions(ClientHarness.AT_ONCE, limit), line -> { });
+        new Completions(ClientHarness.AT_ONCE::run, limit), line -> { });
     cluster.attach(core);
     core.start(cluster.clock.now);
   }

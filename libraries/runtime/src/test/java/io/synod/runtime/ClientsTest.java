@@ -100,6 +100,23 @@ class ClientsTest {
   }
 
   @Test
+  void aClientThatHasGreetedGetsTheResultsOfAnInstanceInOneMessage() throws Exception {
+    link.send(new ClientMessage.Ping(ClientMessage.Ping.GREETING));
+    next();
+    link.send(new ClientMessage.Submit(openSession(), 1, 1, commands("add", "add", "add")));
+    assertThat(((ClientMessage.Results) next()).results()).map(result -> number(result))
+        .containsExactly(1L, 2L, 3L);
+  }
+
+  @Test
+  void commandsThatAreSubmittedTogetherKeepTheirOrderAndTheirOwnOutcomes() {
+    assertThat(node.submitAll(List.of(new byte[1], new byte[1025], new byte[1])))
+        .map(stage -> stage.toCompletableFuture().join() instanceof Outcome.Applied applied
+            ? number(applied.result()) : 0)
+        .containsExactly(1L, 0L, 2L);
+  }
+
+  @Test
   void aCommandAboveTheLimitInvalidatesThoseAfterIt() throws Exception {
     long session = openSession();
     link.send(new ClientMessage.Submit(

@@ -20,6 +20,7 @@ final class BatchSender {
 
   private final RespConnection connection;
   private final Node node;
+  private final SharedWrites writes;
   private final RespConfig config;
   private final PortMemory memory;
   private RequestBatch gathered = new RequestBatch();
@@ -36,9 +37,11 @@ final class BatchSender {
    */
   private record Sent(RequestBatch batch, long room, long charge) {}
 
-  BatchSender(RespConnection connection, Node node, RespConfig config, PortMemory memory) {
+  BatchSender(RespConnection connection, Node node, SharedWrites writes, RespConfig config,
+      PortMemory memory) {
     this.connection = connection;
     this.node = node;
+    this.writes = writes;
     this.config = config;
     this.memory = memory;
   }
@@ -102,7 +105,7 @@ final class BatchSender {
     atNode = true;
     byte[] encoded = next.batch.encode(next.room);
     if (next.batch.writes()) {
-      node.submit(encoded).whenComplete(
+      writes.submit(encoded,
           (outcome, failure) -> connection.execute(() -> submitted(next, outcome, failure)));
     } else {
       node.read(mode, seen, encoded).whenComplete(

@@ -57,12 +57,12 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
   private long heard;
   private long stuckSince;
 
-  RespConnection(RespServer server) {
+  RespConnection(RespServer server, SharedWrites writes) {
     config = server.config();
     service = server.service();
     memory = server.memory();
     parser = new RespParser(config.maxRequest());
-    sender = new BatchSender(this, server.node(), config, memory);
+    sender = new BatchSender(this, server.node(), writes, config, memory);
     session = new RespSession(this, sender, server);
   }
 

@@ -9,8 +9,6 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import io.synod.api.node.Node;
@@ -21,6 +19,7 @@ import io.synod.security.SecuritySettings;
 import io.synod.server.ServerSettings;
 import io.synod.server.keys.PortSecurity;
 import io.synod.server.kv.Reply;
+import io.synod.transport.pipeline.Sockets;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Comparator;
@@ -58,6 +57,7 @@ public final class RespServer implements AutoCloseable {
   private final EventLoopGroup group;
   /** The connections of each event loop; only this loop uses its set. */
   private final Map<EventExecutor, Set<RespConnection>> connections = new LinkedHashMap<>();
+  private final Map<EventExecutor, SharedWrites> writes = new LinkedHashMap<>();
   private final AtomicInteger open = new AtomicInteger();
   private final AtomicLong ids = new AtomicLong();
   private final AtomicLong nextWarning = new AtomicLong(System.nanoTime());
@@ -74,9 +74,10 @@ public final class RespServer implements AutoCloseable {
     this.service = new ServiceState(node);
     this.security = new PortSecurity(Optional.of(node), settings);
     this.group = new MultiThreadIoEventLoopGroup(config.threads(),
-        new DefaultThreadFactory("synod-resp", true), NioIoHandler.newFactory());
+        new DefaultThreadFactory("synod-resp", true), Sockets.handler());
     for (EventExecutor loop : group) {
       connections.put(loop, new LinkedHashSet<>());
+      writes.put(loop, new SharedWrites(node, loop));
     }
   }
 
@@ -104,7 +105,7 @@ public final class RespServer implements AutoCloseable {
   private ServerBootstrap bootstrap() {
     return new ServerBootstrap()
         .group(group)
-        .channel(NioServerSocketChannel.class)
+        .channel(Sockets.listening())
         .option(ChannelOption.SO_REUSEADDR, true)
         .option(ChannelOption.SO_BACKLOG, BACKLOG)
         .childOption(ChannelOption.TCP_NODELAY, true)
@@ -127,7 +128,7 @@ public final class RespServer implements AutoCloseable {
           .addListener(ChannelFutureListener.CLOSE);
       return;
     }
-    RespConnection connection = new RespConnection(this);
+    RespConnection connection = new RespConnection(this, writes.get(channel.eventLoop()));
     connections.get(channel.eventLoop()).add(connection);
     channel.closeFuture().addListener(
         closed -> {

@@ -97,6 +97,18 @@ class MasterServersTest {
   }
 
   @Test
+  void oneRequestGoesOnToTheNextServerIfOneIsDown() throws IOException {
+    String down = start(Settings.DEFAULTS).get(MasterSettings.SERVERS);
+    RespServer first = master;
+    String up = start(Settings.DEFAULTS).get(MasterSettings.SERVERS);
+    first.close();
+    try (MasterServers servers =
+        new MasterServers(Settings.DEFAULTS.with(MasterSettings.SERVERS, down + "," + up))) {
+      assertThat(servers.callAny(KEY::read)).contains(MasterValues.NONE);
+    }
+  }
+
+  @Test
   void aPasswordIsSentAndItsRefusalIsQuoted() throws IOException {
     Settings settings = start(Settings.DEFAULTS.with(ServerSettings.RESP_PASSWORD, SECRET));
     assertThat(failure(settings.with(MasterSettings.PASSWORD, SECRET))).isEmpty();

@@ -179,6 +179,18 @@ class RespCommandsTest {
   }
 
   @Test
+  void aWriteThatIsLateBehindAReadIsUnknownBecauseItIsStillSent() throws IOException {
+    try (RespFixture impatient = new RespFixture(RespFixture.impatient())) {
+      impatient.node.holdCommands();
+      impatient.node.holdReads();
+      RespFixture.Raw raw = impatient.connect();
+      raw.send("GET a\r\nINCR b\r\n");
+      assertThat(raw.reply()).startsWith("-UNAVAILABLE nothing was done");
+      assertThat(raw.reply()).startsWith("-TIMEOUT outcome unknown");
+    }
+  }
+
+  @Test
   void withoutAnAnswerInTimeAWriteIsUnknownAndAReadUnavailable() throws IOException {
     try (RespFixture impatient = new RespFixture(RespFixture.impatient())) {
       impatient.node.holdCommands();

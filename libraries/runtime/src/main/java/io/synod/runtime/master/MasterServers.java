@@ -51,8 +51,13 @@ public final class MasterServers implements AutoCloseable {
     this.password = settings.get(MasterSettings.PASSWORD);
   }
 
-  public int size() {
-    return servers.size();
+  /** Tries each server once until one answers, and blocks; empty if all have failed. */
+  public <T> Optional<T> callAny(Call<T> call) {
+    Optional<T> answer = Optional.empty();
+    for (int i = 0; i < servers.size() && answer.isEmpty(); i++) {
+      answer = call(call);
+    }
+    return answer;
   }
 
   /** Tries one server, and blocks; empty after a failure. */

@@ -1,7 +1,6 @@
 package io.synod.runtime.node;
 
 import io.synod.reconfig.master.MasterSettings;
-import io.synod.reconfig.master.MasterValues;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.master.MasterKey;
 import io.synod.runtime.master.MasterServers;
@@ -28,12 +27,8 @@ public final class MasterKeyCheck {
       return Optional.empty();
     }
     MasterKey key = MasterKey.of(config.settings(), config.cluster());
-    Optional<MasterValues> found = Optional.empty();
     try (MasterServers servers = new MasterServers(config.settings())) {
-      for (int i = 0; i < servers.size() && found.isEmpty(); i++) {
-        found = servers.call(key::read);
-      }
+      return servers.callAny(key::read).map(values -> values.state().length > 0);
     }
-    return found.map(values -> values.state().length > 0);
   }
 }

@@ -28,6 +28,7 @@ import io.synod.runtime.node.request.RequestContext;
 import io.synod.runtime.node.request.SubmitRequest;
 import io.synod.runtime.node.snapshot.SnapshotThread;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -74,13 +75,28 @@ final class NodeHandle implements Node {
 
   @Override
   public CompletionStage<Outcome> submit(byte[] command) {
+    CompletionStage<Outcome> stage = add(command);
+    loop.wake();
+    return stage;
+  }
+
+  @Override
+  public List<CompletionStage<Outcome>> submitAll(List<byte[]> commands) {
+    try {
+      return commands.stream().map(this::add).toList();
+    } finally {
+      loop.wake();
+    }
+  }
+
+  private CompletionStage<Outcome> add(byte[] command) {
     Optional<Outcome> refusal = requests.refusalOfCommand(command.length);
     if (refusal.isPresent()) {
       return CompletableFuture.completedFuture(refusal.get());
     }
     SubmitRequest request = new SubmitRequest(machine, command);
     machine.measurements().submitted(request);
-    if (!loop.offer(request, requests.queueBytes())) {
+    if (!loop.offerQuietly(request, requests.queueBytes())) {
       machine.measurements().dropped(request);
       return CompletableFuture.completedFuture(
           new Outcome.Rejected(Outcome.Rejected.Reason.OVERLOADED, TOO_MANY));

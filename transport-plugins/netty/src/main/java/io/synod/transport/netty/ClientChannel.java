@@ -5,6 +5,7 @@ import io.synod.api.message.ClientMessage;
 import io.synod.api.transport.ClientReceiver.ClientLink;
 import io.synod.api.transport.MessageCodec;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -84,6 +85,18 @@ final class ClientChannel implements ClientLink, Runnable {
 
   @Override
   public void send(ClientMessage message) {
+    add(message);
+    scheduleIfQueued();
+  }
+
+  /** An event loop that began with the first answer would split them into many small packets. */
+  @Override
+  public void sendAll(List<ClientMessage> messages) {
+    messages.forEach(this::add);
+    scheduleIfQueued();
+  }
+
+  private void add(ClientMessage message) {
     if (!channel.isActive()) {
       return;
     }
@@ -102,9 +115,6 @@ final class ClientChannel implements ClientLink, Runnable {
     }
     waiting.addAndGet(sent.size());
     queue.add(sent);
-    if (!scheduled.get() && scheduled.compareAndSet(false, true)) {
-      execute(this);
-    }
   }
 
   private boolean isSilent() {
@@ -153,7 +163,7 @@ final class ClientChannel implements ClientLink, Runnable {
   }
 
   private void scheduleIfQueued() {
-    if (!queue.isEmpty() && scheduled.compareAndSet(false, true)) {
+    if (!queue.isEmpty() && !scheduled.get() && scheduled.compareAndSet(false, true)) {
       execute(this);
     }
   }

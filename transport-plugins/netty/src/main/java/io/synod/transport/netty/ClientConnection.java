@@ -2,6 +2,7 @@ package io.synod.transport.netty;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.synod.api.message.ClientMessage;
 import io.synod.api.model.Release;
 import io.synod.api.transport.ClientReceiver.ClientLink;
 import io.synod.api.transport.ClientTransport;
@@ -11,6 +12,8 @@ import io.synod.api.transport.TransportException;
 import io.synod.legacy.OldHandshake;
 import java.net.ConnectException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -25,6 +28,8 @@ final class ClientConnection implements OutboundConnection.Caller {
   private final NettyConnector connector;
   private final RateLimitedLog log;
   private final CompletableFuture<ClientLink> made;
+  /** The answers of the current read. */
+  private List<ClientMessage> arrived = new ArrayList<>();
   private MessageCodec codec;
   private boolean welcome;
   private long partNanos = System.nanoTime();
@@ -71,16 +76,25 @@ final class ClientConnection implements OutboundConnection.Caller {
 
   @Override
   public void frame(ByteBuffer bytes) throws Exception {
-    listener.onMessage(codec.decodeClient(bytes));
+    arrived.add(codec.decodeClient(bytes));
   }
 
   @Override
   public void holds(int bytes) {
+    passOn();
     if (bytes >= LARGE && System.nanoTime() - partNanos >= PART_NANOS) {
       partNanos = System.nanoTime();
       listener.onPart();
     }
     alive();
+  }
+
+  private void passOn() {
+    if (!arrived.isEmpty()) {
+      List<ClientMessage> all = arrived;
+      arrived = new ArrayList<>(all.size());
+      listener.onMessages(all);
+    }
   }
 
   private void alive() {
@@ -106,6 +120,7 @@ final class ClientConnection implements OutboundConnection.Caller {
   @Override
   public void gone() {
     if (welcome) {
+      passOn();
       listener.onClosed();
     } else {
       fail(fault, new ConnectException(fault));

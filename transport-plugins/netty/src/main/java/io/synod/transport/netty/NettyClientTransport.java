@@ -56,7 +56,7 @@ final class NettyClientTransport implements ClientTransport {
         Handshake.MIN_VERSION, Handshake.MAX_VERSION, true, 0, connector.limits().maxFrame(),
         cluster, "");
     try {
-      connector.dialAny(node, attempts.merge(node, 1, Integer::sum) - 1, loop,
+      connector.dial(node, attempts.merge(node, 1, Integer::sum) - 1, loop,
           () -> new OutboundConnection(connector.limits(), hello, call), call::connected);
     } catch (RejectedExecutionException e) {
       made.completeExceptionally(new TransportException(

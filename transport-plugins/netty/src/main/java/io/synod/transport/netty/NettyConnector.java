@@ -5,10 +5,13 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.EventLoop;
 import io.netty.handler.ssl.SslHandler;
 import io.synod.api.transport.PeerAddress;
 import io.synod.security.Keys;
+import io.synod.transport.pipeline.Sockets;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.util.Iterator;
 import java.util.Optional;
@@ -43,26 +46,21 @@ final class NettyConnector {
     return failure.getMessage() == null ? failure.toString() : failure.getMessage();
   }
 
+  /** A time-out, a missing route and an unknown name say nothing about the other process. */
+  static boolean isRefusal(Throwable failure) {
+    return failure instanceof ConnectException && !(failure instanceof ConnectTimeoutException);
+  }
+
   /** The same connector for connections without TLS. */
   NettyConnector plain() {
     return new NettyConnector(loops, resolver, limits, Optional.empty());
   }
 
-  /** Calls {@code then} on the loop, with the new connection or with the failure. */
+  /**
+   * Calls {@code then} on the loop, with the new connection or with the failure. It fails only if
+   * none of the name's addresses takes the connection.
+   */
   void dial(
-      PeerAddress address, int attempt, EventLoop loop, OutboundConnection handler,
-      BiConsumer<Channel, Throwable> then) {
-    resolver.resolve(address, attempt, loop, (resolved, failure) -> {
-      if (failure != null) {
-        then.accept(null, failure);
-      } else {
-        connect(resolved.get(0), loop, handler, then);
-      }
-    });
-  }
-
-  /** As {@link #dial}, but fails only if none of the name's addresses takes the connection. */
-  void dialAny(
       PeerAddress address, int attempt, EventLoop loop, Supplier<OutboundConnection> handlers,
       BiConsumer<Channel, Throwable> then) {
     resolver.resolve(address, attempt, loop, (resolved, failure) -> {
@@ -79,11 +77,20 @@ final class NettyConnector {
       BiConsumer<Channel, Throwable> then) {
     connect(addresses.next(), loop, handlers.get(), (channel, failure) -> {
       if (failure != null && addresses.hasNext() && !loop.isShuttingDown()) {
-        connectAny(addresses, loop, handlers, then);
+        // The name has refused only if all its addresses have.
+        connectAny(addresses, loop, handlers,
+            (next, later) -> then.accept(next, isRefusal(later) ? failure : later));
       } else {
         then.accept(channel, failure);
       }
     });
+  }
+
+  /** Frames are joined already, so the handler need not copy them together. */
+  private static SslHandler tls(Keys keys) {
+    SslHandler handler = new SslHandler(keys.client(), keys.handshakes());
+    handler.setWrapDataSize(0);
+    return handler;
   }
 
   private void connect(
@@ -95,8 +102,7 @@ final class NettyConnector {
         .handler(new ChannelInitializer<Channel>() {
           @Override
           protected void initChannel(Channel channel) {
-            keys.ifPresent(own -> channel.pipeline().addLast(
-                new SslHandler(own.client(), own.handshakes())));
+            keys.ifPresent(own -> channel.pipeline().addLast(tls(own)));
             channel.pipeline().addLast(handler);
           }
         });

@@ -2,6 +2,7 @@ package io.synod.transport.netty;
 
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
@@ -22,6 +23,7 @@ import io.synod.security.Accounts;
 import io.synod.security.Keys;
 import io.synod.security.SecuritySettings;
 import io.synod.security.TlsMode;
+import io.synod.transport.pipeline.Sockets;
 import io.synod.transport.pipeline.TlsDetector;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -44,6 +46,9 @@ import java.util.stream.Collectors;
  */
 final class NettyTransport implements Transport {
   private static final int BACKLOG = 1024;
+  /** A busy connection reads a whole batch at once, which saves system calls and copies. */
+  private static final int READ_BYTES = 256 << 10;
+  private static final int READS = 4;
 
   private final Plugins.LocalEndpoint endpoint;
   private final NettyLimits limits;
@@ -101,6 +106,9 @@ final class NettyTransport implements Transport {
         .option(ChannelOption.SO_BACKLOG, BACKLOG)
         .option(ChannelOption.SO_REUSEADDR, true)
         .childOption(ChannelOption.TCP_NODELAY, true)
+        .childOption(ChannelOption.RECVBUF_ALLOCATOR, new AdaptiveRecvByteBufAllocator(
+            AdaptiveRecvByteBufAllocator.DEFAULT_MINIMUM,
+            AdaptiveRecvByteBufAllocator.DEFAULT_INITIAL, READ_BYTES).maxMessagesPerRead(READS))
         .childHandler(new ChannelInitializer<Channel>() {
           @Override
           protected void initChannel(Channel channel) {
@@ -161,14 +169,26 @@ final class NettyTransport implements Transport {
 
   private PeerQueue outbox(NodeId peer, PeerAddress address) {
     return new PeerQueue(peer,
-        new PeerConnection(endpoint, peer, address, connector, outbound, log, policy.tls(),
-            bytes -> receiveAhead(peer, bytes)));
+        new PeerConnection(
+            endpoint, peer, address, connector, outbound, log, policy.tls(), new Findings()));
   }
 
-  private void receiveAhead(NodeId from, ByteBuffer bytes) throws MessageCodec.MalformedException {
-    InboundConnections inbound = inboundConnections;
-    if (inbound != null) {
-      inbound.peers().onMessage(from, loops.codecOf(outbound).decode(bytes));
+  private final class Findings implements PeerConnection.Listener {
+    @Override
+    public void ahead(NodeId peer, ByteBuffer bytes) throws MessageCodec.MalformedException {
+      InboundConnections inbound = inboundConnections;
+      if (inbound != null) {
+        inbound.peers().onMessage(peer, loops.codecOf(outbound).decode(bytes));
+      }
+    }
+
+    /** While the peer's own connection is open, only one direction is broken. */
+    @Override
+    public void refused(NodeId peer) {
+      InboundConnections inbound = inboundConnections;
+      if (inbound != null && !closed && inbound.channelOf(peer).isEmpty()) {
+        inbound.peers().onDown(peer);
+      }
     }
   }
 

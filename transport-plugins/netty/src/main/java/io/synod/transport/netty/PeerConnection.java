@@ -25,6 +25,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p>During a connection attempt, messages wait for the connection. During the pauses they are
  * dropped, so that a peer that comes back does not receive many outdated messages.
  *
+ * <p>When a connection that has lasted ends, the next attempt follows at once. If the peer's port
+ * refuses it, the node learns quickly that the peer is down.
+ *
  * <p>In the mode {@link TlsMode#MIXED}, an attempt with TLS that gets no answer is followed at once
  * by one without TLS.
  */
@@ -35,14 +38,21 @@ final class PeerConnection {
    */
   private static final int WORTH_A_WARNING = 10;
 
+  /** A process that ends may close its port after its connections, so one probe is too few. */
+  private static final int PROBES = 3;
+
   private enum State { IDLE, CONNECTING, CONNECTED, PAUSING, CLOSED }
 
-  /** Takes the messages that the peer sends ahead of those on its own connection. */
-  interface Ahead {
-    void receive(ByteBuffer bytes) throws MalformedException;
+  /** What this connection finds out about the peer; called on its event loop. */
+  interface Listener {
+    /** The peer has sent a message ahead of those on its own connection. */
+    void ahead(NodeId peer, ByteBuffer bytes) throws MalformedException;
+
+    /** The port of the peer, which has accepted a connection before, has refused one. */
+    void refused(NodeId peer);
   }
 
-  private final Ahead ahead;
+  private final Listener listener;
   private final Plugins.LocalEndpoint endpoint;
   private final NodeId peer;
   private final NettyConnector connector;
@@ -60,13 +70,17 @@ final class PeerConnection {
   private State state = State.IDLE;
   private Channel channel;
   private int attempt;
+  /** When the peer has last accepted a connection at its present address. */
+  private OptionalLong welcomedAt = OptionalLong.empty();
+  /** How many of the next attempts neither pause nor wait for a message. */
+  private int probes;
   /** When the connection was lost, or when the first attempt failed. */
   private OptionalLong awaySince = OptionalLong.empty();
 
   PeerConnection(
       Plugins.LocalEndpoint endpoint, NodeId peer, PeerAddress address, NettyConnector connector,
-      EventLoop loop, RateLimitedLog log, TlsMode tls, Ahead ahead) {
-    this.ahead = ahead;
+      EventLoop loop, RateLimitedLog log, TlsMode tls, Listener listener) {
+    this.listener = listener;
     this.tls = tls;
     this.endpoint = endpoint;
     this.peer = peer;
@@ -134,6 +148,7 @@ final class PeerConnection {
   void moved(PeerAddress to) {
     if (!to.equals(address)) {
       address = to;
+      welcomedAt = OptionalLong.empty();
       backoff.reset();
       if (channel != null) {
         channel.close();
@@ -158,7 +173,7 @@ final class PeerConnection {
         Handshake.MIN_VERSION, Handshake.MAX_VERSION, false, endpoint.incarnation().number(),
         connector.limits().maxFrame(), endpoint.cluster(), endpoint.self().name());
     through.dial(address, attempt++, loop,
-        new OutboundConnection(connector.limits(), hello, call), call::connected);
+        () -> new OutboundConnection(connector.limits(), hello, call), call::connected);
   }
 
   private boolean isAwayForLong() {
@@ -181,15 +196,28 @@ final class PeerConnection {
   private void pause() {
     channel = null;
     dropPending();
+    if (state == State.CONNECTED && hasLasted()) {
+      probes = PROBES;
+    }
     if (state != State.CLOSED) {
       state = State.PAUSING;
       takes = false;
-      loop.schedule(this::resume, backoff.nextMillis(), TimeUnit.MILLISECONDS);
+      long millis = probes > 0 ? 2L * (PROBES - probes) : backoff.nextMillis();
+      loop.schedule(this::resume, millis, TimeUnit.MILLISECONDS);
     }
   }
 
+  /** Otherwise a peer that closes each connection would be called without a pause. */
+  private boolean hasLasted() {
+    return welcomedAt.isPresent() && System.nanoTime() - welcomedAt.getAsLong()
+        >= TimeUnit.MILLISECONDS.toNanos(connector.limits().reconnectMinMillis());
+  }
+
   private void resume() {
-    if (state == State.PAUSING) {
+    if (state == State.PAUSING && probes > 0 && !loop.isShuttingDown()) {
+      probes--;
+      dial(connector, Optional.empty());
+    } else if (state == State.PAUSING) {
       state = State.IDLE; // The next message starts a connection attempt, if there is one.
       takes = true;
     }
@@ -216,6 +244,9 @@ final class PeerConnection {
         mismatch = Optional.empty();
         unreachable(called, failure);
         pause();
+        if (welcomedAt.isPresent() && called.equals(address) && NettyConnector.isRefusal(failure)) {
+          listener.refused(peer);
+        }
       } else if (state == State.CLOSED || !called.equals(address)) {
         made.close();
       } else if (made.isActive()) {
@@ -247,6 +278,8 @@ final class PeerConnection {
       tlsFailure.ifPresent(why ->
           log.warn("plain", peer, "sends to " + peer + " at " + called + " without TLS: " + why));
       backoff.reset();
+      probes = 0;
+      welcomedAt = OptionalLong.of(System.nanoTime());
       awaySince = OptionalLong.empty();
       pending.forEach(PeerConnection.this::writeOut);
       pending.clear();
@@ -254,7 +287,7 @@ final class PeerConnection {
 
     @Override
     public void frame(ByteBuffer bytes) throws MalformedException {
-      ahead.receive(bytes);
+      listener.ahead(peer, bytes);
     }
 
     @Override

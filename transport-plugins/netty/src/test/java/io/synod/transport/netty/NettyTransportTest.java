@@ -12,6 +12,9 @@ import io.synod.api.transport.PeerAddress;
 import io.synod.api.transport.TransportException;
 import io.synod.testkit.contracts.FramedTransportContract;
 import io.synod.testkit.contracts.TransportNode;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.ServiceLoader;
@@ -57,6 +60,51 @@ class NettyTransportTest extends FramedTransportContract {
     assertThat(threadsOf("n1")).isNotEmpty();
     n1().close();
     Awaitility.await().untilAsserted(() -> assertThat(threadsOf("n1")).isEmpty());
+  }
+
+  @Test
+  void aPeerWhoseConnectionsHaveClosedAndWhosePortRefusesIsDown() throws Exception {
+    n1().reaches(n2(), 1);
+    n2().reaches(n1(), 1);
+    assertThat(n1().down()).isEmpty();
+    n2().close();
+    Awaitility.await().until(() -> {
+      n1().send(n2().id(), new ReadIndex(1));
+      return n1().down().contains(n2().id());
+    });
+  }
+
+  @Test
+  void aPeerThatWasNeverReachedIsNotDown() throws Exception {
+    n1().knows(NodeId.of("n8"), new PeerAddress("127.0.0.1", closedPort()));
+    sendUntilWarned(NodeId.of("n8"));
+    assertThat(n1().down()).isEmpty();
+  }
+
+  @Test
+  void aPeerWhoseOwnConnectionIsOpenIsNotDown() throws Exception {
+    PeerAddress address = new PeerAddress("127.0.0.1", closedPort());
+    try (TransportNode standIn = node("c", "n2", address, settings())) {
+      standIn.knows(n1());
+      n1().knows(standIn);
+      n1().reaches(standIn, 1);
+      n2().reaches(n1(), 1);
+    }
+    sendUntilWarned(n2().id());
+    assertThat(n1().down()).isEmpty();
+  }
+
+  private void sendUntilWarned(NodeId peer) {
+    Awaitility.await().pollInterval(Duration.ofMillis(20)).until(() -> {
+      n1().send(peer, new ReadIndex(1));
+      return n1().lines().stream().anyMatch(line -> line.contains("no connection from n1"));
+    });
+  }
+
+  private static int closedPort() throws IOException {
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      return socket.getLocalPort();
+    }
   }
 
   private static List<String> threadsOf(String node) {

@@ -90,9 +90,7 @@ final class ConnectedClient {
   }
 
   void sendReplies() {
-    for (int i = 0; i < replies.size(); i++) {
-      link.send(replies.get(i));
-    }
+    link.sendAll(pings.hasGreeted() ? ResultRuns.join(replies) : replies);
     replies.clear();
     pings.inQuery(false);
     sentBytes += replyBytes;

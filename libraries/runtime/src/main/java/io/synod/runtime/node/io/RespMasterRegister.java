@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 /**
  * Reaches the configuration master, which is a key-value cluster. A thread of its own uses one
  * connection at a time, so that the loop never waits. A new request replaces one that has not
- * started. This class does not repeat unanswered requests; the caller does.
+ * started. A request goes to each server at most once; the caller repeats it.
  */
 final class RespMasterRegister implements MasterConnection, AutoCloseable {
   /** Probes write this seldom, because one master can serve many clusters. */
@@ -68,7 +68,7 @@ final class RespMasterRegister implements MasterConnection, AutoCloseable {
 
   private <T> void ask(MasterServers.Call<T> call, Consumer<T> then) {
     Runnable request =
-        () -> servers.call(call).ifPresent(answer -> loop.accept(() -> then.accept(answer)));
+        () -> servers.callAny(call).ifPresent(answer -> loop.accept(() -> then.accept(answer)));
     if (next.getAndSet(request) == null) {
       thread.execute(() -> next.getAndSet(null).run());
     }

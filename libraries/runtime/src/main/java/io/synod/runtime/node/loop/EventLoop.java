@@ -7,12 +7,12 @@ import io.synod.api.model.NodeId;
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.Poller;
 import io.synod.api.transport.Transport;
+import io.synod.callbacks.DeferredWakeUp;
 import io.synod.callbacks.Watchdog;
 import io.synod.security.SafeLog;
 import java.lang.invoke.VarHandle;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -59,7 +59,6 @@ public final class EventLoop implements Watchdog.Work {
   private static final long BYTES_A_TURN = 512 << 10;
 
   private static final long LONG_START_SECONDS = 40;
-  private static final long COLLECT_NANOS = 1_000_000;
 
   private final MpscUnboundedAtomicArrayQueue<LoopTask> queue =
       new MpscUnboundedAtomicArrayQueue<>(CHUNK);
@@ -67,15 +66,13 @@ public final class EventLoop implements Watchdog.Work {
   private final AtomicBoolean parked = new AtomicBoolean();
   private final AtomicLong turns = new AtomicLong();
   private final AtomicLong dropped = new AtomicLong();
-  private final AtomicInteger collecting = new AtomicInteger();
+  private final DeferredWakeUp wakeUp = new DeferredWakeUp(this::unparkForTasks);
   private final LoopTimers timers;
   private final long spinNanos;
   private final Thread thread;
   private final Object afterwards = new Object();
   private volatile boolean stopping;
   private volatile boolean ended;
-  /** The thread whose tasks do not wake the loop; usually null. */
-  private volatile Thread collector;
   private volatile Poller poller = new Parking();
   private Turn turn;
   private Consumer<Optional<Throwable>> onEnd;
@@ -117,13 +114,21 @@ public final class EventLoop implements Watchdog.Work {
    * taken while little else waits. Otherwise it would be refused each time it is sent again.
    */
   public boolean offer(LoopTask task, long limitBytes) {
+    boolean added = offerQuietly(task, limitBytes);
+    if (added) {
+      wake();
+    }
+    return added;
+  }
+
+  /** As {@link #offer}, but the task may wait until {@link #wake}, which must follow. */
+  public boolean offerQuietly(LoopTask task, long limitBytes) {
     int weight = task.weight();
     if (queuedBytes.getAndAdd(weight) + Math.min(weight, limitBytes / 2) > limitBytes) {
       queuedBytes.addAndGet(-weight);
       return false;
     }
     queue.offer(task);
-    wake();
     return true;
   }
 
@@ -143,6 +148,11 @@ public final class EventLoop implements Watchdog.Work {
       @Override
       public void onBytes(NodeId from) {
         onMessage(from, new LinkMessage.Arriving());
+      }
+
+      @Override
+      public void onDown(NodeId peer) {
+        post(() -> node.onDown(peer));
       }
     };
   }
@@ -164,23 +174,12 @@ public final class EventLoop implements Watchdog.Work {
     unpark();
   }
 
-  /**
-   * Callbacks that may add many tasks will run soon. Until {@link #collected}, the loop sleeps only
-   * briefly, so that a slow callback hardly delays the tasks before it. Called on the loop.
-   */
-  public void expectTasks() {
-    collecting.incrementAndGet();
+  /** For callbacks that may add many tasks. */
+  public DeferredWakeUp wakeUp() {
+    return wakeUp;
   }
 
-  /** From now on the tasks of the calling thread do not wake the loop. */
-  public void collect() {
-    collector = Thread.currentThread();
-  }
-
-  /** Ends one {@link #expectTasks}. May be called on any thread. */
-  public void collected() {
-    collector = null;
-    collecting.decrementAndGet();
+  private void unparkForTasks() {
     if (!queue.isEmpty()) {
       unpark();
     }
@@ -227,9 +226,9 @@ public final class EventLoop implements Watchdog.Work {
         thread.getName(), seconds, turn.current(), where);
   }
 
-  /** Called after a task was added. */
-  private void wake() {
-    if (!Thread.currentThread().equals(collector)) {
+  /** Called after tasks were added, on the same thread. */
+  public void wake() {
+    if (!wakeUp.isDeferred()) {
       unpark();
     }
     if (ended) {
@@ -299,10 +298,9 @@ public final class EventLoop implements Watchdog.Work {
     if (spinNanos > 0 && spinFindsWork()) {
       return;
     }
-    long longest = collecting.get() > 0 ? COLLECT_NANOS : LoopTimers.NEVER;
     parked.set(true);
     VarHandle.fullFence();
-    poller.poll(hasWork() ? 0 : Math.min(longest, timers.untilNext()));
+    poller.poll(hasWork() ? 0 : wakeUp.limit(timers.untilNext()));
     parked.set(false);
   }
 

@@ -14,7 +14,8 @@ public record Capacity(NodeId self, DiskSpace disk, HeapWatch heap) {
 
   /** The reason why a command of that size is not accepted now. May be called on any thread. */
   public Optional<String> refusal(long bytes) {
-    return fullHeap().or(() -> disk.refusal(bytes));
+    long now = System.nanoTime();
+    return heap.isFull(now) ? fullHeap() : disk.refusal(bytes, now);
   }
 
   /** The reason why the heap has no space for any command. May be called on any thread. */

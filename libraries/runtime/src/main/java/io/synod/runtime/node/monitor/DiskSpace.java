@@ -74,8 +74,11 @@ public final class DiskSpace {
 
   /** Whether the free space is less than the node keeps for its own records. */
   public boolean isFull() {
+    return isFull(System.nanoTime());
+  }
+
+  private boolean isFull(long now) {
     long last = lookedAt.get();
-    long now = System.nanoTime();
     if (now - last >= CHECK_NANOS && lookedAt.compareAndSet(last, now)) {
       check();
     }
@@ -99,8 +102,8 @@ public final class DiskSpace {
    * The reason why a command of this size is not accepted now. If empty, the command is accepted
    * and its bytes are counted.
    */
-  Optional<String> refusal(long bytes) {
-    if (!isFull() && refusedByCluster.isPresent()) {
+  Optional<String> refusal(long bytes, long now) {
+    if (!isFull(now) && refusedByCluster.isPresent()) {
       return refusedByCluster;
     }
     // One command always fits: otherwise a disk could refuse writes for ever without being full.

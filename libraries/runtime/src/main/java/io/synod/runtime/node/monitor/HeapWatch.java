@@ -68,8 +68,11 @@ public final class HeapWatch {
 
   /** Whether the heap is almost full. Looks at most four times a second. */
   public boolean isFull() {
+    return isFull(System.nanoTime());
+  }
+
+  boolean isFull(long now) {
     long last = lookedAt.get();
-    long now = System.nanoTime();
     if (now - last >= CHECK_NANOS && lookedAt.compareAndSet(last, now)) {
       look(now);
       lookedAt.set(System.nanoTime());

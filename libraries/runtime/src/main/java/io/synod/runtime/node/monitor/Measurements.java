@@ -171,6 +171,11 @@ public final class Measurements {
       public void onBytes(NodeId from) {
         inbox.onBytes(from);
       }
+
+      @Override
+      public void onDown(NodeId peer) {
+        inbox.onDown(peer);
+      }
     };
   }
 }

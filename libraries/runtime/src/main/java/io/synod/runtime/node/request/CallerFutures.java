@@ -12,9 +12,6 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * The stages that one turn of the loop completes, given to the user's executor as one batch. Loop
  * thread only, unless a method says otherwise.
- *
- * <p>Callbacks often submit the next command. The loop wakes up once for all of them: otherwise the
- * first command would get an instance of its own, and the others would have to wait for it.
  */
 public final class CallerFutures {
   private static final long BASE_SIZE = 64;
@@ -71,10 +68,7 @@ public final class CallerFutures {
     Batch full = batch;
     batch = new Batch();
     waiting.addAndGet(full.bytes);
-    if (full.size() > 1) {
-      loop.expectTasks();
-    }
-    callbacks.run(full);
+    callbacks.run(loop.wakeUp().after(full));
   }
 
   private record Failed(Throwable cause) {}
@@ -91,22 +85,9 @@ public final class CallerFutures {
 
     @Override
     public void run(int index) {
-      boolean last = index == size() - 1;
-      if (last) {
+      if (index == size() - 1) {
         waiting.addAndGet(-bytes);
-      } else if (index == 0) {
-        loop.collect();
       }
-      try {
-        call(index);
-      } finally {
-        if (last && index > 0) {
-          loop.collected();
-        }
-      }
-    }
-
-    private void call(int index) {
       if (stages.get(index) == null) {
         ((Runnable) values.get(index)).run();
       } else {

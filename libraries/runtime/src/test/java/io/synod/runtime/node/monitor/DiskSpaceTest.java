@@ -1,5 +1,6 @@
 package io.synod.runtime.node.monitor;
 
+import static java.lang.System.nanoTime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -19,41 +20,45 @@ class DiskSpaceTest {
   void theLastPartOfTheDiskIsReservedForTheNode() {
     AtomicLong free = new AtomicLong(33 * MB);
     DiskSpace space = new DiskSpace(N1, 1000 * MB, 16 * MB, free::get);
-    assertThat(space.refusal(1)).isEmpty();
+    assertThat(space.refusal(1, nanoTime())).isEmpty();
     free.set(31 * MB);
-    await().until(() -> space.refusal(1).isPresent());
-    assertThat(space.refusal(1).orElseThrow()).contains("disk of n1");
+    await().until(() -> space.refusal(1, nanoTime()).isPresent());
+    assertThat(space.refusal(1, nanoTime()).orElseThrow()).contains("disk of n1");
     free.set(40 * MB);
-    await().until(() -> space.refusal(1).isEmpty());
+    await().until(() -> space.refusal(1, nanoTime()).isEmpty());
   }
 
   @Test
   void theNextJournalSegmentHasReservedSpace() {
-    assertThat(new DiskSpace(N1, 1000 * MB, 200 * MB, () -> 210 * MB).refusal(1)).isPresent();
-    assertThat(new DiskSpace(N1, 1000 * MB, 200 * MB, () -> 217 * MB).refusal(1)).isEmpty();
+    assertThat(new DiskSpace(N1, 1000 * MB, 200 * MB, () -> 210 * MB).refusal(1, nanoTime()))
+        .isPresent();
+    assertThat(new DiskSpace(N1, 1000 * MB, 200 * MB, () -> 217 * MB).refusal(1, nanoTime()))
+        .isEmpty();
   }
 
   @Test
   void aSmallDiskIsNotFullFromTheStart() {
-    assertThat(new DiskSpace(N1, 64 * MB, 4 * MB, () -> 13 * MB).refusal(1)).isEmpty();
-    assertThat(new DiskSpace(N1, 64 * MB, 4 * MB, () -> 11 * MB).refusal(1)).isPresent();
+    assertThat(new DiskSpace(N1, 64 * MB, 4 * MB, () -> 13 * MB).refusal(1, nanoTime()))
+        .isEmpty();
+    assertThat(new DiskSpace(N1, 64 * MB, 4 * MB, () -> 11 * MB).refusal(1, nanoTime()))
+        .isPresent();
   }
 
   @Test
   void commandsThatAreNotWrittenYetCount() {
     DiskSpace space = new DiskSpace(N1, 1000 * MB, 16 * MB, () -> 50 * MB);
-    assertThat(space.refusal(10 * MB)).isEmpty();
-    assertThat(space.refusal(10 * MB)).isPresent();
-    assertThat(space.refusal(1 * MB)).isEmpty();
+    assertThat(space.refusal(10 * MB, nanoTime())).isEmpty();
+    assertThat(space.refusal(10 * MB, nanoTime())).isPresent();
+    assertThat(space.refusal(1 * MB, nanoTime())).isEmpty();
   }
 
   @Test
   void aFullClusterRefusesCommands() {
     DiskSpace space = new DiskSpace(N1, 1000 * MB, 16 * MB, () -> 50 * MB);
     space.refusedByCluster(Optional.of("the disks of n2 and n3"));
-    assertThat(space.refusal(1)).contains("the disks of n2 and n3");
+    assertThat(space.refusal(1, nanoTime())).contains("the disks of n2 and n3");
     space.refusedByCluster(Optional.empty());
-    assertThat(space.refusal(1)).isEmpty();
+    assertThat(space.refusal(1, nanoTime())).isEmpty();
   }
 
   @Test
@@ -66,7 +71,7 @@ class DiskSpaceTest {
   @Test
   void aDiskThatIsNotFullTakesAtLeastOneCommand() {
     DiskSpace space = new DiskSpace(N1, 1000 * MB, 16 * MB, () -> 32 * MB + 1);
-    assertThat(space.refusal(MB)).isEmpty();
+    assertThat(space.refusal(MB, nanoTime())).isEmpty();
   }
 
   @Test

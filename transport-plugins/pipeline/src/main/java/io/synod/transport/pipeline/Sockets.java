@@ -1,4 +1,4 @@
-package io.synod.transport.netty;
+package io.synod.transport.pipeline;
 
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.epoll.Epoll;
@@ -10,30 +10,39 @@ import io.netty.channel.socket.ServerSocketChannel;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.util.ResourceLeakDetector;
 
 /**
  * Creates sockets with epoll where it is available, otherwise with the JDK. Between two threads,
  * epoll needs a fifth less processor time.
  */
-final class Sockets {
+public final class Sockets {
   private static final boolean EPOLL = Epoll.isAvailable();
+
+  static {
+    // The sampling of leaks takes stack traces, which costs 2 % of the processor time. This copy of
+    // Netty is Synod's own, so no application is affected.
+    if (System.getProperty("io.netty.leakDetection.level") == null) {
+      ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED);
+    }
+  }
 
   private Sockets() {}
 
   /** The JDK's selector waits for whole milliseconds, which is too long for a node's timers. */
-  static boolean waitsPrecisely() {
+  public static boolean waitsPrecisely() {
     return EPOLL;
   }
 
-  static IoHandlerFactory handler() {
+  public static IoHandlerFactory handler() {
     return EPOLL ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
   }
 
-  static Class<? extends ServerSocketChannel> listening() {
+  public static Class<? extends ServerSocketChannel> listening() {
     return EPOLL ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
   }
 
-  static Class<? extends SocketChannel> connecting() {
+  public static Class<? extends SocketChannel> connecting() {
     return EPOLL ? EpollSocketChannel.class : NioSocketChannel.class;
   }
 }
