@@ -68,6 +68,8 @@ class ToolPagesTest extends PageTest {
   void benchmarksReportAndDraw() {
     shell.run(Section.BENCH_PARTS.commands(ONE_SECOND));
     shell.run(Section.BENCH_MOVE.commands(ONE_SECOND));
+    shell.run(Section.BENCH_DEPLOYED.commands(ONE_SECOND));
+    shell.run(Section.BENCH_FAILURES.commands(ONE_SECOND));
     shell.run(Section.BENCH_READS.commands(ONE_SECOND));
     shell.run(Section.BENCH_VARIANTS.commands(",.*", " --seconds 1"));
     shell.run(Section.BENCH_WITNESS.commands(ONE_SECOND));

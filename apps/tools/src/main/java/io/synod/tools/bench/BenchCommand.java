@@ -4,9 +4,10 @@ import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.JsonLine;
 import io.synod.server.cli.Progress;
-import io.synod.server.cli.Table;
 import io.synod.server.cli.Tool;
 import io.synod.server.command.OptionValues;
+import io.synod.tools.bench.failover.FailoverBench;
+import io.synod.tools.bench.failover.FailoverReport;
 import io.synod.tools.bench.move.ReconfigurableSynod;
 import io.synod.tools.bench.move.ReconfigurableSystem;
 import io.synod.tools.bench.move.ReconfigurationBench;
@@ -15,21 +16,25 @@ import io.synod.tools.bench.peers.Comparison;
 import io.synod.tools.bench.peers.ComparisonReport;
 import io.synod.tools.bench.peers.Load;
 import io.synod.tools.bench.peers.Setup;
+import io.synod.tools.bench.redis.RedisBench;
+import io.synod.tools.bench.redis.RedisReport;
 import io.synod.tools.bench.scaling.ScalingCommand;
 import io.synod.tools.bench.witness.WitnessCommand;
 import io.synod.tools.cluster.Directories;
 import io.synod.tools.cluster.NodeLogs;
 import io.synod.tools.cluster.NodeStarter;
 import io.synod.tools.cluster.SynodStarter;
+import io.synod.tools.load.Deployment;
 import io.synod.tools.load.StolenTime;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.TreeSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -54,6 +59,9 @@ import picocli.CommandLine.Spec;
       "",
       "Example: synod bench --outstanding 1,1024 --seconds 10 --rounds 3 --json",
       "         synod bench --outstanding 1,64,1024 --parts latency.png",
+      "         synod bench --via client --tls --baseline",
+      "         synod bench --delay 40 --think 80 --outstanding 1,20",
+      "         synod bench --failover --variant cheap-paxos",
       "         synod bench --move --seconds 10 --rounds 5",
       "         synod bench --peers --rounds 5",
       "         synod bench scaling",
@@ -64,7 +72,9 @@ public final class BenchCommand implements Tool {
   private static final int MAX_PAYLOAD = 1 << 20;
   private static final int MAX_SECONDS = 3_600;
   private static final int MAX_ROUNDS = 100;
+  private static final int MAX_MILLIS = 1_000;
   private static final int MOVE_OUTSTANDING = 64;
+  private static final int REDIS_CLIENTS = 50;
   private static final int PAYLOAD = 128;
   private static final String ALL_PEERS = "all";
   private static final String NO_PEERS = "none";
@@ -79,7 +89,7 @@ public final class BenchCommand implements Tool {
 
   @Option(names = "--outstanding", paramLabel = "N", split = ",",
       description = "commands outstanding in total; several numbers are measured one after the"
-          + " other (default: 1,1024; with --move 64)")
+          + " other (default: 1,1024; with --move and --failover 64; with --via redis 50)")
   private List<Integer> outstanding;
 
   @Option(names = "--payload", paramLabel = "B",
@@ -100,10 +110,35 @@ public final class BenchCommand implements Tool {
       description = "number of measurements; the result is the median (default: ${DEFAULT-VALUE})")
   private int rounds;
 
-  @Option(names = "--via", paramLabel = "node|client", defaultValue = "node",
+  @Option(names = "--via", paramLabel = "node|client|redis", defaultValue = "node",
       description = "node: submit at the leader's node in this process; client: through the Java"
-          + " client over TCP (default: ${DEFAULT-VALUE})")
+          + " client over TCP, at a follower, or with --peers at the leader; redis: SET by"
+          + " redis-benchmark at the leader, with a process for each node"
+          + " (default: ${DEFAULT-VALUE})")
   private BenchPlan.Via via;
+
+  @Option(names = "--tls", description = "all connections use TLS, with new certificates")
+  private boolean tls;
+
+  @Option(names = "--baseline",
+      description = "each round also measures at the leader's node without TLS; with --via redis,"
+          + " one redis-server")
+  private boolean baseline;
+
+  @Option(names = "--delay", paramLabel = "MS", defaultValue = "0",
+      description = "adds this round trip between two members, in milliseconds")
+  private int delay;
+
+  @Option(names = "--think", paramLabel = "MS", defaultValue = "0",
+      description = "each caller pauses before its next command, for so many milliseconds on"
+          + " average")
+  private int think;
+
+  @Option(names = "--failover",
+      description = "starts a process for each node. Each round kills the leader and another"
+          + " member with SIGKILL, and silences them with SIGSTOP. Measures the longest gap"
+          + " between two answers at a node that stays")
+  private boolean failover;
 
   @Option(names = "--reads",
       description = "measures linearizable reads at the leader's node instead of commands")
@@ -120,9 +155,10 @@ public final class BenchCommand implements Tool {
   private Path parts;
 
   @Option(names = "--move",
-      description = "starts twice as many nodes. Each round moves the votes to the new nodes and"
-          + " back, under load at the old leader's node. Measures the longest gap between"
-          + " two answers and the throughput in --seconds before, during and after the change")
+      description = "starts twice as many nodes, each in its own process. Each round moves the"
+          + " votes to the new nodes and back, under load at all nodes. Measures the longest gap"
+          + " between two answers and the throughput in --seconds before, during and after the"
+          + " change")
   private boolean move;
 
   @Option(names = "--peers", paramLabel = "LIST", split = ",", arity = "0..1",
@@ -166,10 +202,12 @@ public final class BenchCommand implements Tool {
     NodeLogs.errorsOnly();
     Path directory = Directories.temporary("--directory", parent, "synod-bench-");
     BenchPlan plan = new BenchPlan(
-        variant, nodes, outstanding, payload, seconds, rounds, durable, via, reads, directory);
+        variant, nodes, outstanding, payload, seconds, rounds, durable,
+        new Deployment(via == BenchPlan.Via.client, tls, delay, think), reads, directory);
     StolenTime start = StolenTime.now();
     try (Progress progress = Progress.onTerminal(false)) {
-      boolean measured = move ? move(plan, progress)
+      boolean measured = move ? move(plan, progress) : failover ? failover(plan, progress)
+          : via == BenchPlan.Via.redis ? redis(plan, progress)
           : hasPeers() ? compare(loads, plan, progress) : measure(plan, progress);
       if (!json) {
         spec.commandLine().getOut().println(StolenTime.now().describeSince(start));
@@ -184,7 +222,8 @@ public final class BenchCommand implements Tool {
   private List<Load> loads() {
     boolean usual = outstanding == null && payload == null;
     if (outstanding == null) {
-      outstanding = move ? List.of(MOVE_OUTSTANDING) : List.of(1, 1_024);
+      outstanding = move || failover ? List.of(MOVE_OUTSTANDING)
+          : via == BenchPlan.Via.redis ? List.of(REDIS_CLIENTS) : List.of(1, 1_024);
     }
     payload = payload == null ? PAYLOAD : payload;
     return usual ? Load.USUAL : outstanding.stream().map(n -> new Load(n, payload)).toList();
@@ -197,17 +236,19 @@ public final class BenchCommand implements Tool {
   private boolean compare(List<Load> loads, BenchPlan plan, Progress progress)
       throws IOException, InterruptedException {
     Comparison comparison = new Comparison(peers.equals(List.of(ALL_PEERS)) ? List.of() : peers,
-        new Setup(nodes, plan.directory(), durable), plan.keys(), seconds);
+        new Setup(nodes, plan.directory(), durable, plan.deployment()), plan.keys(), seconds);
     comparison.run(loads, rounds, progress);
     progress.close();
     ComparisonReport report = new ComparisonReport(comparison.medians(), durable);
     report.draw(plot);
     PrintWriter out = spec.commandLine().getOut();
     if (json) {
-      new JsonLine().put("results", report.fields()).print(out);
+      new JsonLine().put("results", report.fields()).put("leftOut", comparison.leftOut())
+          .print(out);
     } else {
       report.print(out);
       out.println();
+      comparison.leftOut().forEach((name, why) -> out.println(name + " is left out: " + why));
       out.println("chart: " + plot);
       out.flush();
     }
@@ -219,9 +260,13 @@ public final class BenchCommand implements Tool {
     LatencyParts latency = new LatencyParts();
     BenchRun run = new BenchRun(
         plan, parts == null ? starter : new SynodStarter(latency), latency, progress);
-    run.run(recovery);
+    run.run(baseline, recovery);
     progress.close();
-    print(run);
+    if (json) {
+      new BenchReport(run).json().print(spec.commandLine().getOut());
+    } else {
+      new BenchReport(run).print(spec.commandLine().getOut());
+    }
     if (parts != null) {
       latency.draw(parts);
       if (!json) {
@@ -246,10 +291,34 @@ public final class BenchCommand implements Tool {
     return reports.stream().allMatch(ReconfigurationReport::measured);
   }
 
+  private boolean failover(BenchPlan plan, Progress progress)
+      throws IOException, InterruptedException {
+    FailoverReport report = new FailoverBench(plan, progress).run();
+    progress.close();
+    if (json) {
+      new JsonLine().put("results", report.fields()).print(spec.commandLine().getOut());
+    } else {
+      report.print(spec.commandLine().getOut());
+    }
+    return true;
+  }
+
+  private boolean redis(BenchPlan plan, Progress progress)
+      throws IOException, InterruptedException {
+    RedisReport report = new RedisBench(plan, progress).run(baseline);
+    progress.close();
+    if (json) {
+      new JsonLine().put("results", report.fields()).print(spec.commandLine().getOut());
+    } else {
+      report.print(spec.commandLine().getOut());
+    }
+    return true;
+  }
+
   /** This build, and the systems with these names on the class path. */
   private List<ReconfigurableSystem.Provider> systems(BenchPlan plan) {
     List<ReconfigurableSystem.Provider> systems = new ArrayList<>();
-    systems.add(ReconfigurableSynod.provider(plan, starter));
+    systems.add(ReconfigurableSynod.provider(plan));
     if (hasPeers()) {
       peers.forEach(
           name -> systems.add(ServiceLoader.load(ReconfigurableSystem.Provider.class).stream()
@@ -274,26 +343,32 @@ public final class BenchCommand implements Tool {
     range("--payload", payload, MAX_PAYLOAD);
     range("--seconds", seconds, MAX_SECONDS);
     range("--rounds", rounds, MAX_ROUNDS);
+    if (delay < 0 || delay > MAX_MILLIS || think < 0 || think > MAX_MILLIS) {
+      throw CommandFailedException.usage(
+          "--delay and --think: expected a number from 0 to " + MAX_MILLIS);
+    }
+    checkCombinations();
+  }
+
+  private void checkCombinations() {
+    Set<String> given = new TreeSet<>(Set.of("--via " + via));
+    Map.of("--tls", tls, "--delay", delay > 0, "--think", think > 0, "--baseline", baseline,
+        "--failover", failover, "--reads", reads, "--recovery", recovery, "--parts", parts != null,
+        "--move", move, "--peers", hasPeers())
+        .forEach((option, set) -> given.addAll(set ? Set.of(option) : Set.of()));
+    Combinations.check(given);
+    if (outstanding.size() > 1 && (move || failover || via == BenchPlan.Via.redis)) {
+      throw CommandFailedException.usage(
+          "--move, --failover and --via redis allow only one number for --outstanding");
+    }
+    if (failover && (nodes < 2 || !durable)) {
+      throw CommandFailedException.usage("--failover needs --durable true and at least --nodes 2");
+    }
     if (recovery && (nodes < 3 || !durable)) {
-      throw CommandFailedException.usage(
-          "--recovery needs --durable true and at least --nodes 3");
+      throw CommandFailedException.usage("--recovery needs --durable true and at least --nodes 3");
     }
-    if (move && (outstanding.size() > 1 || recovery || via == BenchPlan.Via.client)) {
-      throw CommandFailedException.usage(
-          "--move allows only one number for --outstanding, and neither --recovery nor --via"
-              + " client");
-    }
-    if (reads && (move || hasPeers() || via == BenchPlan.Via.client)) {
-      throw CommandFailedException.usage("--reads cannot be combined with --move, --peers or --via"
-          + " client");
-    }
-    if (parts != null && (move || hasPeers() || reads)) {
-      throw CommandFailedException.usage("--parts cannot be combined with --move, --peers or"
-          + " --reads");
-    }
-    if (!move && hasPeers() && (recovery || via == BenchPlan.Via.client)) {
-      throw CommandFailedException.usage(
-          "--peers cannot be combined with --recovery or --via client");
+    if (baseline && !tls && via == BenchPlan.Via.node) {
+      throw CommandFailedException.usage("--baseline needs --tls, --via client or --via redis");
     }
   }
 
@@ -302,44 +377,5 @@ public final class BenchCommand implements Tool {
       throw CommandFailedException.usage(
           option + " " + value + ": expected a number from 1 to " + most);
     }
-  }
-
-  private void print(BenchRun run) {
-    PrintWriter out = spec.commandLine().getOut();
-    if (json) {
-      line(run).print(out);
-      return;
-    }
-    Table table = new Table("system", "durable", "outstanding", "payload", "commands/s",
-        "p50 µs", "p99 µs", "p99.9 µs", "cpu µs", "failed");
-    run.results().forEach(result -> table.row(result.cells()));
-    table.print(out);
-    out.printf("one force %.1f µs, one loopback round trip %.1f µs, the simplest replication of one"
-        + " command %.1f µs (medians)%n", run.limits().forceMicros(),
-        run.limits().roundTripMicros(), run.limits().replicationMicros());
-    run.ratio().ifPresent(ratio -> out.println(
-        "the median at 1 outstanding is " + ratio + " times a force and a round trip"));
-    run.recovery().ifPresent(r -> out.printf(
-        "restart: %,d commands in %,d ms, %,d/s; leader killed: new answers after %,d ms%n",
-        r.commands(), r.replayMillis(), r.commandsPerSecond(), r.failoverMillis()));
-    out.flush();
-  }
-
-  private static JsonLine line(BenchRun run) {
-    JsonLine line = new JsonLine()
-        .put("results", run.results().stream().map(BenchResult::fields).toList())
-        .put("forceMicros", run.limits().forceMicros())
-        .put("roundTripMicros", run.limits().roundTripMicros())
-        .put("replicationMicros", run.limits().replicationMicros())
-        .put("ratioToForceAndRoundTrip", run.ratio().orElse(null));
-    run.recovery().ifPresent(r -> {
-      Map<String, Object> fields = new LinkedHashMap<>();
-      fields.put("commands", r.commands());
-      fields.put("replayMillis", r.replayMillis());
-      fields.put("commandsPerSecond", r.commandsPerSecond());
-      fields.put("failoverMillis", r.failoverMillis());
-      line.put("recovery", fields);
-    });
-    return line;
   }
 }

@@ -2,6 +2,7 @@ package io.synod.tools.bench;
 
 import io.synod.api.plugin.VariantNames;
 import io.synod.runtime.config.Variant;
+import io.synod.tools.load.Deployment;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,7 +11,7 @@ import java.util.Map;
 /** The options of a measurement. */
 public record BenchPlan(
     String variant, int nodes, List<Integer> outstanding, int payload, int seconds, int rounds,
-    boolean durable, Via via, boolean reads, Path directory) {
+    boolean durable, Deployment deployment, boolean reads, Path directory) {
   public static final String CLUSTER = "bench";
 
   /** How commands are submitted. */
@@ -18,12 +19,26 @@ public record BenchPlan(
     /** At the leader's node in this process, as by a program that embeds it. */
     node,
     /** By a client over a TCP connection. */
-    client
+    client,
+    /** By Redis clients at the port of a server. */
+    redis
   }
 
   public String system() {
     return "synod-" + VariantNames.wellKnown(variant == null ? Variant.DEFAULT : variant)
-        + (via == Via.client ? "-client" : "");
+        + (deployment.remote() ? "-client" : "") + (deployment.tls() ? "-tls" : "");
+  }
+
+  /** The same at the leader's node and without TLS. */
+  BenchPlan baseline() {
+    return new BenchPlan(variant, nodes, outstanding, payload, seconds, rounds, durable,
+        new Deployment(false, false, deployment.delayMillis(), deployment.thinkMillis()), reads,
+        directory.resolve("baseline"));
+  }
+
+  /** How long the JVM may compile before the first round. A quick run does not wait for all. */
+  public long compileMillis() {
+    return Math.min(30, 3L * seconds * rounds) * 1_000;
   }
 
   /** How long each load runs before it is measured. */

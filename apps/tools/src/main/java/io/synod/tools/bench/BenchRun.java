@@ -1,10 +1,6 @@
 package io.synod.tools.bench;
 
-import io.synod.api.node.Node;
-import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Outcome;
-import io.synod.client.ClientSettings;
-import io.synod.client.SynodClient;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.Progress;
 import io.synod.testkit.cluster.Wait;
@@ -19,10 +15,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Runs the measurements of a plan. For one thread; blocks. */
 final class BenchRun {
@@ -30,14 +25,13 @@ final class BenchRun {
   private static final long UNTAKEN_PAUSE = 5;
   /** One command after the other would need minutes until the JVM has compiled all code. */
   private static final int WARM_UP_OUTSTANDING = 64;
-  private static final long WARM_UP_MILLIS = 3_000;
 
   private final BenchPlan plan;
   private final NodeStarter starter;
   private final LatencyParts parts;
   private final Progress progress;
-  private final ClusterStateMachines clusterStateMachines = new ClusterStateMachines();
   private final Map<Integer, BenchResult> results = new LinkedHashMap<>();
+  private final Map<Integer, BenchResult> baselines = new LinkedHashMap<>();
   private final PhysicalLimits limits = new PhysicalLimits();
   private Recovery recovery;
 
@@ -49,77 +43,69 @@ final class BenchRun {
     this.progress = progress;
   }
 
-  void run(boolean withRecovery) throws IOException, InterruptedException {
+  void run(boolean withBaseline, boolean withRecovery) throws IOException, InterruptedException {
     progress.show("measuring one force and one round trip");
     limits.measure(plan.directory(), plan.payload());
     ScheduledExecutorService later = ClosedLoop.retries();
-    try (LocalCluster cluster = new LocalCluster(BenchPlan.CLUSTER, plan.nodes(), 0,
-        plan.directory(), plan.keys(), clusterStateMachines, starter)) {
-      cluster.start();
-      cluster.awaitLeader();
-      warmUp(cluster, later);
-      for (int round = 1; round <= plan.rounds(); round++) {
-        for (int outstanding : plan.outstanding()) {
-          progress.show("round " + round + ": " + outstanding + " outstanding");
-          measure(cluster, outstanding, later);
+    try (BenchTarget target = new BenchTarget(plan, starter)) {
+      if (withBaseline) {
+        try (BenchTarget baseline = new BenchTarget(plan.baseline(), starter)) {
+          measureInTurn(List.of(baseline, target), later);
         }
-        limits.measure(plan.directory(), plan.payload());
+      } else {
+        measureInTurn(List.of(target), later);
       }
       if (withRecovery) {
         progress.show("measuring restart and failover");
-        recovery = recover(cluster);
+        recovery = recover(target.cluster, target.machines);
       }
     } finally {
       later.shutdownNow();
     }
   }
 
-  private void warmUp(LocalCluster cluster, ScheduledExecutorService later)
-      throws InterruptedException {
+  private void measureInTurn(List<BenchTarget> targets, ScheduledExecutorService later)
+      throws IOException, InterruptedException {
+    targets.forEach(target -> target.cluster.start());
     progress.show("warming up");
-    ClosedLoop load = new ClosedLoop(
-        cluster.node(cluster.awaitLeader())::submit, WARM_UP_OUTSTANDING, plan.payload(), later);
-    load.begin();
-    load.measure(WARM_UP_MILLIS);
-    load.end();
-  }
-
-  private void measure(LocalCluster cluster, int outstanding, ScheduledExecutorService later)
-      throws InterruptedException {
-    if (plan.via() == BenchPlan.Via.client) {
-      try (SynodClient client = client(cluster)) {
-        measure(client::submit, outstanding, later);
+    for (int outstanding : plan.outstanding()) {
+      for (BenchTarget target : targets) {
+        ClosedLoop load = target.load(Math.max(outstanding, WARM_UP_OUTSTANDING), later);
+        load.begin();
+        load.measure(plan.compileMillis() / plan.outstanding().size() / targets.size());
+        load.end();
       }
-    } else {
-      Node leader = cluster.node(cluster.awaitLeader());
-      measure(plan.reads() ? leader::read : leader::submit, outstanding, later);
+    }
+    for (int round = 1; round <= plan.rounds(); round++) {
+      for (int outstanding : plan.outstanding()) {
+        progress.show("round " + round + ": " + outstanding + " outstanding");
+        for (BenchTarget target : targets) {
+          measure(target, outstanding, later);
+        }
+      }
+      limits.measure(plan.directory(), plan.payload());
     }
   }
 
-  private SynodClient client(LocalCluster cluster) {
-    Settings settings = Settings.DEFAULTS.with(ClientSettings.OUTSTANDING, 1 << 20);
-    return SynodClient.builder(BenchPlan.CLUSTER).nodes(cluster.addresses())
-        .settings(settings).executor(Runnable::run).build();
-  }
-
-  private void measure(
-      Function<byte[], ? extends CompletionStage<?>> sender, int outstanding,
-      ScheduledExecutorService later) throws InterruptedException {
+  private void measure(BenchTarget target, int outstanding, ScheduledExecutorService later)
+      throws InterruptedException {
     long millis = TimeUnit.SECONDS.toMillis(plan.seconds());
-    ClosedLoop load = new ClosedLoop(sender, outstanding, plan.payload(), later);
+    ClosedLoop load = target.load(outstanding, later).thinking(plan.deployment().think());
     load.begin();
     load.measure(plan.warmUpMillis());
     parts.begin(outstanding);
     ClosedLoop.Stretch stretch = load.measure(millis);
     parts.end();
     load.end();
-    results.computeIfAbsent(outstanding, n -> new BenchResult(plan, n)).add(stretch);
+    (target.plan.equals(plan) ? results : baselines)
+        .computeIfAbsent(outstanding, n -> new BenchResult(target.plan, n)).add(stretch);
   }
 
-  private Recovery recover(LocalCluster cluster) throws InterruptedException {
+  private Recovery recover(LocalCluster cluster, ClusterStateMachines machines)
+      throws InterruptedException {
     int follower = (cluster.awaitLeader() + 1) % plan.nodes();
-    long commands = clusterStateMachines.commands(follower);
-    long replay = TimeUnit.NANOSECONDS.toMillis(clusterStateMachines.restart(cluster, follower));
+    long commands = machines.commands(follower);
+    long replay = TimeUnit.NANOSECONDS.toMillis(machines.restart(cluster, follower));
     return new Recovery(commands, replay, failover(cluster, follower));
   }
 
@@ -143,7 +129,15 @@ final class BenchRun {
   }
 
   List<BenchResult> results() {
-    return List.copyOf(results.values());
+    return Stream.concat(results.values().stream(), baselines.values().stream()).toList();
+  }
+
+  /** The throughput as a multiple of the baseline's, by the number of outstanding commands. */
+  Map<Integer, Double> againstBaseline() {
+    Map<Integer, Double> ratios = new LinkedHashMap<>();
+    baselines.forEach((outstanding, baseline) -> ratios.put(outstanding, Numbers.hundredths(
+        (double) results.get(outstanding).throughput() / Math.max(1, baseline.throughput()))));
+    return ratios;
   }
 
   PhysicalLimits limits() {
@@ -156,10 +150,11 @@ final class BenchRun {
 
   /**
    * The median latency at 1 outstanding, divided by the time of one force and one round trip; empty
-   * if one was not measured.
+   * if one was not measured, or with a delay.
    */
   Optional<Double> ratio() {
-    return plan.durable() && results.containsKey(1) && results.get(1).measured()
+    return plan.durable() && plan.deployment().delayMillis() == 0
+        && results.containsKey(1) && results.get(1).measured()
         ? Optional.of(Numbers.hundredths(results.get(1).micros(50) / limits.sum()))
         : Optional.empty();
   }

@@ -1,7 +1,7 @@
 /**
  * The command {@code bench}: measures a cluster in this process under load, and the limits of the
  * machine. The sub-packages have its other measurements: {@code peers}, {@code move},
- * {@code scaling} and {@code witness}.
+ * {@code failover}, {@code redis}, {@code scaling} and {@code witness}.
  *
  * <p>May use its sub-packages, {@code cluster}, {@code load} and {@code report}, the libraries and
  * the server. Never another command of the tools.

@@ -7,11 +7,11 @@ import io.synod.api.node.NodeStatus;
 import io.synod.api.plugin.Slot;
 import io.synod.api.replication.StateMachine;
 import io.synod.runtime.config.Variant;
+import io.synod.security.SecuritySettings;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.command.ClusterLayout;
 import io.synod.server.command.OptionValues;
 import io.synod.testkit.cluster.InProcessCluster;
-import io.synod.testkit.cluster.NodeAddresses;
 import io.synod.testkit.cluster.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,6 +36,7 @@ public final class LocalCluster extends InProcessCluster<Node> {
   private final Supplier<StateMachine> machines;
   private final NodeStarter starter;
   private final ClusterLayout layout;
+  private final Wiring wiring;
   private Optional<Seat> witness = Optional.empty();
 
   /**
@@ -48,8 +49,16 @@ public final class LocalCluster extends InProcessCluster<Node> {
   public LocalCluster(
       String name, int initialSize, int others, Path directory, Map<String, String> keys,
       Supplier<StateMachine> machines, NodeStarter starter) {
-    super(directory, NodeAddresses.free(initialSize + others), initialSize, Node::kill,
-        Node::close);
+    this(name, initialSize, Wiring.direct(initialSize + others), directory, keys, machines,
+        starter);
+  }
+
+  /** The same with a node for each address of {@code wiring}. */
+  public LocalCluster(
+      String name, int initialSize, Wiring wiring, Path directory, Map<String, String> keys,
+      Supplier<StateMachine> machines, NodeStarter starter) {
+    super(directory, wiring.addresses(), initialSize, Node::kill, Node::close);
+    this.wiring = wiring;
     this.layout = new ClusterLayout(variantOf(keys), initialSize);
     this.keys = new LinkedHashMap<>(keys);
     this.keys.put("synod.cluster", name);
@@ -75,7 +84,7 @@ public final class LocalCluster extends InProcessCluster<Node> {
     }
   }
 
-  private static void makePlace(Path place) {
+  static void makePlace(Path place) {
     try {
       Files.createDirectories(place);
     } catch (IOException e) {
@@ -86,7 +95,9 @@ public final class LocalCluster extends InProcessCluster<Node> {
 
   /** Starts one node with the same id, address and files as before. */
   public void start(int index) {
-    start(index, keys, own -> starter.start(own, machines.get()));
+    Map<String, String> all = new LinkedHashMap<>(keys);
+    wiring.keys(index).ifPresent(own -> all.put(SecuritySettings.KEYS.key(), own.toString()));
+    start(index, all, own -> starter.start(own, machines.get()));
   }
 
   @Override
@@ -128,6 +139,15 @@ public final class LocalCluster extends InProcessCluster<Node> {
   public Optional<Integer> leader() {
     return running().stream().filter(i -> status(i).filter(NodeStatus::leading).isPresent())
         .findFirst();
+  }
+
+  /**
+   * A replica besides that leader, if there is one. A client chooses a node at random, so this is
+   * where most clients are.
+   */
+  public int follower(int leader) {
+    return running().stream().filter(i -> i != leader && !isAuxiliary(i)).findFirst()
+        .orElse(leader);
   }
 
   /** Blocks until a node leads. */

@@ -1,7 +1,10 @@
 package io.synod.tools.cluster;
 
+import io.synod.server.cli.CommandFailedException;
 import io.synod.testkit.cluster.NodeAddresses;
 import io.synod.testkit.cluster.RealCluster;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +38,19 @@ public abstract class ProcessCluster extends RealCluster {
   public synchronized void kill(List<Integer> indexes) {
     indexes.forEach(index -> process(index).kill());
     indexes.forEach(index -> process(index).close());
+  }
+
+  /** Sends a signal, such as STOP. */
+  public void signal(int index, String name) {
+    try {
+      Process kill = new ProcessBuilder("sh", "-c", "kill -" + name + " " + process(index).pid())
+          .inheritIO().start();
+      if (kill.onExit().join().exitValue() != 0) {
+        throw CommandFailedException.failed("cannot send SIG" + name + " to " + id(index));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.synod.tools.cluster;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -63,14 +64,33 @@ public final class ServerProcess implements AutoCloseable {
 
   /** A program on this class path, with the options that servers need. */
   public static List<String> program(String classPath, String main, String... arguments) {
+    // These processes do not live long, so fast compilation matters more than fast code.
+    return java(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m"), classPath, main,
+        arguments);
+  }
+
+  /**
+   * A program of this class path whose speed is measured, with the options of a real server. If the
+   * user has chosen a garbage collector for this JVM, it gets the same.
+   */
+  public static List<String> measured(long heapBytes, Class<?> main, String... arguments) {
+    String collector = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+        .filter(flag -> flag.matches("-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah)GC")).findFirst()
+        .orElse("-XX:+UseParallelGC");
+    return java(List.of(collector, "-XX:CompileThresholdScaling=3", "-XX:MetaspaceSize=128m",
+            "-XX:+PerfDisableSharedMem", "-Xmx" + (heapBytes >> 20) + "m"),
+        System.getProperty("java.class.path"), main.getName(), arguments);
+  }
+
+  private static List<String> java(
+      List<String> options, String classPath, String main, String... arguments) {
     List<String> command = new ArrayList<>(List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-XX:+IgnoreUnrecognizedVMOptions", "--sun-misc-unsafe-memory-access=allow",
         "--enable-native-access=ALL-UNNAMED",
-        "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
-        // These processes do not live long, so fast compilation matters more than fast code.
-        "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xshare:auto", "-Xmx256m",
-        "-cp", classPath, main));
+        "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED", "-Xshare:auto"));
+    command.addAll(options);
+    command.addAll(List.of("-cp", classPath, main));
     command.addAll(List.of(arguments));
     return command;
   }

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 
 /** A cluster of a variant with clients that connect by TCP. For one thread; blocks. */
 final class VariantTrial implements AutoCloseable {
@@ -27,7 +26,6 @@ final class VariantTrial implements AutoCloseable {
   /** Longer than any variant needs to go on after a failure. */
   private static final long FAILURE_MILLIS = 4_000;
 
-  private final int nodes;
   private final Optional<MasterGroup> masters;
   private final LocalCluster cluster;
   private final ClientTransport transport;
@@ -36,7 +34,6 @@ final class VariantTrial implements AutoCloseable {
 
   VariantTrial(String variant, int nodes, Path directory, NodeStarter starter)
       throws InterruptedException {
-    this.nodes = nodes;
     Map<String, String> keys = new HashMap<>(Map.of("synod.variant", variant));
     this.masters = MasterGroup.startFor(keys, directory, starter);
     this.cluster = new LocalCluster(
@@ -77,8 +74,7 @@ final class VariantTrial implements AutoCloseable {
   long pauseMillis(boolean ofLeader) throws InterruptedException {
     ClosedLoop load = begin(MUCH);
     int leader = cluster.awaitLeader();
-    int failing = ofLeader ? leader : IntStream.range(0, nodes)
-        .filter(i -> i != leader && !cluster.isAuxiliary(i)).findFirst().orElse(leader);
+    int failing = ofLeader ? leader : cluster.follower(leader);
     load.measure(1);
     cluster.kill(failing);
     long nanos = load.measure(FAILURE_MILLIS).longestGapNanos();

@@ -5,6 +5,7 @@ import io.synod.api.node.Node;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadOutcome;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -12,6 +13,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -39,6 +41,7 @@ public final class ClosedLoop {
   private final LongestGap longestGap = new LongestGap();
   private final CountDownLatch ended;
   private volatile boolean ending;
+  private long thinkNanos;
 
   /**
    * The results of a measurement.
@@ -96,6 +99,12 @@ public final class ClosedLoop {
     AtomicInteger turn = new AtomicInteger();
     return command -> targets.get(Math.floorMod(turn.getAndIncrement(), targets.size()))
         .submit(command);
+  }
+
+  /** Each caller pauses before its next command, for a random time with this mean. */
+  public ClosedLoop thinking(Duration mean) {
+    thinkNanos = mean.toNanos();
+    return this;
   }
 
   /** Sends the first commands. */
@@ -163,7 +172,13 @@ public final class ClosedLoop {
         long now = System.nanoTime();
         nanos.recordValue(now - sentAt);
         longestGap.answered(now);
-        next();
+        if (thinkNanos == 0) {
+          next();
+        } else {
+          later.schedule(this::next,
+              (long) (thinkNanos * ThreadLocalRandom.current().nextExponential()),
+              TimeUnit.NANOSECONDS);
+        }
       } else {
         failed.increment();
         later.schedule(this::next, 1, TimeUnit.MILLISECONDS);

@@ -83,6 +83,13 @@ record ObservedTransport(Plugins.TransportPlugin inner, ObservedNodes nodes)
             peers.onBytes(from);
           }
         }
+
+        @Override
+        public void onDown(NodeId peer) {
+          if (works(peer)) {
+            peers.onDown(peer);
+          }
+        }
       }, clients);
     }
 

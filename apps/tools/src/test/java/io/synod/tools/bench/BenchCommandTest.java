@@ -61,6 +61,25 @@ class BenchCommandTest {
   }
 
   @Test
+  void aDelayBetweenMembersAddsToEachCommandOfAClientWithTls() throws IOException {
+    assertThat(bench("--seconds", "1", "--outstanding", "4", "--via", "client", "--tls", "--delay",
+        "20", "--think", "5", "--baseline", "--json")).as(err.toString()).isZero();
+    assertThat(json().get("results").get(0).get("p50Micros").asDouble()).isGreaterThan(20_000);
+    assertThat(json().findValuesAsText("system"))
+        .containsExactly("synod-multi-paxos-client-tls", "synod-multi-paxos");
+    assertThat(json().get("ratioToBaseline").get("4").asDouble()).isPositive();
+  }
+
+  @Test
+  void measuresThePauseAfterEachKindOfFailure() throws IOException {
+    assertThat(bench("--failover", "--variant", "cheap-paxos", "--seconds", "1", "--json",
+        "--directory", directory.toString())).as(err.toString()).isZero();
+    assertThat(json().get("results").findValues("pauseMillis")).hasSize(4)
+        .allMatch(pause -> pause.asDouble() > 0);
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
   void showsThePartsOfTheLatency() throws IOException {
     Path chart = directory.resolve("parts.png");
     assertThat(bench("--seconds", "1", "--outstanding", "1,64", "--parts", chart.toString()))
@@ -112,6 +131,10 @@ class BenchCommandTest {
     assertThat(err.toString()).contains("--peers zab");
     assertThat(bench("--move", "--recovery")).isNotZero();
     assertThat(err.toString()).contains("--move");
+    assertThat(bench("--failover", "--tls")).isNotZero();
+    assertThat(err.toString()).contains("--tls");
+    assertThat(bench("--delay", "-1")).isNotZero();
+    assertThat(err.toString()).contains("--delay");
     assertThat(bench("--outstanding", "0")).isNotZero();
     assertThat(err.toString()).contains("--outstanding 0");
   }

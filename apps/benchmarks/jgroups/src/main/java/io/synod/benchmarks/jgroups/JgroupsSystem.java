@@ -2,20 +2,29 @@ package io.synod.benchmarks.jgroups;
 
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.Outcome;
-import io.synod.testkit.cluster.FreePorts;
+import io.synod.security.Keys;
+import io.synod.testkit.cluster.NodeAddresses;
 import io.synod.testkit.cluster.Wait;
 import io.synod.tools.bench.peers.ComparedSystem;
 import io.synod.tools.bench.peers.Setup;
+import io.synod.tools.cluster.Wiring;
 import java.io.ByteArrayInputStream;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jgroups.JChannel;
 import org.jgroups.raft.RaftHandle;
+import org.jgroups.raft.Settable;
+import org.jgroups.raft.client.ClientStub;
+import org.jgroups.util.DefaultSocketFactory;
 
 /** The channels of one group; commands are sent to the leader's channel. */
 final class JgroupsSystem implements ComparedSystem {
@@ -25,21 +34,29 @@ final class JgroupsSystem implements ComparedSystem {
   private final List<RaftHandle> handles = new ArrayList<>();
   private final List<CountingStateMachine> machines = new ArrayList<>();
   private RaftHandle leader;
+  private Optional<ClientStub> client = Optional.empty();
 
-  static JgroupsSystem start(Setup setup) throws Exception {
-    List<Integer> ports = FreePorts.find(setup.nodes());
+  static JgroupsSystem start(Setup setup, Wiring wiring) throws Exception {
     JgroupsSystem system = new JgroupsSystem();
     for (int i = 0; i < setup.nodes(); i++) {
-      system.add("n" + (i + 1), stack(i, ports, setup));
+      system.add("n" + (i + 1), stack(i, wiring.addresses(), setup), wiring.keys(i));
     }
     system.awaitLeader();
+    if (setup.deployment().remote()) {
+      int port = wiring.addresses().get(system.handles.indexOf(system.leader)).redis().port();
+      system.client = Optional.of(new ClientStub(InetAddress.getLoopbackAddress(), port).start());
+    }
     return system;
   }
 
-  private void add(String id, String stack) throws Exception {
+  private void add(String id, String stack, Optional<Path> keys) throws Exception {
     JChannel channel = new JChannel(
         new ByteArrayInputStream(stack.getBytes(StandardCharsets.UTF_8)));
     channel.name(id);
+    if (keys.isPresent()) {
+      channel.getProtocolStack().getTransport()
+          .setSocketFactory(new DefaultSocketFactory(Keys.open(keys.get()).context()));
+    }
     CountingStateMachine machine = new CountingStateMachine();
     RaftHandle handle = new RaftHandle(channel, machine);
     handle.raftId(id);
@@ -50,21 +67,22 @@ final class JgroupsSystem implements ComparedSystem {
   }
 
   private void awaitLeader() throws InterruptedException {
-    while (leader == null) {
-      Wait.pause(10);
-      leader = handles.stream().filter(RaftHandle::isLeader).findFirst().orElse(null);
-    }
+    leader = Wait.until(Duration.ofMinutes(1), 10,
+        () -> handles.stream().filter(RaftHandle::isLeader).findFirst(), Optional::isPresent)
+        .orElseThrow(() -> new IllegalStateException("no leader after a minute"));
   }
 
   /** The project's raft.xml with TCP as in its tcp.xml, and without delays. */
-  private static String stack(int node, List<Integer> ports, Setup setup) {
-    String hosts =
-        ports.stream().map(port -> "127.0.0.1[" + port + "]").collect(Collectors.joining(","));
+  private static String stack(int node, List<NodeAddresses> ports, Setup setup) {
+    NodeAddresses own = ports.get(node);
+    String hosts = ports.stream().map(each -> "127.0.0.1[" + each.member().port() + "]")
+        .collect(Collectors.joining(","));
     String members = IntStream.rangeClosed(1, ports.size()).mapToObj(i -> "n" + i)
         .collect(Collectors.joining(","));
     return """
         <config xmlns="urn:org:jgroups">
           <TCP bind_addr="127.0.0.1" bind_port="%d" port_range="0" tcp_nodelay="true"
+               external_addr="127.0.0.1" external_port="%d"
                recv_buf_size="5M" send_buf_size="5M" thread_pool.min_threads="2"
                thread_pool.max_threads="100" bundler.max_size="64K" diag.enabled="false"/>
           <TCPPING initial_hosts="%s" port_range="0"/>
@@ -84,15 +102,17 @@ final class JgroupsSystem implements ComparedSystem {
           <raft.RAFT members="%s" raft_id="n%d" log_dir="%s" log_use_fsync="%b"
                      log_class="org.jgroups.protocols.raft.FileBasedLog" max_log_size="64M"/>
           <raft.REDIRECT/>
+          <raft.CLIENT bind_addr="127.0.0.1" port="%d"/>
         </config>
-        """.formatted(ports.get(node), hosts, members, node + 1, setup.directory(),
-        setup.durable());
+        """.formatted(own.listen().port(), own.member().port(), hosts, members, node + 1,
+        setup.directory(), setup.durable(), own.redis().port());
   }
 
   @Override
   public CompletionStage<Outcome> submit(byte[] command) {
     try {
-      return leader.setAsync(command, 0, command.length).handle((result, failure) ->
+      Settable target = client.isPresent() ? client.get() : leader;
+      return target.setAsync(command, 0, command.length).handle((result, failure) ->
           failure == null ? APPLIED : new Outcome.Indeterminate(failure.toString()));
     } catch (Exception e) { // The library declares this exception.
       return CompletableFuture.completedFuture(new Outcome.Indeterminate(e.toString()));
@@ -106,6 +126,7 @@ final class JgroupsSystem implements ComparedSystem {
 
   @Override
   public void close() {
+    client.ifPresent(ClientStub::stop);
     channels.forEach(JChannel::close);
   }
 }

@@ -6,18 +6,23 @@ import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.option.NodeOptions;
+import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
+import com.alipay.sofa.jraft.util.Endpoint;
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.Outcome;
-import io.synod.testkit.cluster.FreePorts;
 import io.synod.testkit.cluster.Wait;
 import io.synod.tools.bench.peers.ComparedSystem;
 import io.synod.tools.bench.peers.Setup;
+import io.synod.tools.cluster.Wiring;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -31,20 +36,25 @@ final class JraftSystem implements ComparedSystem {
   private final List<Node> members = new ArrayList<>();
   private Node leader;
 
-  static JraftSystem start(Setup setup) throws IOException, InterruptedException {
+  static JraftSystem start(Setup setup, Wiring wiring)
+      throws IOException, InterruptedException, GeneralSecurityException {
     List<PeerId> peers = new ArrayList<>();
-    FreePorts.find(setup.nodes()).forEach(port -> peers.add(new PeerId("127.0.0.1", port)));
+    wiring.addresses().forEach(own -> peers.add(new PeerId("127.0.0.1", own.member().port())));
+    if (wiring.keys(0).isPresent()) {
+      BoltTls.enable(wiring.keys(0).get());
+    }
     JraftSystem system = new JraftSystem();
-    for (PeerId peer : peers) {
-      system.start(peer, new Configuration(peers),
-          Files.createDirectories(setup.directory().resolve("" + peer.getPort())),
+    for (int i = 0; i < peers.size(); i++) {
+      system.start(peers.get(i), wiring.addresses().get(i).listen().port(),
+          new Configuration(peers), Files.createDirectories(setup.directory().resolve("" + i)),
           setup.durable());
     }
     system.awaitLeader();
     return system;
   }
 
-  private void start(PeerId self, Configuration founders, Path directory, boolean durable) {
+  private void start(
+      PeerId self, int port, Configuration founders, Path directory, boolean durable) {
     CountingStateMachine machine = new CountingStateMachine();
     NodeOptions options = new NodeOptions();
     options.setElectionTimeoutMs(ELECTION_MILLIS);
@@ -53,17 +63,17 @@ final class JraftSystem implements ComparedSystem {
     options.setFsm(machine);
     options.setLogUri(directory.resolve("log").toString());
     options.setRaftMetaUri(directory.resolve("meta").toString());
-    RaftGroupService service = new RaftGroupService("bench", self, options);
+    RaftGroupService service = new RaftGroupService("bench", self, options,
+        RaftRpcServerFactory.createRaftRpcServer(new Endpoint("127.0.0.1", port)));
     machines.add(machine);
     services.add(service);
     members.add(service.start());
   }
 
   private void awaitLeader() throws InterruptedException {
-    while (leader == null) {
-      Wait.pause(10);
-      leader = members.stream().filter(Node::isLeader).findFirst().orElse(null);
-    }
+    leader = Wait.until(Duration.ofMinutes(1), 10,
+        () -> members.stream().filter(Node::isLeader).findFirst(), Optional::isPresent)
+        .orElseThrow(() -> new IllegalStateException("no leader after a minute"));
   }
 
   @Override

@@ -1,17 +1,23 @@
 package io.synod.benchmarks.ratis;
 
 import io.synod.api.replication.Outcome;
-import io.synod.testkit.cluster.FreePorts;
+import io.synod.testkit.cluster.NodeAddresses;
 import io.synod.tools.bench.peers.ComparedSystem;
 import io.synod.tools.bench.peers.Setup;
+import io.synod.tools.cluster.Wiring;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.client.RaftClient;
+import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
@@ -24,8 +30,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * The servers of one group. Commands go directly to the leader's server, as they do for Synod,
- * jgroups-raft and SOFAJRaft.
+ * The servers of one group. Embedded, commands go directly to the leader's server, as they do
+ * for Synod, jgroups-raft and SOFAJRaft.
  */
 final class ComparedRatis implements ComparedSystem {
   private final List<RaftServer> servers = new ArrayList<>();
@@ -34,24 +40,35 @@ final class ComparedRatis implements ComparedSystem {
   private final ClientId clientId = ClientId.randomId();
   private final AtomicLong calls = new AtomicLong();
   private RaftServer leader;
+  private RaftClient client;
+  private boolean remote;
 
-  static ComparedRatis start(Setup setup) throws IOException {
-    List<Integer> ports = FreePorts.find(setup.nodes());
-    List<RaftPeer> peers = RatisServer.peers(ports);
+  static ComparedRatis start(Setup setup, Wiring wiring) throws IOException {
+    List<NodeAddresses> addresses = wiring.addresses();
+    List<RaftPeer> peers = RatisServer.peers(addresses);
     ComparedRatis system = new ComparedRatis();
     RaftGroup group = RaftGroup.valueOf(system.groupId, peers);
     for (int i = 0; i < setup.nodes(); i++) {
       CountingStateMachine machine = new CountingStateMachine();
       system.machines.add(machine);
       system.servers.add(RatisServer.start(
-          peers.get(i), ports.get(i), group, setup.directory(), machine, settings(setup)));
+          peers.get(i), addresses.get(i).listen().port(), group, setup.directory(), machine,
+          settings(setup), tls(wiring.keys(i))));
     }
-    try (RaftClient client =
-        RaftClient.newBuilder().setProperties(new RaftProperties()).setRaftGroup(group).build()) {
-      RaftPeer leader = group.getPeer(client.io().send(Message.EMPTY).getServerId());
-      system.leader = system.servers.get(peers.indexOf(leader));
-    }
+    system.client = RaftClient.newBuilder().setProperties(new RaftProperties())
+        .setParameters(tls(wiring.clientKeys())).setRaftGroup(group).build();
+    RaftPeer leader = group.getPeer(system.client.io().send(Message.EMPTY).getServerId());
+    system.leader = system.servers.get(peers.indexOf(leader));
+    system.remote = setup.deployment().remote();
     return system;
+  }
+
+  private static Parameters tls(Optional<Path> keys) {
+    Parameters parameters = new Parameters();
+    keys.ifPresent(own -> GrpcConfigKeys.TLS.setConf(parameters, new GrpcTlsConfig(
+        own.resolve("tls.key").toFile(), own.resolve("tls.crt").toFile(),
+        own.resolve("ca.crt").toFile(), true)));
+    return parameters;
   }
 
   private static RaftProperties settings(Setup setup) {
@@ -69,6 +86,10 @@ final class ComparedRatis implements ComparedSystem {
 
   @Override
   public CompletionStage<Outcome> submit(byte[] command) {
+    if (remote) {
+      return client.async().send(Message.valueOf(ByteString.copyFrom(command)))
+          .handle(RatisServer::outcome);
+    }
     RaftClientRequest request = RaftClientRequest.newBuilder().setClientId(clientId)
         .setServerId(leader.getId()).setGroupId(groupId).setCallId(calls.incrementAndGet())
         .setType(RaftClientRequest.writeRequestType())
@@ -87,6 +108,7 @@ final class ComparedRatis implements ComparedSystem {
 
   @Override
   public void close() throws IOException {
+    client.close();
     for (RaftServer server : servers) {
       server.close();
     }

@@ -2,6 +2,7 @@ package io.synod.benchmarks.ratis;
 
 import io.synod.tools.bench.peers.ComparedSystem;
 import io.synod.tools.bench.peers.Setup;
+import io.synod.tools.cluster.Wiring;
 import java.io.IOException;
 
 /** Provides Apache Ratis over gRPC for {@code synod bench --peers}. */
@@ -12,7 +13,7 @@ public final class ComparedRatisProvider implements ComparedSystem.Provider {
   }
 
   @Override
-  public ComparedSystem start(Setup setup) throws IOException {
-    return ComparedRatis.start(setup);
+  public ComparedSystem start(Setup setup, Wiring wiring) throws IOException {
+    return ComparedRatis.start(setup, wiring);
   }
 }

@@ -3,12 +3,13 @@ package io.synod.benchmarks.ratis;
 import io.synod.api.replication.Outcome;
 import io.synod.testkit.cluster.FreePorts;
 import io.synod.tools.bench.move.ReconfigurableSystem;
+import io.synod.tools.cluster.ServerProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -18,10 +19,8 @@ import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroup;
-import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.retry.RetryPolicies;
-import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.TimeDuration;
 
@@ -31,7 +30,7 @@ final class MovingRatis implements ReconfigurableSystem {
 
   private final int voters;
   private final List<RaftPeer> peers;
-  private final List<RaftServer> servers = new ArrayList<>();
+  private final List<ServerProcess> servers = new ArrayList<>();
   private RaftClient client;
 
   private MovingRatis(int voters, List<RaftPeer> peers) {
@@ -40,19 +39,16 @@ final class MovingRatis implements ReconfigurableSystem {
   }
 
   static MovingRatis start(int voters, Path directory) throws IOException {
-    List<Integer> ports = FreePorts.find(2 * voters);
-    List<RaftPeer> peers = RatisServer.peers(ports);
+    List<String> ports = FreePorts.find(2 * voters).stream().map(String::valueOf).toList();
+    List<RaftPeer> peers = RatisProcess.peers(ports);
     MovingRatis system = new MovingRatis(voters, peers);
-    RaftGroupId id = RaftGroupId.valueOf(UUID.randomUUID());
-    RaftGroup founders = RaftGroup.valueOf(id, peers.subList(0, voters));
     for (int i = 0; i < peers.size(); i++) {
-      // A server that is not a founding member must know the group, but no members.
-      system.servers.add(RatisServer.start(
-          peers.get(i), ports.get(i), i < voters ? founders : RaftGroup.valueOf(id),
-          directory, new CountingStateMachine(), new RaftProperties()));
+      system.servers.add(ServerProcess.start(directory,
+          ServerProcess.measured(HEAP_BYTES, RatisProcess.class, "" + i, String.join(",", ports)),
+          Map.of()));
     }
     system.client = RaftClient.newBuilder().setProperties(new RaftProperties())
-        .setRaftGroup(RaftGroup.valueOf(id, peers))
+        .setRaftGroup(RaftGroup.valueOf(RatisProcess.GROUP, peers))
         .setRetryPolicy(RetryPolicies.retryForeverWithSleep(RETRY)).build();
     system.client.io().send(Message.EMPTY);
     return system;
@@ -85,8 +81,6 @@ final class MovingRatis implements ReconfigurableSystem {
   @Override
   public void close() throws IOException {
     client.close();
-    for (RaftServer server : servers) {
-      server.close();
-    }
+    servers.forEach(ServerProcess::close);
   }
 }

@@ -2,10 +2,12 @@ package io.synod.benchmarks.ratis;
 
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.Outcome;
+import io.synod.testkit.cluster.NodeAddresses;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -20,17 +22,18 @@ final class RatisServer {
 
   private RatisServer() {}
 
-  static List<RaftPeer> peers(List<Integer> ports) {
+  static List<RaftPeer> peers(List<NodeAddresses> addresses) {
     List<RaftPeer> peers = new ArrayList<>();
-    for (int i = 0; i < ports.size(); i++) {
+    for (int i = 0; i < addresses.size(); i++) {
       peers.add(RaftPeer.newBuilder().setId("n" + (i + 1))
-          .setAddress("127.0.0.1:" + ports.get(i)).build());
+          .setAddress(addresses.get(i).member().toString())
+          .setClientAddress(addresses.get(i).listen().toString()).build());
     }
     return peers;
   }
 
   static RaftServer start(RaftPeer peer, int port, RaftGroup group, Path directory,
-      CountingStateMachine machine, RaftProperties settings) throws IOException {
+      CountingStateMachine machine, RaftProperties settings, Parameters tls) throws IOException {
     RaftProperties properties = new RaftProperties(settings);
     RaftServerConfigKeys.setStorageDir(
         properties, List.of(directory.resolve(peer.getId().toString()).toFile()));
@@ -38,7 +41,7 @@ final class RatisServer {
     // Otherwise Ratis refuses to replace a majority in one step.
     RaftServerConfigKeys.LeaderElection.setMemberMajorityAdd(properties, true);
     RaftServer server = RaftServer.newBuilder().setServerId(peer.getId()).setGroup(group)
-        .setProperties(properties).setStateMachine(machine).build();
+        .setProperties(properties).setParameters(tls).setStateMachine(machine).build();
     server.start();
     return server;
   }

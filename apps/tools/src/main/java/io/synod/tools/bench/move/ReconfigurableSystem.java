@@ -7,10 +7,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
- * A replicated system in this process, with twice as many nodes as voters. One thread calls the
- * methods, but any thread may use {@link #sender}'s result.
+ * A replicated system with twice as many nodes as voters, each in its own process. One thread calls
+ * the methods, but any thread may use {@link #sender}'s result.
  */
 public interface ReconfigurableSystem extends AutoCloseable {
+  /** The heap of each process. */
+  long HEAP_BYTES = 1L << 30;
+
   /** Provides a system by name for {@code --peers}; found by ServiceLoader. */
   interface Provider {
     /** The name for {@code --peers}. */

@@ -21,11 +21,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Moves the votes from some nodes to others and back, with and without load. Each round has new
- * nodes, and measures one system after the other. For one thread; blocks.
+ * Moves the votes from some nodes to others and back, with and without load. One system after the
+ * other runs all rounds, because its processes need long to compile their code. For one thread;
+ * blocks.
  */
 public final class ReconfigurationBench {
   private static final long CHANGE_SECONDS = 120;
+  /** As many times as long as a measurement; all processes compile on the same processors. */
+  private static final int WARM_UP = 10;
 
   private final BenchPlan plan;
   private final List<ReconfigurableSystem.Provider> systems;
@@ -45,12 +48,8 @@ public final class ReconfigurationBench {
     limits.measure(plan.directory(), plan.payload());
     ScheduledExecutorService later = ClosedLoop.retries();
     try {
-      for (int round = 1; round <= plan.rounds(); round++) {
-        for (ReconfigurableSystem.Provider system : systems) {
-          progress.show("round " + round + ": " + system.name());
-          moves.computeIfAbsent(system.name(), name -> new ArrayList<>())
-              .addAll(round(system, later));
-        }
+      for (ReconfigurableSystem.Provider system : systems) {
+        measure(system, later);
         limits.measure(plan.directory(), plan.payload());
       }
     } finally {
@@ -60,17 +59,34 @@ public final class ReconfigurationBench {
         e.getKey(), plan, e.getValue(), idleMillis.get(e.getKey()), limits)).toList();
   }
 
-  private List<ReconfigurationResult> round(ReconfigurableSystem.Provider provider,
-      ScheduledExecutorService later)
+  private void measure(ReconfigurableSystem.Provider provider, ScheduledExecutorService later)
       throws IOException, InterruptedException {
-    try (ReconfigurableSystem system = provider.start(plan.nodes(),
-        Files.createTempDirectory(plan.directory(), provider.name()))) {
+    String name = provider.name();
+    progress.show("warming up " + name);
+    try (ReconfigurableSystem system =
+        provider.start(plan.nodes(), Files.createTempDirectory(plan.directory(), name))) {
       change(system, 0);
-      List<ReconfigurationResult> underLoad =
-          List.of(move(system, 0, later), move(system, plan.nodes(), later));
-      idleMillis.computeIfAbsent(provider.name(), name -> new ArrayList<>())
-          .addAll(List.of(change(system, plan.nodes()), change(system, 0)));
-      return underLoad;
+      warmUp(system, later);
+      for (int round = 1; round <= plan.rounds(); round++) {
+        progress.show("round " + round + ": " + name);
+        moves.computeIfAbsent(name, first -> new ArrayList<>())
+            .addAll(List.of(move(system, 0, later), move(system, plan.nodes(), later)));
+        idleMillis.computeIfAbsent(name, first -> new ArrayList<>())
+            .addAll(List.of(change(system, plan.nodes()), change(system, 0)));
+      }
+    }
+  }
+
+  /** Both halves vote for a while, because acceptors and learners run different code. */
+  private void warmUp(ReconfigurableSystem system, ScheduledExecutorService later)
+      throws InterruptedException {
+    for (int to : List.of(plan.nodes(), 0)) {
+      ClosedLoop load =
+          new ClosedLoop(system.sender(), plan.outstanding().get(0), plan.payload(), later);
+      load.begin();
+      load.measure(TimeUnit.SECONDS.toMillis(plan.seconds()) * WARM_UP / 2);
+      change(system, to);
+      load.end();
     }
   }
 

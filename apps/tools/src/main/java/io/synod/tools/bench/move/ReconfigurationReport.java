@@ -20,10 +20,6 @@ import java.util.function.ToDoubleFunction;
 public record ReconfigurationReport(
     String system, BenchPlan plan, List<ReconfigurationResult> moves,
     List<Double> idleMillis, PhysicalLimits limits) {
-  private static final double GAP_RATIO_GOAL = 1.2;
-  private static final double WORST_GAP_RATIO_GOAL = 3;
-  private static final double DIP_GOAL = 5;
-
   private double median(ToDoubleFunction<ReconfigurationResult> figure) {
     return medianOf(moves.stream().map(figure::applyAsDouble).toList());
   }
@@ -56,12 +52,10 @@ public record ReconfigurationReport(
           Numbers.hundredths(result.activeMillis()), result.failed());
     }
     table.print(out);
-    out.printf("gap ratio: median %.2f, worst %.2f (goals: at most %.1f and %.0f)%n",
-        median(ReconfigurationResult::gapRatio), worst(ReconfigurationResult::gapRatio),
-        GAP_RATIO_GOAL, WORST_GAP_RATIO_GOAL);
-    out.printf("throughput lower by: median %.1f %%, worst %.1f %% (goal: less than %.0f %%)%n",
-        median(ReconfigurationResult::dipPercent), worst(ReconfigurationResult::dipPercent),
-        DIP_GOAL);
+    out.printf("gap ratio: median %.2f, worst %.2f%n",
+        median(ReconfigurationResult::gapRatio), worst(ReconfigurationResult::gapRatio));
+    out.printf("throughput lower by: median %.1f %%, worst %.1f %%%n",
+        median(ReconfigurationResult::dipPercent), worst(ReconfigurationResult::dipPercent));
     out.printf("active after: median %.2f ms, worst %.2f ms (two round trips of %.1f µs and two"
         + " forces of %.1f µs: %.2f ms)%n", median(ReconfigurationResult::activeMillis),
         worst(ReconfigurationResult::activeMillis), limits.roundTripMicros(), limits.forceMicros(),

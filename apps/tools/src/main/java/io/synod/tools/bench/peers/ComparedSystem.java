@@ -1,7 +1,10 @@
 package io.synod.tools.bench.peers;
 
 import io.synod.api.replication.Outcome;
+import io.synod.tools.cluster.Wiring;
+import io.synod.tools.load.Deployment;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -15,7 +18,12 @@ public interface ComparedSystem extends AutoCloseable {
     String name();
 
     /** Starts the nodes; blocks until they accept commands. */
-    ComparedSystem start(Setup setup) throws Exception;
+    ComparedSystem start(Setup setup, Wiring wiring) throws Exception;
+
+    /** Why the system cannot be measured like this; empty if it can. */
+    default Optional<String> lacks(Deployment deployment) {
+      return Optional.empty();
+    }
   }
 
   /** Submits a command to the leader. May be called on any thread; does not block for long. */

@@ -29,6 +29,7 @@ public final class Comparison {
 
   private final Map<String, String> classPaths = new LinkedHashMap<>();
   private final Map<Load, Map<String, List<Sample>>> samples = new LinkedHashMap<>();
+  private final Map<String, String> leftOut = new LinkedHashMap<>();
   private final Setup setup;
   private final Map<String, String> keys;
   private final int seconds;
@@ -79,7 +80,7 @@ public final class Comparison {
       for (String system : order) {
         progress.show("round " + round + " of " + rounds + ": " + system);
         List<Sample> lines = measure(system, loads);
-        for (int i = 0; i < loads.size(); i++) {
+        for (int i = 0; i < lines.size(); i++) {
           samples.computeIfAbsent(loads.get(i), l -> new LinkedHashMap<>())
               .computeIfAbsent(system, s -> new ArrayList<>()).add(lines.get(i));
         }
@@ -88,7 +89,7 @@ public final class Comparison {
     }
   }
 
-  /** The results, one line for each load, in the same order. */
+  /** The results, one line for each load, in the same order; none if it is left out. */
   private List<Sample> measure(String system, List<Load> loads)
       throws IOException, InterruptedException {
     Path files = Files.createTempDirectory(setup.directory(), system);
@@ -101,7 +102,10 @@ public final class Comparison {
       List<String> lines = Files.readAllLines(output, StandardCharsets.UTF_8);
       List<Sample> results = new ArrayList<>();
       for (String line : lines) {
-        if (line.startsWith(RESULT)) {
+        if (line.startsWith(OneSystem.LEFT_OUT)) {
+          leftOut.put(system, line.substring(OneSystem.LEFT_OUT.length()));
+          return List.of();
+        } else if (line.startsWith(RESULT)) {
           results.add(new ObjectMapper().readerFor(Sample.class).at("/sample").readValue(line));
         }
       }
@@ -128,9 +132,15 @@ public final class Comparison {
         "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED"));
     keys.forEach((key, value) -> command.add("-D" + key + "=" + value));
     command.addAll(List.of("-cp", classPaths.get(system), OneSystem.class.getName(), system,
-        "" + setup.nodes(), "" + seconds, files.toString(), "" + setup.durable()));
+        "" + setup.nodes(), "" + seconds, files.toString(), "" + setup.durable(),
+        setup.deployment().text()));
     loads.forEach(load -> command.add(load.text()));
     return command;
+  }
+
+  /** The systems that cannot be deployed as wanted, with the reason. */
+  public Map<String, String> leftOut() {
+    return Collections.unmodifiableMap(leftOut);
   }
 
   /** The medians of all rounds, by load and system; this build comes first. */

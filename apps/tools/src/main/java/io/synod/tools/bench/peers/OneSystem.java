@@ -3,13 +3,16 @@ package io.synod.tools.bench.peers;
 import io.synod.server.cli.JsonLine;
 import io.synod.testkit.cluster.Wait;
 import io.synod.tools.cluster.NodeLogs;
+import io.synod.tools.cluster.Wiring;
 import io.synod.tools.load.ClosedLoop;
+import io.synod.tools.load.Deployment;
 import io.synod.tools.load.StolenTime;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +22,7 @@ import java.util.stream.Stream;
 
 /**
  * The process that measures one system under several loads and prints one line for each: {@code
- * OneSystem NAME NODES SECONDS DIRECTORY DURABLE OUTSTANDINGxPAYLOAD...}.
+ * OneSystem NAME NODES SECONDS DIRECTORY DURABLE DEPLOYMENT OUTSTANDINGxPAYLOAD...}.
  */
 public final class OneSystem {
   /** The JVM needs some 15 seconds to compile the code of a system completely. */
@@ -27,15 +30,17 @@ public final class OneSystem {
   private static final long SETTLE_MILLIS = 1_000;
   private static final int APPLY_SECONDS = 60;
   static final int ATTEMPTS = 3;
+  /** Begins the only line if the system cannot be measured. */
+  static final String LEFT_OUT = "left out: ";
 
   private final ComparedSystem system;
-  private final int nodes;
+  private final Setup setup;
   private final ScheduledExecutorService later = ClosedLoop.retries();
   private long answered;
 
-  private OneSystem(ComparedSystem system, int nodes) {
+  private OneSystem(ComparedSystem system, Setup setup) {
     this.system = system;
-    this.nodes = nodes;
+    this.setup = setup;
   }
 
   /** Ends the process explicitly, because libraries may leave threads. */
@@ -43,11 +48,19 @@ public final class OneSystem {
     NodeLogs.errorsOnly();
     int nodes = Integer.parseInt(args[1]);
     long millis = TimeUnit.SECONDS.toMillis(Integer.parseInt(args[2]));
-    List<Load> loads = Stream.of(args).skip(5).map(Load::of).toList();
+    List<Load> loads = Stream.of(args).skip(6).map(Load::of).toList();
     PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
-    Setup setup = new Setup(nodes, Path.of(args[3]), Boolean.parseBoolean(args[4]));
-    try (ComparedSystem system = provider(args[0]).start(setup)) {
-      OneSystem one = new OneSystem(system, nodes);
+    Setup setup = new Setup(
+        nodes, Path.of(args[3]), Boolean.parseBoolean(args[4]), Deployment.of(args[5]));
+    ComparedSystem.Provider provider = provider(args[0]);
+    Optional<String> lacks = provider.lacks(setup.deployment());
+    if (lacks.isPresent()) {
+      out.println(LEFT_OUT + lacks.get());
+      return;
+    }
+    try (Wiring wiring = setup.deployment().wire(nodes, setup.directory());
+        ComparedSystem system = provider.start(setup, wiring)) {
+      OneSystem one = new OneSystem(system, setup);
       for (Load load : loads) {
         one.run(load, WARM_UP_MILLIS / loads.size());
       }
@@ -78,8 +91,8 @@ public final class OneSystem {
   }
 
   private Sample run(Load load, long millis) throws InterruptedException {
-    ClosedLoop loop =
-        new ClosedLoop(system::submit, load.outstanding(), load.payload(), later);
+    ClosedLoop loop = new ClosedLoop(system::submit, load.outstanding(), load.payload(), later)
+        .thinking(setup.deployment().think());
     loop.begin();
     answered += loop.measure(SETTLE_MILLIS).nanos().getTotalCount();
     StolenTime before = StolenTime.now();
@@ -104,6 +117,6 @@ public final class OneSystem {
   }
 
   private List<Long> applied() {
-    return IntStream.range(0, nodes).mapToObj(system::applied).toList();
+    return IntStream.range(0, setup.nodes()).mapToObj(system::applied).toList();
   }
 }

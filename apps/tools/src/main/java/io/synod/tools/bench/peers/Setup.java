@@ -1,5 +1,6 @@
 package io.synod.tools.bench.peers;
 
+import io.synod.tools.load.Deployment;
 import java.nio.file.Path;
 
 /**
@@ -8,4 +9,4 @@ import java.nio.file.Path;
  * @param directory for the files of the nodes
  * @param durable whether a majority must have a command on disk before it is answered
  */
-public record Setup(int nodes, Path directory, boolean durable) {}
+public record Setup(int nodes, Path directory, boolean durable, Deployment deployment) {}

@@ -2,10 +2,13 @@ package io.synod.tools.bench.peers;
 
 import io.synod.api.node.Node;
 import io.synod.api.replication.Outcome;
+import io.synod.client.SynodClient;
 import io.synod.tools.cluster.LocalCluster;
 import io.synod.tools.cluster.SynodStarter;
+import io.synod.tools.cluster.Wiring;
 import io.synod.tools.load.ClusterStateMachines;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
@@ -16,9 +19,11 @@ final class SynodSystem implements ComparedSystem {
   private final LocalCluster cluster;
   private final ClusterStateMachines clusterStateMachines;
   private final Node leader;
+  private final Optional<SynodClient> client;
 
   private SynodSystem(LocalCluster cluster, ClusterStateMachines clusterStateMachines,
-      Node leader) {
+      Node leader, Optional<SynodClient> client) {
+    this.client = client;
     this.cluster = cluster;
     this.clusterStateMachines = clusterStateMachines;
     this.leader = leader;
@@ -38,19 +43,22 @@ final class SynodSystem implements ComparedSystem {
     }
 
     @Override
-    public ComparedSystem start(Setup setup) throws InterruptedException {
+    public ComparedSystem start(Setup setup, Wiring wiring) throws InterruptedException {
       ClusterStateMachines clusterStateMachines = new ClusterStateMachines();
       LocalCluster cluster = new LocalCluster(
-          "bench", setup.nodes(), 0, setup.directory(), keys(), clusterStateMachines,
+          "bench", setup.nodes(), wiring, setup.directory(), keys(), clusterStateMachines,
           new SynodStarter());
       cluster.start();
-      return new SynodSystem(cluster, clusterStateMachines, cluster.node(cluster.awaitLeader()));
+      int leader = cluster.awaitLeader(); // the clients of the other systems use it, too
+      return new SynodSystem(cluster, clusterStateMachines, cluster.node(leader),
+          setup.deployment().remote()
+              ? Optional.of(wiring.client("bench", leader)) : Optional.empty());
     }
   }
 
   @Override
   public CompletionStage<Outcome> submit(byte[] command) {
-    return leader.submit(command);
+    return client.isPresent() ? client.get().submit(command) : leader.submit(command);
   }
 
   @Override
@@ -60,6 +68,7 @@ final class SynodSystem implements ComparedSystem {
 
   @Override
   public void close() {
+    client.ifPresent(SynodClient::close);
     cluster.close();
   }
 }

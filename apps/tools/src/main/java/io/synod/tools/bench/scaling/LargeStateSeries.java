@@ -1,20 +1,15 @@
 package io.synod.tools.bench.scaling;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.sun.management.OperatingSystemMXBean;
 import io.synod.api.membership.Change;
-import io.synod.api.membership.ChangeOutcome;
-import io.synod.api.node.Node;
 import io.synod.api.replication.Outcome;
-import io.synod.api.storage.SnapshotInfo;
-import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.Progress;
-import io.synod.server.kv.KeyValueMachine;
-import io.synod.server.kv.KvCodec;
-import io.synod.server.kv.Operation;
-import io.synod.tools.cluster.LocalCluster;
-import io.synod.tools.cluster.SynodStarter;
+import io.synod.tools.cluster.ServerCluster;
 import io.synod.tools.load.ClosedLoop;
 import io.synod.tools.report.Series;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,17 +19,20 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
  * Measures the key-value service with a large state: how a snapshot, and a new member that copies
- * the state, affect clients. For one thread; blocks.
+ * the state, affect clients. Each node has its own process. For one thread; blocks.
  */
 final class LargeStateSeries {
   private static final int VALUE = 4_096;
   private static final long LARGEST = 1L << 30;
-  /** The state is this part of the heap, which has three replicas of it and other data. */
-  private static final int PART_OF_HEAP = 8;
+  /** The state is this part of the heap of a server. */
+  private static final int PART_OF_HEAP = 4;
+  /** Each of the four servers may use this part of the machine's memory. */
+  private static final int PART_OF_MEMORY = 5;
   private static final int LOADING = 512;
   private static final int OUTSTANDING = 64;
   private static final int SNAPSHOT_ATTEMPTS = 120;
@@ -44,8 +42,9 @@ final class LargeStateSeries {
   private final int seconds;
   private final Progress progress;
   private final ScheduledExecutorService later;
-  private final int keys =
-      (int) (Math.min(LARGEST, Runtime.getRuntime().maxMemory() / PART_OF_HEAP) / VALUE);
+  private final long heapBytes = Math.min(LARGEST * PART_OF_HEAP, ManagementFactory
+      .getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize() / PART_OF_MEMORY);
+  private final int keys = (int) (heapBytes / PART_OF_HEAP / VALUE);
   private final AtomicInteger next = new AtomicInteger();
 
   LargeStateSeries(
@@ -60,29 +59,26 @@ final class LargeStateSeries {
     long megabytes = (long) keys * VALUE >> 20;
     Series series = new Series("With " + megabytes + " MB of data", "meanwhile",
         LoadSeries.P99, LoadSeries.THROUGHPUT, "longest gap ms", "took s");
-    try (LocalCluster cluster = new LocalCluster("scaling", 3, 1,
-        Files.createTempDirectory(directory, "state"),
-        Map.of("synod.replication.max-data", "2G"), KeyValueMachine::new, new SynodStarter())) {
-      cluster.start();
-      Node leader = cluster.node(cluster.awaitLeader());
-      fill(leader);
+    try (ServerCluster cluster = ServerCluster.start(3, 1,
+        Files.createTempDirectory(directory, "state"), Map.of("synod.replication.max-data", "2G"),
+        heapBytes)) {
+      int leader = cluster.awaitLeader();
+      var setter = cluster.setter(leader);
+      Function<byte[], CompletionStage<Outcome>> set = value -> setter.apply(nextKey(), value);
+      fill(set);
       // The first row must not include the snapshots that the filling has caused.
-      IntStream.range(0, 3).forEach(i -> snapshot(cluster.node(i), SNAPSHOT_ATTEMPTS).join());
-      ClosedLoop load = new ClosedLoop(command -> set(leader), OUTSTANDING, VALUE, later);
+      IntStream.range(0, 3).forEach(i -> snapshot(cluster, i, SNAPSHOT_ATTEMPTS).join());
+      ClosedLoop load = new ClosedLoop(set, OUTSTANDING, VALUE, later);
       load.begin();
       add(series, "nothing else", load.measure(TimeUnit.SECONDS.toMillis(seconds)));
       progress.show("a snapshot of " + megabytes + " MB");
-      CompletableFuture<SnapshotInfo> taken = snapshot(leader, SNAPSHOT_ATTEMPTS);
+      CompletableFuture<JsonNode> taken = snapshot(cluster, leader, SNAPSHOT_ATTEMPTS);
       add(series, "snapshot", load.measure(MAX_MILLIS, taken));
       taken.join();
       progress.show("a member that joins and fetches " + megabytes + " MB");
-      cluster.start(3);
-      CompletableFuture<ChangeOutcome> joined = leader.membership()
-          .change(new Change.Add(cluster.seat(3)), step -> {}).toCompletableFuture();
+      CompletableFuture<JsonNode> joined = cluster.change(leader, new Change.Add(cluster.seat(3)));
       add(series, "new member", load.measure(MAX_MILLIS, joined));
-      if (!(joined.join() instanceof ChangeOutcome.Active)) {
-        throw CommandFailedException.failed("the new member did not join: " + joined.join());
-      }
+      joined.join();
       add(series, "nothing again", load.measure(TimeUnit.SECONDS.toMillis(seconds)));
       load.end();
     }
@@ -90,20 +86,21 @@ final class LargeStateSeries {
   }
 
   /** A node refuses the request while it writes another snapshot. */
-  private static CompletableFuture<SnapshotInfo> snapshot(Node node, int attempts) {
-    CompletableFuture<SnapshotInfo> taken = node.snapshot().toCompletableFuture();
+  private static CompletableFuture<JsonNode> snapshot(
+      ServerCluster cluster, int node, int attempts) {
+    CompletableFuture<JsonNode> taken = cluster.snapshot(node);
     return attempts == 1 ? taken : taken.exceptionallyComposeAsync(
-        refused -> snapshot(node, attempts - 1),
+        refused -> snapshot(cluster, node, attempts - 1),
         CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS));
   }
 
-  private void fill(Node leader) throws InterruptedException {
+  private void fill(Function<byte[], CompletionStage<Outcome>> set) throws InterruptedException {
     CompletableFuture<Void> full = new CompletableFuture<>();
     ClosedLoop load = new ClosedLoop(command -> {
       if (next.get() >= keys) {
         full.complete(null);
       }
-      return set(leader);
+      return set.apply(command);
     }, LOADING, VALUE, later);
     progress.show("writing " + keys + " keys");
     load.begin();
@@ -111,10 +108,8 @@ final class LargeStateSeries {
     load.end();
   }
 
-  private CompletionStage<Outcome> set(Node leader) {
-    byte[] key = Integer.toString(next.getAndIncrement() % keys).getBytes(
-        StandardCharsets.US_ASCII);
-    return leader.submit(KvCodec.encode(Operation.SET, key, new byte[VALUE]));
+  private byte[] nextKey() {
+    return Integer.toString(next.getAndIncrement() % keys).getBytes(StandardCharsets.US_ASCII);
   }
 
   private static void add(Series series, String what, ClosedLoop.Stretch measured) {

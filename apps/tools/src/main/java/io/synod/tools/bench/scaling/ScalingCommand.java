@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
 @Command(name = "scaling", mixinStandardHelpOptions = true, sortOptions = false,
     description = {
       "Measures how the speed depends on command size, nodes, connections, time and state size.",
-      "The state grows to 1 GiB, or less if the heap is small. Draws a chart of each series.",
+      "The state grows to 1 GiB, or less if memory is scarce. Draws a chart of each series.",
       ""},
     footer = {"", "Example: synod bench scaling --only sizes,nodes"})
 public final class ScalingCommand implements Callable<Integer> {

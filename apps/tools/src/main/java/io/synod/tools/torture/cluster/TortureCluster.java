@@ -10,7 +10,6 @@ import io.synod.tools.cluster.MasterGroup;
 import io.synod.tools.cluster.ProcessCluster;
 import io.synod.tools.cluster.SynodStarter;
 import io.synod.tools.torture.network.Network;
-import io.synod.tools.torture.network.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -165,11 +164,6 @@ public final class TortureCluster extends ProcessCluster {
     kill(List.of(node));
     upgraded.add(node);
     start(node);
-  }
-
-  /** Sends a signal, such as STOP. */
-  public void signal(int node, String name) {
-    Programs.run("sh", "-c", "kill -" + name + " " + process(node).pid());
   }
 
   /** What a server uses; empty if it does not run. */

@@ -1,0 +1,32 @@
+package io.synod.tools.bench;
+
+import io.synod.server.cli.CommandFailedException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Which options of {@code bench} exclude each other. */
+final class Combinations {
+  private static final Map<String, List<String>> EXCLUDED = Map.of(
+      "--via redis", List.of("--tls", "--delay", "--think", "--reads", "--recovery", "--parts",
+          "--peers", "--move", "--failover"),
+      "--failover", List.of("--tls", "--delay", "--think", "--reads", "--recovery", "--parts",
+          "--peers", "--move", "--baseline"),
+      "--move", List.of("--tls", "--delay", "--think", "--reads", "--recovery", "--parts",
+          "--baseline", "--via client"),
+      "--peers", List.of("--reads", "--recovery", "--parts", "--baseline"),
+      "--parts", List.of("--reads", "--baseline"),
+      "--reads", List.of("--via client"));
+
+  private Combinations() {}
+
+  static void check(Set<String> given) {
+    for (String option : given) {
+      for (String other : EXCLUDED.getOrDefault(option, List.of())) {
+        if (given.contains(other)) {
+          throw CommandFailedException.usage(option + " cannot be combined with " + other);
+        }
+      }
+    }
+  }
+}
