@@ -41,8 +41,6 @@ case ${1:-} in
     # A server compiles only what it uses often: else the compiler needs half of the processor time of a start. Guice
     # calls the few methods that it needs by reflection, which takes less time than to generate classes for them.
     options+=(-XX:CompileThresholdScaling=3 -Dguice_bytecode_gen_option=DISABLED)
-    # Otherwise loading classes causes full collections, also in the middle of the first failover.
-    options+=(-XX:MetaspaceSize=128m)
     ;;
   sim)
     # The simulator runs a lot of code equally often. With less inlining the JVM compiles it much sooner.

@@ -36,6 +36,7 @@ enum Section {
   BENCH_PEERS("docs/performance.md", "## Compared with other systems"),
   BENCH_PARTS("docs/performance.md", "## Where the time goes"),
   BENCH_DEPLOYED("docs/performance.md", "## Clients, TLS and distance"),
+  BENCH_REDIS("docs/performance.md", "## The Redis port"),
   BENCH_FAILURES("docs/performance.md", "## Failures"),
   BENCH_VARIANTS("docs/performance.md", "## Variants"),
   BENCH_WITNESS("docs/performance.md", "## Two machines and a witness"),

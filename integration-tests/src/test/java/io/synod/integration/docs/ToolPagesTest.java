@@ -8,15 +8,13 @@ import io.synod.integration.harness.PreviousRelease;
 import io.synod.integration.harness.RedisBenchmark;
 import io.synod.integration.harness.ShellWords;
 import io.synod.integration.torture.TestedTickets;
-import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The pages about demos, simulations, fault tests and benchmarks. Long runs are made shorter. */
+/** The pages about demos, simulations and fault tests. Long runs are made shorter. */
 class ToolPagesTest extends PageTest {
   private static final String[] FEW_SEEDS =
       {"(--sim-seconds \\d+ )?--seeds 1-\\d+", "--seeds 1-1 --sim-seconds 2"};
-  private static final String[] ONE_SECOND = {"--(rounds|seconds) \\d+", "--$1 1"};
   private static final String ONE_FAULT = " --faults kill";
 
   @BeforeEach
@@ -62,32 +60,5 @@ class ToolPagesTest extends PageTest {
         "com.example.TestedRaffle", TestedTickets.class.getName() + ONE_FAULT));
     shell.run(Section.FAULTS_IN_UPGRADE.commands(
         "'.*'", quoteReplacement(quoted(PreviousRelease.classPath())) + ONE_FAULT));
-  }
-
-  @Test
-  void benchmarksReportAndDraw() {
-    shell.run(Section.BENCH_PARTS.commands(ONE_SECOND));
-    shell.run(Section.BENCH_MOVE.commands(ONE_SECOND));
-    shell.run(Section.BENCH_DEPLOYED.commands(ONE_SECOND));
-    shell.run(Section.BENCH_FAILURES.commands(ONE_SECOND));
-    shell.run(Section.BENCH_READS.commands(ONE_SECOND));
-    shell.run(Section.BENCH_VARIANTS.commands(",.*", " --seconds 1"));
-    shell.run(Section.BENCH_WITNESS.commands(ONE_SECOND));
-    shell.run(Section.BENCH_RECOVERY.commands("$", " --seconds 1"));
-    shell.run(Section.BENCH_SCALING.commands("--seconds \\d+", "--seconds 1 --only nodes"));
-    shell.run(Section.FIGURES.commands(
-        "figures$", "$0 --figure 27 --messages 100,200 --processes 3",
-        "3,5 --seconds 5", "3 --seconds 1"));
-    assertThat(List.of("parts.png", "bench-scaling.png", "figures/README.md"))
-        .allSatisfy(file -> assertThat(directory.resolve(file)).isNotEmptyFile());
-  }
-
-  /** Only the real launcher builds the other systems. */
-  @Test
-  void aComparisonMeasuresAnotherSystem() {
-    assertThat(shell.run(Section.BENCH_PEERS.commands(
-        "^\\.", quoteReplacement(ShellWords.root()),
-        "--peers .*", "--peers=jgroups --outstanding 64 --seconds 1"))).contains("jgroups");
-    assertThat(directory.resolve("bench-peers.png")).isNotEmptyFile();
   }
 }

@@ -77,8 +77,8 @@ public final class ServerProcess implements AutoCloseable {
     String collector = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .filter(flag -> flag.matches("-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah)GC")).findFirst()
         .orElse("-XX:+UseParallelGC");
-    return java(List.of(collector, "-XX:CompileThresholdScaling=3", "-XX:MetaspaceSize=128m",
-            "-XX:+PerfDisableSharedMem", "-Xmx" + (heapBytes >> 20) + "m"),
+    return java(List.of(collector, "-XX:CompileThresholdScaling=3", "-XX:+PerfDisableSharedMem",
+            "-Xmx" + (heapBytes >> 20) + "m"),
         System.getProperty("java.class.path"), main.getName(), arguments);
   }
 
