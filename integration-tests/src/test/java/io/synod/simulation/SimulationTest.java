@@ -63,6 +63,17 @@ class SimulationTest {
     holds(name, true, LONG_RUNS, LONG_SECONDS);
   }
 
+  @Tag("slow")
+  @ParameterizedTest(name = "{2}")
+  @CsvSource({"paxos, 47381, an acceptor that never answers gets no large 1c",
+      "diskless, 47412, a leader counts its own lost store",
+      "witness, 47436, a failed snapshot that a peer needs is repeated soon",
+      "witness, 47480, a node that leads again suspends nobody for an old absence"})
+  void allPropertiesHoldInRareSituations(String name, long seed, String situation) {
+    assertThat(Simulation.of(new Variants().named(name)).seconds(5).seed(seed).run().violations())
+        .as(situation).isEmpty();
+  }
+
   private static void holds(String name, boolean reconfigure, long seeds, double seconds) {
     Simulation simulation =
         Simulation.of(new Variants().named(name)).seconds(seconds).reconfigure(reconfigure);

@@ -80,6 +80,7 @@ public final class MemberChanges {
       peers.notices().tell();
     }
     settings.check();
+    automatic.check();
   }
 
   void onMessage(NodeId from, ReconfigMessage message) {

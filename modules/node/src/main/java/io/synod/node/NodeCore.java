@@ -254,7 +254,6 @@ public final class NodeCore implements MessageHandler {
       e.receiver().accept(e.index());
     } else if (event instanceof ConfigurationActivated e) {
       members.onActivated(e);
-      members.automatic().check();
       events.afterwards(layers.consensus()::resume); // this node may no longer lead
     } else if (event instanceof AcceptorsNeeded e) {
       peers.eras().contactForPhase1(e.configuration());

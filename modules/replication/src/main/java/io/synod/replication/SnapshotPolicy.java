@@ -20,6 +20,8 @@ import java.util.concurrent.TimeUnit;
  */
 public final class SnapshotPolicy {
   private static final long FIRST_PAUSE_SECONDS = 5;
+  /** Pauses are this much shorter while peers cannot catch up, as writes may wait for them. */
+  private static final int HURRY = 5;
   private static final long MAX_PAUSE_SECONDS = 600;
   /** Looking at the free space costs nothing, and writes may wait for the snapshot. */
   private static final long MAX_PAUSE_FOR_SPACE_SECONDS = 20;
@@ -47,11 +49,12 @@ public final class SnapshotPolicy {
   private boolean startedShort;
   /**
    * The number of failed attempts since the last snapshot, the reason of the last failure, and the
-   * time of the next attempt.
+   * pause after it.
    */
   private int failures;
   private String failure = "";
-  private long retryNanos;
+  private long failedNanos;
+  private long pauseNanos;
 
   /** The node, as this policy uses it. */
   public interface SnapshotSource {
@@ -99,7 +102,8 @@ public final class SnapshotPolicy {
   public void endOfTurn() {
     long now = context.clock().nanos();
     boolean old = everyNanos > 0 && bytes > 0 && now - takenNanos >= everyNanos;
-    boolean mayTry = failures == 0 || now - retryNanos >= 0;
+    boolean mayTry = failures == 0
+        || now - failedNanos >= (snapshotSource.hasGap() ? pauseNanos / HURRY : pauseNanos);
     if (!running && mayTry && (hasGrown() || old || isShortOfSpace()) && snapshotSource.quiet()) {
       compact();
     }
@@ -161,7 +165,8 @@ public final class SnapshotPolicy {
     long pause = Math.min(maxPause, FIRST_PAUSE_SECONDS << Math.min(failures, Integer.SIZE));
     failures++;
     failure = why;
-    retryNanos = context.clock().nanos() + TimeUnit.SECONDS.toNanos(pause);
+    failedNanos = context.clock().nanos();
+    pauseNanos = TimeUnit.SECONDS.toNanos(pause);
     String line = "the snapshot as of instance " + last + " failed, the node continues: " + why
         + ". The log is kept and grows until a snapshot succeeds; the next one is tried in " + pause
         + " s";

@@ -95,6 +95,11 @@ final class Attendance {
     }
   }
 
+  /** This node stops to count, so its numbers would be outdated when it leads again. */
+  void forget() {
+    absences.clear();
+  }
+
   /**
    * Whether the initial members get more time to meet. After a change, those that have not met
    * would take each other for members that have lost their disks.

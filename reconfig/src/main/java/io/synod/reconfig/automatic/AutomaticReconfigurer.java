@@ -68,6 +68,9 @@ public final class AutomaticReconfigurer {
     attendance.check(latest.last(), latest.timeout());
     startIfDue();
     check();
+    if (!checking) {
+      attendance.forget();
+    }
   }
 
   /**

@@ -4,12 +4,10 @@ import io.synod.api.message.StoreCheckMessage.StoreLost;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.Member;
-import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.TreeSet;
 
 /**
  * RECOVERED (Deconstructing Paxos, figure 15): a node without stable storage tells all members
@@ -50,9 +48,8 @@ final class LostStoreNotifier {
     return gone && self.role().votes() ? Optional.of(named) : Optional.empty();
   }
 
+  /** Also this node, which may lead before its new store has a vote in the active era. */
   private void tell(Configuration configuration, Incarnation lost) {
-    TreeSet<NodeId> others = new TreeSet<>(configuration.ids());
-    others.remove(context.self());
-    others.forEach(id -> context.effects().sendNow(id, new StoreLost(lost)));
+    configuration.ids().forEach(id -> context.effects().sendNow(id, new StoreLost(lost)));
   }
 }

@@ -219,7 +219,7 @@ public final class StoreAdmission {
 
   /** No store that answers under that id from now on is the first one. */
   private void onStoreLost(NodeId from, StoreLost gone) {
-    if (gone.lost().equals(Incarnation.FIRST_STORE)) {
+    if (gone.lost().equals(Incarnation.FIRST_STORE) && !from.equals(context.self())) {
       seenStores.putIfAbsent(from, Incarnation.FIRST_STORE);
     }
   }

@@ -93,7 +93,7 @@ final class Phase2 {
    * @param opens whether the era of the 1c is not known to be active yet
    * @param confirmedByWriteQuorum whether a read quorum is not enough to confirm the ballot
    * @param reserve acceptors that receive no messages in this ballot
-   * @param withoutVote acceptors whose last 1b came from a store that has no vote
+   * @param withoutVote acceptors that would probably drop the 1c
    */
   record BallotStart(
       StartBallot startBallot, boolean opens, boolean confirmedByWriteQuorum,

@@ -28,9 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -61,8 +59,7 @@ public final class QuorumRegister implements RoundBasedRegister {
   private final Retransmission reminder;
   private final LeaderLease lease;
   private final RecoveredProcesses lost = new RecoveredProcesses();
-  /** The acceptors whose last 1b did not come from the first store of their id. */
-  private final Map<NodeId, Store> laterStores = new TreeMap<>();
+  private final NonVoters nonVoters = new NonVoters();
   private final PrefixHolders holders = new PrefixHolders();
   /** An acceptor did not answer in this era, so the acceptors in reserve take part too. */
   private boolean callsReserve;
@@ -81,8 +78,6 @@ public final class QuorumRegister implements RoundBasedRegister {
   private Phase2 writing;
   /** The ballot directly before the current one: it has ended, but votes in it still count. */
   private Phase2 closed;
-
-  private record Store(Ballot promised, Incarnation incarnation) {}
 
   /** {@code quorums} returns the quorum system of a configuration. */
   public QuorumRegister(
@@ -164,7 +159,7 @@ public final class QuorumRegister implements RoundBasedRegister {
   @Override
   public void startBallot(Phase1c phase1c, boolean opens, boolean confirmedByWriteQuorum) {
     Phase2 before = writing;
-    final Set<NodeId> withoutVote = reading == null ? new TreeSet<>() : withoutVote(phase1c);
+    final Set<NodeId> withoutVote = reading == null ? new TreeSet<>() : nonVoters.forNext(phase1c);
     forget();
     if (before != null && phase1c.ballot().equals(before.ballot().nextForSameLeader())) {
       closed = before;
@@ -197,18 +192,6 @@ public final class QuorumRegister implements RoundBasedRegister {
         }
       });
     }
-  }
-
-  /** Only this leader's own 1b's are recent enough; a late one counts in its next round. */
-  private Set<NodeId> withoutVote(Phase1c phase1c) {
-    Set<NodeId> found = new TreeSet<>();
-    laterStores.forEach((id, store) -> {
-      if (store.promised().sameLeader(phase1c.ballot())
-          && !phase1c.configuration().votes(id, store.incarnation(), false)) {
-        found.add(id);
-      }
-    });
-    return found;
   }
 
   private void callReserveIf(boolean needed) {
@@ -313,10 +296,7 @@ public final class QuorumRegister implements RoundBasedRegister {
 
   @Override
   public void onReply(NodeId from, Reply reply) {
-    if (reply instanceof Promise promise) {
-      laterStores.compute(from, (id, before) ->
-          promise.firstStore() ? null : new Store(promise.ballot(), promise.incarnation()));
-    }
+    nonVoters.onReply(from, reply);
     if (reply instanceof ReadLeaseGranted readLeaseGranted) {
       lease.onLeased(from, readLeaseGranted); // also valid for the following ballots of this leader
     } else if (reading != null && reply.ballot().equals(reading.ballot())) {
