@@ -66,6 +66,7 @@ class SimulationTest {
   @Tag("slow")
   @ParameterizedTest(name = "{2}")
   @CsvSource({"paxos, 47381, an acceptor that never answers gets no large 1c",
+      "paxos, 47317, an acceptor whose answers wait behind a large command gets the 1c",
       "diskless, 47412, a leader counts its own lost store",
       "witness, 47436, a failed snapshot that a peer needs is repeated soon",
       "witness, 47480, a node that leads again suspends nobody for an old absence"})

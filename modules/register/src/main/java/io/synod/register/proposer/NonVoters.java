@@ -20,8 +20,10 @@ final class NonVoters {
 
   /** The last 1b of each acceptor whose store is not the first one under its id. */
   private final Map<NodeId, Store> laterStores = new TreeMap<>();
-  /** How many 1c's were made for each acceptor since it has stored one. */
-  private final Map<NodeId, Integer> missed = new TreeMap<>();
+  /** How many 1c's this node has made for each acceptor, up to {@link #ROUNDS}. */
+  private final Map<NodeId, Integer> made = new TreeMap<>();
+  /** Those that have ever stored one. Their later answers may only wait behind a large message. */
+  private final Set<NodeId> storing = new TreeSet<>();
 
   private record Store(Ballot promised, Incarnation incarnation) {}
 
@@ -30,7 +32,7 @@ final class NonVoters {
       laterStores.compute(from, (id, before) ->
           promise.firstStore() ? null : new Store(promise.ballot(), promise.incarnation()));
     } else if (reply instanceof BallotStarted) {
-      missed.remove(from);
+      storing.add(from);
     }
   }
 
@@ -40,12 +42,13 @@ final class NonVoters {
    */
   Set<NodeId> forNext(Phase1c phase1c) {
     Configuration members = phase1c.configuration();
-    missed.keySet().retainAll(members.acceptors());
+    made.keySet().retainAll(members.acceptors());
+    storing.retainAll(members.acceptors());
     Set<NodeId> found = new TreeSet<>();
     for (NodeId id : members.acceptors()) {
       Store store = laterStores.get(id);
-      int rounds = missed.merge(id, 1, (before, one) -> Math.min(ROUNDS, before + one));
-      if (rounds == ROUNDS && !members.isAuxiliary(id)
+      int rounds = made.merge(id, 1, (before, one) -> Math.min(ROUNDS, before + one));
+      if (rounds == ROUNDS && !storing.contains(id) && !members.isAuxiliary(id)
           || store != null && store.promised().sameLeader(phase1c.ballot())
               && !members.votes(id, store.incarnation(), false)) {
         found.add(id);
