@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -53,6 +54,8 @@ public final class StoreAdmission {
   private final Map<NodeId, Incarnation> seenStores = new TreeMap<>();
   private final Set<NodeId> answered = new LinkedHashSet<>();
   private final Set<NodeId> confirmed = new LinkedHashSet<>();
+  /** Another store that a configuration has named for this node, and that is therefore older. */
+  private Optional<Incarnation> earlier = Optional.empty();
   private boolean asking;
   private boolean admitted;
   private boolean refused;
@@ -81,6 +84,13 @@ public final class StoreAdmission {
       seenStores.putAll(c.seenStores());
       admitted |= c.admitted();
     }
+  }
+
+  /** After changes of members, all peers without memory may have restarted in turn. */
+  void members(Configuration configuration) {
+    earlier = earlier.or(() -> configuration.member(context.self()).map(Member::incarnation)
+        .filter(named -> !remembered && !named.equals(Incarnation.FIRST_STORE)
+            && !named.equals(context.incarnation())));
   }
 
   public boolean isAdmitted() {
@@ -187,8 +197,9 @@ public final class StoreAdmission {
     }
     resend.answered();
     answered.add(from);
-    if (!knownStore.known().equals(context.incarnation())) {
-      refuse(from, knownStore.known());
+    Incarnation known = earlier.orElse(knownStore.known());
+    if (!known.equals(context.incarnation())) {
+      refuse(from, known);
     } else if (!refused) {
       confirmed.add(from);
       settle();

@@ -200,6 +200,7 @@ public final class StoreChecks {
 
   /** These are the members now. */
   public void members(Configuration configuration) {
+    admission.members(configuration);
     layers.election().members(configuration);
     if (hasMasterIfNeeded != layers.configurations().allowsLeading()) {
       hasMasterIfNeeded = !hasMasterIfNeeded;

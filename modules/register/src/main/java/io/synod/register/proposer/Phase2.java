@@ -77,6 +77,7 @@ final class Phase2 {
   /** The requests for a confirmation that no quorum has answered; only the last one of a turn. */
   private final ArrayDeque<Long> confirms = new ArrayDeque<>();
   private boolean mustAskConfirm;
+  private Set<NodeId> suspected = Set.of();
   /** How often these requests were repeated since a quorum has answered one. */
   private int unconfirmed;
   private InstanceId decided;
@@ -168,8 +169,13 @@ final class Phase2 {
   }
 
   private boolean doesWriteQuorumAnswer() {
-    return quorums.isWriteQuorum(
-        acceptorsWhere(stream -> !stream.isSilent() && !spared.contains(stream.acceptor())));
+    return quorums.isWriteQuorum(acceptorsWhere(stream -> !stream.isSilent()
+        && !spared.contains(stream.acceptor()) && !suspected.contains(stream.acceptor())));
+  }
+
+  /** Without these, an acceptor may be needed whose 1c could wait so far. */
+  void onSuspected(Set<NodeId> peers) {
+    suspected = peers;
   }
 
   /** Whether the next copy of the 1c can wait. The acceptor may need its link to catch up. */

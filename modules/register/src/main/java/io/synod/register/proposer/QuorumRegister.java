@@ -181,6 +181,7 @@ public final class QuorumRegister implements RoundBasedRegister {
         context, system, events, this::retransmission,
         context.settings().get(RegisterSettings.STREAM_BYTES));
     holders.begin(phase1c.era());
+    writing.onSuspected(suspected);
     writing.open();
     reserveBytes = !writing.usesAuxiliaryProcess() ? 0 : reserveBytes
         + phase1c.safeValues().stream().mapToLong(QuorumRegister::voteBytes).sum();
@@ -214,6 +215,9 @@ public final class QuorumRegister implements RoundBasedRegister {
   @Override
   public void onSuspected(Set<NodeId> peers) {
     suspected = peers;
+    if (writing != null) {
+      writing.onSuspected(peers);
+    }
     if (reading != null && reading.awaitsAnyOf(peers)) {
       callReserveIf(reading.callReserve());
       reading.ask();
