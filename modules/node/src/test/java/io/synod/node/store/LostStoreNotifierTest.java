@@ -50,6 +50,7 @@ class LostStoreNotifierTest {
     for (int round = 0; round < 3; round++) {
       harness.advance(200);
       assertThat(harness.takeSent()).containsExactly(
+          new LayerHarness.Sent(N1, new StoreLost(Incarnation.FIRST_STORE)),
           new LayerHarness.Sent(N2, new StoreLost(Incarnation.FIRST_STORE)),
           new LayerHarness.Sent(N3, new StoreLost(Incarnation.FIRST_STORE)));
     }
@@ -60,7 +61,8 @@ class LostStoreNotifierTest {
     configurations.activate(new Era(1), naming(BEFORE, Role.ACCEPTOR));
     losses.start();
     assertThat(harness.takeSent())
-        .containsExactly(new LayerHarness.Sent(N2, new StoreLost(BEFORE)));
+        .containsExactly(new LayerHarness.Sent(N1, new StoreLost(BEFORE)),
+            new LayerHarness.Sent(N2, new StoreLost(BEFORE)));
   }
 
   @Test
