@@ -20,6 +20,5 @@
     <dependency><groupId>io.synod</groupId><artifactId>synod-api</artifactId></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-core</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
-    <dependency><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId></dependency>
   </dependencies>
 </project>

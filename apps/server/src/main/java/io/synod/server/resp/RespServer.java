@@ -9,6 +9,8 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import io.synod.api.node.Node;
@@ -19,7 +21,6 @@ import io.synod.security.SecuritySettings;
 import io.synod.server.ServerSettings;
 import io.synod.server.keys.PortSecurity;
 import io.synod.server.kv.Reply;
-import io.synod.transport.pipeline.Sockets;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Comparator;
@@ -74,7 +75,7 @@ public final class RespServer implements AutoCloseable {
     this.service = new ServiceState(node);
     this.security = new PortSecurity(Optional.of(node), settings);
     this.group = new MultiThreadIoEventLoopGroup(config.threads(),
-        new DefaultThreadFactory("synod-resp", true), Sockets.handler());
+        new DefaultThreadFactory("synod-resp", true), NioIoHandler.newFactory());
     for (EventExecutor loop : group) {
       connections.put(loop, new LinkedHashSet<>());
       writes.put(loop, new SharedWrites(node, loop));
@@ -105,7 +106,7 @@ public final class RespServer implements AutoCloseable {
   private ServerBootstrap bootstrap() {
     return new ServerBootstrap()
         .group(group)
-        .channel(Sockets.listening())
+        .channel(NioServerSocketChannel.class)
         .option(ChannelOption.SO_REUSEADDR, true)
         .option(ChannelOption.SO_BACKLOG, BACKLOG)
         .childOption(ChannelOption.TCP_NODELAY, true)

@@ -10,7 +10,6 @@ import io.netty.channel.EventLoop;
 import io.netty.handler.ssl.SslHandler;
 import io.synod.api.transport.PeerAddress;
 import io.synod.security.Keys;
-import io.synod.transport.pipeline.Sockets;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.util.Iterator;

@@ -23,7 +23,6 @@ import io.synod.security.Accounts;
 import io.synod.security.Keys;
 import io.synod.security.SecuritySettings;
 import io.synod.security.TlsMode;
-import io.synod.transport.pipeline.Sockets;
 import io.synod.transport.pipeline.TlsDetector;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;

@@ -2,7 +2,6 @@ package io.synod.transport.netty;
 
 import io.netty.channel.ManualIoEventLoop;
 import io.synod.api.transport.Poller;
-import io.synod.transport.pipeline.Sockets;
 import java.util.concurrent.TimeUnit;
 
 /** An event loop of Netty without a thread: it runs when the thread that created it polls. */

@@ -13,7 +13,6 @@ import io.synod.api.transport.Transport;
 import io.synod.api.transport.TransportException;
 import io.synod.codec.KryoCodec;
 import io.synod.testkit.contracts.TransportNode;
-import io.synod.transport.pipeline.Sockets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Queue;

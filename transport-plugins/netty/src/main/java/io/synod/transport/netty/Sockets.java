@@ -1,4 +1,4 @@
-package io.synod.transport.pipeline;
+package io.synod.transport.netty;
 
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.epoll.Epoll;
@@ -16,7 +16,7 @@ import io.netty.util.ResourceLeakDetector;
  * Creates sockets with epoll where it is available, otherwise with the JDK. Between two threads,
  * epoll needs a fifth less processor time.
  */
-public final class Sockets {
+final class Sockets {
   private static final boolean EPOLL = Epoll.isAvailable();
 
   static {
@@ -30,19 +30,19 @@ public final class Sockets {
   private Sockets() {}
 
   /** The JDK's selector waits for whole milliseconds, which is too long for a node's timers. */
-  public static boolean waitsPrecisely() {
+  static boolean waitsPrecisely() {
     return EPOLL;
   }
 
-  public static IoHandlerFactory handler() {
+  static IoHandlerFactory handler() {
     return EPOLL ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
   }
 
-  public static Class<? extends ServerSocketChannel> listening() {
+  static Class<? extends ServerSocketChannel> listening() {
     return EPOLL ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
   }
 
-  public static Class<? extends SocketChannel> connecting() {
+  static Class<? extends SocketChannel> connecting() {
     return EPOLL ? EpollSocketChannel.class : NioSocketChannel.class;
   }
 }
