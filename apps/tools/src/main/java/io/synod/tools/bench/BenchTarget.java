@@ -2,7 +2,6 @@ package io.synod.tools.bench;
 
 import io.synod.api.node.Node;
 import io.synod.client.SynodClient;
-import io.synod.tools.bench.BenchPlan;
 import io.synod.tools.cluster.LocalCluster;
 import io.synod.tools.cluster.NodeStarter;
 import io.synod.tools.cluster.Wiring;

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -31,7 +32,7 @@ final class OmegaElection implements WeakLeaderElection {
   private Optional<NodeId> leader = Optional.empty();
   /** The output of Ω; null if there is none. */
   private Peer trusted;
-  private Set<NodeId> suspected = Set.of();
+  private Set<NodeId> suspected = new TreeSet<>();
   private boolean eligible = true;
   private boolean started;
   /** The assumed leader after a change of members, before any leader was heard; usually null. */

@@ -77,7 +77,7 @@ final class Phase2 {
   /** The requests for a confirmation that no quorum has answered; only the last one of a turn. */
   private final ArrayDeque<Long> confirms = new ArrayDeque<>();
   private boolean mustAskConfirm;
-  private Set<NodeId> suspected = Set.of();
+  private Set<NodeId> suspected = new TreeSet<>();
   /** How often these requests were repeated since a quorum has answered one. */
   private int unconfirmed;
   private InstanceId decided;

@@ -65,7 +65,7 @@ public final class QuorumRegister implements RoundBasedRegister {
   private boolean callsReserve;
   /** The bytes written since then. */
   private long reserveBytes;
-  private Set<NodeId> suspected = Set.of();
+  private Set<NodeId> suspected = new TreeSet<>();
 
   /** When they were called. */
   private long calledNanos;
