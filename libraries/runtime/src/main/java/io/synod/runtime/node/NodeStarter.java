@@ -31,6 +31,7 @@ public final class NodeStarter {
   public static Node start(
       NodeAssembly assembly, StateMachine machine, Optional<Executor> callers,
       List<NodeObserver> observers) throws StorageException, TransportException {
+    Rehearsal.playOnce();
     return start(assembly.config(), callers, (threads, certificate) ->
         LogNode.open(assembly, machine, new Measurements(observers), threads, certificate));
   }

@@ -39,7 +39,7 @@ public final class LoopTimers implements Timers {
    * Runs the timers that are due and returns their number. They may cancel timers, and add timers
    * for a later call.
    */
-  int fire() {
+  public int fire() {
     Deadline end = new Deadline(now(), added);
     int fired = 0;
     while (!pending.isEmpty() && pending.firstKey().compareTo(end) < 0) {
