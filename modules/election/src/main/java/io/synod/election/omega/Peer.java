@@ -19,13 +19,10 @@ final class Peer {
   private boolean aliveHeard;
   private boolean trusted;
   private boolean candidate;
-  private Suspicion suspicion = Suspicion.NONE;
+  private boolean suspected;
   private long silence;
   private NodeId report;
   private long reportAge;
-
-  /** Why a peer that was trusted is not any more. */
-  private enum Suspicion { NONE, SILENT, DOWN }
 
   Peer(NodeId id, AdaptiveTimeout timeout) {
     this.id = id;
@@ -137,7 +134,7 @@ final class Peer {
    */
   void recovered() {
     heard = true;
-    suspicion = Suspicion.NONE;
+    suspected = false;
     trust();
     forgetWord();
   }
@@ -162,7 +159,7 @@ final class Peer {
     if (!trusted || silence < timeout.nanos()) {
       return false;
     }
-    suspect(Suspicion.SILENT);
+    suspect();
     return true;
   }
 
@@ -171,19 +168,19 @@ final class Peer {
     heard = false;
     boolean wasTrusted = trusted;
     if (wasTrusted) {
-      suspect(Suspicion.DOWN);
+      suspect();
     }
     return wasTrusted;
   }
 
-  private void suspect(Suspicion why) {
+  private void suspect() {
     trusted = false;
-    suspicion = why;
+    suspected = true;
     forgetWord();
   }
 
   boolean isSuspected() {
-    return suspicion != Suspicion.NONE;
+    return suspected;
   }
 
   long silence() {
@@ -191,10 +188,10 @@ final class Peer {
   }
 
   private void trust() {
-    if (suspicion == Suspicion.SILENT) {
+    if (suspected) {
       timeout.wasTooShort(silence);
     }
-    suspicion = Suspicion.NONE;
+    suspected = false;
     trusted = true;
     silence = 0;
   }

@@ -83,13 +83,16 @@ public final class Suspicions {
   }
 
   boolean isDown(NodeId peer) {
-    return down.contains(peer)
-        && (!misreportedAt.containsKey(peer) || now() - misreportedAt.get(peer) >= DOUBT_NANOS);
+    return down.contains(peer) && !isInDoubt(peer);
+  }
+
+  private boolean isInDoubt(NodeId peer) {
+    return misreportedAt.containsKey(peer) && now() - misreportedAt.get(peer) < DOUBT_NANOS;
   }
 
   /** Whether that peer has been suspected for a while, and is down or unusually silent. */
   public boolean hasFailed(NodeId peer) {
-    return suspected.getOrDefault(peer, 0L) >= LASTING_NANOS
+    return suspected.getOrDefault(peer, 0L) >= LASTING_NANOS && !isInDoubt(peer)
         && (isDown(peer) || pauses.containsKey(peer) && pauses.get(peer).isUnusual(now()));
   }
 
