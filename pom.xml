@@ -49,6 +49,7 @@
     <module>modules/figures</module>
     <module>common/codec</module>
     <module>common/callbacks</module>
+    <module>common/files</module>
     <module>common/injection</module>
     <module>common/security</module>
     <module>libraries/core</module>
@@ -56,6 +57,7 @@
     <module>testkit/simulator</module>
     <module>testkit/contracts</module>
     <module>libraries/typed</module>
+    <module>libraries/typed-rocksdb</module>
     <module>storage-plugins/memory</module>
     <module>storage-plugins/file</module>
     <module>transport-plugins/local</module>
@@ -78,6 +80,7 @@
     <module>apps/tools</module>
     <module>libraries/spring-boot-starter</module>
     <module>examples/embedding</module>
+    <module>examples/disk</module>
     <module>examples/spring-boot</module>
     <module>examples/testing</module>
     <!-- A project of its own, without this parent, as somebody else would have it. -->
@@ -115,11 +118,13 @@
     <agrona.version>2.6.1</agrona.version>
     <!-- Draws the diagrams of simulated runs as .svg files, with the JavaScript that draws them in the browser. -->
     <rhino.version>1.9.2</rhino.version>
+    <!-- The file system of simulated nodes with their state on disk. -->
+    <jimfs.version>1.3.2</jimfs.version>
     <!-- The loop's multi-producer queue: its atomic variants need no opened JDK package in programs that embed a node. -->
     <jctools.version>4.0.7</jctools.version>
     <!-- For applications with Spring Boot; in their starter only. -->
     <spring-boot.version>4.2.0</spring-boot.version>
-    <!-- The journal of the storage rocksdb. -->
+    <!-- The journal of the storage rocksdb, and states on disk. -->
     <rocksdb.version>11.8.1</rocksdb.version>
     <!-- Archives with the data of releases, in tests. -->
     <commons-compress.version>1.28.0</commons-compress.version>
@@ -226,11 +231,13 @@
       <dependency><groupId>io.synod.modules</groupId><artifactId>synod-reconfig</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod.modules</groupId><artifactId>synod-codec</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod.modules</groupId><artifactId>synod-callbacks</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.synod.modules</groupId><artifactId>synod-files</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod.modules</groupId><artifactId>synod-injection</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-linearizability</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-simulator</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-testkit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-typed</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.synod</groupId><artifactId>synod-typed-rocksdb</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod.modules</groupId><artifactId>synod-security</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod.modules</groupId><artifactId>synod-storage-memory</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod.modules</groupId><artifactId>synod-storage-file</artifactId><version>${project.version}</version></dependency>
@@ -278,6 +285,7 @@
       <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>${snakeyaml.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId><version>${agrona.version}</version></dependency>
+      <dependency><groupId>com.google.jimfs</groupId><artifactId>jimfs</artifactId><version>${jimfs.version}</version></dependency>
       <dependency><groupId>org.mozilla</groupId><artifactId>rhino</artifactId><version>${rhino.version}</version></dependency>
       <dependency><groupId>org.jctools</groupId><artifactId>jctools-core</artifactId><version>${jctools.version}</version></dependency>
       <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>${rocksdb.version}</version></dependency>

@@ -30,6 +30,7 @@
     <dependency><groupId>io.synod</groupId><artifactId>synod-storage-disk</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-security</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-storage-rocksdb</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.synod</groupId><artifactId>synod-typed-rocksdb</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-storage-jdbc</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-storage-s3</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-storage-etcd</artifactId><scope>test</scope></dependency>
@@ -53,6 +54,7 @@
     <dependency><groupId>io.synod</groupId><artifactId>synod-server</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-tools</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-example-embedding</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>io.synod</groupId><artifactId>synod-example-disk</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-example-testing</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency>
       <groupId>io.synod</groupId><artifactId>synod-example-spring-boot</artifactId><version>${project.version}</version><scope>test</scope>

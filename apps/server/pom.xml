@@ -31,6 +31,8 @@
     <dependency><groupId>io.synod</groupId><artifactId>synod-storage-kubernetes</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>io.synod</groupId><artifactId>synod-typed</artifactId></dependency>
+    <dependency><groupId>io.synod</groupId><artifactId>synod-typed-rocksdb</artifactId></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-storage-rocksdb</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-transport-pipeline</artifactId></dependency>

@@ -37,6 +37,7 @@
       <dependency><groupId>io.synod</groupId><artifactId>synod-transport-netty</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-transport-shm</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-typed</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.synod</groupId><artifactId>synod-typed-rocksdb</artifactId><version>${project.version}</version></dependency>
     </dependencies>
   </dependencyManagement>
   <build>

@@ -26,6 +26,7 @@
     <!-- Guice asks for an old one. -->
     <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
+    <dependency><groupId>com.google.jimfs</groupId><artifactId>jimfs</artifactId></dependency>
     <dependency><groupId>org.mozilla</groupId><artifactId>rhino</artifactId></dependency>
   </dependencies>
 </project>

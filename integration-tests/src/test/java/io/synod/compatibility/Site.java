@@ -6,6 +6,7 @@ import io.synod.api.abd.AbdNode;
 import io.synod.api.node.Node;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Plugins;
+import io.synod.api.plugin.Settings;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.transport.PeerAddress;
 import io.synod.runtime.Synod;
@@ -118,8 +119,9 @@ final class Site implements AutoCloseable {
   /** Starts nodes of the key-value service, each with a Redis port. */
   void start(String... names) throws Exception {
     for (String name : names) {
+      Settings settings = config(name).settings();
       servers.put(name,
-          new RespServer(start(name, new KeyValueMachine()), config(name).settings()));
+          new RespServer(start(name, KeyValueMachine.of(settings)), settings));
       ports.put(name, servers.get(name).start(new PeerAddress("127.0.0.1", 0)));
     }
   }

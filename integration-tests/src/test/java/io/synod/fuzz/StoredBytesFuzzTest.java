@@ -12,6 +12,10 @@ import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
+import io.synod.files.DamagedCopyException;
+import io.synod.files.LogRecords;
+import io.synod.files.Manifest;
+import io.synod.files.SnapshotFile;
 import io.synod.reconfig.master.KeyOwner;
 import io.synod.reconfig.master.MasterState;
 import io.synod.runtime.config.Catalog;
@@ -94,6 +98,15 @@ class StoredBytesFuzzTest {
     new Fuzz(1, List.of(snapshot.toByteArray())).check(5_000,
         bytes -> new KeyValueMachine().restore(new ByteArrayInputStream(bytes)),
         IOException.class);
+  }
+
+  @Test
+  void anyListOfFilesAndAnyRecordOfALogFileIsReadOrRefused() throws Exception {
+    byte[] list = Manifest.of(List.of(new SnapshotFile("a.sst", 7, "0".repeat(64)))).bytes();
+    new Fuzz(1, List.of(list)).check(5_000, Manifest::parse, DamagedCopyException.class);
+    byte[] record = ByteBuffer.allocate(49).putInt(32, 1).array();
+    assertThat(LogRecords.decode(record).events()).hasSize(1);
+    new Fuzz(1, List.of(record)).check(5_000, LogRecords::decode, IOException.class);
   }
 
   @Test

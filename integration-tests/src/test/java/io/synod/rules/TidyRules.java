@@ -158,6 +158,7 @@ final class TidyRules {
         + module
             .replaceFirst("^(modules|common|libraries|apps)/", "")
             .replaceFirst("-plugins/", "/")
+            .replaceFirst("^typed-", "typed/")
             .replaceFirst("spring-boot(-starter)?$", "spring")
             .replace('/', '.');
   }

@@ -121,6 +121,18 @@ class SabotageTest {
       time-by-wall-clock            2 CLIENT
       time-stands-still             3 CLIENT
       witness-unread                1 CONSENSUS
+      files-too-late                1 CONSENSUS
+      files-not-forced              1 CONSENSUS
+      names-not-forced              1 CONSENSUS
+      log-not-forced                1 CONSENSUS
+      directory-kept                1 CONSENSUS
+      hash-by-name                  1 CONSENSUS
+      changing-file-linked          1 CONSENSUS
+      copy-unchecked               16 CONSENSUS
+      io-error-rejects              6 CLIENT
+      retries-followed              1 CLIENT
+      silent-gap                    1 CLIENT
+      position-unchecked            1 CLIENT
       """;
 
   /**
@@ -153,7 +165,7 @@ class SabotageTest {
       } else if (Set.of(
           "ReplicaDeterminism", "ExactlyOnce", "RejectedNotDone", "Linearizability", "Durability",
           "StateByInstance", "SnapshotEquivalence", "SameResult", "SequentialModel",
-          "DeadlinesKept", "SkippedHasNoEffect").contains(property)) {
+          "DeadlinesKept", "SkippedHasNoEffect", "LogFollowed").contains(property)) {
         return CLIENT;
       } else if (Set.of(
           "AllConfigurationsRead", "BallotClosedBeforeNext", "DecidedBelowFromPhase1c",

@@ -1,6 +1,7 @@
 package io.synod.api.effect;
 
 import io.synod.api.model.InstanceId;
+import io.synod.api.model.NodeId;
 import io.synod.api.storage.ContentHash;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.api.storage.SnapshotInfo;
@@ -18,6 +19,26 @@ import java.util.function.Consumer;
 public interface Snapshots {
   /** The newest complete snapshot. */
   Optional<SnapshotInfo> newest();
+
+  /** The bytes of the newest snapshot that the next one writes again: all but immutable files. */
+  default long rewrittenBytes() {
+    return newest().map(SnapshotInfo::length).orElse(0L);
+  }
+
+  /** The log on disk. Each snapshot makes it durable up to its own instance. */
+  default LogArchive archive() {
+    return LogArchive.NONE;
+  }
+
+  /** How many bytes of a snapshot the node may ask for before it has written the earlier ones. */
+  default long readAheadBytes() {
+    return 0;
+  }
+
+  /** What is left of a copy that was interrupted, also by a restart. */
+  default Optional<UnfinishedCopy> unfinishedCopy() {
+    return Optional.empty();
+  }
 
   /**
    * The reason why a snapshot of this size must not be written or received now: the disk is too
@@ -64,10 +85,18 @@ public interface Snapshots {
   /** Starts to receive the snapshot up to {@code last}; deletes any other partly received one. */
   void beginReceive(InstanceId last, long length);
 
+  /** As {@link #beginReceive(InstanceId, long)}, and names the peer that sends it. */
+  default void beginReceive(NodeId source, InstanceId last, long length) {
+    beginReceive(last, length);
+  }
+
   /** Frees the disk space of a partly received snapshot, if there is one. */
   default void cancelReceive() {}
 
-  /** Adds the next part, in order; {@code then} receives the offset reached. */
+  /**
+   * Adds the next part, in order. {@code then} receives the offset of the next part, which lies
+   * beyond all files that this node has already.
+   */
   void receiveChunk(byte[] bytes, Consumer<Long> then);
 
   /**
@@ -106,6 +135,9 @@ public interface Snapshots {
     }
     then.accept(hash);
   }
+
+  /** Files of that peer, with so many bytes, that the next copy uses or deletes. */
+  record UnfinishedCopy(NodeId source, long bytes) {}
 
   /** Receives the result of writing a snapshot; one of its methods is called, once. */
   interface Writing {

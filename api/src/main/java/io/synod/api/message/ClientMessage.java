@@ -1,6 +1,8 @@
 package io.synod.api.message;
 
 import io.synod.api.MayGrow;
+import io.synod.api.log.AppliedCommand;
+import io.synod.api.log.Position;
 import io.synod.api.model.Era;
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.Outcome;
@@ -15,6 +17,7 @@ import java.util.OptionalLong;
  * client --- OpenSession ---&gt; node --- SessionOpened ---&gt;
  * client --- Submit --------&gt; node --- Result | Results | Refusal --&gt;
  * client --- Query ---------&gt; node --- QueryResult | Refusal --&gt;
+ * client --- ReadLog -------&gt; node --- LogResult | Refusal --&gt;
  * client --- Ping ----------&gt; node --- Pong | Working | Stalled | Refusal --&gt;
  * </pre>
  *
@@ -151,6 +154,42 @@ public sealed interface ClientMessage {
     @Override
     public long size() {
       return BASE_SIZE + result.length;
+    }
+
+    @Override
+    public Optional<ClientMessage> withoutContent(String why) {
+      return Optional.of(new Refusal(Refusal.Kind.INVALID, 0, request, why));
+    }
+  }
+
+  /** A read of the log. Only for a node that answers pings with more than {@link Pong}. */
+  record ReadLog(long request, Position after, int maxBytes) implements ClientMessage {
+    @Override
+    public long size() {
+      return BASE_SIZE + after.cluster().length();
+    }
+
+    @Override
+    public Optional<Refusal> refusal(String why) {
+      return Optional.of(new Refusal(Refusal.Kind.INVALID, 0, request, why));
+    }
+  }
+
+  /**
+   * The answer to {@link ReadLog}. All its positions are of one cluster.
+   *
+   * @param truncated whether the wanted commands are gone, and the log begins at {@code next}
+   */
+  record LogResult(long request, boolean truncated, Position next, List<AppliedCommand> commands)
+      implements ClientMessage {
+    /** Copies the list. */
+    public LogResult {
+      commands = List.copyOf(commands);
+    }
+
+    @Override
+    public long size() {
+      return BASE_SIZE + commands.stream().mapToLong(AppliedCommand::size).sum();
     }
 
     @Override

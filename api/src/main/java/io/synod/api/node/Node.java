@@ -1,5 +1,7 @@
 package io.synod.api.node;
 
+import io.synod.api.log.LogOutcome;
+import io.synod.api.log.Position;
 import io.synod.api.membership.Membership;
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.Limits;
@@ -39,6 +41,18 @@ public interface Node extends AutoCloseable {
   /** Reads from the state machine, linearizably. */
   default CompletionStage<ReadOutcome> read(byte[] query) {
     return read(ReadMode.LINEARIZABLE, InstanceId.NONE, query);
+  }
+
+  /**
+   * Reads the commands that this replica has applied after a position, with their events. If there
+   * are none yet, it waits for them, but for less than half a second. The node keeps nothing for
+   * the caller: {@code synod.log.keep-bytes} says how far the log reaches back.
+   *
+   * @param maxBytes limits the sum of {@code AppliedCommand.size()}; more than 1 MiB counts as that
+   *     much. The first command of an answer may be larger
+   */
+  default CompletionStage<LogOutcome> readLog(Position after, int maxBytes) {
+    throw missing("readLog");
   }
 
   /** The current state of the node. */

@@ -1,5 +1,7 @@
 package io.synod.api.replication;
 
+import io.synod.api.log.LogOutcome;
+import io.synod.api.log.Position;
 import io.synod.api.model.InstanceId;
 import java.util.List;
 import java.util.function.Consumer;
@@ -45,6 +47,14 @@ public interface ReplicatedStateMachine {
    */
   void read(ReadMode mode, InstanceId minIndex, byte[] query, Reader then);
 
+  /**
+   * Reads the log as {@code Node.readLog} does; {@code cluster} is the name of this cluster.
+   * {@code then} is called exactly once.
+   */
+  default void readLog(String cluster, Position after, int maxBytes, LogReader then) {
+    then.accept(new LogOutcome.Refused(getClass().getName() + " must implement readLog"));
+  }
+
   /** The last applied instance. */
   InstanceId applied();
 
@@ -63,6 +73,17 @@ public interface ReplicatedStateMachine {
 
     /** The result of the read; called once. */
     void accept(ReadOutcome outcome);
+  }
+
+  /** Receives the answer to a read of the log. */
+  interface LogReader {
+    /** Whether there is space for an answer now. While there is none, the read waits. */
+    default boolean hasRoom() {
+      return true;
+    }
+
+    /** The result of the read; called once. */
+    void accept(LogOutcome outcome);
   }
 
   /** Receives the results of a client session's commands. */

@@ -18,21 +18,36 @@ import java.util.OptionalLong;
  * <p>A state machine must be empty when its node starts. The node restores the newest snapshot, if
  * there is one, and applies all later commands again. So a state machine that keeps its data
  * elsewhere, such as in a database or a file, and does not start empty gets these commands twice.
- * Delete that data before the start, and replace all of it in {@link #restore}.
+ * Use a {@link DiskStateMachine} for local files, and follow the log for a database server.
  *
  * <p>While a method runs, the node answers no request. The method must return quickly, and must not
  * wait for anything that the node does, such as the outcome of another command. It may call
  * {@code Node.close()}, which returns at once there; the node stops after the method. To stop the
  * node because of an error, throw an exception instead of calling {@code System.exit()}.
  *
- * <p>An exception stops the replica only in {@code apply}, {@code applyNote} and {@code restore};
- * docs/user-code.md describes what happens in each case.
+ * <p>An exception stops the replica only in {@code apply}, {@code endOfBatch}, {@code applyNote}
+ * and {@code restore}; docs/user-code.md describes what happens in each case.
  */
 public interface StateMachine {
   /** The position of a command in the log, and its time. */
   interface Context {
     /** The instance that decided the command. */
     InstanceId instance();
+
+    /**
+     * The place of the command in its instance. Both together are its position in the log, which
+     * rises from command to command, with gaps. It is 0 in a query.
+     */
+    default int index() {
+      return 0;
+    }
+
+    /**
+     * Adds an event to this command, for those who follow the log ({@code Node.readLog}). It must
+     * be the same at every replica, and the array must not change later. The events of a rejected
+     * command are dropped. Has no effect outside {@link StateMachine#apply}.
+     */
+    default void emit(byte[] event) {}
 
     /**
      * The log time in milliseconds since 1970: the leader writes it into the log, it never goes
@@ -104,6 +119,13 @@ public interface StateMachine {
    * @throws CommandRejectedException to reject the command; the state must be unchanged
    */
   byte[] apply(Context context, ByteBuffer command) throws CommandRejectedException;
+
+  /**
+   * The commands of one instance have all been given to {@link #apply}: the place to write them
+   * together. No query and no snapshot comes between them and this call, but {@link #logicalState}
+   * may. Must not change what commands and queries see. Every exception stops this replica.
+   */
+  default void endOfBatch(Context context) {}
 
   /**
    * Whether only members may submit this command. A node asks before it takes a command of a client

@@ -13,10 +13,15 @@ public final class ContentHash {
 
   /** The SHA-256 hash of what the content writes, in hexadecimal digits. Blocks meanwhile. */
   public static String of(SnapshotContent content) throws IOException {
+    MessageDigest digest = newDigest();
+    content.writeTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+    return HexFormat.of().formatHex(digest.digest());
+  }
+
+  /** Computes such a hash piece by piece. */
+  public static MessageDigest newDigest() {
     try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      content.writeTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
-      return HexFormat.of().formatHex(digest.digest());
+      return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every JVM must have SHA-256", e);
     }

@@ -1,5 +1,8 @@
 package io.synod.api.storage;
 
+import java.nio.file.Path;
+import java.util.Optional;
+
 /**
  * A storage with another journal, for a plugin that wraps the journal of another plugin. Everything
  * else is that of {@code inner}, which is also the one that gets closed.
@@ -23,6 +26,11 @@ public record ForwardingStorage(Storage inner, Journal journal) implements Stora
   @Override
   public long growth() {
     return inner.growth();
+  }
+
+  @Override
+  public Optional<Path> filesDirectory() {
+    return inner.filesDirectory();
   }
 
   @Override

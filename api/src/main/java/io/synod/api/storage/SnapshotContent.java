@@ -17,4 +17,20 @@ public interface SnapshotContent {
    * effect.
    */
   default void release() {}
+
+  /** These bytes, which must not change any more, and then the other content. */
+  static SnapshotContent prefixed(byte[] head, SnapshotContent rest) {
+    return new SnapshotContent() {
+      @Override
+      public void writeTo(OutputStream out) throws IOException {
+        out.write(head);
+        rest.writeTo(out);
+      }
+
+      @Override
+      public void release() {
+        rest.release();
+      }
+    };
+  }
 }

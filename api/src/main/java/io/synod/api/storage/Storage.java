@@ -1,5 +1,8 @@
 package io.synod.api.storage;
 
+import java.nio.file.Path;
+import java.util.Optional;
+
 /** The store of one node. A plugin opens and locks it; the runtime closes it. */
 public interface Storage extends AutoCloseable {
   /** The cluster and node that the store belongs to, and its incarnation. */
@@ -17,6 +20,15 @@ public interface Storage extends AutoCloseable {
    */
   default long growth() {
     return 0;
+  }
+
+  /**
+   * A directory in which the node may keep the entries {@code synod-state} and {@code synod-log},
+   * which the storage leaves alone. Without one, neither a {@code DiskStateMachine} nor log files
+   * are possible.
+   */
+  default Optional<Path> filesDirectory() {
+    return Optional.empty();
   }
 
   /** The journal of the node. */

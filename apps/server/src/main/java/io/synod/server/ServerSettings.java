@@ -1,12 +1,19 @@
 package io.synod.server;
 
 import io.synod.api.plugin.Setting;
+import io.synod.api.plugin.Settings;
 import io.synod.security.SecuritySettings;
 import java.time.Duration;
 import java.util.List;
 
-/** The configuration keys of the server: the Redis port and the admin port. */
+/** The configuration keys of the server: its state, the Redis port and the admin port. */
 public final class ServerSettings {
+  /** Where the keys and values are. */
+  public static final Setting<String> KV_STATE = Setting.choice("synod.kv.state", "heap",
+      List.of("heap", "disk"),
+      "where keys and values are; disk: in RocksDB, so they may be more than the heap holds. A"
+          + " node can change from heap to disk, but not back");
+
   /** The address for Redis clients. */
   public static final Setting<String> RESP_LISTEN = Setting.text("synod.resp.listen",
       "127.0.0.1:6371", "host:port for Redis clients; empty: no Redis port");
@@ -79,11 +86,16 @@ public final class ServerSettings {
 
   private ServerSettings() {}
 
+  /** Whether {@link #KV_STATE} is {@code disk}. */
+  public static boolean isOnDisk(Settings settings) {
+    return settings.get(KV_STATE).equals("disk");
+  }
+
   /** All settings of this class. */
   public static List<Setting<?>> all() {
     return List.of(RESP_LISTEN, RESP_THREADS, RESP_MAX_CONNECTIONS, RESP_MAX_REQUEST,
         RESP_MAX_OUTSTANDING, RESP_MAX_OUTPUT, RESP_MAX_MEMORY, RESP_TIMEOUT, RESP_STALL_TIMEOUT,
         RESP_IDLE_TIMEOUT, RESP_PASSWORD, USERS, ADMIN_LISTEN, ADMIN_TOKEN,
-        ADMIN_HOSTS, ADMIN_MAX_CONNECTIONS, ADMIN_STALL_TIMEOUT);
+        ADMIN_HOSTS, ADMIN_MAX_CONNECTIONS, ADMIN_STALL_TIMEOUT, KV_STATE);
   }
 }

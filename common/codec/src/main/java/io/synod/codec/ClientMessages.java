@@ -1,11 +1,15 @@
 package io.synod.codec;
 
+import io.synod.api.log.AppliedCommand;
+import io.synod.api.log.Position;
+import io.synod.api.message.ClientMessage.LogResult;
 import io.synod.api.message.ClientMessage.Members;
 import io.synod.api.message.ClientMessage.OpenSession;
 import io.synod.api.message.ClientMessage.Ping;
 import io.synod.api.message.ClientMessage.Pong;
 import io.synod.api.message.ClientMessage.Query;
 import io.synod.api.message.ClientMessage.QueryResult;
+import io.synod.api.message.ClientMessage.ReadLog;
 import io.synod.api.message.ClientMessage.Refusal;
 import io.synod.api.message.ClientMessage.Result;
 import io.synod.api.message.ClientMessage.Results;
@@ -23,6 +27,7 @@ final class ClientMessages {
     sessions(registry);
     commands(registry);
     queries(registry);
+    log(registry);
     nodes(registry);
     registry.add(WireIds.REFUSAL, Refusal.class,
         (out, m) -> {
@@ -104,5 +109,47 @@ final class ClientMessages {
           out.bytes(m.result());
         },
         in -> new QueryResult(in.any(), in.instance(), in.bytes()));
+  }
+
+  private static void log(TypeRegistry registry) {
+    registry.add(WireIds.READ_LOG, ReadLog.class,
+        (out, m) -> {
+          out.any(m.request());
+          out.text(m.after().cluster());
+          writePosition(out, m.after());
+          out.count(m.maxBytes());
+        },
+        in -> new ReadLog(in.any(), readPosition(in, in.text()), in.count()));
+    registry.add(WireIds.LOG_RESULT, LogResult.class,
+        (out, m) -> {
+          out.text(m.next().cluster());
+          out.any(m.request());
+          out.writeBoolean(m.truncated());
+          writePosition(out, m.next());
+          out.count(m.commands().size());
+          for (AppliedCommand applied : m.commands()) {
+            writePosition(out, applied.position());
+            out.any(applied.timeMillis());
+            out.bytes(applied.command());
+            out.blobs(applied.events());
+          }
+        },
+        in -> {
+          String cluster = in.text();
+          return new LogResult(in.any(), in.flag(), readPosition(in, cluster),
+              Stream.generate(() -> new AppliedCommand(
+                  readPosition(in, cluster), in.any(), in.bytes(), in.blobs()))
+                  .limit(in.elements(Long.BYTES)).toList());
+        });
+  }
+
+  private static void writePosition(WireOutput out, Position position) {
+    out.instance(position.instance());
+    out.count(position.index());
+    out.writeLong(position.digest());
+  }
+
+  private static Position readPosition(WireInput in, String cluster) {
+    return new Position(cluster, in.instance(), in.count(), in.readLong());
   }
 }

@@ -87,6 +87,8 @@ final class WireIds {
   static final int WORKING = 82;
   static final int STALLED = 83;
   static final int RESULTS = 84;
+  static final int READ_LOG = 85;
+  static final int LOG_RESULT = 86;
 
   // The journal: 96 to 119.
   static final int EPOCH_STARTED = 96;

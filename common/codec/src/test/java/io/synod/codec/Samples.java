@@ -1,6 +1,8 @@
 package io.synod.codec;
 
 import io.synod.api.abd.Tag;
+import io.synod.api.log.AppliedCommand;
+import io.synod.api.log.Position;
 import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.membership.DiskState;
 import io.synod.api.message.AbdMessage.Complete;
@@ -232,6 +234,10 @@ final class Samples {
         new ClientMessage.Members(new Era(3), List.of("a:1", "[::1]:7371")),
         new ClientMessage.Working(true), new ClientMessage.Working(false),
         new ClientMessage.Results(44, 7, InstanceId.of(9), List.of(new byte[0], new byte[] {1})),
+        new ClientMessage.ReadLog(5, Position.START, 1 << 20),
+        new ClientMessage.LogResult(5, false, new Position("c", AT, Position.END, -7), List.of(
+            new AppliedCommand(
+                new Position("c", AT, 3, -7), 9, new byte[2], List.of(new byte[1])))),
         new ClientMessage.Stalled("no leader is known"));
   }
 

@@ -8,6 +8,7 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The configuration keys that decide who can use the ports of a node. */
 public final class SecuritySettings {
@@ -20,6 +21,10 @@ public final class SecuritySettings {
   public static final Setting<String> USERS = Setting.text("synod.users", "",
       "file with the users who have a password for the Redis port and the admin port, as"
           + " 'synod keys user --password' creates it; it also limits their certificates");
+
+  /** Who may read the log. */
+  public static final Setting<String> LOG_READERS = Setting.text("synod.log.readers", "",
+      "users, separated by commas, whose certificates may read the log without the role admin");
 
   private static final String NONE = "none";
   private static final String MIXED = "mixed";
@@ -37,7 +42,13 @@ public final class SecuritySettings {
 
   /** All settings of this class. */
   public static List<Setting<?>> all() {
-    return List.of(KEYS, SECURITY, USERS);
+    return List.of(KEYS, SECURITY, USERS, LOG_READERS);
+  }
+
+  /** The names in {@link #LOG_READERS}. */
+  public static List<String> logReaders(Settings settings) {
+    return Stream.of(settings.get(LOG_READERS).split(",")).map(String::strip)
+        .filter(name -> !name.isEmpty()).toList();
   }
 
   /** Whether the configuration has certificates. */

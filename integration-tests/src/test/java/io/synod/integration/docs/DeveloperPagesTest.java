@@ -52,6 +52,19 @@ class DeveloperPagesTest extends PageTest {
   }
 
   @Test
+  void aServiceWithMoreDataThanHeapGetsANewMemberAndIsRestored() {
+    shell.write("pom.xml", DocumentedCommands.below("docs/embedding.md", "### A new project", "xml")
+        .stream().map(line -> line.replace("synod-typed", "synod-typed-rocksdb")).toList());
+    shell.write("shop.properties", Section.DISK_NODES.code("properties"));
+    shell.run("mkdir -p src/main/java && cp " + ShellWords.root() + "/examples/disk/src/main"
+        + "/java/io/synod/examples/disk/{Warehouse,Inventory}.java src/main/java");
+    assertThat(shell.run(Section.DISK_NODES.commands())).contains("added 200 MB");
+    assertThat(shell.run(Section.DISK_REPLACE.commands()))
+        .contains("the members are [n1, n2, n4]", "10 free");
+    assertThat(shell.run(Section.DISK_RESTORE.commands())).contains("10 free");
+  }
+
+  @Test
   void aServerUsesThePluginsOfAnotherProject() {
     shell.run("mkdir examples/third-party && cp -r " + ShellWords.root()
         + "/examples/third-party/{pom.xml,src} examples/third-party/");

@@ -61,7 +61,7 @@ final class ClientCore {
     }
   }
 
-  void read(PendingRead read) {
+  void read(Question<?> read) {
     if (closing) {
       read.refuseAsClosed(this);
       completions.free(read.size());
@@ -113,6 +113,8 @@ final class ClientCore {
       connection.succeeded();
       readsRefused.end();
       reads.answered(result, now);
+    } else if (message instanceof ClientMessage.LogResult result) {
+      logAnswered(result, now);
     } else if (message instanceof ClientMessage.SessionOpened opened) {
       sessionOpened(opened);
     } else if (answersPing(message)) {
@@ -124,6 +126,15 @@ final class ClientCore {
     } else {
       moveOn("the node sent a " + message.getClass().getSimpleName()
           + ", which only clients send", now);
+    }
+  }
+
+  private void logAnswered(ClientMessage.LogResult result, long now) {
+    if (reads.answered(nodes, result, now)) {
+      connection.succeeded();
+      readsRefused.end();
+    } else {
+      moveOn("its log begins after instance " + result.next().instance(), now);
     }
   }
 
@@ -168,6 +179,8 @@ final class ClientCore {
         connection.waitLonger();
       }
       moveOn(leave.get(), now);
+    } else if (answer instanceof ClientMessage.Pong && reads.wantsLog() && owed.isEmpty()) {
+      moveOn("it runs an earlier release, whose log cannot be read", now);
     } else if (answer instanceof ClientMessage.Stalled stalled) {
       failures.add(nodes.current(), stalled.reason(), now);
     } else if (answer instanceof ClientMessage.Working working && working.query()) {
@@ -283,7 +296,7 @@ final class ClientCore {
       connection.send(new ClientMessage.OpenSession(nonce));
     }
     commands.send(connection, now);
-    reads.send(connection, now);
+    reads.send(connection, connection.watch().explains(), now);
   }
 
   /** The time since which the connected node has owed an answer, if it owes one. */

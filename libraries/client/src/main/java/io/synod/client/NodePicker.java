@@ -36,6 +36,11 @@ final class NodePicker {
     return order.get(0);
   }
 
+  /** Whether these are all members, or all addresses if no node has told the members. */
+  boolean areAllIn(Set<PeerAddress> nodes) {
+    return nodes.containsAll(newest.isEmpty() ? order : newest);
+  }
+
   /** The present node works, so a new round begins. */
   void works() {
     failed.clear();

@@ -139,4 +139,9 @@ final class NodeWatch {
     long confirmedAt = now - unanswered.again(now);
     return asked - confirmedAt >= allowed - patience.nanos() / 2 && now - since >= allowed;
   }
+
+  /** Whether the node has shown that its release is later than a8a64b76. */
+  boolean explains() {
+    return explains;
+  }
 }

@@ -5,13 +5,11 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
 
-/** A read without an answer. */
-final class PendingRead extends Pending<ReadOutcome> {
+/** A query without an answer. */
+final class PendingRead extends Question<ReadOutcome> {
   private final ReadMode mode;
   private final InstanceId minIndex;
   private final byte[] query;
-  private boolean onItsWay;
-  private long waitingSince;
 
   PendingRead(ReadMode mode, InstanceId minIndex, byte[] query, long deadline) {
     super(deadline);
@@ -21,39 +19,22 @@ final class PendingRead extends Pending<ReadOutcome> {
   }
 
   @Override
-  void deliver(ClientCore core, long now) {
-    core.read(this);
-  }
-
-  @Override
-  void refuseAsClosed(ClientCore core) {
-    core.settle(this, new ReadOutcome.Unavailable(ClientCore.CLOSED));
-  }
-
   int size() {
     return query.length;
   }
 
-  boolean onItsWay() {
-    return onItsWay;
-  }
-
-  /** The time since which the node has owed an answer. */
-  long waitingSince() {
-    return waitingSince;
-  }
-
-  void waitFrom(long now) {
-    waitingSince = now;
-  }
-
-  void sendAgain() {
-    onItsWay = false;
-  }
-
-  ClientMessage.Query send(long request, long now) {
-    onItsWay = true;
-    waitingSince = now;
+  @Override
+  ClientMessage message(long request) {
     return new ClientMessage.Query(request, mode, minIndex, query);
+  }
+
+  @Override
+  ReadOutcome unavailable(String detail) {
+    return new ReadOutcome.Unavailable(detail);
+  }
+
+  @Override
+  ReadOutcome failed(String detail) {
+    return new ReadOutcome.Failed(detail);
   }
 }

@@ -1,11 +1,13 @@
 package io.synod.client;
 
+import io.synod.api.log.LogOutcome;
 import io.synod.api.message.ClientMessage;
 import io.synod.api.replication.ReadOutcome;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Reads without an answer, in the order in which they were requested. A read may be sent several
@@ -13,7 +15,7 @@ import java.util.Map;
  */
 final class ReadTable {
   private final Completions completions;
-  private final Map<Long, PendingRead> reads = new LinkedHashMap<>();
+  private final Map<Long, Question<?>> reads = new LinkedHashMap<>();
   private final ArrayDeque<Long> toSend = new ArrayDeque<>();
   private long lastRequest;
 
@@ -21,7 +23,7 @@ final class ReadTable {
     this.completions = completions;
   }
 
-  void add(PendingRead read) {
+  void add(Question<?> read) {
     lastRequest++;
     reads.put(lastRequest, read);
     toSend.add(lastRequest);
@@ -33,36 +35,61 @@ final class ReadTable {
 
   void rewind() {
     toSend.clear();
-    for (Map.Entry<Long, PendingRead> read : reads.entrySet()) {
+    for (Map.Entry<Long, Question<?>> read : reads.entrySet()) {
       read.getValue().sendAgain();
       toSend.add(read.getKey());
     }
   }
 
-  void send(MessageSender link, long now) {
-    Long request = toSend.poll();
-    while (request != null) {
-      PendingRead read = reads.get(request);
-      if (read != null && !read.onItsWay()) {
+  /** A node of an earlier release would close the connection at a read of the log. */
+  void send(MessageSender link, boolean knowsLog, long now) {
+    for (int left = toSend.size(); left > 0; left--) {
+      Long request = toSend.remove();
+      Question<?> read = reads.get(request);
+      if (read instanceof PendingLogRead && !knowsLog) {
+        toSend.add(request);
+      } else if (read != null && !read.onItsWay()) {
         link.send(read.send(request, now));
       }
-      request = toSend.poll();
     }
   }
 
+  boolean wantsLog() {
+    return reads.values().stream().anyMatch(PendingLogRead.class::isInstance);
+  }
+
   void answered(ClientMessage.QueryResult result, long now) {
-    PendingRead read = reads.remove(result.request());
-    if (read != null) {
+    if (reads.get(result.request()) instanceof PendingRead read) {
+      reads.remove(result.request());
       end(read, new ReadOutcome.Answer(result.index(), result.result()));
     }
+    progressed(now);
+  }
+
+  /** Returns false if another node is to be asked. */
+  boolean answered(NodePicker nodes, ClientMessage.LogResult result, long now) {
+    if (reads.get(result.request()) instanceof PendingLogRead read) {
+      Optional<LogOutcome> outcome = read.answered(nodes, result);
+      if (outcome.isEmpty()) {
+        return false;
+      }
+      reads.remove(result.request());
+      end(read, outcome.get());
+    }
+    progressed(now);
+    return true;
+  }
+
+  /** A node that sends large answers one after the other still answers. */
+  private void progressed(long now) {
     if (awaitsAnswer()) {
-      oldest().waitFrom(now); // a node that sends large answers one after the other still answers
+      oldest().waitFrom(now);
     }
   }
 
   /** Whether this read is outstanding. It is sent again with the next {@link #send}. */
   boolean refused(long request) {
-    PendingRead read = reads.get(request);
+    Question<?> read = reads.get(request);
     if (read != null && read.onItsWay()) {
       read.sendAgain();
       toSend.add(request);
@@ -71,9 +98,9 @@ final class ReadTable {
   }
 
   void invalid(long request, String reason) {
-    PendingRead read = reads.remove(request);
+    Question<?> read = reads.remove(request);
     if (read != null) {
-      end(read, new ReadOutcome.Failed(reason));
+      fail(read, reason);
     }
   }
 
@@ -87,15 +114,14 @@ final class ReadTable {
   }
 
   void timeOut(long now, Failures failures) {
-    Iterator<PendingRead> each = reads.values().iterator();
+    Iterator<Question<?>> each = reads.values().iterator();
     while (each.hasNext()) {
-      PendingRead read = each.next();
+      Question<?> read = each.next();
       if (read.deadline() - now > 0) {
         return;
       }
       each.remove();
-      end(read, new ReadOutcome.Unavailable(
-          failures.explain("no answer within the request timeout", now)));
+      giveUp(read, failures.explain("no answer within the request timeout", now));
     }
   }
 
@@ -104,16 +130,24 @@ final class ReadTable {
   }
 
   void close() {
-    reads.values().forEach(read -> end(read, new ReadOutcome.Unavailable(ClientCore.CLOSED)));
+    reads.values().forEach(read -> giveUp(read, ClientCore.CLOSED));
     reads.clear();
     toSend.clear();
   }
 
-  private PendingRead oldest() {
+  private Question<?> oldest() {
     return reads.values().iterator().next();
   }
 
-  private void end(PendingRead read, ReadOutcome outcome) {
+  private <T> void fail(Question<T> read, String reason) {
+    end(read, read.failed(reason));
+  }
+
+  private <T> void giveUp(Question<T> read, String reason) {
+    end(read, read.unavailable(reason));
+  }
+
+  private <T> void end(Question<T> read, T outcome) {
     if (read.settle(outcome)) {
       completions.add(read);
     }

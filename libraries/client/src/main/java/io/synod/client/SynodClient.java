@@ -1,5 +1,7 @@
 package io.synod.client;
 
+import io.synod.api.log.LogOutcome;
+import io.synod.api.log.Position;
 import io.synod.api.model.InstanceId;
 import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Outcome;
@@ -8,9 +10,11 @@ import io.synod.api.replication.ReadOutcome;
 import io.synod.api.transport.ClientTransport;
 import io.synod.callbacks.CallbackExecutor;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongFunction;
 
 /**
  * A client for programs outside the cluster. It connects to any node that it can reach, and
@@ -86,22 +90,36 @@ public final class SynodClient implements AutoCloseable {
       return CompletableFuture.completedStage(new ReadOutcome.Failed(
           query.length + " bytes are more than synod.client.command-bytes = " + commandBytes));
     }
-    if (!reserve(query.length)) {
-      return unavailable("too much is outstanding: see synod.client.outstanding and "
-          + "synod.client.outstanding-bytes");
-    }
-    PendingRead pending =
-        new PendingRead(mode, minIndex, query, System.nanoTime() + requestNanos);
-    if (!loop.offer(pending)) {
-      limit.release(1, query.length);
-      return unavailable(ClientCore.CLOSED);
-    }
-    return pending.stage();
+    return ask(query.length, deadline -> new PendingRead(mode, minIndex, query, deadline));
   }
 
   /** Reads from the state machine, linearizably. */
   public CompletionStage<ReadOutcome> read(byte[] query) {
     return read(ReadMode.LINEARIZABLE, InstanceId.NONE, query);
+  }
+
+  /**
+   * Reads the applied commands after a position, as {@code Node.readLog} does. If they are gone at
+   * one replica, the client asks the others, until the request timeout. With certificates, the user
+   * needs the role {@code admin} or a place in {@code synod.log.readers}.
+   * Blocks like {@link #submit}.
+   */
+  public CompletionStage<LogOutcome> readLog(Position after, int maxBytes) {
+    Objects.requireNonNull(after, "after");
+    return ask(0, deadline -> new PendingLogRead(after, maxBytes, deadline));
+  }
+
+  private <T> CompletionStage<T> ask(int bytes, LongFunction<Question<T>> withDeadline) {
+    boolean reserved = reserve(bytes);
+    Question<T> pending = withDeadline.apply(System.nanoTime() + requestNanos);
+    if (!reserved) {
+      return CompletableFuture.completedStage(pending.unavailable("too much is outstanding: see"
+          + " synod.client.outstanding and synod.client.outstanding-bytes"));
+    } else if (!loop.offer(pending)) {
+      limit.release(1, bytes);
+      return CompletableFuture.completedStage(pending.unavailable(ClientCore.CLOSED));
+    }
+    return pending.stage();
   }
 
   /**
@@ -131,10 +149,6 @@ public final class SynodClient implements AutoCloseable {
   private static CompletionStage<Outcome> rejected(
       Outcome.Rejected.Reason reason, String detail) {
     return CompletableFuture.completedStage(new Outcome.Rejected(reason, detail));
-  }
-
-  private static CompletionStage<ReadOutcome> unavailable(String detail) {
-    return CompletableFuture.completedStage(new ReadOutcome.Unavailable(detail));
   }
 
   /** Creates the parts of the client and starts to connect. */

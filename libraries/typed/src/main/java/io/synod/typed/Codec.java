@@ -73,7 +73,7 @@ final class Codec {
 
   /** Throws an {@link IllegalArgumentException} that names each type which is not possible. */
   Codec(Types<?> types) {
-    values = new ValueCodecs(types.numbers());
+    values = new ValueCodecs(types.numbers(), types.state());
     kryo.setReferences(false);
     for (int number = 0; number < FIRST_SCALAR; number++) {
       kryo.getClassResolver().unregister(number);

@@ -1,6 +1,7 @@
 package io.synod.typed;
 
 import io.synod.api.replication.CommandRejectedException;
+import java.util.List;
 
 /**
  * A command that changes the state, implemented by a record. {@link Types} gives it its number.
@@ -19,4 +20,13 @@ public interface Command<S, R> {
    *     other exception stops the replica
    */
   R apply(S state, Context context) throws CommandRejectedException;
+
+  /**
+   * The events of this command, for those who follow the log: records of {@link Types}. Called
+   * right after {@link #apply} has returned. As deterministic as that, but must change nothing.
+   * Every exception stops the replica.
+   */
+  default List<?> events(S state, R result) {
+    return List.of();
+  }
 }

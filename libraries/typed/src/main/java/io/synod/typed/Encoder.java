@@ -98,6 +98,13 @@ class Encoder extends Output {
     });
   }
 
+  Map<?, ?> entriesOf(Table<?, ?> table) {
+    if (table.isOnDisk()) {
+      throw new IllegalArgumentException(table + " is on disk: return a scan of it instead");
+    }
+    return table.inHeap();
+  }
+
   final void requireNaturalOrder(Object comparator) {
     if (comparator != null) {
       throw refusal("has a comparator, which a snapshot cannot contain: use the natural order of"

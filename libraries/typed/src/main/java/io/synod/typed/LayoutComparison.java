@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 
@@ -16,6 +17,8 @@ import java.util.stream.Collectors;
  * have another name, and one that is never stored may be new or missing.
  */
 final class LayoutComparison {
+  private static final String TABLE = "Table<";
+
   private final Layout earlier;
   private final Layout later;
   private final int version;
@@ -119,7 +122,11 @@ final class LayoutComparison {
 
   private void compareTypes(String what, String was, String is) {
     Function<TypeLayout, String> number = type -> Integer.toString(type.number());
-    if (!named(earlier, was, number).equals(named(later, is, number))) {
+    // A map may become a table. While the replicas change, each meets the other's layout.
+    UnaryOperator<String> asTable = type -> was.startsWith(TABLE) || is.startsWith(TABLE)
+        ? type.replaceFirst("^(Sorted)?Map<", TABLE) : type;
+    if (!named(earlier, asTable.apply(was), number)
+        .equals(named(later, asTable.apply(is), number))) {
       conflicts.add(what + " had the type " + named(earlier, was, LayoutComparison::described)
           + " and now has " + named(later, is, LayoutComparison::described) + ": keep the type");
     }

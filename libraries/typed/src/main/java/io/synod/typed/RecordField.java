@@ -19,7 +19,7 @@ record RecordField(String name, Method accessor, Field storage, ValueCodec codec
     ValueCodec codec;
     Field storage;
     try {
-      codec = codecs.of(component.getGenericType());
+      codec = codecs.ofField(component);
       storage = type.getDeclaredField(component.getName());
     } catch (IllegalArgumentException | NoSuchFieldException e) {
       throw new IllegalArgumentException(name + ": " + e.getMessage(), e);

@@ -132,6 +132,11 @@ final class SnapshotEncoder extends Encoder {
     requireFound(real.keySet(), key, mutablesBefore);
   }
 
+  @Override
+  Map<?, ?> entriesOf(Table<?, ?> table) {
+    return table.inHeap();
+  }
+
   /** A set no longer finds an element that has changed, but the restored set would. */
   private void requireFound(Set<?> keys, ValueCodec key, long mutablesBefore) {
     boolean hasMutableContent = mutables > mutablesBefore + 1;

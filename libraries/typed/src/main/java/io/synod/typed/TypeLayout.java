@@ -32,7 +32,7 @@ record TypeLayout(
     } else {
       for (RecordComponent field : type.getRecordComponents()) {
         parts.add(new Part(
-            name(field, field.getName()), values.of(field.getGenericType()).name(), since(field)));
+            name(field, field.getName()), values.ofField(field).name(), since(field)));
       }
     }
     String result = Codec.resultOf(type, state)
@@ -45,7 +45,7 @@ record TypeLayout(
     return Math.max(1, RecordSerializer.since(element));
   }
 
-  private static String name(AnnotatedElement element, String present) {
+  static String name(AnnotatedElement element, String present) {
     Optional<String> first =
         Optional.ofNullable(element.getAnnotation(Renamed.class)).map(Renamed::from);
     if (first.filter(name -> !name.matches("\\p{javaJavaIdentifierPart}+")).isPresent()) {

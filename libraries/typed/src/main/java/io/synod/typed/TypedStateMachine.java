@@ -8,6 +8,7 @@ import io.synod.api.replication.LogicalState;
 import io.synod.api.replication.OlderReleaseException;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
+import io.synod.typed.bytes.SortedBytes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -25,8 +26,8 @@ import java.util.TreeMap;
  *
  * <p>A snapshot is encoded on the event loop of the node, which answers no request meanwhile. This
  * takes 0.2 to 0.8 s for a million small entries. Another thread then restores a copy of the state
- * from it, and the snapshot fails unless the copy is equal. For a larger state implement
- * {@link StateMachine} yourself.
+ * from it, and the snapshot fails unless the copy is equal. Keep a larger state in
+ * {@linkplain Table tables} on disk.
  *
  * @param <S> the state
  */
@@ -37,6 +38,8 @@ public final class TypedStateMachine<S> implements StateMachine {
   private final Types<S> types;
   private final Layout layout;
   private final SnapshotFormat snapshots;
+  private final Optional<SortedBytes.Store> disk;
+  private Tables tables;
   private ReplicatedState now;
   /** Empty until the first note. */
   private Optional<Agreement> agreement = Optional.empty();
@@ -52,11 +55,17 @@ public final class TypedStateMachine<S> implements StateMachine {
    * @throws IllegalArgumentException if a type has no number, or a field has an unknown type
    */
   public TypedStateMachine(Types<S> types, S initial) {
+    this(types, initial, Optional.empty());
+  }
+
+  TypedStateMachine(Types<S> types, S initial, Optional<SortedBytes.Store> disk) {
+    this.disk = disk;
     this.types = types;
     this.layout = Layout.of(types);
     this.snapshots = new SnapshotFormat(types);
     byte[] copy = types.encode(new ReplicatedState(0, 1, new TreeMap<>(), initial));
     this.now = types.decode(ReplicatedState.class, copy, 1);
+    this.tables = new Tables(types, now.state(), disk);
   }
 
   /**
@@ -87,10 +96,20 @@ public final class TypedStateMachine<S> implements StateMachine {
       throw new CommandRejectedException("the command was not applied: it is of no command type");
     }
     ReplicatedState next = now.applied(context.tokenFloor());
-    Object result = Corrected.apply(
-        command(decoded), state(), next.context(context.timeMillis()), context.logFormat());
+    Object result = tables.change(() -> Corrected.apply(
+        command(decoded), state(), next.context(context.timeMillis()), context.logFormat()));
     now = next;
+    emit(command(decoded), result, context);
     return result(decoded, result);
+  }
+
+  @SuppressWarnings("unchecked") // the command has returned this result
+  private <R> void emit(Command<S, R> command, Object result, Context context) {
+    try {
+      command.events(state(), (R) result).forEach(event -> context.emit(types.encode(event)));
+    } catch (CommandRejectedException e) {
+      throw new IllegalStateException("events() cannot reject a command that is applied", e);
+    }
   }
 
   private Object decode(byte[] command) {
@@ -237,8 +256,9 @@ public final class TypedStateMachine<S> implements StateMachine {
       throw new IllegalStateException(whole.beyondContent().get() + ", which a snapshot can keep"
           + " only from log format 3 on: upgrade Synod on all members");
     }
-    Optional<byte[]> plain = agreement.isEmpty() && whole.beyondContent().isEmpty()
-        ? Optional.of(types.encode(now)) : Optional.empty();
+    Optional<byte[]> plain =
+        agreement.isEmpty() && whole.beyondContent().isEmpty() && disk.isEmpty()
+            ? Optional.of(types.encode(now)) : Optional.empty();
     return out -> {
       snapshots.requireRestorable(whole, plain);
       out.write(plain.orElse(whole.bytes()));
@@ -260,6 +280,7 @@ public final class TypedStateMachine<S> implements StateMachine {
       SnapshotFormat.Head head = snapshots.head(content);
       requireFit(head.version(), head.agreement());
       advance(snapshots.decode(content), head.agreement());
+      tables = new Tables(types, now.state(), disk);
     } catch (RuntimeException e) {
       throw new IOException("cannot read the snapshot: " + e.getMessage()
           + (e.getCause() instanceof KryoException cause ? ": " + cause.getMessage() : ""), e);
@@ -274,6 +295,10 @@ public final class TypedStateMachine<S> implements StateMachine {
     byte[] bytes = new byte[buffer.remaining()];
     buffer.get(bytes);
     return bytes;
+  }
+
+  Tables tables() {
+    return tables;
   }
 
   private S state() {

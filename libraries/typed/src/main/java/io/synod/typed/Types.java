@@ -1,8 +1,10 @@
 package io.synod.typed;
 
 import com.esotericsoftware.kryo.kryo5.util.Pool;
+import io.synod.api.log.AppliedCommand;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -15,7 +17,7 @@ import java.util.function.Function;
  * {@code byte[]}, {@code BigDecimal}, {@code Instant}, {@code Duration}, {@code UUID}; records and
  * enums with a number, and interfaces of such records; {@code Optional}, {@code List}, {@code Set},
  * {@code SortedSet}, {@code Map}, {@code SortedMap} and {@code Deque} of all these. No value is
- * null: use {@code Optional}.
+ * null: use {@code Optional}. A field of the state can also be a {@link Table}.
  *
  * @param <S> the state
  */
@@ -97,6 +99,25 @@ public final class Types<S> {
    */
   public byte[] encode(Object request) {
     return use(codec -> codec.encode(request));
+  }
+
+  /**
+   * The command that the log has; empty if Synod has submitted it for its own purposes.
+   *
+   * @throws IllegalArgumentException if it needs a later version of the application
+   */
+  public Optional<Command<?, ?>> command(AppliedCommand applied) {
+    return decode(Object.class, applied.command(), version) instanceof Command<?, ?> command
+        ? Optional.of(command) : Optional.empty();
+  }
+
+  /**
+   * What {@link Command#events} has returned for it.
+   *
+   * @throws IllegalArgumentException if an event needs a later version of the application
+   */
+  public List<Object> events(AppliedCommand applied) {
+    return applied.events().stream().map(event -> decode(Object.class, event, version)).toList();
   }
 
   /** See {@link Codec#decode}. */

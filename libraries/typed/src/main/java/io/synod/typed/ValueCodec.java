@@ -38,6 +38,8 @@ record ValueCodec(
       return collection.isEmpty();
     } else if (value instanceof Map<?, ?> map) {
       return map.isEmpty();
+    } else if (value instanceof Table<?, ?> table) {
+      return table.inHeap().isEmpty();
     }
     return value instanceof byte[] bytes ? bytes.length == 0 : empty.get().equals(value);
   }

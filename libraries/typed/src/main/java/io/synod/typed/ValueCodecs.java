@@ -3,6 +3,7 @@ package io.synod.typed;
 import com.esotericsoftware.kryo.kryo5.KryoException;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.lang.reflect.WildcardType;
@@ -54,9 +55,11 @@ final class ValueCodecs {
 
   private final Map<Class<?>, ValueCodec> scalars = new LinkedHashMap<>();
   private final SortedMap<Integer, Class<?>> numbered;
+  private final Class<?> state;
 
   /** For fields whose records and enums are {@code numbered}. */
-  ValueCodecs(SortedMap<Integer, Class<?>> numbered) {
+  ValueCodecs(SortedMap<Integer, Class<?>> numbered, Class<?> state) {
+    this.state = state;
     this.numbered = numbered;
     scalar(Integer.class, 0, (out, v) -> out.writeVarInt(v, false), in -> in.readVarInt(false));
     scalar(Long.class, 0L, (out, v) -> out.writeVarLong(v, false), in -> in.readVarLong(false));
@@ -84,12 +87,30 @@ final class ValueCodecs {
     return scalars;
   }
 
+  /** As {@link #of(Type)}. A field of the state may also be a table. */
+  ValueCodec ofField(RecordComponent field) {
+    return field.getType() == Table.class && field.getDeclaringRecord() == state
+        ? table(field.getGenericType()) : of(field.getGenericType());
+  }
+
+  /** Written like a map, so that a snapshot with a map in this field can be read. */
+  private ValueCodec table(Type type) {
+    KeyCodec.of(argument(type, 0));
+    ValueCodec key = of(argument(type, 0));
+    ValueCodec value = of(argument(type, 1));
+    return new ValueCodec("Table<" + key.name() + "," + value.name() + ">",
+        (out, table) -> out.map(out.entriesOf((Table<?, ?>) table), Container.MAP, key, value),
+        in -> new Table<>((Map<?, ?>) in.map(Container.MAP, key, value)), Table::empty);
+  }
+
   /** Throws an {@link IllegalArgumentException} if a field cannot have this type. */
   ValueCodec of(Type type) {
     Class<?> raw = raw(type);
     ValueCodec scalar = scalars.get(MethodType.methodType(raw).wrap().returnType());
     if (scalar != null) {
       return scalar;
+    } else if (raw == Table.class) {
+      throw new IllegalArgumentException("only a field of the state itself can be a Table");
     } else if (raw == Optional.class) {
       return optional(of(argument(type, 0)));
     } else if (COLLECTIONS.containsKey(raw)) {
@@ -177,7 +198,7 @@ final class ValueCodecs {
         reader::apply, empty == null ? null : () -> empty));
   }
 
-  private static Type argument(Type type, int index) {
+  static Type argument(Type type, int index) {
     return type instanceof ParameterizedType parameterized
         ? parameterized.getActualTypeArguments()[index] : Object.class;
   }

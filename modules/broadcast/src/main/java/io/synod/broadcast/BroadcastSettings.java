@@ -58,12 +58,17 @@ public final class BroadcastSettings {
       "maximum size of the decisions, or of the part of a snapshot, in one answer to a node that"
           + " is behind");
 
+  /** How fast a snapshot is copied. */
+  public static final Setting<Long> COPY_RATE = Setting.bytes(
+      "synod.snapshot.copy-rate", 256L << 20, 64L << 10, 1L << 40,
+      "bytes a second with which this node copies the snapshot of a peer, at most");
+
   private BroadcastSettings() {}
 
   /** All these settings. */
   public static List<Setting<?>> all() {
     return List.of(
         WINDOW, BATCH_COUNT, BATCH_BYTES, QUEUE_BYTES, QUEUE_COUNT, RETAIN_BYTES,
-        FORCED_DELIVERY, PROGRESS, CATCH_UP_BYTES);
+        FORCED_DELIVERY, PROGRESS, CATCH_UP_BYTES, COPY_RATE);
   }
 }

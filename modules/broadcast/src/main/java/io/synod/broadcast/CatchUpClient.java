@@ -37,6 +37,11 @@ final class CatchUpClient {
   private static final long CHUNK_TIMEOUT_NANOS = Duration.ofSeconds(2).toNanos();
   private static final long CHUNK_TIMEOUT_MAX_NANOS = Duration.ofMinutes(1).toNanos();
 
+  /** The source of an interrupted copy is asked more often the more it has sent. */
+  private static final long BYTES_PER_TRY = 50L << 20;
+  private static final int LEAST_TRIES = 4;
+  private static final int MAX_TRIES = 60;
+
   private final NodeContext context;
   private final Snapshots snapshots;
   private final int maxBytes;
@@ -51,6 +56,7 @@ final class CatchUpClient {
   /** The decided prefix at the last tick, if this node was behind. */
   private Optional<InstanceId> stuckAt = Optional.empty();
   private Receiving receiving;
+  private int triesAtSource;
   /** Doubles with each copy that it ends, because the links to all peers may be slow. */
   private long chunkTimeoutNanos = CHUNK_TIMEOUT_NANOS;
   /** The last snapshot for which the disk had no space. */
@@ -63,15 +69,14 @@ final class CatchUpClient {
     private final NodeId source;
     private final InstanceId last;
     private final long length;
-    private long offset;
+    private final ChunkFlow flow;
     private Chunk next = Chunk.REQUESTED;
-    private long progressNanos;
 
-    Receiving(NodeId source, SnapshotOffer offer, long nowNanos) {
+    Receiving(NodeId source, SnapshotOffer offer, ChunkFlow flow) {
       this.source = source;
       this.last = offer.last();
       this.length = offer.length();
-      this.progressNanos = nowNanos;
+      this.flow = flow;
     }
 
     /** Replicas may write the same state in different orders, so their chunks must not be mixed. */
@@ -105,7 +110,7 @@ final class CatchUpClient {
     target = InstanceId.max(target, upTo);
     holder.ifPresent(h -> peers.merge(h, upTo, InstanceId::max));
     if (asked.isEmpty() && isBehind()) {
-      ask(holder.or(this::nextPeer));
+      ask(earlierSource().or(() -> holder).or(this::nextPeer));
     }
   }
 
@@ -122,8 +127,13 @@ final class CatchUpClient {
     boolean stuck = stuckAt.equals(Optional.of(decided.get()));
     stuckAt = Optional.of(decided.get()).filter(upTo -> isBehind());
     if (stuck && asked.isEmpty() && peers.keySet().stream().noneMatch(this::isSending)) {
-      ask(nextPeer());
+      ask(earlierSource().or(this::nextPeer));
     }
+  }
+
+  /** Replicas have different files, so only that peer can continue a copy. */
+  private Optional<NodeId> earlierSource() {
+    return snapshots.unfinishedCopy().map(Snapshots.UnfinishedCopy::source);
   }
 
   /** The missing values may be in that message. */
@@ -170,13 +180,21 @@ final class CatchUpClient {
     if (!isBehind()) {
       done();
     } else if (receiving == null) {
-      ask(nextPeer());
+      long worth = snapshots.unfinishedCopy().filter(copy -> asked.equals(earlierSource()))
+          .map(copy -> Math.min(LEAST_TRIES + copy.bytes() / BYTES_PER_TRY, MAX_TRIES)).orElse(0L);
+      ask(triesAtSource++ < worth ? asked : nextPeer());
     } else {
       // Asks for an offer first: a second copy of a late chunk would delay a slow link further.
       receiving.next = Chunk.LATE;
-      boolean timedOut = context.clock().nanos() - receiving.progressNanos >= chunkTimeoutNanos;
+      boolean timedOut = context.clock().nanos() - receiving.flow.progressNanos() >= patience();
       ask(timedOut ? nextPeer() : Optional.of(receiving.source));
     }
+  }
+
+  /** Files outlast a restart of their source, so waiting is worth as much time as they took. */
+  private long patience() {
+    long invested = earlierSource().isPresent() ? receiving.flow.investedNanos() : 0;
+    return Math.max(chunkTimeoutNanos, Math.min(invested, CHUNK_TIMEOUT_MAX_NANOS));
   }
 
   /** This node needs no log any more. A chunk that is being written is finished first. */
@@ -232,6 +250,7 @@ final class CatchUpClient {
         || receiving.length != offer.length()) {
       begin(from, offer);
     } else if (receiving.next == Chunk.LATE) {
+      receiving.flow.startAgain();
       fetch();
     }
   }
@@ -241,7 +260,8 @@ final class CatchUpClient {
       chunkTimeoutNanos = Math.min(CHUNK_TIMEOUT_MAX_NANOS, 2 * chunkTimeoutNanos);
     }
     cancelCopy(); // the new copy may need its disk space
-    Optional<String> refusalReason = snapshots.refusalReason(offer.length());
+    Optional<String> refusalReason = snapshots.refusalReason(offer.length()
+        - snapshots.unfinishedCopy().map(Snapshots.UnfinishedCopy::bytes).orElse(0L));
     if (refusalReason.isPresent()) {
       if (!offer.last().equals(noRoomFor)) {
         noRoomFor = offer.last();
@@ -250,8 +270,10 @@ final class CatchUpClient {
       }
       return; // the timer will ask again
     }
-    receiving = new Receiving(from, offer, context.clock().nanos());
-    snapshots.beginReceive(offer.last(), offer.length());
+    triesAtSource = 0;
+    receiving = new Receiving(from, offer, new ChunkFlow(offer.length(), snapshots.readAheadBytes(),
+        context.settings().get(BroadcastSettings.COPY_RATE), context.clock().nanos()));
+    snapshots.beginReceive(from, offer.last(), offer.length());
     context.log().info("copying the snapshot up to instance " + offer.last() + " ("
         + offer.length() + " bytes) from " + from);
     fetch();
@@ -259,36 +281,48 @@ final class CatchUpClient {
 
   private void fetch() {
     receiving.next = Chunk.REQUESTED;
-    send(new FetchSnapshotChunk(receiving.last, receiving.offset, maxBytes));
+    receiving.flow.ask(offset -> send(new FetchSnapshotChunk(receiving.last, offset, maxBytes)));
   }
 
   void onChunk(NodeId from, SnapshotChunk chunk) {
     Receiving now = receiving;
-    boolean wanted = now != null && now.next != Chunk.WRITING
-        && now.isOf(from, chunk.last()) && chunk.offset() == now.offset;
-    if (!wanted) {
-      return;
+    if (now != null && now.isOf(from, chunk.last()) && now.flow.expects(chunk.offset())) {
+      boolean fits = chunk.offset() + chunk.bytes().length <= now.length;
+      now.flow.arrived(chunk.offset(), fits ? chunk.bytes() : new byte[0]);
+      if (now.next != Chunk.WRITING) {
+        now.flow.next().ifPresent(bytes -> write(now, bytes));
+      }
     }
-    asked = Optional.of(from); // also if the chunk was so late that another peer has been asked
+  }
+
+  private void write(Receiving now, byte[] bytes) {
+    asked = Optional.of(now.source); // also if the chunk was so late that another peer was asked
     resend.answered();
-    if (chunk.bytes().length == 0 || chunk.offset() + chunk.bytes().length > now.length) {
+    if (bytes.length == 0) {
       cancelCopy(); // that snapshot no longer exists: start again
-      ask(nextPeer());
+      ask(earlierSource().or(this::nextPeer));
       return;
     }
     now.next = Chunk.WRITING;
-    snapshots.receiveChunk(chunk.bytes(), reached -> onWritten(now, reached));
+    snapshots.receiveChunk(bytes, reached -> {
+      long pause = now.flow.pause(bytes.length, context.clock().nanos());
+      if (pause > 0) {
+        context.timers().after(pause, () -> onWritten(now, bytes.length, reached));
+      } else {
+        onWritten(now, bytes.length, reached);
+      }
+    });
   }
 
-  private void onWritten(Receiving now, long reached) {
+  private void onWritten(Receiving now, int bytes, long reached) {
     if (receiving != now) {
       return;
     }
-    now.offset = reached;
-    now.progressNanos = context.clock().nanos();
+    now.flow.written(bytes, reached, context.clock().nanos());
     resend.answered();
     if (reached < now.length) {
       fetch();
+      now.flow.next().ifPresent(early -> write(now, early));
     } else {
       snapshots.commitReceived(ok -> onCommitted(now, ok));
     }
@@ -303,7 +337,7 @@ final class CatchUpClient {
           + " again");
     }
     if (isBehind()) {
-      ask(asked.or(this::nextPeer));
+      ask(asked.filter(source -> ok).or(this::nextPeer)); // the damage may be at the source
     } else {
       done();
     }

@@ -1,5 +1,6 @@
 package io.synod.broadcast;
 
+import io.synod.api.effect.AppliedValue;
 import io.synod.api.effect.Snapshots;
 import io.synod.api.message.BroadcastMessage.Decisions;
 import io.synod.api.message.BroadcastMessage.FetchDecisions;
@@ -14,6 +15,8 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.storage.SnapshotInfo;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
@@ -27,6 +30,7 @@ final class CatchUpServer {
   private final Supplier<Ballot> highestDecidedBallot;
   private final int maxBytes;
   private final SnapshotCopies copies;
+  private final Set<NodeId> readingFor = new TreeSet<>();
 
   CatchUpServer(
       NodeContext context, Snapshots snapshots, DecidedLog log,
@@ -56,17 +60,31 @@ final class CatchUpServer {
   void onCatchUp(NodeId from, FetchDecisions request) {
     InstanceId wanted = request.from();
     copies.reached(from, wanted.plus(-1));
-    if (wanted.before(log.retained())) {
+    int bytes = Math.min(request.maxBytes(), maxBytes);
+    if (wanted.before(log.retained()) && snapshots.archive().has(wanted)) {
+      readArchive(from, wanted, bytes);
+    } else if (wanted.before(log.retained())) {
       Optional<SnapshotInfo> offer = copies.snapshotFor(from);
       offer.filter(s -> !s.last().before(wanted)).ifPresent(s -> context.effects().sendNow(
           from, new SnapshotOffer(highestDecidedBallot.get(), s.last(), s.length())));
     } else {
-      int bytes = Math.min(request.maxBytes(), maxBytes);
-      var values = log.decided().before(wanted) ? List.<Value>of()
-          : log.from(wanted, bytes);
-      context.effects().sendNow(
-          from, new Decisions(highestDecidedBallot.get(), wanted, values, log.decided()));
+      send(from, wanted, log.decided().before(wanted) ? List.of() : log.from(wanted, bytes));
     }
+  }
+
+  /** A peer repeats its request while the disk is slow, and if the values have just gone. */
+  private void readArchive(NodeId peer, InstanceId wanted, int bytes) {
+    if (readingFor.add(peer)) {
+      snapshots.archive().read(wanted, bytes, found -> {
+        readingFor.remove(peer);
+        send(peer, wanted, found.stream().map(AppliedValue::value).toList());
+      });
+    }
+  }
+
+  private void send(NodeId peer, InstanceId first, List<Value> values) {
+    context.effects().sendNow(
+        peer, new Decisions(highestDecidedBallot.get(), first, values, log.decided()));
   }
 
   void onFetch(NodeId from, FetchSnapshotChunk request) {

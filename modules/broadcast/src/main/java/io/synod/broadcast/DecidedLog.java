@@ -90,7 +90,7 @@ final class DecidedLog {
     return end(upTo.number()) - (after.number() < first ? bytes.start() : end(after.number()));
   }
 
-  /** A snapshot contains everything up to that instance. */
+  /** A snapshot or the archive contains everything up to that instance. */
   void snapshotAt(InstanceId upTo) {
     snapshot = Math.max(snapshot, upTo.number());
     trim();

@@ -4,6 +4,7 @@ import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.broadcast.TotalOrderBroadcast.TimeSource;
 import io.synod.api.consensus.RoundBasedConsensus;
 import io.synod.api.consensus.RoundBasedConsensus.Status;
+import io.synod.api.effect.LogArchive;
 import io.synod.api.effect.Snapshots;
 import io.synod.api.event.BroadcastEvent;
 import io.synod.api.event.BroadcastEvent.LeadershipLost;
@@ -54,6 +55,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
   private final ConfigurationSource configurations;
   private final Snapshots snapshots;
   private final ProgressTracker tracker;
+  private final JoiningPace pace;
   private final LogDuty duty;
   private final ProposalQueue queue;
   private final BatchProposer proposer;
@@ -81,6 +83,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
     this.snapshots = snapshots;
     this.awaitedUntil = context.clock().nanos();
     this.tracker = new ProgressTracker(context, configurations);
+    this.pace = new JoiningPace(context.clock());
     this.duty = new LogDuty(context, configurations);
     long window = settings.get(BroadcastSettings.WINDOW);
     this.queue = new ProposalQueue(
@@ -195,6 +198,9 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
   @Override
   public void setJoining(NodeId node, boolean joining) {
     tracker.invite(node, joining);
+    if (!joining) {
+      pace.forget(node);
+    }
     if (joining && leading()) { // the invitation that LogDuty waits for
       consensus.ballot().ifPresent(
           ballot -> context.effects().sendNow(node, new Decided(ballot, learner.decided())));
@@ -300,6 +306,9 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
       tracker.heard(from, m, progress());
       catchUp.onProgress(from, m);
       server.onProgress(from, m.decided());
+      if (tracker.isJoining(from) && snapshots.archive() != LogArchive.NONE) {
+        pace.onProgress(from, m.decided(), learner.decided());
+      }
     } else if (message instanceof BroadcastMessage.FetchDecisions m) {
       server.onCatchUp(from, m);
     } else if (message instanceof Decisions m) {
@@ -443,7 +452,9 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
 
   @Override
   public void endOfTurn() {
-    proposer.propose();
+    if (!pace.rests(learner.decided())) {
+      proposer.propose();
+    }
     marks.advance(learner.decided(), consensus.inFlight());
     boolean piggybacked = consensus.flush();
     if (announceIn != null) {

@@ -41,6 +41,10 @@ final class ProgressTracker {
     }
   }
 
+  boolean isJoining(NodeId node) {
+    return joiningNodes.contains(node);
+  }
+
   Optional<NodeProgress> progressOf(NodeId peer) {
     return Optional.ofNullable(lastReports.get(peer)).map(LastReport::progress);
   }

@@ -79,7 +79,8 @@ final class SnapshotCopies {
       copy.snapshot().ifPresent(snapshot -> copied.add(snapshot.last()));
       needless = copy.upTo().before(needless) ? copy.upTo() : needless;
     }
-    log.snapshotAt(needless);
+    snapshots.archive().keepAfter(needless);
+    log.snapshotAt(InstanceId.max(needless, snapshots.archive().last()));
     if (!copied.equals(kept)) {
       kept = copied;
       snapshots.keep(copied);
@@ -87,19 +88,20 @@ final class SnapshotCopies {
   }
 
   /**
-   * If the log up to the newest snapshot is larger than that snapshot, a new copy is faster. The
-   * node's own next snapshot has the first claim on the disk.
+   * If the log in memory up to the newest snapshot is larger than that snapshot, a new copy is
+   * better. The node's own next snapshot has the first claim on the disk.
    */
   private boolean isWorthKeeping(Copy copy) {
+    boolean onDisk = snapshots.archive().has(copy.upTo().next());
     if (clock.nanos() - copy.askedNanos() > SILENT_NANOS
-        || copy.upTo().next().before(log.retained())) {
+        || !onDisk && copy.upTo().next().before(log.retained())) {
       return false;
     }
     if (!copy.upTo().before(taken)) {
       return copy.snapshot().isPresent() || copy.upTo().before(log.decided());
     }
     long newest = snapshots.newest().map(SnapshotInfo::length).orElse(0L);
-    return log.bytesBetween(copy.upTo(), taken) <= newest
+    return (onDisk || log.bytesBetween(copy.upTo(), taken) <= newest)
         && (copy.snapshot().isEmpty() || snapshots.logDiskSpace() > 0);
   }
 }

@@ -260,7 +260,7 @@ class CatchUpClientTest {
   }
 
   @Test
-  void aDamagedSnapshotIsFetchedAgainFromItsStart() {
+  void aDamagedSnapshotIsFetchedFromAnotherPeer() {
     fetching();
     snapshots.damageNext();
     chunk(N2, 9, 0, 250);
@@ -269,9 +269,9 @@ class CatchUpClientTest {
     snapshots.written();
     assertThat(installed).isEmpty();
     assertThat(harness.notes()).last().asString().contains("as of 9 arrived damaged");
-    assertThat(harness.takeSent()).containsExactly(asks(N2, 1));
-    catchUp.onOffer(N2, new SnapshotOffer(MINE, at(9), 250));
-    assertThat(harness.takeSent()).containsExactly(fetches(N2, 9, 0));
+    assertThat(harness.takeSent()).containsExactly(asks(N3, 1));
+    catchUp.onOffer(N3, new SnapshotOffer(MINE, at(9), 250));
+    assertThat(harness.takeSent()).containsExactly(fetches(N3, 9, 0));
     assertThat(snapshots.begun()).isEqualTo(2);
   }
 

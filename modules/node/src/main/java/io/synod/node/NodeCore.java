@@ -247,6 +247,7 @@ public final class NodeCore implements MessageHandler {
     if (event instanceof Delivered e) {
       state.beforeApply(e.value());
       replication.deliver(e.instance(), e.value());
+      state.snapshots().applied(replication.takeEventBytes());
     } else if (event instanceof SnapshotInstalled e) {
       state.install(e.last(), members::afterRestore);
       layers.broadcast().snapshotRestored();
@@ -297,6 +298,7 @@ public final class NodeCore implements MessageHandler {
     replication.time().endOfTurn();
     settings.endOfTurn();
     events.dispatch();
+    replication.serveConsumers();
   }
 
   /** Accepts commands and reads. */

@@ -152,7 +152,8 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
 
   @Override
   public boolean hasGap() {
-    return saved().next().before(layers.broadcast().firstIndex());
+    return saved().next().before(layers.broadcast().firstIndex())
+        && !layers.snapshots().archive().has(saved().next());
   }
 
   @Override

@@ -16,6 +16,9 @@ import io.synod.api.replication.Limits;
 import io.synod.node.time.LogTime;
 import io.synod.replication.Replica;
 import io.synod.replication.apply.LimitsUpdate;
+import io.synod.replication.feed.AppliedLog;
+import io.synod.replication.feed.LogFeed;
+import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.LogDigests;
 import io.synod.replication.log.LogFormatUpgrade;
 import io.synod.replication.verify.StateVerifier;
@@ -31,6 +34,8 @@ public final class Replication {
   private final ProtocolStack layers;
   private final LogDigests digests = new LogDigests();
   private final Replica replica;
+  private final AppliedLog applied;
+  private final LogFeed feed;
   private final StateVerifier verifier;
   private final LogFormatUpgrade formats;
   private final LogTime time;
@@ -41,6 +46,9 @@ public final class Replication {
     this.layers = layers;
     this.replica = new Replica(layers.context(), layers.broadcast(), layers.machine(),
         () -> time().nowMillis(), layers.configurations()::learners);
+    this.applied = new AppliedLog(
+        layers.snapshots(), layers.context().settings().get(ReplicationSettings.KEEP_BYTES));
+    this.feed = replica.feed(applied);
     this.verifier = replica.verifier(layers.machine(), layers.snapshots());
     this.formats = new LogFormatUpgrade(layers.context(), layers.configurations()::eras,
         layers.broadcast(), replica::format, LogFormatUpgrade.SUPPORTED);
@@ -53,6 +61,7 @@ public final class Replication {
 
   void deliver(InstanceId instance, Value value) {
     digests.add(instance, value);
+    applied.delivered(digests.last());
     replica.deliver(instance, value);
   }
 
@@ -91,6 +100,16 @@ public final class Replication {
   void endOfTurn() {
     formats.endOfTurn();
     replica.endOfTurn();
+  }
+
+  /** Answers those who follow the log, when all values of this turn are applied. */
+  void serveConsumers() {
+    feed.endOfTurn();
+  }
+
+  /** The size of the events since the last call. */
+  int takeEventBytes() {
+    return applied.takeEventBytes();
   }
 
   /** The limits that all replicas apply. */

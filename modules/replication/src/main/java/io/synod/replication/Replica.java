@@ -2,6 +2,8 @@ package io.synod.replication;
 
 import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.effect.Snapshots;
+import io.synod.api.log.LogOutcome;
+import io.synod.api.log.Position;
 import io.synod.api.message.ReplicationMessage;
 import io.synod.api.message.ReplicationMessage.AwaitForwarded;
 import io.synod.api.message.ReplicationMessage.Forward;
@@ -32,6 +34,8 @@ import io.synod.replication.apply.CommandSkipper;
 import io.synod.replication.apply.LimitsUpdate;
 import io.synod.replication.apply.MachineNotes;
 import io.synod.replication.apply.UserCode;
+import io.synod.replication.feed.AppliedLog;
+import io.synod.replication.feed.LogFeed;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.ForwardReceipts;
 import io.synod.replication.log.LeaderForwarder;
@@ -100,6 +104,7 @@ public final class Replica implements ReplicatedStateMachine {
   private final long requestTimeoutNanos;
   /** When a leader has refused entries that were not sent again yet. */
   private OptionalLong refusedNanos = OptionalLong.empty();
+  private Optional<LogFeed> feed = Optional.empty();
   private Ballot readyIn = Ballot.BOTTOM;
   private boolean led;
 
@@ -278,6 +283,24 @@ public final class Replica implements ReplicatedStateMachine {
     }
   }
 
+  /** From now on, notes the applied values there. Returns what answers the reads of that log. */
+  public LogFeed feed(AppliedLog log) {
+    applier.onApplied(log::applied);
+    feed = Optional.of(new LogFeed(
+        context, log, () -> read(ReadMode.LINEARIZABLE, InstanceId.NONE, null, unused -> {})));
+    return feed.get();
+  }
+
+  @Override
+  public void readLog(String cluster, Position after, int maxBytes, LogReader then) {
+    if (appliesLog()) {
+      feed.orElseThrow().read(cluster, after, maxBytes, then);
+    } else {
+      then.accept(new LogOutcome.Unavailable(context.self() + " receives no commands: it is an"
+          + " auxiliary, or not a member. Read at one of " + members.get()));
+    }
+  }
+
   /** Entries of another node for the log. A node whose disk is full refuses commands. */
   public void onForward(NodeId from, Forward forward, boolean diskIsFull) {
     broadcast.awaited();
@@ -435,6 +458,7 @@ public final class Replica implements ReplicatedStateMachine {
       eras = applier.restore(snapshot);
       digests.restored(applier.kind());
     }
+    feed.ifPresent(followed -> followed.restored(digests.last()));
     skips.restored();
     callers.restored();
     readService.onApplied();

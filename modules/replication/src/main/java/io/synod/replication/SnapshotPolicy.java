@@ -1,5 +1,6 @@
 package io.synod.replication;
 
+import io.synod.api.effect.LogArchive;
 import io.synod.api.effect.Snapshots;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Invariant;
@@ -19,6 +20,9 @@ import java.util.concurrent.TimeUnit;
  * delays. A node that is short of heap or disk space takes its snapshots earlier.
  */
 public final class SnapshotPolicy {
+  /** A snapshot that stops the loop for no longer is not worth a line in the log. */
+  public static final long UNNOTICED_MILLIS = 20;
+
   private static final long FIRST_PAUSE_SECONDS = 5;
   /** Pauses are this much shorter while peers cannot catch up, as writes may wait for them. */
   private static final int HURRY = 5;
@@ -44,6 +48,7 @@ public final class SnapshotPolicy {
   private long bytes;
   private long takenNanos;
   private long checkpoints;
+  private long longestPauseMillis = UNNOTICED_MILLIS;
   private boolean running;
   /** The disk was short at the start, perhaps because of records that a crash has left over. */
   private boolean startedShort;
@@ -114,9 +119,10 @@ public final class SnapshotPolicy {
    * A quarter of the memory is left for what is decided while it is written.
    */
   public boolean isShortOfSpace() {
-    long onDisk = Math.max(snapshots.logDiskSpace(), leastGain(newestLength()));
-    return bytes >= Math.min(snapshots.logMemory() / 4 * 3, onDisk) || startedShort
-        || snapshotSource.hasGap();
+    long onDisk = Math.max(snapshots.logDiskSpace(), leastGain(snapshots.rewrittenBytes()));
+    long inMemory = snapshots.archive() == LogArchive.NONE
+        ? snapshots.logMemory() / 4 * 3 : Long.MAX_VALUE;
+    return bytes >= Math.min(inMemory, onDisk) || startedShort || snapshotSource.hasGap();
   }
 
   /** The bytes that must be freed to be worth writing a state of that size to a disk again. */
@@ -125,11 +131,7 @@ public final class SnapshotPolicy {
   }
 
   private boolean hasGrown() {
-    return bytes >= everyBytes && bytes >= newestLength() / PART;
-  }
-
-  private long newestLength() {
-    return snapshots.newest().map(SnapshotInfo::length).orElse(0L);
+    return bytes >= everyBytes && bytes >= snapshots.rewrittenBytes() / PART;
   }
 
   /** Takes a snapshot now; false if another one is running or decisions are not applied yet. */
@@ -138,11 +140,12 @@ public final class SnapshotPolicy {
       return false;
     }
     InstanceId last = snapshotSource.applied();
-    Optional<String> refusalReason = snapshots.refusalReason(newestLength());
+    Optional<String> refusalReason = snapshots.refusalReason(snapshots.rewrittenBytes());
     if (refusalReason.isPresent()) {
       failed(last, refusalReason.get(), null, MAX_PAUSE_FOR_SPACE_SECONDS, then);
       return true;
     }
+    final long began = context.clock().nanos();
     SnapshotContent content;
     try {
       content = snapshotSource.content();
@@ -156,7 +159,15 @@ public final class SnapshotPolicy {
     takenNanos = context.clock().nanos();
     snapshots.write(last, content, new Attempt(last, content, bytes, checkpoint(), then));
     bytes = 0;
+    notePause(TimeUnit.NANOSECONDS.toMillis(context.clock().nanos() - began));
     return true;
+  }
+
+  private void notePause(long millis) {
+    if (millis > longestPauseMillis) {
+      longestPauseMillis = millis;
+      context.log().info("a snapshot paused this node for " + millis + " ms, the longest so far");
+    }
   }
 
   /** {@code cause} is null if user code did not cause the failure. */

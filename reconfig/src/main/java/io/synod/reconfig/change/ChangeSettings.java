@@ -10,7 +10,8 @@ public final class ChangeSettings {
   public static final Setting<Duration> MEMBERSHIP_TIMEOUT = Setting.duration(
       "synod.membership.timeout", Duration.ofMinutes(5), Duration.ofMillis(100),
       Duration.ofDays(1),
-      "time for new members to catch up; after it the change is refused");
+      "time for new members to catch up; after it the change is refused; 1h by default if the"
+          + " state is on disk");
 
   /** After which time without an answer a main acceptor counts as failed. */
   public static final Setting<Duration> CHEAP_FAILURE_TIMEOUT = Setting.duration(

@@ -61,7 +61,7 @@ public final class RestoreCommand implements Callable<Integer> {
           "cannot read the backup " + backup + ": it is a directory");
     }
     try (InputStream in = Files.newInputStream(backup)) {
-      report(node, BackupRestorer.restore(node, new KeyValueMachine(), in));
+      report(node, BackupRestorer.restore(node, KeyValueMachine.of(node.settings()), in));
       return ExitCodes.DONE;
     } catch (InvalidConfigurationException e) {
       throw CommandFailedException.usage(e.getMessage(), e);

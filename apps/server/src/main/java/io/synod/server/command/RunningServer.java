@@ -57,15 +57,18 @@ public final class RunningServer implements AutoCloseable {
   public static RunningServer start(NodeConfig config)
       throws InvalidConfigurationException, StorageException, TransportException {
     ServerMetrics metrics = new ServerMetrics();
-    Node node = Synod.node().configuration(config).stateMachine(new KeyValueMachine())
+    Node node = Synod.node().configuration(config)
+        .stateMachine(KeyValueMachine.of(config.settings()))
         .observer(metrics.observer()).observer(metrics.dashboard())
         .observer(new CommandTraces(GlobalOpenTelemetry.get())).start();
     RunningServer server = new RunningServer(config, node, metrics);
     try {
       server.listen(ServerSettings.RESP_LISTEN, "resp", server.resp::start);
       server.listen(ServerSettings.ADMIN_LISTEN, "admin", server.admin::start);
-      node.limits().thenApply(known -> expectedLimits(known, config.settings())).thenAccept(
-          limits -> heapWarning(Runtime.getRuntime().maxMemory(), limits).ifPresent(LOG::warn));
+      if (!ServerSettings.isOnDisk(config.settings())) {
+        node.limits().thenApply(known -> expectedLimits(known, config.settings())).thenAccept(
+            limits -> heapWarning(Runtime.getRuntime().maxMemory(), limits).ifPresent(LOG::warn));
+      }
       return server;
     } catch (CommandFailedException e) {
       server.close();

@@ -5,11 +5,14 @@ import io.synod.api.transport.TransportException;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.RuntimeSettings;
+import io.synod.runtime.node.NodeStarter;
 import io.synod.security.PlainText;
 import io.synod.security.SafeLog;
+import io.synod.server.ServerSettings;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.IoErrors;
+import io.synod.typed.rocksdb.RocksStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,7 +67,11 @@ public final class ServerCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
+    meanwhile(NodeStarter::warmUp);
     NodeConfig resolved = ConfigurationLoader.required(config, overrides);
+    if (ServerSettings.isOnDisk(resolved.settings())) {
+      meanwhile(RocksStore::warmUp);
+    }
     AtomicBoolean signalled = new AtomicBoolean();
     try (RunningServer server = start(resolved)) {
       Thread hook = new Thread(() -> {
@@ -97,6 +104,13 @@ public final class ServerCommand implements Callable<Integer> {
         LOG.warn("later starts of this node will not be faster", e);
       }
     }
+  }
+
+  /** The start itself uses one processor. */
+  private static void meanwhile(Runnable work) {
+    Thread thread = new Thread(work, "synod-warm-up");
+    thread.setDaemon(true);
+    thread.start();
   }
 
   private static RunningServer start(NodeConfig config) {

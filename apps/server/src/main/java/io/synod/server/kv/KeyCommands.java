@@ -1,8 +1,5 @@
 package io.synod.server.kv;
 
-import java.util.ArrayList;
-import java.util.List;
-
 /** The commands on keys, such as DEL, EXPIRE and SCAN. */
 final class KeyCommands {
   private static final long SECOND = 1000;
@@ -38,14 +35,14 @@ final class KeyCommands {
 
   static void rename(KeyValueStore store, CommandArguments arguments, Replies out) throws KvError {
     ByteArrayKey from = arguments.key(0);
-    KeyValueStore.Entry entry = store.get(from);
+    Entry entry = store.get(from);
     if (entry == null) {
       throw new KvError("ERR no such key");
     }
     ByteArrayKey to = arguments.key(1);
     if (!to.equals(from)) {
       store.remove(from);
-      store.put(to, entry.value(), entry.deadline());
+      store.put(to, entry);
     }
     out.ok();
   }
@@ -82,17 +79,17 @@ final class KeyCommands {
       throws KvError {
     long deadline = unit.anyDeadline(store, arguments, 1);
     ByteArrayKey key = arguments.key(0);
-    KeyValueStore.Entry entry = store.get(key);
+    Entry entry = store.get(key);
     // Releases that know only the first log format ignore the option if there is no key.
     boolean reads = arguments.count() > 2 && (entry != null || arguments.logFormat() > 1);
     boolean wanted = !reads || allows(arguments, entry, deadline);
     if (entry != null && wanted) {
-      store.put(key, entry.value(), deadline);
+      store.put(key, entry.until(deadline));
     }
     out.integer(entry != null && wanted ? 1 : 0);
   }
 
-  private static boolean allows(CommandArguments arguments, KeyValueStore.Entry entry,
+  private static boolean allows(CommandArguments arguments, Entry entry,
       long deadline) throws KvError {
     long before = entry == null ? KeyValueStore.NEVER : entry.deadline();
     if (arguments.is(2, "NX")) {
@@ -119,7 +116,7 @@ final class KeyCommands {
   }
 
   private static long remaining(KeyValueStore store, CommandArguments arguments) {
-    KeyValueStore.Entry entry = store.get(arguments.key(0));
+    Entry entry = store.get(arguments.key(0));
     if (entry == null) {
       return ABSENT;
     }
@@ -128,10 +125,10 @@ final class KeyCommands {
 
   static void persist(KeyValueStore store, CommandArguments arguments, Replies out) {
     ByteArrayKey key = arguments.key(0);
-    KeyValueStore.Entry entry = store.get(key);
+    Entry entry = store.get(key);
     boolean expires = entry != null && entry.deadline() != KeyValueStore.NEVER;
     if (expires) {
-      store.put(key, entry.value(), KeyValueStore.NEVER);
+      store.put(key, entry.until(KeyValueStore.NEVER));
     }
     out.integer(expires ? 1 : 0);
   }
@@ -156,8 +153,8 @@ final class KeyCommands {
   }
 
   static void keys(KeyValueStore store, CommandArguments arguments, Replies out) throws KvError {
-    Listing listing = new Listing(store, new Glob(arguments.bytes(0)));
-    for (int shard = 0; shard < store.entries().shardCount(); shard++) {
+    Listing listing = new Listing(store, new Glob(arguments.bytes(0)), out);
+    for (int shard = 0; shard < Entries.SHARDS; shard++) {
       listing.add(shard);
     }
     listing.write(out);
@@ -182,8 +179,8 @@ final class KeyCommands {
         throw KvError.SYNTAX;
       }
     }
-    Listing listing = new Listing(store, glob);
-    int shards = store.entries().shardCount();
+    Listing listing = new Listing(store, glob, out);
+    int shards = Entries.SHARDS;
     int next = (int) Math.min(cursor, shards);
     while (next < shards && listing.seen < count) {
       listing.add(next++);
@@ -216,11 +213,14 @@ final class KeyCommands {
   private static final class Listing {
     private final KeyValueStore store;
     private final Glob glob;
-    private final List<ByteArrayKey> found = new ArrayList<>();
+    /** Not a list: the keys on a disk may be more than the heap holds. */
+    private final Replies found;
+    private int matches;
     private long seen;
     private long counted;
 
-    Listing(KeyValueStore store, Glob glob) {
+    Listing(KeyValueStore store, Glob glob, Replies out) {
+      this.found = out.part();
       this.store = store;
       this.glob = glob;
     }
@@ -235,16 +235,17 @@ final class KeyCommands {
       }
     }
 
-    private void addIfWanted(ByteArrayKey key, KeyValueStore.Entry entry) {
+    private void addIfWanted(ByteArrayKey key, Entry entry) {
       seen++;
       if (entry.deadline() > store.now() && glob.matches(key.content())) {
-        found.add(key);
+        found.bulk(key.content());
+        matches++;
       }
     }
 
     void write(Replies out) {
-      out.array(found.size());
-      found.forEach(key -> out.bulk(key.content()));
+      out.array(matches);
+      out.append(found);
     }
   }
 }

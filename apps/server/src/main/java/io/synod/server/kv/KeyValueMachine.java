@@ -1,9 +1,11 @@
 package io.synod.server.kv;
 
+import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Limits;
 import io.synod.api.replication.LogicalState;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
+import io.synod.server.ServerSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -17,12 +19,17 @@ import java.util.OptionalLong;
  * replies and of all data. Time is the log's time, also for queries. All methods run on the node's
  * loop, but another thread writes the content of snapshots.
  */
-public final class KeyValueMachine implements StateMachine {
+public sealed class KeyValueMachine implements StateMachine permits KeyValuesOnDisk {
   private static final int LARGE_PART_OF_HEAP = 8;
 
   private KeyValueStore store = new KeyValueStore();
   private IdempotencyTable once = new IdempotencyTable();
   private CommandRunner runner = new CommandRunner(store, once);
+
+  /** The machine that these settings choose. */
+  public static KeyValueMachine of(Settings settings) {
+    return ServerSettings.isOnDisk(settings) ? new KeyValuesOnDisk() : new KeyValueMachine();
+  }
 
   @Override
   public byte[] apply(Context context, ByteBuffer command) {
@@ -63,7 +70,8 @@ public final class KeyValueMachine implements StateMachine {
   @Override
   public Optional<LogicalState> logicalState(Context context) {
     return Optional.of(new LogicalState(LogicalContent.VERSION,
-        new LogicalContent(new KeyValueSnapshot(store, once), context.timeMillis())));
+        new LogicalContent(
+            new KeyValueSnapshot(store, once), store.entries().view(), context.timeMillis())));
   }
 
   @Override
@@ -72,12 +80,20 @@ public final class KeyValueMachine implements StateMachine {
       // The heap may not hold both states. If the snapshot is damaged, the replica stops anyway.
       use(new KeyValueStore(), new IdempotencyTable());
     }
-    KeyValueSnapshotReader reader = new KeyValueSnapshotReader(snapshot);
+    readInto(new KeyValueStore(), snapshot);
+  }
+
+  final void readInto(KeyValueStore newStore, InputStream snapshot) throws IOException {
+    KeyValueSnapshotReader reader = new KeyValueSnapshotReader(snapshot, newStore);
     reader.readAll();
     use(reader.store(), reader.once());
   }
 
-  private void use(KeyValueStore newStore, IdempotencyTable newOnce) {
+  final KeyValueStore store() {
+    return store;
+  }
+
+  final void use(KeyValueStore newStore, IdempotencyTable newOnce) {
     store = newStore;
     once = newOnce;
     runner = new CommandRunner(store, once);

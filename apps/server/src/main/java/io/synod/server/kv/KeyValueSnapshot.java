@@ -21,10 +21,10 @@ final class KeyValueSnapshot implements SnapshotContent {
 
   private static final int BUFFER = 1 << 16;
 
-  private final KeyValueStore store;
+  private final ShardedMap<Entry> inHeap;
   private final IdempotencyTable once;
   private final long now;
-  private final ShardedMap.View<KeyValueStore.Entry> entries;
+  private final ShardedMap.View<Entry> entries;
   private final ShardedMap.View<IdempotencyTable.Client> clients;
   private final LeaseTable leases;
   /** Null if changes are not counted. */
@@ -32,17 +32,13 @@ final class KeyValueSnapshot implements SnapshotContent {
 
   /** Freezes the state. Called on the loop. */
   KeyValueSnapshot(KeyValueStore store, IdempotencyTable once) {
-    this.store = store;
+    this.inHeap = store.entries().inHeap();
     this.once = once;
     now = store.now();
-    entries = store.entries().freeze();
+    entries = inHeap.freeze();
     clients = once.clients().freeze();
     leases = store.leases().copy();
     changes = store.changes() == null ? null : store.changes().copy();
-  }
-
-  ShardedMap.View<KeyValueStore.Entry> entries() {
-    return entries;
   }
 
   ShardedMap.View<IdempotencyTable.Client> clients() {
@@ -64,9 +60,9 @@ final class KeyValueSnapshot implements SnapshotContent {
     out.writeLong(magic);
     out.writeLong(now);
     out.writeInt(entries.size());
-    for (Map<ByteArrayKey, KeyValueStore.Entry> shard : entries.shards()) {
+    for (Map<ByteArrayKey, Entry> shard : entries.shards()) {
       if (shard != null) {
-        for (Map.Entry<ByteArrayKey, KeyValueStore.Entry> entry : shard.entrySet()) {
+        for (Map.Entry<ByteArrayKey, Entry> entry : shard.entrySet()) {
           writeBytes(out, entry.getKey().content());
           writeBytes(out, entry.getValue().value());
           out.writeLong(entry.getValue().deadline());
@@ -111,7 +107,7 @@ final class KeyValueSnapshot implements SnapshotContent {
 
   @Override
   public void release() {
-    store.entries().release(entries);
+    inHeap.release(entries);
     once.clients().release(clients);
   }
 }

@@ -13,10 +13,11 @@ final class KeyValueSnapshotReader {
   private static final int BUFFER = 1 << 16;
 
   private final DataInputStream in;
-  private final KeyValueStore store = new KeyValueStore();
+  private final KeyValueStore store;
   private final IdempotencyTable once = new IdempotencyTable();
 
-  KeyValueSnapshotReader(InputStream stream) {
+  KeyValueSnapshotReader(InputStream stream, KeyValueStore store) {
+    this.store = store;
     in = new DataInputStream(new BufferedInputStream(stream, BUFFER));
   }
 
@@ -43,7 +44,7 @@ final class KeyValueSnapshotReader {
     for (int i = 0; i < count; i++) {
       ByteArrayKey key = new ByteArrayKey(readBytes());
       byte[] value = readBytes();
-      store.restoreEntry(key, new KeyValueStore.Entry(value, in.readLong()));
+      store.restoreEntry(key, Entry.of(value, in.readLong()));
     }
     int clients = length();
     for (int i = 0; i < clients; i++) {

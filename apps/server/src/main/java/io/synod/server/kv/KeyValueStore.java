@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.TreeSet;
 
 /**
  * Keys, values, times to live and named leases. After its deadline a key is invisible at once, and
@@ -18,32 +17,17 @@ final class KeyValueStore {
   /** No time to live. */
   static final long NEVER = Long.MAX_VALUE;
 
-  private static final int SHARD_BITS = 12;
   /**
    * Memory of an entry on a 64-bit JVM besides its key and value. The same number everywhere, also
    * without a deadline, so that EXPIRE needs no space.
    */
   private static final int ENTRY_BYTES = 160;
   private static final int KEPT_CAPACITY = 1024;
-  private static final ByteArrayKey FIRST_KEY = new ByteArrayKey(new byte[0]);
-
-  /** A value, and the log time at which it ends. */
-  record Entry(byte[] value, long deadline) {}
-
-  private record Deadline(long at, ByteArrayKey key) implements Comparable<Deadline> {
-    @Override
-    public int compareTo(Deadline other) {
-      int byTime = Long.compare(at, other.at);
-      return byTime != 0 ? byTime : key.compareTo(other.key);
-    }
-  }
 
   /** The content before it was cleared. */
-  private record Cleared(
-      ShardedMap.View<Entry> entries, TreeSet<Deadline> deadlines, long bytes) {}
+  private record Cleared(Entries.Cleared entries, long bytes) {}
 
-  private final ShardedMap<Entry> entries = new ShardedMap<>(SHARD_BITS);
-  private TreeSet<Deadline> deadlines = new TreeSet<>();
+  private final Entries entries;
   private LeaseTable leases = new LeaseTable();
   private long now;
   private long estimate;
@@ -57,6 +41,16 @@ final class KeyValueStore {
   private Map<ByteArrayKey, Entry> before = new LinkedHashMap<>();
   private Map<String, Optional<Grant>> leasesBefore = new LinkedHashMap<>();
   private Cleared cleared;
+
+  /** An empty store in the heap. */
+  KeyValueStore() {
+    this(new HeapEntries(), 0);
+  }
+
+  KeyValueStore(Entries entries, long entryBytes) {
+    this.entries = entries;
+    this.entryBytes = entryBytes;
+  }
 
   /** The log's time at the last applied command. */
   long now() {
@@ -81,9 +75,8 @@ final class KeyValueStore {
 
   /** The next time after {@code time} at which a key or a lease ends. */
   OptionalLong nextDeadline(long time) {
-    Deadline key = deadlines.ceiling(new Deadline(time + 1, FIRST_KEY));
     long lease = leases.nextDeadlineMillis(time).orElse(NEVER);
-    long next = key == null ? lease : Math.min(key.at, lease);
+    long next = Math.min(entries.deadlineAfter(time), lease);
     return next == NEVER ? OptionalLong.empty() : OptionalLong.of(next);
   }
 
@@ -92,14 +85,8 @@ final class KeyValueStore {
     now = Math.max(now, time);
     estimate = now;
     leases.forgetEnded(now, max);
-    for (int i = 0; i < max && !deadlines.isEmpty(); i++) {
-      Deadline first = deadlines.first();
-      if (first.at > now) {
-        return;
-      }
-      deadlines.pollFirst();
-      entryBytes -= bytes(first.key, entries.remove(first.key));
-    }
+    entries.expired(now, max).forEach(key -> change(key, null));
+    entries.settle();
   }
 
   /** The memory of all data, computed in the same way at every replica. */
@@ -108,7 +95,7 @@ final class KeyValueStore {
   }
 
   private static long bytes(ByteArrayKey key, Entry entry) {
-    return ENTRY_BYTES + (long) key.content().length + entry.value.length;
+    return entry == null ? 0 : ENTRY_BYTES + (long) key.content().length + entry.length();
   }
 
   /** From now on, longer values are rejected. */
@@ -166,9 +153,9 @@ final class KeyValueStore {
 
   void rollBack() {
     if (cleared != null) {
-      entries.reset(cleared.entries);
-      deadlines = cleared.deadlines;
+      cleared.entries.undo();
       entryBytes = cleared.bytes;
+      cleared = null;
     }
     before.forEach(this::change);
     leasesBefore.forEach(leases::restore);
@@ -176,8 +163,9 @@ final class KeyValueStore {
   }
 
   private void forgetBefore() {
+    entries.settle();
     if (cleared != null) {
-      entries.release(cleared.entries);
+      cleared.entries.confirm();
       cleared = null;
     }
     if (before.size() > KEPT_CAPACITY) { // clearing a map takes time for its largest size so far
@@ -217,28 +205,28 @@ final class KeyValueStore {
   /** The entry of a key that has not expired, or null. */
   Entry get(ByteArrayKey key) {
     Entry entry = entries.get(key);
-    return entry == null || entry.deadline <= now ? null : entry;
+    return entry == null || entry.deadline() <= now ? null : entry;
   }
 
   /** The value of a key that has not expired, or null. */
   byte[] value(ByteArrayKey key) {
     Entry entry = get(key);
-    return entry == null ? null : entry.value;
+    return entry == null ? null : entry.value();
   }
 
   /** Sets a new value and its deadline. */
   void set(ByteArrayKey key, byte[] value, long deadline) throws KvError {
     requireLength(value.length);
     work += value.length;
-    put(key, value, deadline);
+    put(key, Entry.of(value, deadline));
   }
 
   /** Sets value and deadline. A deadline in the past removes the key. */
-  void put(ByteArrayKey key, byte[] value, long deadline) {
-    if (deadline <= now) {
+  void put(ByteArrayKey key, Entry entry) {
+    if (entry.deadline() <= now) {
       remove(key);
     } else {
-      remember(key, change(key, new Entry(value, deadline)));
+      remember(key, change(key, entry));
       count(key);
     }
   }
@@ -247,7 +235,7 @@ final class KeyValueStore {
   boolean remove(ByteArrayKey key) {
     Entry old = change(key, null);
     remember(key, old);
-    boolean existed = old != null && old.deadline > now;
+    boolean existed = old != null && old.deadline() > now;
     if (existed) {
       count(key);
     }
@@ -268,52 +256,37 @@ final class KeyValueStore {
 
   /** Sets an entry and returns the one before; null removes the entry. */
   private Entry change(ByteArrayKey key, Entry after) {
-    Entry old = after == null ? entries.remove(key) : entries.put(key, after);
-    if (old != null) {
-      entryBytes -= bytes(key, old);
-      if (old.deadline != NEVER) {
-        deadlines.remove(new Deadline(old.deadline, key));
-      }
-    }
-    if (after != null) {
-      entryBytes += bytes(key, after);
-      if (after.deadline != NEVER) {
-        deadlines.add(new Deadline(after.deadline, key));
-      }
-    }
+    Entry old = entries.put(key, after);
+    entryBytes += bytes(key, after) - bytes(key, old);
     return old;
   }
 
   void clear() {
+    Entries.Cleared former = entries.clear();
     if (cleared == null) {
-      cleared = new Cleared(entries.freeze(), deadlines, entryBytes);
+      cleared = new Cleared(former, entryBytes);
+    } else {
+      former.confirm();
     }
     if (changes != null) {
       changes.addAll();
     }
-    entries.clear();
-    deadlines = new TreeSet<>();
     entryBytes = 0;
   }
 
   /** The number of keys that have not expired. */
-  int size() {
-    return entries.size() - (deadlines.isEmpty() ? 0 : expired());
+  long size() {
+    long expired = entries.countExpired(now);
+    work += expired * Long.BYTES;
+    return entries.size() - expired;
   }
 
-  private int expired() {
-    int expired = 0;
-    for (Deadline deadline : deadlines) {
-      if (deadline.at > now) {
-        break;
-      }
-      expired++;
-    }
-    work += (long) expired * Long.BYTES;
-    return expired;
+  /** The part of {@link #bytes} that the entries have. */
+  long entryBytes() {
+    return entryBytes;
   }
 
-  ShardedMap<Entry> entries() {
+  Entries entries() {
     return entries;
   }
 }

@@ -95,8 +95,8 @@ public enum LockScript {
     }
 
     /** The entry of a key that holds the token, or null. */
-    private KeyValueStore.Entry held(int key) {
-      KeyValueStore.Entry entry = store.get(arguments.key(key));
+    private Entry held(int key) {
+      Entry entry = store.get(arguments.key(key));
       return entry != null && Arrays.equals(entry.value(), arguments.bytes(token)) ? entry : null;
     }
 
@@ -112,16 +112,16 @@ public enum LockScript {
     }
 
     private boolean expire(TimeOption unit) throws KvError {
-      KeyValueStore.Entry entry = held(KEYS_AT);
+      Entry entry = held(KEYS_AT);
       if (entry != null) {
         long deadline = unit.anyDeadline(store, arguments, token + 1);
-        store.put(arguments.key(KEYS_AT), entry.value(), deadline);
+        store.put(arguments.key(KEYS_AT), entry.until(deadline));
       }
       return entry != null;
     }
 
     private boolean prolong() throws KvError {
-      KeyValueStore.Entry entry = held(KEYS_AT);
+      Entry entry = held(KEYS_AT);
       if (entry == null || entry.deadline() == KeyValueStore.NEVER) {
         return false;
       }
@@ -131,7 +131,7 @@ public enum LockScript {
       if (deadline >= KeyValueStore.NEVER - from) {
         throw KvError.expireTime(Operation.PEXPIRE);
       }
-      store.put(arguments.key(KEYS_AT), entry.value(), deadline + from);
+      store.put(arguments.key(KEYS_AT), entry.until(deadline + from));
       return true;
     }
 

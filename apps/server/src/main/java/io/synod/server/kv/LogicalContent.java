@@ -5,8 +5,8 @@ import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.Map;
-import java.util.TreeMap;
+import java.io.UncheckedIOException;
+import java.util.function.BiConsumer;
 import java.util.function.ToLongFunction;
 
 /**
@@ -18,9 +18,11 @@ final class LogicalContent implements SnapshotContent {
   static final String VERSION = "key-value 1";
 
   private final KeyValueSnapshot view;
+  private final Entries.View entries;
   private final long now;
 
-  LogicalContent(KeyValueSnapshot view, long now) {
+  LogicalContent(KeyValueSnapshot view, Entries.View entries, long now) {
+    this.entries = entries;
     this.view = view;
     this.now = now;
   }
@@ -28,11 +30,13 @@ final class LogicalContent implements SnapshotContent {
   @Override
   public void writeTo(OutputStream stream) throws IOException {
     DataOutputStream out = new DataOutputStream(new BufferedOutputStream(stream));
-    write(out, view.entries(), KeyValueStore.Entry::deadline, (to, entry) -> {
-      KeyValueSnapshot.writeBytes(to, entry.value());
-      to.writeLong(entry.deadline());
-    });
-    write(out, view.clients(), IdempotencyTable.Client::until, KeyValueSnapshot::writeClient);
+    write(out, Entries.SHARDS, entries::forEachSortedIn, Entry::deadline,
+        (to, entry) -> {
+          KeyValueSnapshot.writeBytes(to, entry.value());
+          to.writeLong(entry.deadline());
+        });
+    write(out, view.clients().shards().length, view.clients()::forEachSortedIn,
+        IdempotencyTable.Client::until, KeyValueSnapshot::writeClient);
     view.leases().forgetEnded(now, Integer.MAX_VALUE); // the view has its own copy
     view.leases().writeTo(out);
     if (view.changes() != null) {
@@ -41,22 +45,28 @@ final class LogicalContent implements SnapshotContent {
     out.flush();
   }
 
+  private interface Shards<V> {
+    void forEachSortedIn(int shard, BiConsumer<ByteArrayKey, V> then);
+  }
+
   private interface Writer<V> {
     void write(DataOutputStream out, V value) throws IOException;
   }
 
   /** The key decides the shard, so sorting each shard is enough, and needs little memory. */
-  private <V> void write(DataOutputStream out, ShardedMap.View<V> map, ToLongFunction<V> deadline,
-      Writer<V> writer) throws IOException {
-    for (Map<ByteArrayKey, V> shard : map.shards()) {
-      if (shard != null) {
-        for (Map.Entry<ByteArrayKey, V> entry : new TreeMap<>(shard).entrySet()) {
-          if (deadline.applyAsLong(entry.getValue()) > now) {
-            KeyValueSnapshot.writeBytes(out, entry.getKey().content());
-            writer.write(out, entry.getValue());
+  private <V> void write(DataOutputStream out, int count, Shards<V> shards,
+      ToLongFunction<V> deadline, Writer<V> writer) throws IOException {
+    for (int shard = 0; shard < count; shard++) {
+      shards.forEachSortedIn(shard, (key, value) -> {
+        try {
+          if (deadline.applyAsLong(value) > now) {
+            KeyValueSnapshot.writeBytes(out, key.content());
+            writer.write(out, value);
           }
+        } catch (IOException e) {
+          throw new UncheckedIOException(e);
         }
-      }
+      });
     }
     out.writeInt(-1); // no key has this length
   }
@@ -64,5 +74,6 @@ final class LogicalContent implements SnapshotContent {
   @Override
   public void release() {
     view.release();
+    entries.release();
   }
 }

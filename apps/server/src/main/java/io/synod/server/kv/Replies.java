@@ -62,6 +62,15 @@ final class Replies {
     bulk(text.getBytes(StandardCharsets.UTF_8));
   }
 
+  /** Adds the value of an entry, or nil for null. One that is only counted is not read. */
+  void value(Entry entry) {
+    if (entry == null) {
+      raw(Reply.nil());
+    } else {
+      bulk(size + entry.length() > limit ? null : entry.value(), 0, entry.length());
+    }
+  }
+
   /** Adds the head of an array; its {@code count} elements must follow. */
   void array(int count) {
     head('*', count, 0);
@@ -75,6 +84,22 @@ final class Replies {
   void raw(byte[] reply) {
     reserve(reply.length);
     add(reply);
+  }
+
+  /** For replies that {@link #append} adds later. They store no more than fits here. */
+  Replies part() {
+    Replies part = new Replies();
+    part.storeUpTo(limit - size);
+    return part;
+  }
+
+  void append(Replies part) {
+    if (part.isStored()) {
+      reserve(part.size);
+      add(part.bytes, 0, part.stored);
+    } else {
+      size += part.size;
+    }
   }
 
   /** Adds four bytes that {@link #setInt} sets later; returns their position. */

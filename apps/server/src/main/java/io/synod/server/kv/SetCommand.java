@@ -73,7 +73,7 @@ final class SetCommand {
 
   private void execute(Replies out) throws KvError {
     ByteArrayKey key = arguments.key(0);
-    KeyValueStore.Entry before = store.get(key);
+    Entry before = store.get(key);
     boolean allowed = !(onlyNew && before != null) && !(onlyOld && before == null)
         && (onlyIf == null || before != null && Arrays.equals(onlyIf, before.value()));
     if (allowed) {
@@ -81,7 +81,7 @@ final class SetCommand {
       store.set(key, arguments.bytes(1), kept ? before.deadline() : deadline);
     }
     if (answerOld) {
-      out.bulk(before == null ? null : before.value());
+      out.value(before);
     } else {
       out.raw(allowed ? Reply.ok() : Reply.nil());
     }

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /**
@@ -131,6 +132,12 @@ final class ShardedMap<V> {
 
     int size() {
       return size;
+    }
+
+    void forEachSortedIn(int shard, BiConsumer<ByteArrayKey, V> then) {
+      if (shards[shard] != null) {
+        new TreeMap<>(shards[shard]).forEach(then);
+      }
     }
 
     /** The entries of all shards in order; a shard may be null. */

@@ -7,12 +7,12 @@ final class StringCommands {
   private StringCommands() {}
 
   static void get(KeyValueStore store, CommandArguments arguments, Replies out) {
-    out.bulk(store.value(arguments.key(0)));
+    out.value(store.get(arguments.key(0)));
   }
 
   static void getSet(KeyValueStore store, CommandArguments arguments, Replies out) throws KvError {
     ByteArrayKey key = arguments.key(0);
-    out.bulk(store.value(key));
+    out.value(store.get(key));
     store.set(key, arguments.bytes(1), KeyValueStore.NEVER);
   }
 
@@ -29,7 +29,7 @@ final class StringCommands {
   static void getMany(KeyValueStore store, CommandArguments arguments, Replies out) {
     out.array(arguments.count());
     for (int i = 0; i < arguments.count(); i++) {
-      out.bulk(store.value(arguments.key(i)));
+      out.value(store.get(arguments.key(i)));
     }
   }
 
@@ -79,7 +79,7 @@ final class StringCommands {
 
   static void getAndDelete(KeyValueStore store, CommandArguments arguments, Replies out) {
     ByteArrayKey key = arguments.key(0);
-    out.bulk(store.value(key));
+    out.value(store.get(key));
     store.remove(key);
   }
 
@@ -92,17 +92,17 @@ final class StringCommands {
       throw KvError.SYNTAX;
     }
     ByteArrayKey key = arguments.key(0);
-    KeyValueStore.Entry entry = store.get(key);
+    Entry entry = store.get(key);
     if (entry == null) {
       out.bulk((byte[]) null);
       return;
     }
     if (persist && entry.deadline() != KeyValueStore.NEVER) {
-      store.put(key, entry.value(), KeyValueStore.NEVER);
+      store.put(key, entry.until(KeyValueStore.NEVER));
     } else if (time != null) {
-      store.put(key, entry.value(), time.deadline(store, arguments, 2));
+      store.put(key, entry.until(time.deadline(store, arguments, 2)));
     }
-    out.bulk(entry.value());
+    out.value(entry);
   }
 
   /** Includes both ends; negative ones count from the end. An end outside is moved inside. */
@@ -129,7 +129,7 @@ final class StringCommands {
       throw new KvError("ERR offset is out of range");
     }
     ByteArrayKey key = arguments.key(0);
-    KeyValueStore.Entry before = store.get(key);
+    Entry before = store.get(key);
     byte[] old = before == null ? new byte[0] : before.value();
     if (arguments.length(2) == 0) {
       out.integer(old.length);
@@ -154,14 +154,14 @@ final class StringCommands {
   }
 
   static void length(KeyValueStore store, CommandArguments arguments, Replies out) {
-    byte[] value = store.value(arguments.key(0));
-    out.integer(value == null ? 0 : value.length);
+    Entry entry = store.get(arguments.key(0));
+    out.integer(entry == null ? 0 : entry.length());
   }
 
   static void append(KeyValueStore store, CommandArguments arguments, Replies out) throws KvError {
     ByteArrayKey key = arguments.key(0);
-    KeyValueStore.Entry before = store.get(key);
-    int from = before == null ? 0 : before.value().length;
+    Entry before = store.get(key);
+    int from = before == null ? 0 : before.length();
     store.requireLength((long) from + arguments.length(1));
     byte[] value = new byte[from + arguments.length(1)];
     if (before != null) {
@@ -199,7 +199,7 @@ final class StringCommands {
   static void incrementByFloat(KeyValueStore store, CommandArguments arguments, Replies out)
       throws KvError {
     ByteArrayKey key = arguments.key(0);
-    KeyValueStore.Entry before = store.get(key);
+    Entry before = store.get(key);
     byte[] sum = Floats.add(
         store, before == null ? new byte[] {'0'} : before.value(), arguments.bytes(1));
     store.set(key, sum, before == null ? KeyValueStore.NEVER : before.deadline());
@@ -208,7 +208,7 @@ final class StringCommands {
 
   private static void add(KeyValueStore store, ByteArrayKey key, long by, Replies out)
       throws KvError {
-    KeyValueStore.Entry before = store.get(key);
+    Entry before = store.get(key);
     long value = before == null ? 0 : Numbers.parse(before.value());
     long sum = value + by;
     if (((value ^ sum) & (by ^ sum)) < 0) {

@@ -67,7 +67,7 @@ final class ForceNewClusterCommand implements Callable<Integer> {
     NodeConfig lost = ConfigurationLoader.required(config, overrides);
     ConfigurationLoader.warn(lost.warnings(), spec.commandLine().getErr());
     try (NewClusterFounder newClusterFounder =
-        NewClusterFounder.open(lost, new KeyValueMachine())) {
+        NewClusterFounder.open(lost, KeyValueMachine.of(lost.settings()))) {
       Map<String, String> changed = changedKeys(lost, newClusterFounder.seat());
       data = refuseUnlessStarts(lost, changed).data(); // as the node will read it, with ~ replaced
       if (!members.json()) {

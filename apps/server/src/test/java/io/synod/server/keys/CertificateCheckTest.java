@@ -3,6 +3,7 @@ package io.synod.server.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.api.log.Position;
 import io.synod.api.message.ClientMessage;
 import io.synod.api.message.ClientMessage.OpenSession;
 import io.synod.api.message.ClientMessage.Refusal;
@@ -30,6 +31,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who can connect to a node that has a certificate. */
 @Tag("realtime")
@@ -54,7 +57,7 @@ class CertificateCheckTest {
 
   private static TransportNode node(String id, Path keys) throws TransportException {
     return TransportNode.start(new NettyTransportPlugin(), "c", id, ANYWHERE,
-        TlsPlugin.with(Settings.DEFAULTS, keys));
+        TlsPlugin.with(Settings.DEFAULTS.with(SecuritySettings.LOG_READERS, "ann, bob"), keys));
   }
 
   @Test
@@ -182,6 +185,23 @@ class CertificateCheckTest {
       assertThat(answers.poll(TransportNode.TIMEOUT_SECONDS, TimeUnit.SECONDS))
           .isInstanceOfSatisfying(Refusal.class,
               refusal -> assertThat(refusal.reason()).contains("read"));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"READ, bob, true", "ADMIN, eve, true", "WRITE, eve, false"})
+  void onlyAdministratorsAndListedUsersReadTheLog(Role role, String name, boolean may)
+      throws Exception {
+    BlockingQueue<ClientMessage> answers = new LinkedBlockingQueue<>();
+    try (ClientTransport user = client(authority.user(role, name))) {
+      ClientLink link = connect(user, answers);
+      link.send(new ClientMessage.ReadLog(1, Position.START, 1));
+      link.send(new ClientMessage.Ping(0));
+      assertThat(n1.nextClientEvent().message() instanceof ClientMessage.ReadLog).isEqualTo(may);
+      if (!may) {
+        assertThat(answers.poll(TransportNode.TIMEOUT_SECONDS, TimeUnit.SECONDS)).asString()
+            .contains("synod.log.readers");
+      }
     }
   }
 

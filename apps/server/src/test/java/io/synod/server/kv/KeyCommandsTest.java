@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class KeyCommandsTest {
-  private final Machine kv = new Machine();
+  final Machine kv = new Machine();
 
   @Test
   void keysExpireByLogTimeOnly() {
@@ -145,7 +145,6 @@ class KeyCommandsTest {
 
   @Test
   void keysAndLeasesExpireWithoutACommand() {
-    Machine kv = new Machine();
     kv.apply("SET", "key", "v", "PX", "2000");
     kv.apply("LEASE", "ACQUIRE", "lock", "alice", "1000");
     assertThat(kv.machine.nextDeadlineMillis(kv.time)).hasValue(kv.time + 1000);

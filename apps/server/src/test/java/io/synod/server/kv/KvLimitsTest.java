@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KvLimitsTest {
   private static final int RESULT = 10_000;
   private static final String BIG = "x".repeat(4000);
-  private final Machine kv = new Machine();
+  final Machine kv = new Machine();
 
   @BeforeEach
   void fill() {
@@ -46,7 +46,7 @@ class KvLimitsTest {
   }
 
   private Machine restored() throws IOException {
-    return Machine.restored(kv.snapshot(), kv.time);
+    return kv.copy();
   }
 
   @Test
@@ -165,7 +165,7 @@ class KvLimitsTest {
   @ValueSource(longs = {1, 2, 3})
   void theNumberOfBytesDependsOnlyOnTheState(long seed) throws IOException {
     kv.limit(2000, 12_000);
-    Machine twin = Machine.restored(kv.snapshot(), kv.time);
+    Machine twin = kv.copy();
     twin.limits = kv.limits;
     Random random = new Random(seed);
     int rejected = 0;
@@ -180,7 +180,7 @@ class KvLimitsTest {
       kv.time += random.nextInt(5);
       twin.time = kv.time;
       if (i % 400 == 0) {
-        twin = Machine.restored(kv.snapshot(), kv.time);
+        twin = kv.copy();
         twin.limits = kv.limits;
         assertThat(twin.bytes()).isEqualTo(kv.bytes());
         assertThat(twin.machine.digest()).isEqualTo(kv.machine.digest());

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The commands of log format 2. Redis 8.8 gives the same replies. */
 class LaterCommandsTest {
   private static final String NOT_AN_INTEGER = "-ERR value is not an integer or out of range";
-  private final Machine kv = new Machine();
+  final Machine kv = new Machine();
 
   /** Replicas of the first release do not know these operations: they answer the same. */
   @ParameterizedTest

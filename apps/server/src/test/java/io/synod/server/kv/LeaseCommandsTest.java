@@ -6,7 +6,7 @@ import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
 class LeaseCommandsTest {
-  private final Machine kv = new Machine();
+  final Machine kv = new Machine();
 
   @Test
   void aResourceHasOneHolderUntilItsLeaseEnds() {
@@ -39,7 +39,7 @@ class LeaseCommandsTest {
     long before = kv.machine.digest();
     kv.apply("LEASE", "ACQUIRE", "printer", "a", "100");
     assertThat(kv.machine.digest()).isNotEqualTo(before);
-    Machine copy = Machine.restored(kv.snapshot(), kv.time);
+    Machine copy = kv.copy();
     assertThat(copy.query("HOLDER", "printer")).isEqualTo("*4 $1 a :1 :100 :0");
     assertThat(copy.machine.digest()).isEqualTo(kv.machine.digest());
     assertThat(copy.apply("LEASE", "ACQUIRE", "plotter", "b", "1")).isEqualTo(":2");

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /** Locks k (for 100 ms) and forever are held by "me". */
 class LockScriptTest {
-  private final Machine kv = new Machine();
+  final Machine kv = new Machine();
 
   private String run(LockScript script, String... parameters) {
     return kv.apply(script.encode(Arrays.stream(parameters)

@@ -10,16 +10,54 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /** A state machine whose commands are words, with a log time that the test sets. */
 final class Machine {
-  final KeyValueMachine machine = new KeyValueMachine();
+  KeyValueMachine machine = new KeyValueMachine();
   long time = 1_000_000;
   Limits limits = Limits.DEFAULT;
   int logFormat = 2;
   long tokenFloor;
   private long instance;
   private long applied;
+  private Path directory;
+  /** It and its copies. */
+  private final List<KeyValuesOnDisk> opened = new ArrayList<>();
+
+  /** Imports the state into a machine on disk, which {@link #close} closes. */
+  void moveToDisk(Path place) throws IOException {
+    directory = place;
+    machine = open(Files.createTempDirectory(directory, "state"), snapshot());
+  }
+
+  private KeyValuesOnDisk open(Path files, byte[] snapshot) throws IOException {
+    KeyValuesOnDisk onDisk = new KeyValuesOnDisk();
+    onDisk.open(files);
+    opened.add(onDisk);
+    onDisk.restore(new ByteArrayInputStream(snapshot));
+    return onDisk;
+  }
+
+  /** Another machine of this kind, from a snapshot. */
+  Machine copy() throws IOException {
+    if (!(machine instanceof KeyValuesOnDisk onDisk)) {
+      return restored(snapshot(), time);
+    }
+    Path files = Files.createTempDirectory(directory, "copy");
+    onDisk.snapshotFiles(files).finish();
+    Machine copy = new Machine();
+    copy.machine = open(files, snapshot());
+    copy.time = time;
+    return copy;
+  }
+
+  void close() {
+    opened.forEach(KeyValuesOnDisk::close);
+  }
 
   /** Applies a command given as words and returns the reply with line ends as spaces. */
   String apply(String... words) {
@@ -34,7 +72,11 @@ final class Machine {
   byte[] applied(byte[] command) {
     instance++;
     applied = time;
-    return machine.apply(context(time), ByteBuffer.wrap(command));
+    byte[] result = machine.apply(context(time), ByteBuffer.wrap(command));
+    if (instance % 3 == 0) {
+      machine.endOfBatch(context(time));
+    }
+    return result;
   }
 
   String query(String... words) {

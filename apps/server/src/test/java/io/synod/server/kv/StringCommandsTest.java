@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class StringCommandsTest {
   private static final String NOT_AN_INTEGER = "-ERR value is not an integer or out of range";
-  private final Machine kv = new Machine();
+  final Machine kv = new Machine();
 
   @Test
   void getAnswersTheValueOrNil() {

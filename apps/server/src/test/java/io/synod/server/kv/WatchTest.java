@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** VERSIONS and UNCHANGED, with which the Redis port implements WATCH. */
 class WatchTest {
-  private final Machine kv = new Machine();
+  final Machine kv = new Machine();
 
   private String version(String key) {
     return kv.query("VERSIONS", key).substring("*1 :".length());
@@ -64,7 +64,7 @@ class WatchTest {
     String before = version("k");
     kv.apply("SET", "k", "w");
     String after = version("k");
-    Machine copy = Machine.restored(kv.snapshot(), kv.time);
+    Machine copy = kv.copy();
     assertThat(incrementIfUnchanged(copy, "k", before)).isEqualTo("*-1");
     assertThat(incrementIfUnchanged(copy, "k", after)).isEqualTo("*1 :1");
   }
@@ -73,7 +73,7 @@ class WatchTest {
   void theFirstFormatHasNoCounts() throws IOException {
     kv.logFormat = 1;
     kv.apply("SET", "k", "v");
-    Machine copy = Machine.restored(kv.snapshot(), kv.time);
+    Machine copy = kv.copy();
     for (Machine each : new Machine[] {kv, copy}) {
       each.logFormat = 2;
       each.apply("GET", "k");

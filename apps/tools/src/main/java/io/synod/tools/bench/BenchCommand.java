@@ -6,6 +6,7 @@ import io.synod.server.cli.JsonLine;
 import io.synod.server.cli.Progress;
 import io.synod.server.cli.Tool;
 import io.synod.server.command.OptionValues;
+import io.synod.tools.bench.disk.DiskCommand;
 import io.synod.tools.bench.failover.FailoverBench;
 import io.synod.tools.bench.failover.FailoverReport;
 import io.synod.tools.bench.move.ReconfigurableSynod;
@@ -44,7 +45,7 @@ import picocli.CommandLine.Spec;
  * {@code synod bench}. Runs on the command line's thread and blocks it until the measurement ends.
  */
 @Command(name = "bench", mixinStandardHelpOptions = true, sortOptions = false,
-    subcommands = {ScalingCommand.class, WitnessCommand.class},
+    subcommands = {ScalingCommand.class, WitnessCommand.class, DiskCommand.class},
     description = {
       "Measures throughput and latency of a cluster in this process.",
       "The nodes use loopback TCP and default settings. A fixed number of commands is outstanding"
@@ -64,6 +65,7 @@ import picocli.CommandLine.Spec;
       "         synod bench --failover --variant cheap-paxos",
       "         synod bench --move --seconds 10 --rounds 5",
       "         synod bench --peers --rounds 5",
+      "         synod bench disk",
       "         synod bench scaling",
       "         synod bench witness"})
 public final class BenchCommand implements Tool {

@@ -3,12 +3,15 @@ package io.synod.tools.bench;
 import io.synod.api.node.Node;
 import io.synod.client.SynodClient;
 import io.synod.tools.cluster.LocalCluster;
+import io.synod.tools.cluster.MasterGroup;
 import io.synod.tools.cluster.NodeStarter;
+import io.synod.tools.cluster.SynodStarter;
 import io.synod.tools.cluster.Wiring;
 import io.synod.tools.load.ClosedLoop;
 import io.synod.tools.load.ClusterStateMachines;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledExecutorService;
@@ -20,15 +23,18 @@ final class BenchTarget implements AutoCloseable {
   final ClusterStateMachines machines = new ClusterStateMachines();
   final LocalCluster cluster;
   private final Wiring wiring;
+  private final Optional<MasterGroup> masters;
   /** They stay for all rounds, because the JVM would compile again after each new connection. */
   private final Map<Integer, SynodClient> clients = new TreeMap<>();
 
-  /** Starts no node yet. */
-  BenchTarget(BenchPlan plan, NodeStarter starter) throws IOException {
+  /** Starts a master if the variant needs one, but no node yet. */
+  BenchTarget(BenchPlan plan, NodeStarter starter) throws IOException, InterruptedException {
     this.plan = plan;
+    Map<String, String> keys = plan.keys();
+    this.masters = MasterGroup.startFor(keys, plan.directory(), new SynodStarter());
     this.wiring = plan.deployment().wire(plan.nodes(), plan.directory());
     this.cluster = new LocalCluster(
-        BenchPlan.CLUSTER, plan.nodes(), wiring, plan.directory(), plan.keys(), machines, starter);
+        BenchPlan.CLUSTER, plan.nodes(), wiring, plan.directory(), keys, machines, starter);
   }
 
   /** A load that has not begun. */
@@ -49,6 +55,8 @@ final class BenchTarget implements AutoCloseable {
   public void close() throws IOException {
     try (wiring; cluster) {
       clients.values().forEach(SynodClient::close);
+    } finally {
+      masters.ifPresent(MasterGroup::close);
     }
   }
 }

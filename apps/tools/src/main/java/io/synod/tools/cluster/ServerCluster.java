@@ -26,7 +26,10 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Key-value servers for measurements, each in its own process, so that they share no heap and can
@@ -92,10 +95,15 @@ public final class ServerCluster extends ProcessCluster {
 
   /** Starts a node again that was killed, and waits until it is ready with its first role. */
   public void restart(int node) throws IOException, InterruptedException {
-    start(node);
-    awaitPorts(node);
+    listenAgain(node);
     await(id(node) + " has not got its role back", () -> IntStream.range(0, size()).allMatch(
         at -> seat(at).role() == Role.AUXILIARY || hasFirstRoles(status(at))));
+  }
+
+  /** Starts a node again that was killed, and waits until it listens. */
+  public void listenAgain(int node) throws IOException, InterruptedException {
+    start(node);
+    awaitPorts(node);
   }
 
   private boolean hasFirstRoles(JsonNode status) {
@@ -147,8 +155,24 @@ public final class ServerCluster extends ProcessCluster {
 
   /** Sets a key at a node. The result may be used on any thread, and does not block. */
   public BiFunction<byte[], byte[], CompletionStage<Outcome>> setter(int node) {
-    SynodClient client = clients.computeIfAbsent(node, at -> wiring.client(NAME, at));
+    SynodClient client = client(node);
     return (key, value) -> client.submit(KvCodec.encode(Operation.SET, key, value));
+  }
+
+  /** A client of that node alone, which this cluster closes. */
+  public SynodClient client(int node) {
+    return clients.computeIfAbsent(node, this::newClient);
+  }
+
+  /** Another client of that node, which the caller closes. */
+  public SynodClient newClient(int node) {
+    return wiring.client(NAME, node);
+  }
+
+  /** The matches of a pattern in the logs of the running processes. */
+  public Stream<MatchResult> logged(String pattern) {
+    return IntStream.range(0, size()).boxed()
+        .flatMap(node -> Pattern.compile(pattern).matcher(process(node).err()).results());
   }
 
   @Override

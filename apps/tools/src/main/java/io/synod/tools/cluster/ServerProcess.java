@@ -74,12 +74,18 @@ public final class ServerProcess implements AutoCloseable {
    * user has chosen a garbage collector for this JVM, it gets the same.
    */
   public static List<String> measured(long heapBytes, Class<?> main, String... arguments) {
+    return measured(heapBytes, System.getProperty("java.class.path"), main.getName(), arguments);
+  }
+
+  /** The same for a program on another class path. */
+  public static List<String> measured(
+      long heapBytes, String classPath, String main, String... arguments) {
     String collector = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .filter(flag -> flag.matches("-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah)GC")).findFirst()
         .orElse("-XX:+UseParallelGC");
     return java(List.of(collector, "-XX:CompileThresholdScaling=3", "-XX:+PerfDisableSharedMem",
-            "-Xmx" + (heapBytes >> 20) + "m"),
-        System.getProperty("java.class.path"), main.getName(), arguments);
+            "-Dguice_bytecode_gen_option=DISABLED", "-Xmx" + (heapBytes >> 20) + "m"),
+        classPath, main, arguments);
   }
 
   private static List<String> java(

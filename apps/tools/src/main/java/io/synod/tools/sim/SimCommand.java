@@ -95,6 +95,10 @@ public final class SimCommand implements Tool {
       description = "as --reconfigure, and also changes to and from vertical-paxos")
   private boolean changeVariant;
 
+  @Option(names = "--state-on-disk",
+      description = "the state machine has files, and a consumer follows the log")
+  private boolean stateOnDisk;
+
   @Option(names = "--sabotage", paramLabel = "NAME",
       description = "breaks one rule on purpose and stops at the first seed that shows it; list:"
           + " prints all names; all: runs each in turn (seeds 1-200 by default)")
@@ -213,7 +217,7 @@ public final class SimCommand implements Tool {
     }
     ClusterSizes.require(chosen, size.nodes());
     return Simulation.of(chosen).scenario(size).reconfigure(reconfigure)
-        .changeVariant(changeVariant);
+        .changeVariant(changeVariant).stateOnDisk(stateOnDisk);
   }
 
   private Variant named(Variants variants, String name) {
@@ -225,7 +229,8 @@ public final class SimCommand implements Tool {
   /** A run of the given variant or, by default, of the variant in which this sabotage is found. */
   private Simulation broken(Mutant rule) {
     Simulation honest = simulation(new Variants(), givenVariant().orElse(rule.variant()));
-    return honest.reconfigure(reconfigure || changeVariant || rule.reconfigures()).sabotage(rule);
+    return honest.reconfigure(reconfigure || changeVariant || rule.reconfigures())
+        .sabotage(rule.alteration());
   }
 
   /** The options that a replay needs besides the scenario, each after a space. */
@@ -233,6 +238,7 @@ public final class SimCommand implements Tool {
     return configuration.replay()
         + (election == null ? "" : " --election " + election)
         + (reconfigure ? " --reconfigure" : "") + (changeVariant ? " --change-variant" : "")
+        + (stateOnDisk ? " --state-on-disk" : "")
         + (sabotage == null ? "" : " --sabotage " + sabotage);
   }
 

@@ -11,7 +11,7 @@ enum KeyTopic {
   REDIS("Redis port", "Only a server has this [port](redis.md).", "resp"),
   ADMIN("Admin port", "Only a server has this [port](http.md).", "admin"),
   LIMITS("Commands and limits", "", "replication loop verify"),
-  STORAGE("Storage and snapshots", "", "storage snapshot"),
+  STORAGE("Storage and snapshots", "", "storage snapshot log kv"),
   CONSENSUS("Consensus and reads", "",
       "consensus register votes broadcast retransmission lease clock"),
   ELECTION("Elections", "See [elections.md](elections.md).", "election"),

@@ -6,11 +6,14 @@ import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Slot;
+import io.synod.api.replication.DiskStateMachine;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotInfo;
 import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
+import io.synod.files.DamagedCopyException;
+import io.synod.files.SnapshotCopy;
 import io.synod.node.SurvivorState;
 import io.synod.replication.apply.UserCode;
 import io.synod.runtime.config.InvalidConfigurationException;
@@ -19,9 +22,11 @@ import io.synod.runtime.config.Variant;
 import io.synod.runtime.node.backup.BackupReader;
 import io.synod.runtime.node.backup.NewStore;
 import io.synod.runtime.node.io.ReadOnlyEnvironment;
+import io.synod.runtime.node.snapshot.StatePlace;
 import io.synod.runtime.store.NewDirectory;
 import io.synod.runtime.wiring.AssembledNode;
 import io.synod.runtime.wiring.NodeAssembly;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -29,6 +34,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.zip.ZipException;
 
 /**
  * Creates the store of the first member of a new cluster from a backup ({@code Node.backup}). The
@@ -99,8 +105,8 @@ public final class BackupRestorer {
   private static void write(NodeAssembly assembly, StateMachine machine, BackupReader backup)
       throws StorageException {
     NodeConfig config = assembly.config();
-    ReadOnlyEnvironment environment = new ReadOnlyEnvironment(
-        machine, storage -> new BackupSnapshot(backup.header(), backup.content()));
+    ReadOnlyEnvironment environment =
+        new ReadOnlyEnvironment(machine, (same, storage) -> unpack(same, storage, backup));
     AssembledNode assembled = null;
     try {
       assembled = assembly.compose(environment);
@@ -109,13 +115,31 @@ public final class BackupRestorer {
       SurvivorState state = new SurvivorState(assembled.layers());
       InstanceId last = replay(state, backup);
       Configuration alone = alone(config, storage);
-      NewStore.write(storage, config, last, state.snapshot(alone), state.checkpoint(alone));
+      NewStore.write(
+          storage, config, environment, last, state.snapshot(alone), state.checkpoint(alone));
     } finally {
       environment.close();
       if (assembled != null) {
         assembled.transport().close();
         assembled.storage().close();
       }
+    }
+  }
+
+  /** Files go into the store as if a peer had sent them. A state for the heap is only read. */
+  private static StatePlace unpack(StateMachine machine, Storage storage, BackupReader backup)
+      throws StorageException {
+    if (!(machine instanceof DiskStateMachine)) {
+      return () -> new BackupSnapshot(backup.header(), backup.content());
+    }
+    StatePlace place = StatePlace.of(machine, storage);
+    try (SnapshotCopy copy = place.receive(storage.identity().node(), backup.header().last())) {
+      copy.takeAll(backup.content());
+      return place;
+    } catch (DamagedCopyException | EOFException | ZipException | StorageException e) {
+      throw BackupReader.unreadable(e);
+    } catch (IOException e) {
+      throw new StorageException("the backup cannot be unpacked: " + e, e);
     }
   }
 

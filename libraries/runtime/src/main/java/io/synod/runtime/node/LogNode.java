@@ -38,7 +38,6 @@ import io.synod.runtime.node.loop.EventLoop;
 import io.synod.runtime.node.members.NodeMembership;
 import io.synod.runtime.node.monitor.Capacity;
 import io.synod.runtime.node.monitor.CertificateWatch;
-import io.synod.runtime.node.monitor.MeasuredMachine;
 import io.synod.runtime.node.monitor.Measurements;
 import io.synod.runtime.node.monitor.ProcessResources;
 import io.synod.runtime.node.request.MachineAccess;
@@ -69,10 +68,8 @@ final class LogNode implements NodeKind<Node> {
   static LogNode open(NodeAssembly assembly, StateMachine machine, Measurements measurements,
       NodeThreads threads, CertificateWatch certificate) throws StorageException {
     NodeConfig config = assembly.config();
-    ProcessEnvironment environment = new ProcessEnvironment(config.node(),
-        measurements.isOn() ? new MeasuredMachine(machine, measurements) : machine, threads.loop(),
-        threads.timers(), threads.clock(), threads.callbacks().watchdog(), config.data(),
-        measurements);
+    ProcessEnvironment environment = new ProcessEnvironment(config, machine, threads.loop(),
+        threads.timers(), threads.clock(), threads.callbacks().watchdog(), measurements);
     AssembledNode assembled = null;
     try {
       assembled = assembly.compose(environment);
@@ -109,7 +106,7 @@ final class LogNode implements NodeKind<Node> {
         new RequestContext.Limits(queueBytes / 2, requestBytes, capacity));
     notifier =
         new NodeNotifier(layers.broadcast(), layers.configurations(), core, threads.callbacks());
-    clients = new ClientGateway(config.node(), threads.loop(), core.machine(),
+    clients = new ClientGateway(config.node(), config.cluster(), threads.loop(), core.machine(),
         new ClientGateway.Limits(
             queueBytes / 2, requestBytes, config.get(ReplicationSettings.MAX_WAITING), capacity,
             environment.machine()::isForMembers, notifier::isMember),
@@ -153,6 +150,11 @@ final class LogNode implements NodeKind<Node> {
   }
 
   @Override
+  public void prepare() throws StorageException {
+    environment.snapshots().start();
+  }
+
+  @Override
   public void recover(DurableRecord record) {
     core.recover(record);
   }
@@ -160,6 +162,7 @@ final class LogNode implements NodeKind<Node> {
   @Override
   public void replayed(InstanceId neededSnapshot) throws StorageException {
     refuseWithoutSnapshot(neededSnapshot);
+    environment.snapshots().replayed();
     logMembers();
   }
 

@@ -2,6 +2,8 @@ package io.synod.runtime.node;
 
 import io.synod.api.effect.Snapshots;
 import io.synod.api.effect.Timers;
+import io.synod.api.log.LogOutcome;
+import io.synod.api.log.Position;
 import io.synod.api.membership.Membership;
 import io.synod.api.model.InstanceId;
 import io.synod.api.node.Node;
@@ -21,6 +23,7 @@ import io.synod.runtime.node.listener.NodeNotifier;
 import io.synod.runtime.node.loop.EventLoop;
 import io.synod.runtime.node.members.LeadershipTransfer;
 import io.synod.runtime.node.members.NodeMembership;
+import io.synod.runtime.node.request.LogRequest;
 import io.synod.runtime.node.request.LoopQuery;
 import io.synod.runtime.node.request.MachineAccess;
 import io.synod.runtime.node.request.ReadRequest;
@@ -115,6 +118,13 @@ final class NodeHandle implements Node {
     ReadRequest request = new ReadRequest(machine, mode, minIndex, query);
     return loop.offer(request, requests.queueBytes()) ? request.stage
         : CompletableFuture.completedFuture(new ReadOutcome.Unavailable(TOO_MANY));
+  }
+
+  @Override
+  public CompletionStage<LogOutcome> readLog(Position after, int maxBytes) {
+    LogRequest request = new LogRequest(machine, config.cluster(), after, maxBytes);
+    return loop.offer(request, requests.queueBytes()) ? request.stage
+        : CompletableFuture.completedFuture(new LogOutcome.Unavailable(TOO_MANY));
   }
 
   @Override

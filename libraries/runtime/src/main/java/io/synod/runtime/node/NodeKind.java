@@ -12,7 +12,7 @@ import io.synod.runtime.node.monitor.CertificateWatch;
 
 /**
  * What differs between a node with a log and one with atomic registers. {@link NodeStarter} calls
- * the methods from {@link #recover} to {@link #start} in this order, in the first turn of the loop.
+ * the methods from {@link #prepare} to {@link #start} in this order, in the first turn of the loop.
  *
  * @param <N> what the embedding program gets
  */
@@ -32,6 +32,9 @@ interface NodeKind<N> {
 
   /** What a stop must close, apart from the threads. */
   Shutdown.Resources resources();
+
+  /** Opens what the records of the journal are applied to. */
+  default void prepare() throws StorageException {}
 
   /** Takes one record of the journal. */
   void recover(DurableRecord record);

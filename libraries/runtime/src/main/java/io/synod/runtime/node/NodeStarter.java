@@ -27,6 +27,11 @@ public final class NodeStarter {
 
   private NodeStarter() {}
 
+  /** Does a part of the first start in this JVM ahead, for a program with an idle processor. */
+  public static void warmUp() {
+    Rehearsal.playOnce();
+  }
+
   /** Starts a node with a log. */
   public static Node start(
       NodeAssembly assembly, StateMachine machine, Optional<Executor> callers,
@@ -78,6 +83,7 @@ public final class NodeStarter {
 
   /** The first task of the loop. */
   private static void boot(NodeConfig config, NodeKind<?> node) throws StorageException {
+    node.prepare();
     Replay replay = new Replay(config, node.output(), node::recover);
     replay.run(node.storage().journal());
     node.replayed(replay.needsSnapshot());

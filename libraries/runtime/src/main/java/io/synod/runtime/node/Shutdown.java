@@ -10,6 +10,7 @@ import io.synod.replication.apply.ApplyFailedException;
 import io.synod.runtime.node.loop.EventLoop;
 import io.synod.runtime.node.request.CallerFutures;
 import io.synod.security.SafeLog;
+import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -134,7 +135,9 @@ final class Shutdown {
   }
 
   /** Called on the loop after its last turn. */
-  void ended(Optional<Throwable> failure) {
+  void ended(Optional<Throwable> thrown) {
+    Optional<Throwable> failure = thrown.map(cause -> cause instanceof UncheckedIOException wrapper
+        && wrapper.getCause() instanceof StorageException storage ? storage : cause);
     attempt(() -> failure.ifPresent(this::report));
     attempt(resources.network);
     if (failure.isEmpty() && orderly.get()) {

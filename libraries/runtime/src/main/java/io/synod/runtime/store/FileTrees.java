@@ -1,5 +1,6 @@
 package io.synod.runtime.store;
 
+import io.synod.files.Volume;
 import io.synod.storage.file.OsDisk;
 import io.synod.storage.file.VolumeEntries;
 import java.io.BufferedInputStream;
@@ -8,11 +9,9 @@ import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Operations on directories, whatever storage has filled them. */
 final class FileTrees {
@@ -21,21 +20,12 @@ final class FileTrees {
 
   /** The entries of a directory, sorted; without those of the system, such as lost+found. */
   static List<Path> list(Path directory) throws IOException {
-    try (Stream<Path> entries = Files.list(directory)) {
-      return entries.filter(entry -> !VolumeEntries.contains(entry)).sorted().toList();
-    }
+    return Volume.list(directory).stream().filter(entry -> !VolumeEntries.contains(entry)).toList();
   }
 
   /** Deletes a file or a whole directory, if it exists. Does not follow links. */
   static void delete(Path path) throws IOException {
-    if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-      try (Stream<Path> entries = Files.list(path)) {
-        for (Path entry : entries.toList()) {
-          delete(entry);
-        }
-      }
-    }
-    Files.deleteIfExists(path);
+    new OsVolume().delete(path);
   }
 
   static void copy(Path from, Path to) throws IOException {

@@ -2,6 +2,9 @@ package io.synod.runtime.store;
 
 import io.synod.api.plugin.Plugins;
 import io.synod.api.storage.StorageException;
+import io.synod.files.FilePool;
+import io.synod.files.LogFiles;
+import io.synod.files.Volume;
 import io.synod.security.SafeLog;
 import io.synod.storage.file.DirectoryLock;
 import io.synod.storage.file.IdentityFile;
@@ -10,10 +13,9 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A temporary copy of the store of a stopped node. A storage repairs and prepares files when it
@@ -54,6 +56,7 @@ public final class ScratchCopy implements AutoCloseable {
     // Reading the locked file would release the lock.
     List<Path> entries = FileTrees.list(original).stream()
         .filter(entry -> StoreOwners.mayBelongTo(storage, entry.getFileName().toString()))
+        .filter(entry -> !entry.endsWith(FilePool.NAME) && !entry.endsWith(LogFiles.NAME))
         .filter(entry -> lock.isEmpty() || !entry.equals(lockFile)).toList();
     long bytes = 0;
     for (Path entry : entries) {
@@ -63,6 +66,17 @@ public final class ScratchCopy implements AutoCloseable {
     for (Path entry : entries) {
       FileTrees.copy(entry, directory().resolve(entry.getFileName().toString()));
     }
+    if (Files.isDirectory(stateFiles(original))) {
+      Path links = Files.createDirectories(stateFiles(directory()));
+      for (Path file : Volume.list(stateFiles(original))) {
+        new OsVolume().link(file, links.resolve(file.getFileName()));
+      }
+    }
+  }
+
+  /** These never change, and may be far too large for a copy. */
+  private static Path stateFiles(Path store) {
+    return FilePool.in(store, new OsVolume()).directory();
   }
 
   /** The storage of a plugin may lock any of its files. */
@@ -91,8 +105,12 @@ public final class ScratchCopy implements AutoCloseable {
 
   /** The directory for temporary files is often small. */
   private Path placeFor(long bytes) throws IOException {
-    List<Path> places = Stream.of(Path.of(System.getProperty("java.io.tmpdir")),
-        original.toRealPath().getParent()).filter(Objects::nonNull).toList();
+    List<Path> places = new ArrayList<>();
+    if (Files.isDirectory(stateFiles(original))) {
+      places.add(original.resolve(FilePool.NAME)); // links need the same file system
+    }
+    places.add(Path.of(System.getProperty("java.io.tmpdir")));
+    Optional.ofNullable(original.toRealPath().getParent()).ifPresent(places::add);
     for (Path place : places) {
       if (Files.isWritable(place) && place.toFile().getUsableSpace() > bytes) {
         return place;

@@ -36,7 +36,7 @@ final class LayersModule extends AbstractModule {
     return new NodeContext(
         config.node(), storage.identity().incarnation(), config.initialConfiguration(), effects,
         environment.clock(), environment.timers(), environment.random(), environment.eventLog(),
-        HeapShare.limited(config));
+        environment.settings(HeapShare.limited(config)));
   }
 
   @Provides

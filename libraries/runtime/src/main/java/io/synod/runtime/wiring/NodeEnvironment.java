@@ -5,6 +5,7 @@ import io.synod.api.effect.Effects;
 import io.synod.api.effect.EventLog;
 import io.synod.api.effect.Snapshots;
 import io.synod.api.effect.Timers;
+import io.synod.api.plugin.Settings;
 import io.synod.api.reconfig.CompareAndSetRegister;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.Storage;
@@ -28,6 +29,11 @@ public interface NodeEnvironment {
 
   /** The state machine of the user. */
   StateMachine machine();
+
+  /** The settings of the layers, with the defaults that depend on the state machine. */
+  default Settings settings(Settings configured) {
+    return configured;
+  }
 
   /** Connects the layers to disk and network. Called once. */
   Effects effects(Storage storage, Transport transport);

@@ -44,10 +44,10 @@ class HeapShareTest {
             .values().stream().anyMatch(used -> used.settings().contains(setting)))
         .filter(setting -> limited.get(setting) instanceof Long bytes && bytes > 8 * MB)
         .map(setting -> setting.key()))
-        .as("only limits of the whole cluster and of files")
+        .as("only limits of the whole cluster, of files and of speed")
         .containsExactlyInAnyOrder(
             ReplicationSettings.MAX_DATA.key(), ReplicationSettings.MAX_RESULT.key(),
             ReplicationSettings.MAX_KEPT_RESULTS.key(), "synod.abd.checkpoint-bytes",
-            "synod.storage.file.segment");
+            "synod.storage.file.segment", BroadcastSettings.COPY_RATE.key());
   }
 }

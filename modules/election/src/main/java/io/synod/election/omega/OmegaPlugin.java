@@ -59,7 +59,7 @@ public final class OmegaPlugin implements Plugins.Election {
   public static final Setting<Duration> TIMEOUT = Setting.duration("synod.election.timeout",
       Duration.ofMillis(300), Duration.ofMillis(3), Duration.ofMinutes(1),
       "time without a message after which a node is suspected; it grows each time that this was"
-          + " wrong");
+          + " wrong; 2s by default if the state is on disk");
 
   /** The longest timeout. */
   public static final Setting<Duration> TIMEOUT_MAX = Setting.duration("synod.election.timeout-max",

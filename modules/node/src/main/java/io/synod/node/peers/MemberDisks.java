@@ -117,7 +117,11 @@ public final class MemberDisks {
       others.stream().filter(id -> active.mayLead(id) && peers.hears(id))
           .max(Comparator.comparing(id -> layers.broadcast().progressOf(id)
               .map(NodeProgress::decided).orElse(InstanceId.NONE)))
-          .ifPresent(layers.election()::transferTo);
+          .ifPresent(successor -> {
+            context.log().info("passing the leadership to " + successor + ", because the disk of"
+                + " this node is " + (isFull() ? "almost full" : "slow"));
+            layers.election().transferTo(successor);
+          });
     }
   }
 }

@@ -12,6 +12,7 @@ import io.synod.api.replication.Outcome;
 import io.synod.api.replication.Outcome.Rejected.Reason;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
+import io.synod.api.storage.StorageException;
 import io.synod.legacy.OldLog;
 import io.synod.legacy.OldSnapshot;
 import io.synod.replication.limits.ReplicationSettings;
@@ -42,6 +43,9 @@ import java.util.function.LongConsumer;
  * it, and the results go on to {@code WaitingCallers}.
  */
 public final class Applier implements StateMachine.Context {
+  /** A list of files, and then a snapshot of another version. The list never reaches the core. */
+  public static final int WITH_FILES = 5;
+
   private static final int VERSION = 4;
   /** Written while there is no {@link TokenFloor}, so that earlier releases can read it. */
   private static final int WITHOUT_FLOOR = 3;
@@ -66,6 +70,8 @@ public final class Applier implements StateMachine.Context {
   private long limitsSet;
   private int format = 1;
   private TokenFloor tokens = TokenFloor.NONE;
+  private BatchEffects effects = new BatchEffects();
+  private BatchEffects.Receiver followers = (time, value, indexes, events) -> {};
   private LongConsumer verifier = request -> {};
   /** The position of the entry that is being applied, in its instance. */
   private int index;
@@ -95,6 +101,18 @@ public final class Applier implements StateMachine.Context {
   @Override
   public InstanceId instance() {
     return instance;
+  }
+
+  @Override
+  public int index() {
+    return index;
+  }
+
+  @Override
+  public void emit(byte[] event) {
+    if (applying) {
+      effects.emit(index, event);
+    }
   }
 
   @Override
@@ -132,6 +150,11 @@ public final class Applier implements StateMachine.Context {
   /** Calls {@code listener} at each entry that asks for a hash of the state, with its number. */
   public void onVerify(LongConsumer listener) {
     verifier = listener;
+  }
+
+  /** Sets who gets each value when it is applied. */
+  public void onApplied(BatchEffects.Receiver receiver) {
+    followers = receiver;
   }
 
   /** Stops a node whose release cannot read the entries that may follow. */
@@ -187,7 +210,12 @@ public final class Applier implements StateMachine.Context {
         sessions.expire(instance, timeMillis, limits.sessionTimeoutMillis());
       }
     }
+    if (effects.reachedMachine()) {
+      UserCode.endOfBatch(machine, this);
+    }
     applied = at;
+    effects.handOver(followers, timeMillis, value);
+    effects = new BatchEffects();
   }
 
   private void advanceTime(long to) {
@@ -213,7 +241,7 @@ public final class Applier implements StateMachine.Context {
     }
     old.apply(instance, timeMillis, batch, (at, context, command) -> {
       index = at;
-      outcome(context, command);
+      outcome(new OldContext(this, context.limits(), context.logFormat()), command);
     });
   }
 
@@ -293,7 +321,9 @@ public final class Applier implements StateMachine.Context {
     try {
       result = machine.apply(context, command);
       commands++;
+      effects.applied(index);
     } catch (CommandRejectedException e) {
+      effects.rejected();
       return new Outcome.Rejected(Reason.STATE_MACHINE, shortened(e.getMessage()));
     } catch (RuntimeException | Error e) {
       throw new ApplyFailedException(new LogPosition(instance, index), e);
@@ -458,9 +488,14 @@ public final class Applier implements StateMachine.Context {
 
   private KnownConfigurations readHead(DataInputStream in) throws IOException {
     int version = in.readInt();
-    if (version < WITHOUT_FLOOR || version > VERSION) {
+    if (version == WITH_FILES) {
+      throw new StorageException("the snapshot is of a state on disk, but this node keeps its"
+          + " state in the heap: give it the DiskStateMachine of the cluster (the server:"
+          + " synod.kv.state = disk)");
+    } else if (version < WITHOUT_FLOOR || version > VERSION) {
       throw new IOException("the snapshot has format " + version + ", but this release reads format"
-          + " " + VERSION + ": run the release that wrote it (this is " + Release.current() + ")");
+          + " " + WITH_FILES + ": run the release that wrote it (this is " + Release.current()
+          + ")");
     }
     int logFormat = in.readInt();
     if (logFormat < 1 || logFormat > LogFormatUpgrade.SUPPORTED) {

@@ -3,6 +3,7 @@ package io.synod.replication.apply;
 import io.synod.api.replication.OlderReleaseException;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.LogPosition;
+import java.io.UncheckedIOException;
 
 /**
  * The state machine threw an exception that it does not declare. The replica stops, because its
@@ -33,6 +34,11 @@ public final class ApplyFailedException extends RuntimeException {
           + " (-XX:ThreadStackSize): do not skip the command then. If every replica stops here, the"
           + " command is nested too deeply: correct the state machine on all nodes and start them"
           + " again; or, " + skip;
+    }
+    if (cause instanceof UncheckedIOException) {
+      return "If the disk of this node is full or has failed, repair that and start the node again,"
+          + " or replace its data as after the loss of a disk; do not skip the command then. If"
+          + " every replica stops here for another reason, correct the state machine; or, " + skip;
     }
     return isOfThisNode(cause)
         ? "The cause is probably this node and not the command: give it what it lacks, such as"

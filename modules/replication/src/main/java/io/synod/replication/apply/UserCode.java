@@ -55,6 +55,16 @@ public final class UserCode {
     }
   }
 
+  static void endOfBatch(StateMachine machine, StateMachine.Context context) {
+    try {
+      machine.endOfBatch(context);
+    } catch (Throwable e) { // errors too, because the state is then unknown
+      throw new IllegalStateException("this replica stops in instance " + context.instance() + ": "
+          + threw("endOfBatch()", e) + ". Its snapshot and its log are kept: remove the cause, such"
+          + " as a full disk, and start the node again", e);
+    }
+  }
+
   static SnapshotContent snapshot(StateMachine machine) {
     SnapshotContent content = machine.snapshot();
     if (content == null) {

@@ -25,7 +25,13 @@ public final class ReplicationSettings {
   public static final Setting<Duration> SNAPSHOT_EVERY = Setting.duration(
       "synod.snapshot.every", Duration.ZERO, Duration.ZERO, Duration.ofDays(30),
       "a snapshot is taken when the last one is this old and commands were applied since; 0s:"
-          + " never for this reason");
+          + " never for this reason; 10m by default if the state is on disk");
+
+  /** The size of the log files. */
+  public static final Setting<Long> KEEP_BYTES = Setting.bytes(
+      "synod.log.keep-bytes", 0L, 0L, 1L << 44,
+      "applied log that is kept in files, for consumers and for members that are behind; 1G by"
+          + " default if the state is on disk");
 
   /** The time between two comparisons of the states. */
   public static final Setting<Duration> VERIFY_EVERY = Setting.duration(
@@ -74,7 +80,8 @@ public final class ReplicationSettings {
   public static final Setting<Long> MAX_DATA = Setting.bytes(
       "synod.replication.max-data", Limits.DEFAULT.dataBytes(), Limits.LEAST_BYTES,
       Limits.MAX_BYTES, "bytes of data that the state machine may hold; above it only commands"
-          + " that delete are accepted" + OF_A_NEW_CLUSTER);
+          + " that delete are accepted; no limit by default if the state is on disk"
+          + OF_A_NEW_CLUSTER);
 
   /** The commands to skip. */
   public static final Setting<String> SKIP = Setting.text(
@@ -131,6 +138,6 @@ public final class ReplicationSettings {
     return List.of(
         SNAPSHOT_EVERY_BYTES, SNAPSHOT_EVERY, MAX_COMMAND, MAX_WAITING, MAX_WAITING_BYTES,
         SESSION_TIMEOUT, MAX_RESULT, MAX_KEPT_RESULTS, MAX_DATA, SKIP, REQUEST_TIMEOUT,
-        NEW_INCARNATION, VERIFY_EVERY);
+        NEW_INCARNATION, VERIFY_EVERY, KEEP_BYTES);
   }
 }

@@ -7,7 +7,6 @@ import io.synod.api.model.Value;
 import io.synod.api.storage.SnapshotContent;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
@@ -60,8 +59,12 @@ public final class LogDigests {
 
   /** Whether this log is equal up to that point; its instance must be known. */
   public boolean has(LogPoint point) {
-    long own = at(point.instance().number());
-    return own == point.digest() || own == UNKNOWN || point.digest() == UNKNOWN;
+    return match(at(point.instance().number()), point.digest());
+  }
+
+  /** Whether two digests of one instance may be those of the same log. */
+  public static boolean match(long one, long other) {
+    return one == other || one == UNKNOWN || other == UNKNOWN;
   }
 
   /** The digest at a known instance. */
@@ -145,18 +148,7 @@ public final class LogDigests {
     for (long i = first; i <= last; i++) {
       own.putLong(at(i));
     }
-    return new SnapshotContent() {
-      @Override
-      public void writeTo(OutputStream out) throws IOException {
-        out.write(own.array());
-        rest.writeTo(out);
-      }
-
-      @Override
-      public void release() {
-        rest.release();
-      }
-    };
+    return SnapshotContent.prefixed(own.array(), rest);
   }
 
   /** The digests were read from a snapshot of this kind of log. */

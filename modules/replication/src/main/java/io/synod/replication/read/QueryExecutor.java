@@ -4,14 +4,16 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.api.replication.StateMachine;
+import io.synod.api.storage.StorageException;
 import io.synod.replication.apply.UserCode;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.function.Supplier;
 
 /**
  * Calls {@code query()} of the state machine. A read changes nothing, so an error in
- * {@code query()} is only reported to the caller of that read.
+ * {@code query()} is only reported to the caller of that read, unless the store has failed.
  */
 public final class QueryExecutor {
   private static final long NOTE_NANOS = Duration.ofSeconds(10).toNanos();
@@ -45,6 +47,9 @@ public final class QueryExecutor {
     try {
       result = machine.query(now, ByteBuffer.wrap(query));
     } catch (Throwable e) { // errors too, such as a stack overflow or a full heap
+      if (e instanceof UncheckedIOException io && io.getCause() instanceof StorageException) {
+        throw io;
+      }
       return failed(e);
     }
     if (result == null) {

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * A locked directory with identity, snapshots and a journal: everything that stores in a directory
@@ -186,6 +187,11 @@ public final class DirectoryStorage implements Storage {
   @Override
   public long growth() {
     return growth;
+  }
+
+  @Override
+  public Optional<Path> filesDirectory() {
+    return Optional.of(snapshots.directory());
   }
 
   @Override

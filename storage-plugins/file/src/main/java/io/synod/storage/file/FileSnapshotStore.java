@@ -32,6 +32,10 @@ final class FileSnapshotStore implements SnapshotStore {
     this.identity = identity;
   }
 
+  Path directory() {
+    return files.directory();
+  }
+
   @Override
   public Optional<SnapshotInfo> newest() throws StorageException {
     Map.Entry<Long, Path> newest = files.snapshots().lastEntry();

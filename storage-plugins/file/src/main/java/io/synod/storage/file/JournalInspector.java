@@ -4,6 +4,10 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.storage.Journal;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
+import io.synod.files.FilePool;
+import io.synod.files.Manifest;
+import io.synod.files.SnapshotFile;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -292,6 +296,9 @@ public final class JournalInspector {
       try (SnapshotReader reader =
           SnapshotReader.open(disk, path, identity, snapshot.getKey())) {
         reader.verify();
+        if (snapshot.getKey().equals(found.lastKey())) {
+          stateFiles(reader, path);
+        }
         snapshots++;
       } catch (StorageException e) {
         // A running node may have deleted it in the meantime.
@@ -299,6 +306,17 @@ public final class JournalInspector {
           damaged(e, path);
         }
       }
+    }
+  }
+
+  private void stateFiles(SnapshotReader reader, Path snapshot) throws StorageException {
+    FilePool pool = FilePool.in(files.directory(), disk::forceDirectory);
+    try {
+      for (SnapshotFile file : Manifest.take(new BufferedInputStream(reader.stream())).files()) {
+        pool.check(file);
+      }
+    } catch (IOException e) {
+      throw e instanceof StorageException known ? known : FileErrorMessages.unreadable(snapshot, e);
     }
   }
 

@@ -24,6 +24,11 @@ public abstract class ForwardingMachine implements StateMachine {
   }
 
   @Override
+  public void endOfBatch(Context context) {
+    inner.endOfBatch(context);
+  }
+
+  @Override
   public boolean isForMembers(byte[] command) {
     return inner.isForMembers(command);
   }

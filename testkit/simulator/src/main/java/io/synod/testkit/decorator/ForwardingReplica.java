@@ -1,5 +1,6 @@
 package io.synod.testkit.decorator;
 
+import io.synod.api.log.Position;
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
@@ -46,6 +47,11 @@ public abstract class ForwardingReplica implements ReplicatedStateMachine {
   @Override
   public void read(ReadMode mode, InstanceId minIndex, byte[] query, Reader then) {
     inner.read(mode, minIndex, query, then);
+  }
+
+  @Override
+  public void readLog(String cluster, Position after, int maxBytes, LogReader then) {
+    inner.readLog(cluster, after, maxBytes, then);
   }
 
   @Override

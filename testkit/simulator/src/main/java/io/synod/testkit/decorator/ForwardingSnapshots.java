@@ -1,7 +1,9 @@
 package io.synod.testkit.decorator;
 
+import io.synod.api.effect.LogArchive;
 import io.synod.api.effect.Snapshots;
 import io.synod.api.model.InstanceId;
+import io.synod.api.model.NodeId;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.api.storage.SnapshotInfo;
 import java.util.Optional;
@@ -25,6 +27,26 @@ public abstract class ForwardingSnapshots implements Snapshots {
   @Override
   public Optional<String> refusalReason(long bytes) {
     return inner.refusalReason(bytes);
+  }
+
+  @Override
+  public long rewrittenBytes() {
+    return inner.rewrittenBytes();
+  }
+
+  @Override
+  public LogArchive archive() {
+    return inner.archive();
+  }
+
+  @Override
+  public long readAheadBytes() {
+    return inner.readAheadBytes();
+  }
+
+  @Override
+  public Optional<UnfinishedCopy> unfinishedCopy() {
+    return inner.unfinishedCopy();
   }
 
   @Override
@@ -55,6 +77,11 @@ public abstract class ForwardingSnapshots implements Snapshots {
   @Override
   public void beginReceive(InstanceId last, long length) {
     inner.beginReceive(last, length);
+  }
+
+  @Override
+  public void beginReceive(NodeId source, InstanceId last, long length) {
+    inner.beginReceive(source, last, length);
   }
 
   @Override

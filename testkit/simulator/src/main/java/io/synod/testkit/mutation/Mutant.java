@@ -39,6 +39,6 @@ public record Mutant(
 
   /** A run of its variant with the broken rule; {@code variants} creates the variant. */
   public Simulation simulation(Variants variants) {
-    return Simulation.of(variants.named(variant)).reconfigure(reconfigures).sabotage(this);
+    return Simulation.of(variants.named(variant)).reconfigure(reconfigures).sabotage(alteration);
   }
 }

@@ -15,6 +15,8 @@ public record AppliedResult(byte[] bytes, boolean rejected) {
     } catch (CommandRejectedException e) {
       byte[] reason = ("rejected: " + e.getMessage()).getBytes(StandardCharsets.UTF_8);
       return new AppliedResult(reason, true);
+    } finally {
+      machine.endOfBatch(context); // the oracles take snapshots after any command
     }
   }
 }

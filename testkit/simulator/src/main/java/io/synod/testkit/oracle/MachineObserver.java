@@ -49,5 +49,5 @@ public interface MachineObserver {
   record AnsweredQuery(long timeMillis, long nowMillis, byte[] query, byte[] answer) {}
 
   /** A command with its position, time and answer. */
-  record AppliedCommand(Point at, long timeMillis, byte[] command, byte[] result) {}
+  record AppliedCommand(Point at, int index, long timeMillis, byte[] command, byte[] result) {}
 }

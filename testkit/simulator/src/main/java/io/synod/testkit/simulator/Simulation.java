@@ -4,6 +4,7 @@ import io.synod.api.transport.MessageCodec;
 import io.synod.election.lease.LeaseElectionPlugin;
 import io.synod.testkit.oracle.Observer;
 import io.synod.testkit.simulator.machine.Application;
+import io.synod.testkit.simulator.node.DiskParts;
 import io.synod.testkit.simulator.node.SimulatedReplica;
 import io.synod.testkit.simulator.run.AbdSimulationRun;
 import io.synod.testkit.simulator.run.SimulationRun;
@@ -158,7 +159,20 @@ public final class Simulation {
    * earlier alteration.
    */
   public Simulation sabotage(Alteration alteration) {
-    return with(o -> o.processes = variant -> SimulatedReplica.factory(variant, alteration));
+    return with(o -> {
+      o.processes = variant -> SimulatedReplica.factory(variant, alteration);
+      if (alteration instanceof DiskParts parts) {
+        o.onDisk = Optional.of(parts);
+      }
+    });
+  }
+
+  /**
+   * Whether the state machine also has files, the nodes keep log files, and a consumer follows the
+   * log. It has no effect on {@code abd}.
+   */
+  public Simulation stateOnDisk(boolean onDisk) {
+    return with(o -> o.onDisk = Optional.of(o.onDisk.orElse(DiskParts.SOUND)).filter(p -> onDisk));
   }
 
   /**

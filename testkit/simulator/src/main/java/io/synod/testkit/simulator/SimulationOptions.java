@@ -5,12 +5,14 @@ import io.synod.codec.KryoCodec;
 import io.synod.testkit.oracle.Observer;
 import io.synod.testkit.simulator.machine.Application;
 import io.synod.testkit.simulator.machine.KeyValueHistory;
+import io.synod.testkit.simulator.node.DiskParts;
 import io.synod.testkit.simulator.node.SimulatedReplica;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.trace.TraceEvent;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -32,6 +34,7 @@ public final class SimulationOptions implements Cloneable {
   boolean reconfigure;
   /** Whether changes also move the cluster to and from a master. */
   boolean changesVariant;
+  Optional<DiskParts> onDisk = Optional.empty();
   /** The least number of nodes if members change: members, and nodes that may become members. */
   int candidates = 7;
   int clients = 3;
@@ -102,6 +105,10 @@ public final class SimulationOptions implements Cloneable {
 
   public boolean changesVariant() {
     return changesVariant;
+  }
+
+  public Optional<DiskParts> onDisk() {
+    return onDisk;
   }
 
   public int candidates() {

@@ -11,6 +11,7 @@ import io.synod.api.transport.MessageCodec;
 import io.synod.legacy.OldHandshake;
 import io.synod.security.ClientCertificate;
 import io.synod.security.Role;
+import io.synod.security.SecuritySettings;
 import io.synod.security.TlsMode;
 import io.synod.transport.pipeline.TlsDetector;
 import java.net.InetSocketAddress;
@@ -104,6 +105,10 @@ final class InboundConnection extends FrameReader {
         : inboundConnections.roleOf(certificate.get());
     if (role.isEmpty()) {
       end(ctx, certificate.orElseThrow().refusal());
+    } else if (message instanceof ClientMessage.ReadLog && certificate.isPresent()
+        && !inboundConnections.policy().showsLogTo(certificate.get(), role.get())) {
+      message.refusal("this user may not read the log: add the name to "
+          + SecuritySettings.LOG_READERS.key() + " of the nodes").ifPresent(client::send);
     } else if (role.get() == Role.READ) {
       ReaderRequests.take(message, client::send,
           allowed -> inboundConnections.clients().onClientMessage(client, allowed));

@@ -11,6 +11,7 @@ import io.synod.security.ClientCertificate;
 import io.synod.security.Identity;
 import io.synod.security.Role;
 import io.synod.security.TlsMode;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -32,7 +33,14 @@ final class InboundConnections {
    *
    * @param peerTransport the transport on which peers must call, if this one is for clients only
    */
-  record Policy(TlsMode tls, Optional<String> peerTransport, Optional<Accounts> accounts) {}
+  record Policy(TlsMode tls, Optional<String> peerTransport, Optional<Accounts> accounts,
+      List<String> logReaders) {
+    /** The log shows all data, also what no query returns. */
+    boolean showsLogTo(ClientCertificate certificate, Role role) {
+      return role.includes(Role.ADMIN)
+          || certificate.names().stream().anyMatch(user -> logReaders.contains(user.name()));
+    }
+  }
 
   private final Policy policy;
   /** When peers have last called although they must use another transport. */

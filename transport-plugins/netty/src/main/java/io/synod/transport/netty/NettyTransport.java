@@ -71,7 +71,8 @@ final class NettyTransport implements Transport {
       Plugins.LocalEndpoint endpoint, Supplier<MessageCodec> codecs, Settings settings,
       Plugins.Log log, Optional<String> peerTransport) {
     this.policy = new InboundConnections.Policy(TlsMode.of(settings), peerTransport,
-        SecuritySettings.hasKeys(settings) ? Accounts.of(settings) : Optional.empty());
+        SecuritySettings.hasKeys(settings) ? Accounts.of(settings) : Optional.empty(),
+        SecuritySettings.logReaders(settings));
     this.endpoint = endpoint;
     this.limits = NettyLimits.of(settings);
     this.keys = Keys.ofNode(settings, endpoint.self().name(), Keys.Reports.NONE);

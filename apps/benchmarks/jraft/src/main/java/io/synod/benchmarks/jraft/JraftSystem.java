@@ -3,6 +3,7 @@ package io.synod.benchmarks.jraft;
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.RaftGroupService;
 import com.alipay.sofa.jraft.conf.Configuration;
+import com.alipay.sofa.jraft.core.StateMachineAdapter;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.option.NodeOptions;
@@ -56,18 +57,28 @@ final class JraftSystem implements ComparedSystem {
   private void start(
       PeerId self, int port, Configuration founders, Path directory, boolean durable) {
     CountingStateMachine machine = new CountingStateMachine();
-    NodeOptions options = new NodeOptions();
-    options.setElectionTimeoutMs(ELECTION_MILLIS);
-    options.setInitialConf(founders);
+    NodeOptions options = options(founders, directory, machine);
     options.getRaftOptions().setSync(durable);
-    options.setFsm(machine);
-    options.setLogUri(directory.resolve("log").toString());
-    options.setRaftMetaUri(directory.resolve("meta").toString());
-    RaftGroupService service = new RaftGroupService("bench", self, options,
-        RaftRpcServerFactory.createRaftRpcServer(new Endpoint("127.0.0.1", port)));
+    RaftGroupService service = service(self, port, options);
     machines.add(machine);
     services.add(service);
     members.add(service.start());
+  }
+
+  /** For a node without snapshots. */
+  static NodeOptions options(Configuration founders, Path directory, StateMachineAdapter machine) {
+    NodeOptions options = new NodeOptions();
+    options.setElectionTimeoutMs(ELECTION_MILLIS);
+    options.setInitialConf(founders);
+    options.setFsm(machine);
+    options.setLogUri(directory.resolve("log").toString());
+    options.setRaftMetaUri(directory.resolve("meta").toString());
+    return options;
+  }
+
+  static RaftGroupService service(PeerId self, int port, NodeOptions options) {
+    return new RaftGroupService("bench", self, options,
+        RaftRpcServerFactory.createRaftRpcServer(new Endpoint("127.0.0.1", port)));
   }
 
   private void awaitLeader() throws InterruptedException {
@@ -78,6 +89,10 @@ final class JraftSystem implements ComparedSystem {
 
   @Override
   public CompletionStage<Outcome> submit(byte[] command) {
+    return submit(leader, command);
+  }
+
+  static CompletionStage<Outcome> submit(Node leader, byte[] command) {
     CompletableFuture<Outcome> answer = new CompletableFuture<>();
     leader.apply(new Task(ByteBuffer.wrap(command), status -> answer.complete(
         status.isOk() ? APPLIED : new Outcome.Indeterminate(status.toString()))));

@@ -55,7 +55,8 @@ public final class Comparison {
     }
   }
 
-  private static Map<String, String> built() throws IOException {
+  /** The class paths of the other systems that are built, by name. */
+  public static Map<String, String> built() throws IOException {
     Map<String, String> found = new LinkedHashMap<>();
     String root = System.getProperty(BUILT, "apps/benchmarks");
     if (!Files.isDirectory(Path.of(root))) {
@@ -63,7 +64,7 @@ public final class Comparison {
     }
     try (Stream<Path> children = Files.list(Path.of(root))) {
       for (Path module : children.sorted().toList()) {
-        Path target = module.resolve("target").resolve("quick");
+        Path target = module.toAbsolutePath().resolve("target").resolve("quick");
         if (Files.isDirectory(target.resolve("lib"))) {
           found.put(module.getFileName().toString(), target + "/*:" + target + "/lib/*");
         }

@@ -31,8 +31,8 @@ public final class MachineTrace extends ForwardingMachine {
    *
    * @param rejected whether the machine has rejected the command; then there is no result
    */
-  public record Applied(InstanceId instance, long timeMillis, int logFormat, boolean rejected,
-      byte[] command, byte[] result) implements Context {
+  public record Applied(InstanceId instance, int index, long timeMillis, int logFormat,
+      boolean rejected, byte[] command, byte[] result) implements Context {
     /** Applies the same command to this machine. */
     public Applied repeat(StateMachine machine) {
       byte[] own = null;
@@ -42,8 +42,9 @@ public final class MachineTrace extends ForwardingMachine {
       } catch (CommandRejectedException e) {
         refused = true;
       }
+      machine.endOfBatch(this);
       return new Applied(
-          instance, timeMillis, logFormat, refused, command, own == null ? NOTHING : own);
+          instance, index, timeMillis, logFormat, refused, command, own == null ? NOTHING : own);
     }
 
     @Override
@@ -80,6 +81,7 @@ public final class MachineTrace extends ForwardingMachine {
   private void write(Context context, boolean rejected, byte[] command, byte[] result) {
     try {
       file.writeLong(context.instance().number());
+      file.writeInt(context.index());
       file.writeLong(context.timeMillis());
       file.writeInt(context.logFormat());
       file.writeBoolean(rejected);
@@ -99,7 +101,7 @@ public final class MachineTrace extends ForwardingMachine {
     try (DataInputStream in =
         new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
       while (true) {
-        all.add(new Applied(InstanceId.of(in.readLong()), in.readLong(), in.readInt(),
+        all.add(new Applied(InstanceId.of(in.readLong()), in.readInt(), in.readLong(), in.readInt(),
             in.readBoolean(), bytes(in), bytes(in)));
       }
     } catch (EOFException e) {

@@ -97,7 +97,7 @@ final class MachineCheck {
     Deque<MachineCall.Query> queries = new ArrayDeque<>(calls.stream()
         .filter(MachineCall.Query.class::isInstance).map(MachineCall.Query.class::cast)
         .sorted(Comparator.comparing(MachineCall.Query::index)).toList());
-    Applied last = new Applied(InstanceId.NONE, 0, 1, false, new byte[0], new byte[0]);
+    Applied last = new Applied(InstanceId.NONE, 0, 0, 1, false, new byte[0], new byte[0]);
     for (List<Applied> instance : log.commands().values()) {
       answer(queries, instance.get(0).instance(), machine, last);
       for (Applied applied : instance) {

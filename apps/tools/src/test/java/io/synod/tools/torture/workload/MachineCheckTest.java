@@ -45,7 +45,7 @@ class MachineCheckTest {
   }
 
   private static Applied applied(long instance, int number, int sum) {
-    return new Applied(InstanceId.of(instance), 0, 1, false, new byte[] {(byte) number},
+    return new Applied(InstanceId.of(instance), 0, 0, 1, false, new byte[] {(byte) number},
         new byte[] {(byte) sum});
   }
 

@@ -20,6 +20,7 @@ import io.synod.reconfig.master.MasterSettings;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.node.MasterKeyCheck;
 import io.synod.runtime.node.io.ReadOnlyEnvironment;
+import io.synod.runtime.node.snapshot.StatePlace;
 import io.synod.runtime.store.NewDirectory;
 import io.synod.runtime.store.ScratchCopy;
 import io.synod.runtime.wiring.AssembledNode;
@@ -81,7 +82,7 @@ public final class NewClusterFounder implements AutoCloseable {
       throw new StorageException("there is no store in " + config.data());
     }
     ScratchCopy copy = ScratchCopy.of(storage, config.data());
-    ReadOnlyEnvironment environment = new ReadOnlyEnvironment(machine, Storage::snapshots);
+    ReadOnlyEnvironment environment = new ReadOnlyEnvironment(machine, StatePlace::of);
     AssembledNode assembled = null;
     try {
       assembled = NodeAssembly.of(NewStore.at(config, copy.directory())).compose(environment);
@@ -174,7 +175,7 @@ public final class NewClusterFounder implements AutoCloseable {
     try (Storage storage = config.module(Slot.STORAGE, Plugins.StoragePlugin.class)
         .open(directory, cluster, config.node(), incarnation, config.settings())) {
       storage.journal().replay((position, bytes) -> {});
-      NewStore.write(storage, config, found.last(), survivorState.snapshot(alone),
+      NewStore.write(storage, config, environment, found.last(), survivorState.snapshot(alone),
           survivorState.checkpoint(alone));
     }
   }

@@ -14,6 +14,7 @@ import io.synod.codec.KryoCodec;
 import io.synod.node.settings.NodeSettings;
 import io.synod.quorum.MajorityPlugin;
 import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.node.io.ReadOnlyEnvironment;
 import io.synod.runtime.store.Journals;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -48,15 +49,15 @@ public final class NewStore {
    * have. All are durable on return.
    */
   public static void write(
-      Storage storage, NodeConfig config, InstanceId last, SnapshotContent content,
-      DurableRecord.Checkpoint checkpoint) throws StorageException {
-    try (SnapshotStore.Sink sink = storage.snapshots().create(last)) {
+      Storage storage, NodeConfig config, ReadOnlyEnvironment source, InstanceId last,
+      SnapshotContent content, DurableRecord.Checkpoint checkpoint) throws StorageException {
+    try (SnapshotStore.Sink sink = source.firstSnapshot(storage, last)) {
       content.writeTo(sink.stream());
       sink.commit();
     } catch (StorageException e) {
       throw e;
     } catch (IOException e) {
-      throw new StorageException("the snapshot of the new store could not be written", e);
+      throw new StorageException("the snapshot of the new store could not be written: " + e, e);
     } finally {
       content.release();
     }

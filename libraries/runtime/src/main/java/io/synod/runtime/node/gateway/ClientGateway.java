@@ -58,6 +58,7 @@ public final class ClientGateway implements ClientReceiver {
   private static final SafeLog LOG = SafeLog.of(ClientGateway.class);
 
   private final NodeId self;
+  private final String cluster;
   private final EventLoop loop;
   private final ReplicatedStateMachine machine;
   private final Limits limits;
@@ -74,9 +75,10 @@ public final class ClientGateway implements ClientReceiver {
   private Optional<ClientMessage.Members> toldMembers = Optional.empty();
 
   public ClientGateway(
-      NodeId self, EventLoop loop, ReplicatedStateMachine machine, Limits limits,
+      NodeId self, String cluster, EventLoop loop, ReplicatedStateMachine machine, Limits limits,
       ClientGuide guide) {
     this.self = self;
+    this.cluster = cluster;
     this.loop = loop;
     this.machine = machine;
     this.limits = limits;
@@ -186,6 +188,9 @@ public final class ClientGateway implements ClientReceiver {
       submit(client, submit);
     } else if (message instanceof ClientMessage.Query query) {
       read(client, query);
+    } else if (message instanceof ClientMessage.ReadLog read) {
+      machine.readLog(cluster, read.after(), read.maxBytes(), new LogReading(
+          read.request(), guide, () -> hasRoomFor(client), answer -> reply(client, answer)));
     } else if (message instanceof ClientMessage.OpenSession open) {
       openSession(client, open);
     } else if (message instanceof ClientMessage.Ping ping) {
@@ -299,8 +304,7 @@ public final class ClientGateway implements ClientReceiver {
 
     @Override
     public boolean hasRoom() {
-      return client.isOpen() && !client.isDisconnected()
-          && client.unsent() < limits.answersOfOne() && isBelow(limits.bytes);
+      return hasRoomFor(client);
     }
 
     @Override
@@ -314,6 +318,11 @@ public final class ClientGateway implements ClientReceiver {
       client.requested().addAndGet(-query.size());
       reply(client, answer(query, outcome));
     }
+  }
+
+  private boolean hasRoomFor(ConnectedClient client) {
+    return client.isOpen() && !client.isDisconnected()
+        && client.unsent() < limits.answersOfOne() && isBelow(limits.bytes);
   }
 
   /**
@@ -384,6 +393,8 @@ public final class ClientGateway implements ClientReceiver {
       about = open.nonce();
     } else if (request instanceof ClientMessage.Query query) {
       about = query.request();
+    } else if (request instanceof ClientMessage.ReadLog read) {
+      about = read.request();
     }
     return new ClientMessage.Refusal(kind, session, about, reason);
   }

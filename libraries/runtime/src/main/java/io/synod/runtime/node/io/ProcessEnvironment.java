@@ -6,21 +6,28 @@ import io.synod.api.effect.EventLog;
 import io.synod.api.effect.Snapshots;
 import io.synod.api.effect.Timers;
 import io.synod.api.model.NodeId;
+import io.synod.api.plugin.Settings;
 import io.synod.api.reconfig.CompareAndSetRegister;
+import io.synod.api.replication.DiskStateMachine;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.Transport;
 import io.synod.callbacks.Watchdog;
 import io.synod.reconfig.master.MasterSettings;
+import io.synod.replication.limits.ReplicationSettings;
+import io.synod.runtime.config.DiskDefaults;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.master.MasterKey;
 import io.synod.runtime.master.MasterServers;
 import io.synod.runtime.node.loop.EventLoop;
 import io.synod.runtime.node.loop.LoopTimers;
 import io.synod.runtime.node.monitor.DiskSpace;
+import io.synod.runtime.node.monitor.MeasuredMachine;
 import io.synod.runtime.node.monitor.Measurements;
+import io.synod.runtime.node.snapshot.ArchiveThread;
 import io.synod.runtime.node.snapshot.SnapshotThread;
+import io.synod.runtime.node.snapshot.StatePlace;
 import io.synod.runtime.wiring.NodeEnvironment;
 import io.synod.runtime.wiring.NodeLog;
 import java.nio.file.Path;
@@ -39,6 +46,7 @@ public final class ProcessEnvironment implements NodeEnvironment {
   private final Clock clock;
   private final Watchdog watchdog;
   private final Path data;
+  private final long keepBytes;
   private final Measurements measurements;
   private final SecureRandom random = new SecureRandom();
   private ProcessOutput output;
@@ -47,11 +55,13 @@ public final class ProcessEnvironment implements NodeEnvironment {
   private RespMasterRegister masterRegister;
 
   public ProcessEnvironment(
-      NodeId self, StateMachine machine, EventLoop loop, LoopTimers timers, Clock clock,
-      Watchdog watchdog, Path data, Measurements measurements) {
-    this.data = data;
+      NodeConfig config, StateMachine machine, EventLoop loop, LoopTimers timers, Clock clock,
+      Watchdog watchdog, Measurements measurements) {
+    this.data = config.data();
+    this.keepBytes =
+        DiskDefaults.of(machine, config.settings()).get(ReplicationSettings.KEEP_BYTES);
     this.measurements = measurements;
-    this.self = self;
+    this.self = config.node();
     this.machine = machine;
     this.loop = loop;
     this.timers = timers;
@@ -81,7 +91,12 @@ public final class ProcessEnvironment implements NodeEnvironment {
 
   @Override
   public StateMachine machine() {
-    return machine;
+    return measurements.isOn() ? new MeasuredMachine(machine, measurements) : machine;
+  }
+
+  @Override
+  public Settings settings(Settings configured) {
+    return DiskDefaults.of(machine, configured);
   }
 
   @Override
@@ -92,9 +107,12 @@ public final class ProcessEnvironment implements NodeEnvironment {
 
   @Override
   public Snapshots snapshots(Storage storage) throws StorageException {
-    space = DiskSpace.of(self, storage, data);
-    snapshots = new SnapshotThread(
-        "synod-" + self, storage.snapshots(), space, watchdog, loop::post);
+    space = machine instanceof DiskStateMachine
+        ? DiskSpace.withStateOnDisk(self, storage, data) : DiskSpace.of(self, storage, data);
+    String name = "synod-" + self;
+    snapshots = new SnapshotThread(name, StatePlace.of(machine, storage),
+        ArchiveThread.open(name, storage, keepBytes, space, eventLog(), loop::post), space,
+        watchdog, loop::post);
     return snapshots;
   }
 

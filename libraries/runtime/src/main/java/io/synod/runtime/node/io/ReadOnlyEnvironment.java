@@ -7,6 +7,7 @@ import io.synod.api.effect.PluginServices;
 import io.synod.api.effect.Snapshots;
 import io.synod.api.effect.Timers;
 import io.synod.api.message.Message;
+import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.reconfig.CompareAndSetRegister;
 import io.synod.api.replication.StateMachine;
@@ -21,9 +22,11 @@ import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.node.loop.SystemClock;
 import io.synod.runtime.node.monitor.DiskSpace;
 import io.synod.runtime.node.snapshot.SnapshotThread;
+import io.synod.runtime.node.snapshot.StatePlace;
 import io.synod.runtime.wiring.NodeEnvironment;
+import java.io.IOException;
 import java.security.SecureRandom;
-import java.util.function.Function;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
@@ -31,13 +34,19 @@ import java.util.random.RandomGenerator;
  */
 public final class ReadOnlyEnvironment implements NodeEnvironment {
   private final StateMachine machine;
-  private final Function<Storage, SnapshotStore> source;
+  private final Source source;
   private final SecureRandom random = new SecureRandom();
   private final Watchdog watchdog = new Watchdog("synod-survivor-watch");
+  private StatePlace place;
   private SnapshotThread snapshots;
 
+  /** Says where the state is that is read. */
+  public interface Source {
+    StatePlace of(StateMachine machine, Storage storage) throws StorageException;
+  }
+
   /** {@code source} has the snapshot that is read. */
-  public ReadOnlyEnvironment(StateMachine machine, Function<Storage, SnapshotStore> source) {
+  public ReadOnlyEnvironment(StateMachine machine, Source source) {
     this.machine = machine;
     this.source = source;
   }
@@ -79,9 +88,16 @@ public final class ReadOnlyEnvironment implements NodeEnvironment {
 
   @Override
   public Snapshots snapshots(Storage storage) throws StorageException {
-    snapshots = new SnapshotThread("synod-survivor", source.apply(storage),
+    place = source.of(machine, storage);
+    snapshots = new SnapshotThread("synod-survivor", place, Optional.empty(),
         DiskSpace.unlimited(storage.identity().node()), watchdog, done -> {});
+    snapshots.start();
     return snapshots;
+  }
+
+  /** Starts the first snapshot of a new store, with the files of the present state. */
+  public SnapshotStore.Sink firstSnapshot(Storage storage, InstanceId last) throws IOException {
+    return place.begin().finish().create(StatePlace.of(machine, storage), last);
   }
 
   public void close() {

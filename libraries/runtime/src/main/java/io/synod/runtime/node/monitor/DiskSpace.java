@@ -22,7 +22,10 @@ import java.util.function.LongSupplier;
 public final class DiskSpace {
   private static final SafeLog LOG = SafeLog.of(DiskSpace.class);
   private static final long RESERVE = 16L << 20;
+  private static final long RESERVE_FOR_STATE = 2L << 30;
   private static final int PART = 8;
+  /** In multiples of the reserve. */
+  private static final int SHORT = 2;
   /** The log, as much again in the next snapshot, and what is decided while that is written. */
   private static final int COPIES_OF_LOG = 3;
   private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -46,20 +49,34 @@ public final class DiskSpace {
    * @param growth the bytes that the journal allocates at once
    */
   DiskSpace(NodeId self, long total, long growth, LongSupplier free) {
+    this(self, growth, free, growth + Math.min(RESERVE, total / PART));
+  }
+
+  private DiskSpace(NodeId self, long growth, LongSupplier free, long reserve) {
     this.self = self;
     this.free = free;
     this.growth = growth;
-    this.reserve = growth + Math.min(RESERVE, total / PART);
+    this.reserve = reserve;
   }
 
   /** For the store in this directory. Storage that does not survive the process is never full. */
   public static DiskSpace of(NodeId self, Storage storage, Path directory) {
+    return keeping(RESERVE, self, storage, directory);
+  }
+
+  /** The same with more reserve, because a database needs space to compact its files. */
+  public static DiskSpace withStateOnDisk(NodeId self, Storage storage, Path directory) {
+    return keeping(RESERVE_FOR_STATE, self, storage, directory);
+  }
+
+  private static DiskSpace keeping(long reserve, NodeId self, Storage storage, Path directory) {
     if (!storage.durable()) {
       return unlimited(self);
     }
     try {
-      return new DiskSpace(self, Files.getFileStore(directory).getTotalSpace(), storage.growth(),
-          () -> directory.toFile().getUsableSpace());
+      long total = Files.getFileStore(directory).getTotalSpace();
+      return new DiskSpace(self, storage.growth(), () -> directory.toFile().getUsableSpace(),
+          storage.growth() + Math.min(reserve, total / PART));
     } catch (IOException e) {
       LOG.warn("[{}] the free space of {} cannot be read ({}): the node will not reject writes"
           + " before the disk is full. Watch the free space yourself",
@@ -125,6 +142,11 @@ public final class DiskSpace {
   /** How long the log may become before a snapshot replaces it and the one of this size. */
   public long forLog(long snapshotBytes) {
     return isFull() ? 0 : Math.max(0, (left - reserve - snapshotBytes) / COPIES_OF_LOG);
+  }
+
+  /** Whether what the node does not need should go, before the disk is full. Reads the space. */
+  public boolean isShort() {
+    return free.getAsLong() < SHORT * reserve;
   }
 
   /** Whether registers should rewrite their journal now: space is short, and the copy fits. */

@@ -22,6 +22,11 @@ public record MeasuredMachine(StateMachine machine, Measurements measurements)
   }
 
   @Override
+  public void endOfBatch(Context context) {
+    machine.endOfBatch(context);
+  }
+
+  @Override
   public boolean isForMembers(byte[] command) {
     return machine.isForMembers(command);
   }

@@ -1,5 +1,7 @@
 package io.synod.runtime.node.request;
 
+import io.synod.api.log.AppliedCommand;
+import io.synod.api.log.LogOutcome;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.callbacks.CallbackExecutor;
@@ -45,6 +47,8 @@ public final class CallerFutures {
   private static long size(Object value) {
     if (value instanceof Outcome.Applied applied) {
       return BASE_SIZE + applied.result().length;
+    } else if (value instanceof LogOutcome.Commands page) {
+      return BASE_SIZE + page.commands().stream().mapToLong(AppliedCommand::size).sum();
     }
     return value instanceof ReadOutcome.Answer answer ? BASE_SIZE + answer.result().length
         : BASE_SIZE;

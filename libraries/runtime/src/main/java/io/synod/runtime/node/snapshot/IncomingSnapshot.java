@@ -1,33 +1,49 @@
 package io.synod.runtime.node.snapshot;
 
 import io.synod.api.model.InstanceId;
+import io.synod.api.model.NodeId;
 import io.synod.api.storage.SnapshotInfo;
-import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.StorageException;
+import io.synod.files.DamagedCopyException;
+import io.synod.files.SnapshotCopy;
+import io.synod.security.SafeLog;
 import java.io.IOException;
 import java.util.Optional;
 
 /** The snapshot that is being copied from a peer. Store's thread only. */
 final class IncomingSnapshot {
+  private static final SafeLog LOG = SafeLog.of(IncomingSnapshot.class);
+
+  private final NodeId source;
   private final InstanceId last;
   private final long length;
   /** Null when it is closed. */
-  private SnapshotStore.Sink sink;
+  private SnapshotCopy copy;
   private long received;
 
-  IncomingSnapshot(SnapshotStore store, InstanceId last, long length) throws StorageException {
+  IncomingSnapshot(StatePlace place, NodeId source, InstanceId last, long length)
+      throws StorageException {
+    this.source = source;
     this.last = last;
     this.length = length;
-    this.sink = store.create(last);
+    this.copy = place.receive(source, last);
   }
 
-  /** Returns how many bytes have arrived. */
+  /** Returns the offset of the next part; the end if no more is wanted. */
   long append(byte[] bytes) throws IOException {
-    if (sink != null) {
-      sink.stream().write(bytes);
+    try {
+      received = copy == null ? length : copy.append(bytes);
+      return received;
+    } catch (DamagedCopyException e) {
+      giveUp(e);
+      return length;
     }
-    received += bytes.length;
-    return received;
+  }
+
+  private void giveUp(DamagedCopyException why) {
+    LOG.warn("the snapshot of {} is not used: {}. If this repeats, restart {}, which then checks"
+        + " its files", source, why.getMessage(), source);
+    close();
   }
 
   /**
@@ -41,15 +57,20 @@ final class IncomingSnapshot {
   }
 
   /** Empty if it is closed or incomplete. */
-  Optional<SnapshotInfo> commit() throws StorageException {
-    return sink == null || received != length ? Optional.empty() : Optional.of(sink.commit());
+  Optional<SnapshotInfo> commit() throws IOException {
+    try {
+      return copy == null || received != length ? Optional.empty() : Optional.of(copy.commit());
+    } catch (DamagedCopyException e) {
+      giveUp(e);
+      return Optional.empty();
+    }
   }
 
-  /** Deletes what was not committed. */
+  /** Deletes the stream, unless it was committed. */
   void close() {
-    if (sink != null) {
-      sink.close();
-      sink = null;
+    if (copy != null) {
+      copy.close();
+      copy = null;
     }
   }
 }

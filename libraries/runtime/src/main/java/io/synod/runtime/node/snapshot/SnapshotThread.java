@@ -1,12 +1,15 @@
 package io.synod.runtime.node.snapshot;
 
+import io.synod.api.effect.LogArchive;
 import io.synod.api.effect.Snapshots;
 import io.synod.api.model.InstanceId;
+import io.synod.api.model.NodeId;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.api.storage.SnapshotInfo;
 import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.StorageException;
 import io.synod.callbacks.Watchdog;
+import io.synod.replication.apply.UserCode;
 import io.synod.runtime.node.loop.LoopTask;
 import io.synod.runtime.node.monitor.DiskSpace;
 import io.synod.runtime.node.monitor.HeapWatch;
@@ -19,6 +22,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -37,6 +41,8 @@ import java.util.function.Consumer;
 public final class SnapshotThread implements Snapshots {
   private static final SafeLog LOG = SafeLog.of(SnapshotThread.class);
   private static final long CLOSE_SECONDS = 10;
+  /** For a broadcast plugin that does not name the source of a copy. */
+  private static final NodeId UNKNOWN_PEER = NodeId.of("peer");
 
   /** Work of the background thread; the returned task runs on the loop. */
   private interface Work {
@@ -44,6 +50,8 @@ public final class SnapshotThread implements Snapshots {
   }
 
   private final String name;
+  private final StatePlace place;
+  private final Optional<ArchiveThread> logFiles;
   private final SnapshotStore store;
   private final OlderSnapshots older;
   private final Consumer<LoopTask> poster;
@@ -53,24 +61,26 @@ public final class SnapshotThread implements Snapshots {
   private final ExecutorService thread;
   private final HashThreads hashes;
   /** Loop thread only. */
-  private Optional<SnapshotInfo> newest;
+  private Optional<SnapshotInfo> newest = Optional.empty();
+  private long rewrittenBytes;
   /** Loop thread only; null if none was written yet. */
   private SnapshotWriter writing;
   /** Background thread only: the snapshot that is being received. */
   private IncomingSnapshot receiving;
 
   public SnapshotThread(
-      String name, SnapshotStore store, DiskSpace space, Watchdog watchdog,
-      Consumer<LoopTask> poster)
-      throws StorageException {
+      String name, StatePlace place, Optional<ArchiveThread> logFiles, DiskSpace space,
+      Watchdog watchdog, Consumer<LoopTask> poster) throws StorageException {
     this.space = space;
     this.name = name;
-    this.store = store;
+    this.place = place;
+    this.logFiles = logFiles;
+    this.store = place.store();
     this.older = new OlderSnapshots(store);
     this.watchdog = watchdog;
     this.poster = poster;
     this.hashes = new HashThreads(name + "-state-hash", poster);
-    this.newest = store.newest();
+    store.newest().ifPresent(this::becameNewest);
     this.thread = Executors.newSingleThreadExecutor(task -> {
       Thread background = new Thread(task, name + "-snapshots");
       background.setDaemon(true);
@@ -81,6 +91,51 @@ public final class SnapshotThread implements Snapshots {
   @Override
   public Optional<SnapshotInfo> newest() {
     return newest;
+  }
+
+  /** On the loop, before the journal is replayed. */
+  public void start() throws StorageException {
+    try {
+      place.start(name, this::stopNode);
+    } catch (StorageException e) {
+      throw e;
+    } catch (IOException e) {
+      throw new StorageException("the state on disk cannot be opened: " + e, e);
+    }
+  }
+
+  private void stopNode(StorageException damage) {
+    poster.accept(() -> {
+      throw damage;
+    });
+  }
+
+  /** The journal is replayed, and has the snapshot that it needs. */
+  public void replayed() {
+    submit(() -> {
+      place.tidy();
+      return () -> {};
+    });
+  }
+
+  @Override
+  public long rewrittenBytes() {
+    return rewrittenBytes;
+  }
+
+  @Override
+  public LogArchive archive() {
+    return logFiles.isPresent() ? logFiles.get().archive() : LogArchive.NONE;
+  }
+
+  @Override
+  public long readAheadBytes() {
+    return place.readAheadBytes(logMemory());
+  }
+
+  @Override
+  public Optional<UnfinishedCopy> unfinishedCopy() {
+    return place.unfinishedCopy();
   }
 
   @Override
@@ -95,11 +150,20 @@ public final class SnapshotThread implements Snapshots {
 
   @Override
   public long logDiskSpace() {
-    return space.forLog(newest.map(SnapshotInfo::length).orElse(0L));
+    return space.forLog(rewrittenBytes);
   }
 
   @Override
   public void write(InstanceId last, SnapshotContent content, Writing then) {
+    StatePlace.Begun files;
+    try {
+      files = place.begin();
+    } catch (Throwable e) { // user code may throw anything
+      poster.accept(() -> then.failed(UserCode.threw("snapshotFiles()", e), e));
+      return;
+    }
+    CountDownLatch forced = new CountDownLatch(logFiles.isPresent() ? 1 : 0);
+    logFiles.ifPresent(log -> log.archive().force(forced::countDown));
     thread.execute(() -> {
       if (receiving != null) {
         receiving.giveWayTo(last);
@@ -107,8 +171,8 @@ public final class SnapshotThread implements Snapshots {
     });
     writing = new SnapshotWriter(
         new SnapshotWriter.NodeAccess(
-            name + "-snapshot-writer", store, older, thread, space, watchdog, poster),
-        last, content, this::becameNewest, then);
+            name + "-snapshot-writer", place, older, thread, space, watchdog, poster),
+        last, new SnapshotWriter.Parts(content, files, forced), this::becameNewest, then);
     writing.start();
   }
 
@@ -137,9 +201,14 @@ public final class SnapshotThread implements Snapshots {
 
   @Override
   public void beginReceive(InstanceId last, long length) {
+    beginReceive(UNKNOWN_PEER, last, length);
+  }
+
+  @Override
+  public void beginReceive(NodeId source, InstanceId last, long length) {
     submit(() -> {
       forgetReceived();
-      receiving = new IncomingSnapshot(store, last, length);
+      receiving = new IncomingSnapshot(place, source, last, length);
       return () -> {};
     });
   }
@@ -210,7 +279,7 @@ public final class SnapshotThread implements Snapshots {
   public void restoreLatest(Reader reader) {
     Future<InputStream> opening = thread.submit(store::openNewest);
     try (InputStream content = opening.get()) {
-      reader.read(content);
+      reader.read(place.restore(content));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (ExecutionException e) {
@@ -230,7 +299,7 @@ public final class SnapshotThread implements Snapshots {
     submit(() -> {
       try {
         SnapshotInfo info = store.newest().orElseThrow();
-        InputStream content = store.openNewest();
+        InputStream content = place.openWhole(this::stopNode);
         return () -> then.accept(info, content);
       } catch (StorageException e) {
         return () -> failed.accept(e);
@@ -257,7 +326,13 @@ public final class SnapshotThread implements Snapshots {
     });
     thread.shutdown();
     try {
-      return thread.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+      place.close();
+    } catch (IOException | RuntimeException e) {
+      LOG.warn("{}: {}", name, UserCode.threw("close() of the state machine", e), e);
+    }
+    try {
+      boolean idle = logFiles.isEmpty() || logFiles.get().close();
+      return thread.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS) && idle;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;
@@ -268,6 +343,7 @@ public final class SnapshotThread implements Snapshots {
   private void becameNewest(SnapshotInfo info) {
     if (newest.isEmpty() || newest.get().last().before(info.last())) {
       newest = Optional.of(info);
+      rewrittenBytes = info.length() - place.sharedBytes(info.last());
     }
   }
 

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
@@ -30,8 +31,11 @@ import java.util.function.Consumer;
 final class SnapshotWriter extends OutputStream implements Runnable, Watchdog.Work {
   /** The parts of the node that it uses. */
   record NodeAccess(
-      String threadName, SnapshotStore store, OlderSnapshots older, ExecutorService storeThread,
+      String threadName, StatePlace place, OlderSnapshots older, ExecutorService storeThread,
       DiskSpace space, Watchdog watchdog, Consumer<LoopTask> poster) {}
+
+  /** What belongs to one snapshot. The log files must be durable before it is committed. */
+  record Parts(SnapshotContent content, StatePlace.Begun files, CountDownLatch logForced) {}
 
   private static final SafeLog LOG = SafeLog.of(SnapshotWriter.class);
   private static final int PIECE = 256 << 10;
@@ -41,12 +45,14 @@ final class SnapshotWriter extends OutputStream implements Runnable, Watchdog.Wo
 
   private final NodeAccess node;
   private final InstanceId last;
-  private final SnapshotContent content;
+  private final Parts parts;
   private final Consumer<SnapshotInfo> written;
   private final Snapshots.Writing then;
   private final Thread thread;
   private final byte[] piece = new byte[PIECE];
   private int filled;
+  /** The code of the user that runs. */
+  private volatile String call = "snapshotFiles()";
   /**
    * The reason why nothing more can be written. Even if the user's code ignores it, the snapshot
    * fails.
@@ -66,11 +72,11 @@ final class SnapshotWriter extends OutputStream implements Runnable, Watchdog.Wo
    * @param written is called on the loop before {@code then} if the snapshot succeeded
    */
   SnapshotWriter(
-      NodeAccess node, InstanceId last, SnapshotContent content, Consumer<SnapshotInfo> written,
+      NodeAccess node, InstanceId last, Parts parts, Consumer<SnapshotInfo> written,
       Snapshots.Writing then) {
     this.node = node;
     this.last = last;
-    this.content = content;
+    this.parts = parts;
     this.written = written;
     this.then = then;
     this.thread = new Thread(this, node.threadName);
@@ -122,16 +128,33 @@ final class SnapshotWriter extends OutputStream implements Runnable, Watchdog.Wo
     node.poster.accept(outcome);
   }
 
-  private SnapshotInfo write() throws IOException {
-    atStore(() -> sink = node.store.create(last));
-    content.writeTo(this);
+  private SnapshotInfo write() throws IOException, InterruptedException {
+    StatePlace.Ready files = finishFiles();
+    call = "writeTo()";
+    atStore(() -> sink = files.create(node.place, last));
+    parts.content.writeTo(this);
     handOver();
+    parts.logForced.await();
     return atStore(() -> {
-      SnapshotInfo info = existsIntact() ? node.store.newest().orElseThrow() : sink.commit();
+      SnapshotInfo info =
+          existsIntact() ? node.place.store().newest().orElseThrow() : sink.commit();
       discard();
+      node.place.ended();
       node.older.replacedBy(last);
       return info;
     });
+  }
+
+  private StatePlace.Ready finishFiles() throws IOException {
+    try {
+      return parts.files.finish();
+    } catch (StorageException e) {
+      storeFailure = e;
+      throw e;
+    } catch (IOException e) {
+      refusalReason = node.space.refusalOfPiece(PIECE); // a full disk is no fault of the user
+      throw e;
+    }
   }
 
   /**
@@ -140,10 +163,10 @@ final class SnapshotWriter extends OutputStream implements Runnable, Watchdog.Wo
    */
   private boolean existsIntact() {
     try {
-      if (node.store.newest().filter(info -> info.last().equals(last)).isEmpty()) {
+      if (node.place.store().newest().filter(info -> info.last().equals(last)).isEmpty()) {
         return false;
       }
-      node.store.openNewest().close();
+      node.place.store().openNewest().close();
       return true;
     } catch (IOException e) {
       LOG.info("the new snapshot replaces a damaged one: {}", e.getMessage());
@@ -157,6 +180,7 @@ final class SnapshotWriter extends OutputStream implements Runnable, Watchdog.Wo
         broken = null;
         atStore(() -> {
           discard();
+          node.place.ended();
           return null;
         });
       } catch (IOException e) {
@@ -172,7 +196,7 @@ final class SnapshotWriter extends OutputStream implements Runnable, Watchdog.Wo
     if (refusalReason.isPresent()) {
       return () -> then.failed(refusalReason.get(), null);
     }
-    return () -> then.failed(UserCode.threw("writeTo()", thrown), thrown);
+    return () -> then.failed(UserCode.threw(call, thrown), thrown);
   }
 
   @Override
@@ -251,8 +275,8 @@ final class SnapshotWriter extends OutputStream implements Runnable, Watchdog.Wo
   public void stuck(long seconds, Watchdog.Stack where) {
     if (seconds >= TIMEOUT_SECONDS) {
       LOG.warn("the snapshot code of the state machine has written nothing for {} s. The node"
-          + " continues and keeps its log, which grows until a snapshot succeeds. If writeTo()"
-          + " hangs, correct it and restart the node", seconds, where);
+          + " continues and keeps its log, which grows until a snapshot succeeds. If {}"
+          + " hangs, correct it and restart the node", seconds, call, where);
     }
   }
 }

@@ -1,8 +1,8 @@
 /**
- * The threads that write, copy and hash the state, away from the loop.
+ * The threads that write, copy and hash the state and the log files, away from the loop.
  *
- * <p>May use {@code loop} and {@code monitor}, {@code callbacks}, and the algorithms. Never
- * {@code io}, or the classes that start a node.
+ * <p>May use {@code loop} and {@code monitor}, {@code store}, {@code files}, {@code callbacks},
+ * and the algorithms. Never {@code io}, or the classes that start a node.
  */
 @Internal
 package io.synod.runtime.node.snapshot;

@@ -15,6 +15,7 @@ import io.synod.runtime.node.loop.LoopTask;
 import io.synod.runtime.node.monitor.DiskSpace;
 import io.synod.storage.memory.MemoryStoragePlugin;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +39,8 @@ class SnapshotThreadTest {
 
   private SnapshotThread received(SnapshotStore store) throws Exception {
     SnapshotThread snapshots =
-        new SnapshotThread("n1", store, DiskSpace.unlimited(N1), null, loop::add);
+        new SnapshotThread("n1", () -> store, Optional.empty(),
+              DiskSpace.unlimited(N1), null, loop::add);
     snapshots.beginReceive(RECEIVED, 1);
     snapshots.receiveChunk(new byte[] {2}, reached -> {});
     snapshots.commitReceived(ok -> assertThat(ok).isTrue());
@@ -73,8 +75,9 @@ class SnapshotThreadTest {
 
   @Test
   void aCancelledSnapshotIsDiscarded() throws Exception {
-    SnapshotThread snapshots =
-        new SnapshotThread("n1", storeWithASnapshot(), DiskSpace.unlimited(N1), null, loop::add);
+    SnapshotStore store = storeWithASnapshot();
+    SnapshotThread snapshots = new SnapshotThread(
+        "n1", () -> store, Optional.empty(), DiskSpace.unlimited(N1), null, loop::add);
     snapshots.beginReceive(RECEIVED, 0);
     snapshots.cancelReceive();
     snapshots.commitReceived(ok -> assertThat(ok).isFalse());
@@ -90,7 +93,8 @@ class SnapshotThreadTest {
     SnapshotStore store = storeWithASnapshot();
     try (Watchdog watchdog = new Watchdog("watch")) {
       SnapshotThread snapshots =
-          new SnapshotThread("n1", store, DiskSpace.unlimited(N1), watchdog, loop::add);
+          new SnapshotThread("n1", () -> store, Optional.empty(),
+              DiskSpace.unlimited(N1), watchdog, loop::add);
       snapshots.beginReceive(RECEIVED, 1);
       snapshots.write(RECEIVED, out -> out.write(3), Snapshots.Writing.NOBODY);
       snapshots.receiveChunk(new byte[] {2}, reached -> assertThat(reached).isOne());
@@ -108,7 +112,8 @@ class SnapshotThreadTest {
     SnapshotStore store = storeWithASnapshot();
     try (Watchdog watchdog = new Watchdog("watch")) {
       SnapshotThread snapshots =
-          new SnapshotThread("n1", store, DiskSpace.unlimited(N1), watchdog, loop::add);
+          new SnapshotThread("n1", () -> store, Optional.empty(),
+              DiskSpace.unlimited(N1), watchdog, loop::add);
       snapshots.write(OWN, out -> out.write(2), Snapshots.Writing.NOBODY);
       loop.take().run();
       assertThat(snapshots.close()).isTrue();

@@ -115,6 +115,11 @@ public final class SequentialModel extends Oracle implements MachineObserver {
     }
 
     @Override
+    public int index() {
+      return step.index();
+    }
+
+    @Override
     public long timeMillis() {
       return step.timeMillis();
     }

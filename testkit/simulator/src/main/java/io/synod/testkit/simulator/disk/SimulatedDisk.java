@@ -8,6 +8,7 @@ import io.synod.testkit.simulator.world.SeededRandom;
 import io.synod.testkit.simulator.world.TraceHash;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -34,6 +35,7 @@ public final class SimulatedDisk {
   private long longestForce;
   private long backgroundUntil;
   private SnapshotImage snapshot;
+  private Optional<SimulatedFiles> files = Optional.empty();
 
   public SimulatedDisk(EventSimulator simulator, String name, boolean stable, DiskFaults faults) {
     this.simulator = simulator;
@@ -54,7 +56,7 @@ public final class SimulatedDisk {
 
   /** A copy of all files at this moment. */
   public Copy copy() {
-    return new Copy(incarnation, journal.copy(), snapshot);
+    return new Copy(incarnation, journal.copy(), snapshot, files.map(SimulatedFiles::copy));
   }
 
   /** Replaces everything by that copy; the node must be down. */
@@ -65,10 +67,18 @@ public final class SimulatedDisk {
     // Records that were not forced when the copy was made may be missing.
     journal.crash(random, faults);
     snapshot = copy.snapshot;
+    files = copy.files.map(SimulatedFiles::copy);
   }
 
   /** A copy of all files at one moment. */
-  public record Copy(Incarnation incarnation, JournalImage journal, SnapshotImage snapshot) {}
+  public record Copy(Incarnation incarnation, JournalImage journal, SnapshotImage snapshot,
+      Optional<SimulatedFiles> files) {}
+
+  /** The files of a state on disk, and the log files. */
+  public SimulatedFiles files() {
+    files = files.or(() -> Optional.of(new SimulatedFiles()));
+    return files.orElseThrow();
+  }
 
   public Incarnation incarnation() {
     return incarnation;
@@ -156,6 +166,7 @@ public final class SimulatedDisk {
     dropBefore = 0;
     if (stable) {
       journal.crash(random, faults);
+      files.ifPresent(present -> present.crash(random));
     } else {
       wipe();
     }
@@ -174,6 +185,7 @@ public final class SimulatedDisk {
   public void wipe() {
     journal.clear();
     snapshot = null;
+    files = Optional.empty();
     incarnation = Incarnation.FIRST_STORE;
     appended = 0;
     durable = 0;

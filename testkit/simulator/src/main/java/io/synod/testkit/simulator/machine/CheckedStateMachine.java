@@ -11,7 +11,6 @@ import io.synod.testkit.simulator.world.TraceHash;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.OptionalLong;
@@ -95,18 +94,22 @@ public final class CheckedStateMachine implements StateMachine {
     machine.hash(point());
   }
 
-  @Override
-  public byte[] apply(Context context, ByteBuffer command) {
+  /** Reads which command this is, and leaves the part for the machine. */
+  public static Command identity(ByteBuffer command) {
     byte kind = command.get();
     if (kind == PADDED) {
       int zeros = command.getInt();
-      return apply(context, command.position(command.position() + zeros));
+      return identity(command.position(command.position() + zeros));
     }
     if (kind == BROKEN) {
       throw new BrokenCommand();
     }
-    boolean session = kind == 1;
-    Command applied = new Command(command.getLong(), command.getLong(), session);
+    return new Command(command.getLong(), command.getLong(), kind == 1);
+  }
+
+  @Override
+  public byte[] apply(Context context, ByteBuffer command) {
+    Command applied = identity(command);
     byte[] content = new byte[command.remaining()];
     command.get(content);
     count++;
@@ -157,19 +160,7 @@ public final class CheckedStateMachine implements StateMachine {
     byte[] own = ByteBuffer.allocate(SNAPSHOT_HEADER)
         .putLong(count).putLong(digest).putLong(instance.number()).putLong(deadline)
         .array();
-    SnapshotContent content = machine.snapshot(point());
-    return new SnapshotContent() {
-      @Override
-      public void writeTo(OutputStream out) throws IOException {
-        out.write(own);
-        content.writeTo(out);
-      }
-
-      @Override
-      public void release() {
-        content.release();
-      }
-    };
+    return SnapshotContent.prefixed(own, machine.snapshot(point()));
   }
 
   @Override

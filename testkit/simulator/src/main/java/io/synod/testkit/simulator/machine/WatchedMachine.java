@@ -63,7 +63,7 @@ final class WatchedMachine {
           "it changed the state although it rejected the command"));
     }
     watcher.applied(run, new MachineObserver.AppliedCommand(
-        at, context.timeMillis(), command, result));
+        at, context.index(), context.timeMillis(), command, result));
     guarded("apply", at, () -> applied(shadow, context, command));
     if (at.number() % COMMANDS_PER_HASH == 0) {
       hash(at);

@@ -73,6 +73,14 @@ public final class SeededSettings {
     return start % 2 == 0 ? everyBytes / 2 : Long.MAX_VALUE;
   }
 
+  /** Every run has snapshots, reads its log from files, and copies in many chunks. */
+  public static Variant forFiles(Variant variant, SeededRandom random) {
+    Variant drawn =
+        unlessGiven(variant, ReplicationSettings.SNAPSHOT_EVERY_BYTES, 4096L << random.nextInt(4));
+    drawn = unlessGiven(drawn, BroadcastSettings.RETAIN_BYTES, 1024L * random.nextInt(4));
+    return unlessGiven(drawn, BroadcastSettings.CATCH_UP_BYTES, 1024L << random.nextInt(4));
+  }
+
   /** With half of the seeds, all learners count votes. */
   public static Variant forLearners(Variant variant, SeededRandom random) {
     return random.nextBoolean() || variant.settings().has(VoteDelivery.LEARN)

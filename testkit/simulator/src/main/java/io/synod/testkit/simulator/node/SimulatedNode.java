@@ -1,5 +1,6 @@
 package io.synod.testkit.simulator.node;
 
+import io.synod.api.effect.Snapshots;
 import io.synod.api.message.LinkMessage;
 import io.synod.api.message.Message;
 import io.synod.api.model.Configuration;
@@ -8,6 +9,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Settings;
 import io.synod.api.plugin.Slot;
+import io.synod.api.replication.DiskStateMachine;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.api.storage.DurableRecord;
@@ -28,6 +30,7 @@ import io.synod.testkit.simulator.disk.CorruptionFoundException;
 import io.synod.testkit.simulator.disk.SimulatedDisk;
 import io.synod.testkit.simulator.machine.BrokenCommand;
 import io.synod.testkit.simulator.machine.CheckedStateMachine;
+import io.synod.testkit.simulator.machine.MachineWithFiles;
 import io.synod.testkit.simulator.network.SimulatedNetwork;
 import io.synod.testkit.simulator.world.CrashSignal;
 import io.synod.testkit.simulator.world.EventSimulator;
@@ -35,11 +38,13 @@ import io.synod.testkit.simulator.world.SeededRandom;
 import io.synod.testkit.simulator.world.SimulatedClock;
 import io.synod.testkit.simulator.world.SimulatedTimers;
 import io.synod.testkit.simulator.world.TraceHash;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.Optional;
 
 /**
  * One node with all its restarts. A turn consists of one event, messages of the node to itself
@@ -47,6 +52,9 @@ import java.util.Deque;
  * busy or paused node processes all events that have arrived meanwhile in one turn afterwards.
  */
 public final class SimulatedNode implements SimulatedEffects.Outlet {
+  /** More than a snapshot or a copy takes. */
+  private static final int FILE_STEPS = 60;
+
   private final ClusterSpec spec;
   private final int index;
   private final NodeId id;
@@ -75,6 +83,8 @@ public final class SimulatedNode implements SimulatedEffects.Outlet {
   private boolean hasStoredSettings;
   private int startStepsToCrash = -1;
   private int snapshotStepsToCrash = -1;
+  private Optional<DiskParts> onDisk = Optional.empty();
+  private boolean stateFails;
   private NodeWatcher watcher = new NodeWatcher() {};
 
   public SimulatedNode(ClusterSpec spec, int index, SimulatedNetwork network, SimulatedDisk disk) {
@@ -91,6 +101,11 @@ public final class SimulatedNode implements SimulatedEffects.Outlet {
 
   public void watch(NodeWatcher newWatcher) {
     watcher = newWatcher;
+  }
+
+  /** From the next start on, the state is on disk. */
+  public void keepOnDisk(DiskParts parts) {
+    onDisk = Optional.of(parts);
   }
 
   public int index() {
@@ -177,12 +192,20 @@ public final class SimulatedNode implements SimulatedEffects.Outlet {
     effects = new SimulatedEffects(nodeRun, disk, spec.codec(), observer, this);
     machine = spec.machines().apply(nodeRun);
     busyUntil = simulator.now();
-    process = (other == null ? spec.processes() : other.processes()).create(inputs());
+    NodeInputs inputs = inputs();
+    Optional<IOException> unopened = Optional.empty();
+    try {
+      inputs = onDisk.isPresent() ? withFiles(inputs, onDisk.get()) : inputs;
+    } catch (IOException e) {
+      unopened = Optional.of(e);
+    }
+    process = (other == null ? spec.processes() : other.processes()).create(inputs);
     effects.crashAfter(startStepsToCrash, FaultKind.CRASH_AT_START);
     startStepsToCrash = -1;
     starting = true;
     hasStoredSettings = false;
-    run(() -> takePart(fresh));
+    unopened.ifPresentOrElse(
+        e -> failed(new UncheckedIOException(e)), () -> run(() -> takePart(fresh)));
     starting = false;
   }
 
@@ -239,6 +262,15 @@ public final class SimulatedNode implements SimulatedEffects.Outlet {
         spec.master().cell((delay, turn) -> later(own, delay, turn)), passiveDriver);
   }
 
+  private NodeInputs withFiles(NodeInputs plain, DiskParts parts) throws IOException {
+    DiskStateMachine state = parts.machine().apply(new MachineWithFiles(machine, () -> stateFails));
+    Snapshots snapshots = new SnapshotsWithFiles(disk,
+        (delay, turn) -> later(plain.run(), delay, turn), this::snapshotCrashPoint, parts.volume(),
+        state, simulator.stream("files " + id + " start " + starts));
+    return new NodeInputs(plain.run(), plain.context(), snapshots, state, observer, plain.master(),
+        plain.passives());
+  }
+
   private void recover(ByteBuffer bytes) {
     effects.crashPoint();
     try {
@@ -265,6 +297,7 @@ public final class SimulatedNode implements SimulatedEffects.Outlet {
     process = null;
     inbox.clear();
     snapshotStepsToCrash = -1;
+    stateFails = false;
     disk.crash();
     observer.stopped(nodeRun);
     watcher.stopped(this, why);
@@ -282,9 +315,13 @@ public final class SimulatedNode implements SimulatedEffects.Outlet {
     startStepsToCrash = steps;
   }
 
-  /** Plans a crash immediately before (0) or after (1) a snapshot becomes the newest. */
+  /**
+   * Plans a crash immediately before (0) or after (1) a snapshot becomes the newest. With the state
+   * on disk, it comes at any of the next operations on files, or as an I/O error in a command.
+   */
   public void crashAtSnapshot(int step) {
-    snapshotStepsToCrash = step;
+    snapshotStepsToCrash = onDisk.isPresent() ? pace.nextInt(FILE_STEPS) : step;
+    stateFails = onDisk.isPresent() && pace.nextInt(4) == 0;
   }
 
   private void snapshotCrashPoint() {
@@ -319,6 +356,7 @@ public final class SimulatedNode implements SimulatedEffects.Outlet {
     disk.heal();
     startStepsToCrash = -1;
     snapshotStepsToCrash = -1;
+    stateFails = false;
     if (process != null) {
       effects.crashAfter(-1);
       simulator.after(0, this::drain);
@@ -416,6 +454,9 @@ public final class SimulatedNode implements SimulatedEffects.Outlet {
     if (failed.getCause() instanceof BrokenCommand) {
       failedAt = failed.position();
       stop(StopReason.CANNOT_APPLY);
+    } else if (stateFails && failed.getCause() instanceof UncheckedIOException) {
+      watcher.crashedAsPlanned(FaultKind.CRASH_AT_SNAPSHOT);
+      crash();
     } else {
       Failures.report(simulator, spec.reporter(), nodeRun, failed.getCause());
     }

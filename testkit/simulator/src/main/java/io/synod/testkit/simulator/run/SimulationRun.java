@@ -50,6 +50,7 @@ import io.synod.testkit.simulator.quorum.AllBut;
 import io.synod.testkit.simulator.quorum.QuorumsContaining;
 import io.synod.testkit.simulator.quorum.RandomQuorums;
 import io.synod.testkit.simulator.workload.FirstApplications;
+import io.synod.testkit.simulator.workload.LogConsumer;
 import io.synod.testkit.simulator.workload.Workload;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.FaultCounts;
@@ -170,6 +171,9 @@ public final class SimulationRun {
     if (of.faults().contains(FaultKind.IDLE) && FaultScheduler.rests(simulator)) {
       wanted = SeededSettings.forIdleTime(wanted, simulator.stream("settings of sessions"));
     }
+    if (of.onDisk().isPresent()) {
+      wanted = SeededSettings.forFiles(wanted, simulator.stream("settings of files"));
+    }
     if (of.changesVariant()) {
       wanted = wanted.with(MasterSettings.SERVERS, "simulated:1");
     }
@@ -211,6 +215,7 @@ public final class SimulationRun {
     }
     all.addAll(Oracles.all(findings, ledger, initialQuorums));
     all.add(deadlines);
+    options.onDisk().ifPresent(parts -> all.add(new LogConsumer(simulator, nodes, findings)));
     all.addAll(options.observers());
     return all;
   }
@@ -256,6 +261,7 @@ public final class SimulationRun {
     if (faults.on().contains(FaultKind.CLOCK_BEYOND)) {
       observer.clocksBreakBound();
     }
+    options.onDisk().ifPresent(disk -> nodes.forEach(node -> node.keepOnDisk(disk)));
     nodes.forEach(SimulatedNode::start);
     faults.start();
     workload.start();

@@ -1,0 +1,95 @@
+package io.synod.files;
+
+import io.synod.api.storage.StorageException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The files of all snapshots of a store, named by their hashes. One thread changes it. */
+public record FilePool(Volume volume, Path root) {
+  /** The directory of a state on disk, within that of its store. */
+  public static final String NAME = "synod-state";
+
+  /** That of the store in this directory. Nothing has to exist yet. */
+  public static FilePool in(Path store, Volume volume) {
+    return new FilePool(volume, store.resolve(NAME));
+  }
+
+  public Path directory() {
+    return root.resolve("files");
+  }
+
+  public void create() throws IOException {
+    volume.created(root);
+    volume.created(directory());
+  }
+
+  Path of(SnapshotFile file) {
+    return directory().resolve(file.hash());
+  }
+
+  /** Links files whose content is durable. Their new names are durable on return. */
+  public void add(Manifest manifest, Function<SnapshotFile, Path> places) throws IOException {
+    Path unnamed = directory().resolve("new");
+    for (SnapshotFile file : manifest.files()) {
+      if (!volume.isSameFile(places.apply(file), of(file))) {
+        volume.delete(unnamed);
+        volume.link(places.apply(file), unnamed);
+        volume.rename(unnamed, of(file));
+      }
+    }
+    volume.force(directory());
+  }
+
+  /** Deletes the files of all other snapshots. */
+  void retain(Collection<Manifest> manifests) throws IOException {
+    Set<Path> needed = manifests.stream().flatMap(manifest -> manifest.files().stream())
+        .map(this::of).collect(Collectors.toSet());
+    for (Path file : Volume.list(directory())) {
+      if (!needed.contains(file)) {
+        volume.delete(file);
+      }
+    }
+  }
+
+  /** Fills the buffer, or reads up to the end of the file. */
+  void read(SnapshotFile file, long offset, ByteBuffer into) throws IOException {
+    checkLength(file);
+    try (FileChannel channel = FileChannel.open(of(file)).position(offset)) {
+      int count;
+      do {
+        count = channel.read(into);
+      } while (count > 0);
+    }
+  }
+
+  void checkLength(SnapshotFile file) throws IOException {
+    if (!Files.exists(of(file))) {
+      throw damaged(file, "is missing");
+    }
+    long length = Files.size(of(file));
+    if (length != file.length()) {
+      throw damaged(file, "has " + length + " bytes instead of " + file.length());
+    }
+  }
+
+  /** Reads the whole file. Any thread. */
+  public void check(SnapshotFile file) throws IOException {
+    checkLength(file);
+    if (!volume.matches(of(file), file.hash())) {
+      throw damaged(file, "has a wrong checksum");
+    }
+  }
+
+  StorageException damaged(SnapshotFile file, String how) {
+    return new StorageException("the state on disk is damaged: " + of(file) + " (" + file.name()
+        + ") " + how + ". The disk counts as lost: start the node with an empty directory, as"
+        + " docs/repair.md says under 'Lost disk'");
+  }
+}

@@ -1,0 +1,151 @@
+package io.synod.files;
+
+import io.synod.api.replication.DiskStateMachine;
+import io.synod.api.storage.StorageException;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+/** Opens and closes a {@link DiskStateMachine}, and takes its files for snapshots. */
+public final class WorkingDirectory {
+  private final DiskStateMachine machine;
+  private final FilePool pool;
+  private final Volume volume;
+  private final Path work;
+  private final Path staging;
+  /** Changes with each opening; null while the machine is closed. Guarded by this. */
+  private Object opening;
+  /** The files that may still be in the directory, by name, so that they are hashed only once. */
+  private volatile Map<String, SnapshotFile> known = Map.of();
+
+  /** The files of a snapshot, which are forced, and where they are. */
+  public record Staged(Manifest manifest, Path directory) {}
+
+  /** The rest of the work for the files of a snapshot, for any thread. */
+  public interface Staging {
+    Staged finish() throws IOException;
+  }
+
+  public WorkingDirectory(DiskStateMachine machine, FilePool pool) {
+    this.machine = machine;
+    this.pool = pool;
+    this.volume = pool.volume();
+    this.work = pool.root().resolve("work");
+    this.staging = pool.root().resolve("staging");
+  }
+
+  /** Opens the machine with the files of a stored snapshot, and returns the rest of the stream. */
+  public InputStream restore(InputStream snapshot) throws IOException {
+    BufferedInputStream rest = new BufferedInputStream(snapshot);
+    open(Manifest.take(rest));
+    return rest;
+  }
+
+  /** What the directory had may be ahead of the journal, so it is never used again. */
+  public synchronized void open(Manifest manifest) throws IOException {
+    close();
+    try {
+      volume.emptied(work);
+      for (SnapshotFile file : manifest.files()) {
+        checkOut(file);
+      }
+      machine.open(work);
+    } catch (StorageException e) {
+      throw e;
+    } catch (IOException | UncheckedIOException e) {
+      throw new StorageException("the state in " + work + " cannot be opened (" + e + "). If the"
+          + " disk is full, free some space; 'synod log verify' shows damaged files", e);
+    }
+    opening = new Object();
+    remember(manifest);
+  }
+
+  private void checkOut(SnapshotFile file) throws IOException {
+    if (machine.isImmutable(file.name())) {
+      pool.checkLength(file);
+      volume.link(pool.of(file), work.resolve(file.name()));
+    } else {
+      pool.check(file);
+      Files.copy(pool.of(file), work.resolve(file.name()));
+    }
+  }
+
+  private void remember(Manifest manifest) {
+    known = manifest.files().stream().collect(Collectors.toMap(SnapshotFile::name, file -> file));
+  }
+
+  /** On the loop, in the same step as the stream of the snapshot. One at a time. */
+  public synchronized Staging stage() throws IOException {
+    Object begunIn = opening;
+    DiskStateMachine.Remainder rest = Objects.requireNonNull(
+        machine.snapshotFiles(volume.emptied(staging)), "snapshotFiles() returned null");
+    return () -> {
+      finish(begunIn, rest);
+      List<SnapshotFile> files = new ArrayList<>();
+      for (Path file : Volume.list(staging)) {
+        files.add(durable(file, file.getFileName().toString()));
+      }
+      Manifest manifest = Manifest.of(files);
+      remember(manifest);
+      return new Staged(manifest, staging);
+    };
+  }
+
+  private synchronized void finish(Object begunIn, DiskStateMachine.Remainder rest)
+      throws IOException {
+    if (opening != begunIn) {
+      throw new IOException("the state was closed or replaced meanwhile");
+    }
+    rest.finish();
+  }
+
+  /** Names repeat, so a known hash counts only for the very file that it was made of. */
+  private SnapshotFile durable(Path file, String name) throws IOException {
+    SnapshotFile before = known.get(name);
+    if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+      throw new IOException(name + " is no plain file: a snapshot has no subdirectories and no"
+          + " symbolic links");
+    } else if (!machine.isImmutable(name) && volume.isSameFile(file, work.resolve(name))) {
+      throw new IOException(name + " is a link to a file that may change: copy it, or let"
+          + " isImmutable() say that it never changes");
+    } else if (before != null && volume.isSameFile(file, pool.of(before))) {
+      pool.checkLength(before);
+      return before;
+    }
+    try {
+      volume.force(file);
+    } catch (IOException e) { // a second force could report success for pages that are lost
+      throw new StorageException(file + " cannot be forced to the disk (" + e + "): free some space"
+          + " or repair the disk, and start the node again", e);
+    }
+    return new SnapshotFile(name, Files.size(file), Volume.hash(file));
+  }
+
+  /** The snapshot is committed, or has failed. Any thread. */
+  public void unstage() throws IOException {
+    volume.emptied(staging);
+  }
+
+  /** The bytes of these files that later snapshots can share. Any thread. */
+  public long sharedBytes(Manifest manifest) {
+    return manifest.files().stream().filter(file -> machine.isImmutable(file.name()))
+        .mapToLong(SnapshotFile::length).sum();
+  }
+
+  /** Waits until the machine has finished the files of a snapshot. May be repeated. */
+  public synchronized void close() throws IOException {
+    if (opening != null) {
+      opening = null;
+      machine.close();
+    }
+  }
+}

@@ -1,0 +1,52 @@
+package io.synod.examples.disk;
+
+import io.synod.api.replication.CommandRejectedException;
+import io.synod.typed.Command;
+import io.synod.typed.Context;
+import io.synod.typed.Query;
+import io.synod.typed.Table;
+import io.synod.typed.Types;
+
+/** The items of a shop. Nobody can reserve an item that is not there. */
+public record Inventory(Table<String, Long> free, Table<String, Long> reserved) {
+  public static final Types<Inventory> TYPES = Types.of(1, Inventory.class)
+      .add(2, Restock.class).add(3, Reserve.class).add(4, Release.class).add(5, Stock.class);
+
+  /** Adds items, and returns how many are free. */
+  public record Restock(String item, int count) implements Command<Inventory, Long> {
+    @Override public Long apply(Inventory inventory, Context context) {
+      if (count < 0) {
+        throw new CommandRejectedException("a negative count");
+      }
+      return inventory.free.merge(item, (long) count, Long::sum);
+    }
+  }
+  /** Reserves free items, and returns how many are reserved. */
+  public record Reserve(String item, int count) implements Command<Inventory, Long> {
+    @Override public Long apply(Inventory inventory, Context context) {
+      return move(item, count, inventory.free, inventory.reserved);
+    }
+  }
+  /** Releases reserved items, and returns how many are free. */
+  public record Release(String item, int count) implements Command<Inventory, Long> {
+    @Override public Long apply(Inventory inventory, Context context) {
+      return move(item, count, inventory.reserved, inventory.free);
+    }
+  }
+  /** Returns how many items are free. */
+  public record Stock(String item) implements Query<Inventory, Long> {
+    @Override public Long answer(Inventory inventory, Context context) {
+      return inventory.free.getOrDefault(item, 0L);
+    }
+  }
+
+  private static long move(
+      String item, int count, Table<String, Long> from, Table<String, Long> to) {
+    long left = from.getOrDefault(item, 0L) - count;
+    if (count < 0 || left < 0) {
+      throw new CommandRejectedException("cannot take " + count + " " + item + ": " + from);
+    }
+    from.put(item, left);
+    return to.merge(item, (long) count, Long::sum);
+  }
+}

@@ -1,0 +1,131 @@
+package io.synod.integration.disk;
+
+import static io.synod.integration.disk.Warehouses.PATIENCE;
+import static io.synod.integration.disk.Warehouses.join;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.synod.api.log.LogOutcome;
+import io.synod.api.log.Position;
+import io.synod.api.model.InstanceId;
+import io.synod.client.SynodClient;
+import io.synod.examples.disk.Inventory;
+import io.synod.examples.disk.Mirror;
+import io.synod.testkit.servers.PostgresServer;
+import io.synod.tools.cluster.ServerProcess;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("slow")
+@Tag("realtime")
+class FollowingTest {
+  @TempDir
+  private Path directory;
+
+  private static SynodClient client(Warehouses all, int node) {
+    return SynodClient.builder(Warehouses.NAME).node("" + all.nodes.addresses().get(node)).build();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"synod.log.keep-bytes=1M", "synod.variant=diskless"})
+  void aConsumerThatChangesReplicasSeesEachAppliedCommandOnce(String key) throws Exception {
+    try (Warehouses all = new Warehouses(directory, key); SynodClient client = client(all, 1)) {
+      all.machines = Warehouses::inHeap;
+      all.start();
+      assertThatThrownBy(() -> Warehouses.shop(all.nodes.node(0))
+          .submit(new Inventory.Reserve("none", 1))).hasMessageContaining("cannot take");
+      all.restock(0, 100);
+      List<Object> seen = new ArrayList<>();
+      String stored = Position.START.toString();
+      for (int turn = 0; seen.size() < 100; turn++) {
+        Position after = Position.parse(stored);
+        var page = (LogOutcome.Commands) join(turn % 4 == 3 ? client.readLog(after, 1)
+            : all.nodes.node(turn % 4).readLog(after, 500));
+        assertThat(page.commands()).hasSizeLessThan(10)
+            .allSatisfy(applied -> Inventory.TYPES.command(applied).ifPresent(seen::add));
+        stored = page.next().toString();
+      }
+      assertThat(seen).isEqualTo(
+          IntStream.range(0, 100).mapToObj(i -> new Inventory.Restock("item " + i, 1)).toList());
+      Position end = Position.parse(stored);
+      assertThat(List.of(new Position("other", end.instance(), end.index(), end.digest()),
+          new Position(end.cluster(), end.instance(), end.index(), end.digest() + 1)))
+          .allMatch(foreign -> join(client.readLog(foreign, 1)) instanceof LogOutcome.Refused);
+    }
+  }
+
+  @Test
+  void aClientIsToldThatItsPositionIsGoneOnlyIfNoReplicaHasIt() throws Exception {
+    try (Warehouses all = new Warehouses(directory, "synod.log.keep-bytes=0")) {
+      all.start();
+      all.restock(0, 10);
+      for (int node = 0; node < 3; node++) {
+        InstanceId saved = all.snapshot(node).last();
+        all.nodes.stop(node);
+        all.nodes.start(node);
+        assertThat(join(all.nodes.node(node).readLog(Position.START, 1)))
+            .isEqualTo(new LogOutcome.Truncated(Position.after(saved)));
+        try (SynodClient client = client(all, 0)) {
+          assertThat(join(client.readLog(Position.START, 1)))
+              .isInstanceOf(node < 2 ? LogOutcome.Commands.class : LogOutcome.Truncated.class);
+        }
+      }
+    }
+  }
+
+  @Test
+  void aTableInPostgresStaysEqualWhileNodesAndConsumerAreKilled() throws Exception {
+    assumeTrue(PostgresServer.installed(), "PostgreSQL is not installed");
+    try (PostgresServer postgres = PostgresServer.start();
+        Connection database = DriverManager.getConnection(postgres.url());
+        Warehouses all = new Warehouses(directory, "synod.snapshot.every-bytes=64K")) {
+      all.start();
+      List<String> mirror = ServerProcess.program(System.getProperty("java.class.path"),
+          Mirror.class.getName(), postgres.url(), Warehouses.NAME,
+          "" + all.nodes.addresses().get(0));
+      for (int round = 0; round < 4; round++) {
+        try (ServerProcess killed = ServerProcess.start(directory, mirror, Map.of())) {
+          awaitEqual(database, all);
+          int victim = round % 3;
+          all.restock(victim, 1_000);
+          all.nodes.kill(victim);
+          all.restock((victim + 1) % 3, 1_000);
+          all.nodes.start(victim);
+          all.restock(victim, 3_000);
+          if (round == 3) {
+            awaitEqual(database, all);
+          }
+        }
+      }
+    }
+  }
+
+  private static void awaitEqual(Connection database, Warehouses all) {
+    await().atMost(PATIENCE).ignoreExceptionsInstanceOf(SQLException.class).until(() -> {
+      Map<String, Long> table = new TreeMap<>();
+      try (Statement sql = database.createStatement();
+          ResultSet rows = sql.executeQuery("select item, free from stock")) {
+        while (rows.next()) {
+          table.put(rows.getString(1), rows.getLong(2));
+        }
+      }
+      return table.equals(all.stock);
+    });
+  }
+}

@@ -1,0 +1,113 @@
+package io.synod.runtime.node.snapshot;
+
+import io.synod.api.effect.EventLog;
+import io.synod.api.model.InstanceId;
+import io.synod.api.storage.SnapshotInfo;
+import io.synod.api.storage.Storage;
+import io.synod.api.storage.StorageException;
+import io.synod.files.LogFiles;
+import io.synod.files.QueuedArchive;
+import io.synod.runtime.node.loop.LoopTask;
+import io.synod.runtime.node.monitor.DiskSpace;
+import io.synod.runtime.store.OsVolume;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Writes and reads the log files of a node, away from the loop. */
+public final class ArchiveThread implements QueuedArchive.Worker {
+  /** If more waits for the disk, the loop waits too. */
+  private static final int MAX_WAITING =
+      (int) Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 16);
+  private static final long TRIM_SECONDS = 5;
+  private static final long CLOSE_SECONDS = 10;
+
+  private final Path store;
+  private final Consumer<LoopTask> poster;
+  private final QueuedArchive archive;
+  private final ScheduledExecutorService thread;
+  private final Semaphore room = new Semaphore(MAX_WAITING);
+  /** Nothing may follow half of a record. Its own thread only. */
+  private boolean failed;
+
+  private ArchiveThread(String name, Path store, LogFiles files, Consumer<LoopTask> poster) {
+    this.store = store;
+    this.poster = poster;
+    this.archive = new QueuedArchive(files, this);
+    this.thread = Executors.newSingleThreadScheduledExecutor(task -> {
+      Thread background = new Thread(task, name + "-log-files");
+      background.setDaemon(true);
+      return background;
+    });
+    trimLater();
+  }
+
+  /** Empty if the node keeps no log files; those of earlier runs are then deleted. */
+  public static Optional<ArchiveThread> open(String name, Storage storage, long keepBytes,
+      DiskSpace space, EventLog log, Consumer<LoopTask> poster) throws StorageException {
+    if (storage.filesDirectory().isEmpty()) {
+      return Optional.empty();
+    }
+    Path store = storage.filesDirectory().get();
+    InstanceId snapshot =
+        storage.snapshots().newest().map(SnapshotInfo::last).orElse(InstanceId.NONE);
+    try {
+      if (keepBytes == 0) {
+        new OsVolume().delete(store.resolve(LogFiles.NAME));
+        return Optional.empty();
+      }
+      return Optional.of(new ArchiveThread(name, store,
+          new LogFiles(new OsVolume(), store, snapshot, keepBytes, space::isShort, log), poster));
+    } catch (IOException e) {
+      throw failure(store, e);
+    }
+  }
+
+  private static StorageException failure(Path store, Throwable cause) {
+    return new StorageException("the log files in " + store.resolve(LogFiles.NAME)
+        + " cannot be used (" + cause + "): free some space or repair the disk, and start the node"
+        + " again", cause);
+  }
+
+  /** A node whose disk is full appends nothing, but must still delete. */
+  @SuppressWarnings("FutureReturnValueIgnored") // posting does not fail
+  private void trimLater() {
+    thread.scheduleWithFixedDelay(
+        () -> poster.accept(archive::flush), TRIM_SECONDS, TRIM_SECONDS, TimeUnit.SECONDS);
+  }
+
+  QueuedArchive archive() {
+    return archive;
+  }
+
+  @Override
+  public void submit(long bytes, QueuedArchive.Work work) {
+    int held = (int) Math.min(bytes, MAX_WAITING);
+    room.acquireUninterruptibly(held);
+    thread.execute(() -> {
+      try {
+        if (!failed) {
+          poster.accept(work.run()::run);
+        }
+      } catch (IOException | RuntimeException | Error e) {
+        failed = true;
+        poster.accept(() -> {
+          throw failure(store, e);
+        });
+      } finally {
+        room.release(held);
+      }
+    });
+  }
+
+  /** Returns false if the disk is still busy after the time limit. */
+  boolean close() throws InterruptedException {
+    thread.shutdown();
+    return thread.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+  }
+}

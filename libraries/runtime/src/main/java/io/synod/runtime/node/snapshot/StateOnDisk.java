@@ -1,0 +1,106 @@
+package io.synod.runtime.node.snapshot;
+
+import io.synod.api.effect.Snapshots;
+import io.synod.api.model.InstanceId;
+import io.synod.api.model.NodeId;
+import io.synod.api.replication.DiskStateMachine;
+import io.synod.api.storage.SnapshotStore;
+import io.synod.api.storage.Storage;
+import io.synod.api.storage.StorageException;
+import io.synod.files.FilePool;
+import io.synod.files.Manifest;
+import io.synod.files.SnapshotCopy;
+import io.synod.files.StoreWithFiles;
+import io.synod.files.WorkingDirectory;
+import io.synod.runtime.store.OsVolume;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The state of a {@link DiskStateMachine} in the directory of its store. */
+final class StateOnDisk implements StatePlace {
+  private static final int PART_OF_LOG_MEMORY = 8;
+
+  private final StoreWithFiles store;
+  private final WorkingDirectory work;
+  private final FileCheck check;
+
+  StateOnDisk(DiskStateMachine machine, Storage storage) throws StorageException {
+    FilePool pool = FilePool.in(storage.filesDirectory().orElseThrow(() -> new StorageException(
+        "the state machine keeps its state on disk, but the storage of this node has no directory"
+            + " for it: set synod.storage = file or rocksdb")), new OsVolume());
+    this.store = new StoreWithFiles(storage.snapshots(), pool);
+    this.work = new WorkingDirectory(machine, pool);
+    this.check = new FileCheck(pool, store::newestFiles);
+  }
+
+  @Override
+  public SnapshotStore store() {
+    return store;
+  }
+
+  @Override
+  public void start(String threadName, Consumer<StorageException> damaged) throws IOException {
+    work.unstage();
+    if (store.newest().isEmpty()) {
+      work.open(Manifest.NONE);
+    }
+    check.start(threadName, damaged);
+  }
+
+  @Override
+  public void tidy() throws StorageException {
+    store.deleteUnused();
+  }
+
+  @Override
+  public InputStream restore(InputStream stored) throws IOException {
+    return work.restore(stored);
+  }
+
+  @Override
+  public Begun begin() throws IOException {
+    WorkingDirectory.Staging staging = work.stage();
+    return () -> {
+      WorkingDirectory.Staged staged = staging.finish();
+      return (target, last) -> ((StateOnDisk) target).store.create(last, staged);
+    };
+  }
+
+  @Override
+  public void ended() throws IOException {
+    work.unstage();
+  }
+
+  @Override
+  public SnapshotCopy receive(NodeId source, InstanceId last) {
+    return store.receive(source, last);
+  }
+
+  @Override
+  public InputStream openWhole(Consumer<StorageException> damaged) throws StorageException {
+    return store.openWhole(damaged);
+  }
+
+  @Override
+  public long sharedBytes(InstanceId last) {
+    return work.sharedBytes(store.manifest(last));
+  }
+
+  @Override
+  public Optional<Snapshots.UnfinishedCopy> unfinishedCopy() {
+    return store.unfinishedCopy();
+  }
+
+  @Override
+  public long readAheadBytes(long logMemory) {
+    return logMemory / PART_OF_LOG_MEMORY;
+  }
+
+  @Override
+  public void close() throws IOException {
+    check.close();
+    work.close();
+  }
+}

@@ -1,0 +1,167 @@
+package io.synod.typed.rocksdb;
+
+import io.synod.api.model.Release;
+import io.synod.api.replication.DiskStateMachine;
+import io.synod.api.replication.LogicalState;
+import io.synod.api.storage.SnapshotContent;
+import io.synod.typed.StoredTables;
+import io.synod.typed.Table;
+import io.synod.typed.TypedStateMachine;
+import io.synod.typed.Types;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * A {@link TypedStateMachine} whose {@linkplain Table tables} are in RocksDB, in the directory of
+ * the node. The other fields of the state stay in the heap. It imports a snapshot of a
+ * {@code TypedStateMachine}, for which the heap must hold that state once more.
+ *
+ * <p>Outside the heap it needs up to 200 MB, and about one percent of the size of the tables.
+ *
+ * @param <S> the state
+ */
+public final class RocksStateMachine<S> implements DiskStateMachine {
+  /** Of keys and values in the tables. No table has this key. */
+  private static final byte[] FORMAT_KEY = {-1};
+  private static final byte FORMAT = 1;
+
+  private final Types<S> types;
+  private final S initial;
+  private TypedStateMachine<S> typed;
+  private RocksStore store;
+
+  /**
+   * Begins with {@code initial}, as a {@link TypedStateMachine} does.
+   *
+   * @throws IllegalArgumentException if a type has no number, or a field has an unknown type
+   */
+  public RocksStateMachine(Types<S> types, S initial) {
+    this.types = types;
+    this.initial = initial;
+    this.typed = new TypedStateMachine<>(types, initial);
+  }
+
+  @Override
+  public void open(Path directory) throws IOException {
+    store = new RocksStore(directory);
+    try {
+      byte[] format = store.get(FORMAT_KEY);
+      if (format == null) {
+        store.put(FORMAT_KEY, new byte[] {FORMAT});
+      } else if (format[0] != FORMAT) {
+        throw new IOException(Release.current().cannotRead(directory, format[0], FORMAT));
+      }
+      typed = StoredTables.machine(types, initial, store);
+    } catch (IOException | RuntimeException e) {
+      store.close();
+      throw e;
+    }
+  }
+
+  private RocksStore store() {
+    if (store == null) {
+      throw new IllegalStateException("this state machine has no directory: give it to a node"
+          + " itself, and use a TypedStateMachine in the simulator");
+    }
+    return store;
+  }
+
+  @Override
+  public byte[] apply(Context context, ByteBuffer command) {
+    try {
+      return typed.apply(context, command);
+    } finally {
+      store().requireSound(); // the command may have caught the error
+    }
+  }
+
+  @Override
+  public void endOfBatch(Context context) {
+    store().endOfBatch();
+  }
+
+  @Override
+  public Remainder snapshotFiles(Path target) {
+    return store().snapshotFiles(target);
+  }
+
+  @Override
+  public boolean isImmutable(String file) {
+    return RocksStore.isImmutable(file);
+  }
+
+  @Override
+  public void close() {
+    Optional.ofNullable(store).ifPresent(RocksStore::close); // Spring closes its beans, too
+  }
+
+  @Override
+  public Optional<LogicalState> logicalState(Context context) {
+    LogicalState inHeap = typed.logicalState(context).orElseThrow();
+    RocksStore.View view = store().view();
+    SnapshotContent tables = StoredTables.canonical(typed, view.content());
+    return Optional.of(new LogicalState(inHeap.version() + " on disk", new SnapshotContent() {
+      @Override
+      public void writeTo(OutputStream out) throws IOException {
+        inHeap.content().writeTo(out);
+        tables.writeTo(out);
+      }
+
+      @Override
+      public void release() {
+        inHeap.content().release();
+        view.release().run();
+      }
+    }));
+  }
+
+  @Override
+  public boolean isForMembers(byte[] command) {
+    return typed.isForMembers(command);
+  }
+
+  @Override
+  public byte[] admit(byte[] command) {
+    return typed.admit(command);
+  }
+
+  @Override
+  public Optional<byte[]> note(Cluster cluster) {
+    return typed.note(cluster);
+  }
+
+  @Override
+  public void applyNote(ByteBuffer note) {
+    typed.applyNote(note);
+  }
+
+  @Override
+  public byte[] query(ByteBuffer query) {
+    return typed.query(query);
+  }
+
+  @Override
+  public byte[] query(Context context, ByteBuffer query) {
+    return typed.query(context, query);
+  }
+
+  @Override
+  public OptionalLong nextDeadlineMillis(long timeMillis) {
+    return typed.nextDeadlineMillis(timeMillis);
+  }
+
+  @Override
+  public SnapshotContent snapshot() {
+    return typed.snapshot();
+  }
+
+  @Override
+  public void restore(InputStream snapshot) throws IOException {
+    typed.restore(snapshot);
+  }
+}

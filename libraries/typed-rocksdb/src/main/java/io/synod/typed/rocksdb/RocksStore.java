@@ -1,0 +1,138 @@
+package io.synod.typed.rocksdb;
+
+import io.synod.api.replication.DiskStateMachine;
+import io.synod.typed.bytes.Overlay;
+import io.synod.typed.bytes.SortedBytes;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.function.BiPredicate;
+import org.rocksdb.RocksDB;
+
+/**
+ * The data of a {@link DiskStateMachine} in RocksDB. Changes collect in the heap until the end of a
+ * batch. They also stay there while another thread writes a checkpoint, so the loop never waits for
+ * a flush. For the loop thread. Errors are {@link UncheckedIOException}s.
+ */
+public final class RocksStore implements SortedBytes.Store {
+  private static final long MAX_HELD = Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 10);
+  /** What a checkpoint has held back is written in such steps, to keep the turns short. */
+  private static final long STEP_BYTES = 512 << 10;
+
+  private final StateDatabase database;
+  private final Queue<Runnable> deletions = new ArrayDeque<>();
+  private Overlay changes;
+  private Optional<Running> checkpoint = Optional.empty();
+  /** The bytes of changes at the end of the last batch. */
+  private long held;
+
+  /** The content at one moment, for any thread. The loop must release it. */
+  public record View(SortedBytes content, Runnable release) {}
+
+  /** A checkpoint, and the changes before it that it must write first. */
+  private record Running(Overlay before, FutureTask<Void> task) {}
+
+  public RocksStore(Path directory) throws IOException {
+    this.database = new StateDatabase(directory);
+    this.changes = new Overlay(database);
+  }
+
+  /** Unpacks the native library ahead. If that fails, the first opening says why. */
+  public static void warmUp() {
+    RocksDB.loadLibrary();
+  }
+
+  /** See {@link DiskStateMachine#isImmutable}. */
+  public static boolean isImmutable(String file) {
+    return file.endsWith(".sst") || file.startsWith("OPTIONS-");
+  }
+
+  @Override
+  public byte[] get(byte[] key) {
+    return changes.get(key);
+  }
+
+  @Override
+  public void scan(byte[] from, byte[] to, BiPredicate<byte[], byte[]> more) {
+    changes.scan(from, to, more);
+  }
+
+  @Override
+  public void put(byte[] key, byte[] value) {
+    changes.put(key, value);
+    if (changes.bytes() > MAX_HELD) {
+      write(MAX_HELD - STEP_BYTES);
+    }
+  }
+
+  /** Frees the space of a range of keys that is never read or written again. */
+  public void abandon(byte[] from, byte[] to) {
+    changes.discard(from, to);
+    deletions.add(() -> database.deleteRange(from, to));
+  }
+
+  /** Throws the first error of the database, if there was one. */
+  public void requireSound() {
+    database.requireSound();
+  }
+
+  public void endOfBatch() {
+    if (checkpoint.map(running -> running.task.isDone()).orElse(true)) {
+      write(Math.max(0, held - STEP_BYTES));
+    }
+    held = changes.bytes();
+  }
+
+  private void write(long leftBytes) {
+    checkpoint.ifPresent(running -> complete(running.task));
+    changes.moveOver(database);
+    checkpoint = Optional.empty();
+    while (!deletions.isEmpty()) {
+      deletions.remove().run();
+    }
+    database.take(changes, leftBytes);
+  }
+
+  /** See {@link DiskStateMachine#snapshotFiles}. */
+  public DiskStateMachine.Remainder snapshotFiles(Path target) {
+    write(Long.MAX_VALUE);
+    Overlay before = changes;
+    FutureTask<Void> task = new FutureTask<>(() -> database.checkpoint(before, target));
+    checkpoint = Optional.of(new Running(before, task));
+    changes = new Overlay(before);
+    return () -> {
+      Optional<Throwable> failure = complete(task);
+      if (failure.isPresent()) {
+        throw new IOException(failure.get().getMessage(), failure.get());
+      }
+    };
+  }
+
+  /** Runs the checkpoint, or waits for the thread that does. Returns why it has failed. */
+  private static Optional<Throwable> complete(FutureTask<Void> task) {
+    task.run();
+    try {
+      task.get();
+      return Optional.empty();
+    } catch (ExecutionException e) {
+      return Optional.of(e.getCause());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted while a checkpoint was written", e);
+    }
+  }
+
+  public View view() {
+    return database.view(stored -> changes.over(
+        checkpoint.isPresent() ? checkpoint.get().before.over(stored) : stored));
+  }
+
+  public void close() {
+    database.close();
+  }
+}

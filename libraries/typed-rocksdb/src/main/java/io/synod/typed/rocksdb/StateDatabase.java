@@ -1,0 +1,222 @@
+package io.synod.typed.rocksdb;
+
+import io.synod.api.storage.StorageException;
+import io.synod.typed.bytes.Overlay;
+import io.synod.typed.bytes.SortedBytes;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.BiPredicate;
+import java.util.function.UnaryOperator;
+import org.rocksdb.AbstractNativeReference;
+import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.BloomFilter;
+import org.rocksdb.Checkpoint;
+import org.rocksdb.CompressionType;
+import org.rocksdb.InfoLogLevel;
+import org.rocksdb.LRUCache;
+import org.rocksdb.Options;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.Slice;
+import org.rocksdb.Snapshot;
+import org.rocksdb.WriteBatch;
+import org.rocksdb.WriteOptions;
+
+/**
+ * A RocksDB database without a write-ahead log. Its first error is final, so that no command can
+ * turn it into a result. One thread uses it; others may read views and write a checkpoint.
+ */
+final class StateDatabase implements SortedBytes {
+  private static final long MEMTABLE_BYTES = 32L << 20;
+  private static final long CACHE_BYTES = 64L << 20;
+  private static final long BLOCK_BYTES = 8L << 10;
+  private static final double FILTER_BITS = 10;
+
+  private final Path directory;
+  private final Deque<AbstractNativeReference> natives = new ArrayDeque<>();
+  private final RocksDB rocks;
+  private final WriteOptions withoutLog;
+  private final WriteBatch batch;
+  /** Native code crashes the process if the database is closed under it. */
+  private final ReadWriteLock use = new ReentrantReadWriteLock();
+  private int views;
+  private volatile boolean closed;
+  private volatile IOException failure;
+
+  private interface Call<T> {
+    T run() throws RocksDBException;
+  }
+
+  private interface Action {
+    void run() throws RocksDBException;
+  }
+
+  StateDatabase(Path directory) throws IOException {
+    this.directory = directory;
+    try {
+      RocksDB.loadLibrary();
+      withoutLog = own(new WriteOptions().setDisableWAL(true));
+      batch = own(new WriteBatch());
+      rocks = own(RocksDB.open(options(), directory.toString()));
+    } catch (RocksDBException | RuntimeException | LinkageError e) {
+      close();
+      throw new IOException("RocksDB cannot open " + directory + ": " + e.getMessage(), e);
+    }
+  }
+
+  private <T extends AbstractNativeReference> T own(T resource) {
+    natives.push(resource);
+    return resource;
+  }
+
+  private Options options() {
+    return own(new Options()).setCreateIfMissing(true)
+        .setTableFormatConfig(new BlockBasedTableConfig().setBlockSize(BLOCK_BYTES)
+            .setBlockCache(own(new LRUCache(CACHE_BYTES)))
+            .setFilterPolicy(own(new BloomFilter(FILTER_BITS))))
+        .setCompressionType(CompressionType.LZ4_COMPRESSION)
+        .setWriteBufferSize(MEMTABLE_BYTES).setMaxWriteBufferNumber(4)
+        .setMemtablePrefixBloomSizeRatio(0.02).setMemtableWholeKeyFiltering(true)
+        // Each snapshot adds a small file. Writes may slow down, but a stop would cost the leader.
+        .setLevel0FileNumCompactionTrigger(8).setLevel0SlowdownWritesTrigger(40)
+        .setLevel0StopWritesTrigger(1_000)
+        // Each snapshot copies the manifest, and large forces would delay the journal.
+        .setMaxManifestFileSize(1L << 20).setBytesPerSync(1L << 20)
+        .setAllowFAllocate(false).setAvoidFlushDuringShutdown(true)
+        .setInfoLogLevel(InfoLogLevel.WARN_LEVEL).setMaxLogFileSize(1L << 20).setKeepLogFileNum(2)
+        .setStatsDumpPeriodSec(0);
+  }
+
+  /** Throws the first error, if there was one. */
+  void requireSound() {
+    if (failure != null) {
+      throw new UncheckedIOException(failure.getMessage(), failure);
+    } else if (closed) {
+      throw new IllegalStateException("the state in " + directory + " is closed");
+    }
+  }
+
+  private <T> T call(Call<T> call) {
+    requireSound();
+    try {
+      return call.run();
+    } catch (RocksDBException e) {
+      failure = new StorageException("the state in " + directory + " has failed (" + e.getMessage()
+          + "): free some space or repair the disk, and start the node again", e);
+      throw new UncheckedIOException(failure.getMessage(), failure);
+    }
+  }
+
+  private void run(Action action) {
+    call(() -> {
+      action.run();
+      return null;
+    });
+  }
+
+  @Override
+  public byte[] get(byte[] key) {
+    return call(() -> rocks.get(key));
+  }
+
+  @Override
+  public void scan(byte[] from, byte[] to, BiPredicate<byte[], byte[]> more) {
+    scanAt(null, from, to, more);
+  }
+
+  /** Any thread; {@code moment} is null for the present. */
+  private void scanAt(Snapshot moment, byte[] from, byte[] to, BiPredicate<byte[], byte[]> more) {
+    use.readLock().lock();
+    try (Slice end = new Slice(to); ReadOptions reading = new ReadOptions();
+        RocksIterator entries = call(() -> rocks.newIterator(
+            reading.setIterateUpperBound(end).setSnapshot(moment).setFillCache(moment == null)))) {
+      entries.seek(from);
+      while (!closed && entries.isValid() && more.test(entries.key(), entries.value())) {
+        entries.next();
+      }
+      run(entries::status);
+    } finally {
+      use.readLock().unlock();
+    }
+  }
+
+  /** Writes changes in one batch, until at most so many bytes of them are left. */
+  void take(Overlay changes, long leftBytes) {
+    if (changes.bytes() <= leftBytes) {
+      requireSound();
+      return;
+    }
+    changes.drain(leftBytes, (key, value) ->
+        run(value == null ? () -> batch.delete(key) : () -> batch.put(key, value)));
+    run(() -> {
+      rocks.write(withoutLog, batch);
+      batch.clear();
+    });
+  }
+
+  void deleteRange(byte[] from, byte[] to) {
+    run(() -> rocks.deleteRange(withoutLog, from, to));
+    if (views == 0) { // this does not wait for a compaction, nor for those who read
+      run(() ->
+          rocks.deleteFilesInRanges(rocks.getDefaultColumnFamily(), List.of(from, to), false));
+    }
+  }
+
+  /** Writes, flushes, and links the files into an empty directory. Not beside another write. */
+  Void checkpoint(Overlay changes, Path target) throws IOException {
+    take(changes.over(this), 0);
+    Files.delete(target); // RocksDB wants to create it
+    try (Checkpoint checkpoint = Checkpoint.create(rocks)) {
+      checkpoint.createCheckpoint(target.toString());
+      return null;
+    } catch (RocksDBException e) {
+      throw new IOException("RocksDB cannot write " + target + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** The present content with the changes that it lacks. */
+  RocksStore.View view(UnaryOperator<SortedBytes> changes) {
+    Snapshot moment = call(rocks::getSnapshot);
+    views++;
+    return new RocksStore.View(changes.apply(new SortedBytes() {
+      @Override
+      public byte[] get(byte[] key) {
+        use.readLock().lock();
+        try (ReadOptions reading = new ReadOptions()) {
+          return call(() -> rocks.get(reading.setSnapshot(moment).setFillCache(false), key));
+        } finally {
+          use.readLock().unlock();
+        }
+      }
+
+      @Override
+      public void scan(byte[] from, byte[] to, BiPredicate<byte[], byte[]> more) {
+        scanAt(moment, from, to, more);
+      }
+    }), () -> {
+      views--;
+      if (!closed) {
+        rocks.releaseSnapshot(moment);
+      }
+    });
+  }
+
+  void close() {
+    closed = true;
+    use.writeLock().lock();
+    try {
+      natives.forEach(AbstractNativeReference::close);
+    } finally {
+      use.writeLock().unlock();
+    }
+  }
+}

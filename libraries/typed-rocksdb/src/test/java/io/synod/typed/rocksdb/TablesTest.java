@@ -1,0 +1,225 @@
+package io.synod.typed.rocksdb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.synod.api.log.AppliedCommand;
+import io.synod.api.log.Position;
+import io.synod.api.model.InstanceId;
+import io.synod.api.replication.CommandRejectedException;
+import io.synod.api.replication.Outcome;
+import io.synod.api.replication.ReadOutcome;
+import io.synod.api.replication.StateMachine;
+import io.synod.api.storage.ContentHash;
+import io.synod.api.storage.SnapshotContent;
+import io.synod.typed.Command;
+import io.synod.typed.Context;
+import io.synod.typed.Layout;
+import io.synod.typed.Query;
+import io.synod.typed.Table;
+import io.synod.typed.TypedClient;
+import io.synod.typed.TypedStateMachine;
+import io.synod.typed.Types;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class TablesTest {
+  record Key(String text, int number, UUID id) {}
+
+  record State(Table<Key, Long> rows, Table<String, Long> others) {}
+
+  record Before(Map<Key, Long> rows, SortedMap<String, Long> others) {}
+
+  record Put(Key key, long value) implements Command<State, Map<Key, Long>> {
+    @Override
+    public Map<Key, Long> apply(State state, Context context) {
+      state.others.merge("puts", 1L, Long::sum);
+      if (value == 0) {
+        state.rows.delete(key);
+      } else {
+        state.rows.put(key, value);
+      }
+      if (value < 0) {
+        throw new CommandRejectedException("negative");
+      }
+      return state.rows.scan(key, 3);
+    }
+
+    @Override
+    public List<?> events(State state, Map<Key, Long> result) {
+      return List.of(key);
+    }
+  }
+
+  record Forgiving(Key key) implements Command<State, Long> {
+    @Override
+    public Long apply(State state, Context context) {
+      try {
+        return state.rows.getOrDefault(key, 0L);
+      } catch (UncheckedIOException e) {
+        throw new CommandRejectedException("unreadable");
+      }
+    }
+  }
+
+  record Rows(boolean writes) implements Query<State, Map<Key, Long>> {
+    @Override
+    public Map<Key, Long> answer(State state, Context context) {
+      if (writes) {
+        state.others.put("x", 1L);
+      }
+      return state.rows.scan(Integer.MAX_VALUE);
+    }
+  }
+
+  record Nested(List<Table<String, Long>> tables) {}
+
+  record Floating(Table<Double, Long> table) {}
+
+  private record At(InstanceId instance, long timeMillis, List<byte[]> events)
+      implements StateMachine.Context {
+    @Override
+    public void emit(byte[] event) {
+      events.add(event);
+    }
+  }
+
+  private static final Types<State> PARTS = Types.of(1, State.class).add(2, Key.class);
+  private static final Types<State> TYPES =
+      PARTS.add(3, Put.class).add(4, Rows.class).add(5, Forgiving.class);
+  private static final State EMPTY = new State(Table.empty(), Table.empty());
+  private static final Key KEY = new Key("k", 1, new UUID(1, 2));
+
+  private final At context = new At(InstanceId.FIRST, 1, new ArrayList<>());
+  private final RocksStateMachine<State> disk = new RocksStateMachine<>(TYPES, EMPTY);
+
+  @TempDir
+  private Path directory;
+
+  @BeforeEach
+  void open() throws IOException {
+    disk.open(Files.createDirectory(directory.resolve("work")));
+  }
+
+  @AfterEach
+  void close() {
+    disk.close();
+  }
+
+  private TypedClient<State> client(StateMachine machine) {
+    return new TypedClient<>(TYPES,
+        command -> CompletableFuture.completedFuture(new Outcome.Applied(
+            InstanceId.FIRST, machine.apply(context, ByteBuffer.wrap(command)))),
+        (mode, index, query) -> CompletableFuture.completedFuture(new ReadOutcome.Answer(
+            InstanceId.FIRST, machine.query(context, ByteBuffer.wrap(query)))));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aTableBehavesLikeASortedMapWithoutTheRejectedCommands(boolean onDisk) {
+    StateMachine machine = onDisk ? disk : new TypedStateMachine<>(TYPES, EMPTY);
+    TreeMap<Key, Long> model = new TreeMap<>(
+        Comparator.comparing(Key::text).thenComparing(Key::number).thenComparing(Key::id));
+    Random random = new Random(1);
+    char[] units = {0, 'a', 0xfd, 0xfe, 0xff, 0xd7ff, 0xffff};
+    for (int i = 0; i < 3_000; i++) {
+      Put put = new Put(new Key(new String(units, random.nextInt(6), random.nextInt(3)),
+          random.nextInt(-1, 2) * 70_000, new UUID(random.nextInt(-1, 1), 5)),
+          random.nextInt(-1, 3));
+      if (put.value < 0) {
+        assertThatThrownBy(() -> client(machine).submit(put)).hasMessage("negative");
+        continue;
+      }
+      model.compute(put.key, (key, old) -> put.value == 0 ? null : put.value);
+      assertThat(client(machine).submit(put).entrySet())
+          .containsExactlyElementsOf(model.tailMap(put.key).entrySet().stream().limit(3).toList());
+      if (random.nextInt(20) == 0) {
+        machine.endOfBatch(context);
+      }
+    }
+    assertThat(client(machine).query(new Rows(false))).containsExactlyEntriesOf(model);
+  }
+
+  @Test
+  void mapsInTheHeapBecomeTablesAndKeepTheirLayout() throws IOException {
+    Types<Before> earlier = Types.of(1, Before.class).add(2, Key.class);
+    StateMachine inHeap = new TypedStateMachine<>(TYPES, EMPTY);
+    copy(new TypedStateMachine<>(earlier, new Before(Map.of(KEY, 7L), new TreeMap<>())), inHeap);
+    copy(inHeap, disk);
+    assertThat(client(disk).query(new Rows(false))).isEqualTo(Map.of(KEY, 7L));
+    assertThat(Layout.of(PARTS).conflicts(Layout.of(earlier))).isEmpty();
+    assertThat(Layout.of(earlier).conflicts(Layout.parse("" + Layout.of(PARTS)))).isEmpty();
+  }
+
+  private static void copy(StateMachine from, StateMachine to) throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    from.snapshot().writeTo(out);
+    to.restore(new ByteArrayInputStream(out.toByteArray()));
+  }
+
+  @Test
+  void aCommandThatCatchesAnIoErrorStillStopsTheReplica() throws IOException {
+    client(disk).submit(new Put(KEY, 1));
+    Path target = Files.createDirectory(directory.resolve("snapshot"));
+    disk.snapshotFiles(target).finish();
+    disk.endOfBatch(context);
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(target, "*.sst")) {
+      Files.write(files.iterator().next(), new byte[16], StandardOpenOption.WRITE);
+    }
+    assertThatThrownBy(() -> client(disk).submit(new Forgiving(KEY)))
+        .isInstanceOf(UncheckedIOException.class).hasMessageContaining("checksum");
+  }
+
+  @Test
+  void aViewKeepsItsMomentAndFailsOnceTheStateIsClosed() throws IOException {
+    client(disk).submit(new Put(KEY, 1));
+    SnapshotContent view = disk.logicalState(context).orElseThrow().content();
+    String hash = ContentHash.of(view);
+    client(disk).submit(new Put(new Key("other", 1, KEY.id), 2));
+    disk.endOfBatch(context);
+    assertThat(ContentHash.of(view)).isEqualTo(hash);
+    disk.close();
+    assertThatThrownBy(() -> ContentHash.of(view)).hasMessageContaining("is closed");
+  }
+
+  @Test
+  void aConsumerDecodesTheCommandAndItsEvents() {
+    Put put = new Put(KEY, 1);
+    client(disk).submit(put);
+    var applied = new AppliedCommand(Position.START, 1, TYPES.encode(put), context.events);
+    assertThat(TYPES.command(applied)).contains(put);
+    assertThat(TYPES.events(applied)).containsExactly(KEY);
+  }
+
+  @Test
+  void aWrongUseOfATableIsNamed() {
+    assertThatThrownBy(() -> client(disk).query(new Rows(true)))
+        .hasMessage("only a command may change the table others");
+    assertThatThrownBy(() -> Layout.of(Types.of(1, Nested.class)))
+        .hasMessageContaining("only a field of the state itself");
+    assertThatThrownBy(() -> Layout.of(Types.of(1, Floating.class)))
+        .hasMessageContaining("Double cannot be the key");
+  }
+}

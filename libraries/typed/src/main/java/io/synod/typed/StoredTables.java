@@ -1,0 +1,22 @@
+package io.synod.typed;
+
+import io.synod.api.storage.SnapshotContent;
+import io.synod.typed.bytes.SortedBytes;
+import java.util.Optional;
+
+/** For the artifacts that keep tables on disk. */
+public final class StoredTables {
+  private StoredTables() {}
+
+  /** A state machine whose tables are in that store, and not in the stream of its snapshots. */
+  public static <S> TypedStateMachine<S> machine(
+      Types<S> types, S initial, SortedBytes.Store store) {
+    return new TypedStateMachine<>(types, initial, Optional.of(store));
+  }
+
+  /** The tables of that machine in a view of its store, in the form that replicas compare. */
+  public static SnapshotContent canonical(TypedStateMachine<?> machine, SortedBytes view) {
+    Tables tables = machine.tables();
+    return out -> tables.writeCanonical(view, out);
+  }
+}

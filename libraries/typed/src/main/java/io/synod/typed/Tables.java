@@ -1,0 +1,167 @@
+package io.synod.typed;
+
+import com.esotericsoftware.kryo.kryo5.io.Output;
+import io.synod.typed.bytes.HeapBytes;
+import io.synod.typed.bytes.Overlay;
+import io.synod.typed.bytes.SortedBytes;
+import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
+import java.lang.reflect.RecordComponent;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The tables of one state, in one store. A stored key is the position of the table's field in one
+ * byte, and then its {@link KeyCodec} form.
+ */
+final class Tables {
+  /** The first byte of a stored value. */
+  private static final byte AS_IN_COMMAND = 1;
+  private static final byte AS_IN_SNAPSHOT = 2;
+
+  private final List<Place> places = new ArrayList<>();
+  private final Types<?> types;
+  private final SortedBytes.Store store;
+  private final boolean onDisk;
+  private final Overlay ofCommand;
+  private boolean inCommand;
+
+  /** Gives the tables of a state their places, and moves entries from a snapshot there. */
+  Tables(Types<?> types, Object state, Optional<SortedBytes.Store> disk) {
+    this.types = types;
+    this.store = disk.orElseGet(HeapBytes::new);
+    this.onDisk = disk.isPresent();
+    this.ofCommand = new Overlay(store);
+    RecordComponent[] fields = types.state().getRecordComponents();
+    for (int i = 0; i < fields.length; i++) {
+      if (fields[i].getType() == Table.class) {
+        ValueCodecs codecs = types.use(Codec::values);
+        Place place = new Place(i, fields[i], codecs);
+        places.add(place);
+        ((Table<?, ?>) RecordField.of(fields[i], codecs).held(state)).moveTo(place)
+            .forEach((key, value) -> store.put(place.key(key), place.encode(value)));
+      }
+    }
+  }
+
+  /** Runs a command. Its changes reach the store only if it returns. */
+  <T> T change(Supplier<T> command) {
+    inCommand = true;
+    try {
+      T result = command.get();
+      ofCommand.drain(0, store::put);
+      return result;
+    } finally {
+      inCommand = false;
+      ofCommand.discard();
+    }
+  }
+
+  /** Writes the same bytes for equal tables in a view of the store. Any thread. */
+  void writeCanonical(SortedBytes view, OutputStream stream) {
+    Output out = new Output(stream);
+    for (Place place : places) {
+      view.scan(place.first(), place.end(), (key, stored) -> {
+        out.writeBytes(key);
+        out.writeBytes(types.use(codec -> place.write(
+            new CanonicalEncoder(codec.forState()), AS_IN_COMMAND, place.decode(stored))));
+        return true;
+      });
+    }
+    out.flush();
+  }
+
+  /** The part of the store that belongs to one table. */
+  final class Place {
+    private final int number;
+    private final String name;
+    private final KeyCodec keys;
+    private final ValueCodec values;
+
+    Place(int number, RecordComponent field, ValueCodecs codecs) {
+      this.number = number;
+      this.name = TypeLayout.name(field, field.getName());
+      this.keys = KeyCodec.of(ValueCodecs.argument(field.getGenericType(), 0));
+      this.values = codecs.of(ValueCodecs.argument(field.getGenericType(), 1));
+    }
+
+    String name() {
+      return name;
+    }
+
+    boolean isOnDisk() {
+      return onDisk;
+    }
+
+    Optional<Object> get(Object key) {
+      return Optional.ofNullable(ofCommand.get(key(key))).map(this::decode);
+    }
+
+    /** A null value deletes the key. */
+    void put(Object key, Object value) {
+      if (!inCommand) {
+        throw new IllegalStateException("only a command may change the table " + name);
+      }
+      ofCommand.put(key(key), value == null ? null : encode(value));
+    }
+
+    Map<Object, Object> scan(Optional<?> from, Optional<?> to, int limit) {
+      Map<Object, Object> found = new LinkedHashMap<>();
+      if (limit > 0) {
+        ofCommand.scan(from.map(this::key).orElse(first()), to.map(this::key).orElse(end()),
+            (key, value) -> {
+              found.put(keys.reader().apply(ByteBuffer.wrap(key).position(1)), decode(value));
+              return found.size() < limit;
+            });
+      }
+      return found;
+    }
+
+    private byte[] first() {
+      return new byte[] {(byte) number};
+    }
+
+    private byte[] end() {
+      return new byte[] {(byte) (number + 1)};
+    }
+
+    private byte[] key(Object key) {
+      ByteArrayOutputStream out = new ByteArrayOutputStream();
+      out.write(number);
+      keys.writer().accept(out, Objects.requireNonNull(key, "a table has no null keys"));
+      return out.toByteArray();
+    }
+
+    /** Collections keep their kinds as in the heap, unless no snapshot could restore them. */
+    private byte[] encode(Object value) {
+      return types.use(codec -> {
+        try {
+          return write(new SnapshotEncoder(codec.forState(), 1), AS_IN_SNAPSHOT, value);
+        } catch (IllegalArgumentException e) {
+          return write(new Encoder(codec.forState()), AS_IN_COMMAND, value);
+        }
+      });
+    }
+
+    private byte[] write(Encoder out, byte form, Object value) {
+      out.writeByte(form);
+      values.write(out, value);
+      return out.toBytes();
+    }
+
+    private Object decode(byte[] value) {
+      return types.use(codec -> {
+        Decoder in = value[0] == AS_IN_SNAPSHOT
+            ? new SnapshotDecoder(codec.forState(), value) : new Decoder(codec.forState(), value);
+        in.setPosition(1);
+        return values.read(in);
+      });
+    }
+  }
+}

@@ -1,0 +1,50 @@
+package io.synod.replication.apply;
+
+import io.synod.api.effect.AppliedValue;
+import io.synod.api.model.Value;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
+
+/** Collects which commands of one value take effect, and their events. */
+public final class BatchEffects {
+  /** Gets each value when it is applied; see {@link AppliedValue}. */
+  public interface Receiver {
+    void applied(long timeMillis, Value value, BitSet commands, List<AppliedValue.Event> events);
+  }
+
+  private final BitSet commands = new BitSet();
+  private final List<AppliedValue.Event> events = new ArrayList<>();
+  private int keptEvents;
+  private boolean reachedMachine;
+
+  void emit(int index, byte[] event) {
+    events.add(new AppliedValue.Event(index, Objects.requireNonNull(event, "event")));
+  }
+
+  void applied(int index) {
+    reachedMachine = true;
+    commands.set(index);
+    keptEvents = events.size();
+  }
+
+  void rejected() {
+    reachedMachine = true;
+    dropNewEvents();
+  }
+
+  private void dropNewEvents() {
+    events.subList(keptEvents, events.size()).clear();
+  }
+
+  /** Whether the state machine has got a command. */
+  boolean reachedMachine() {
+    return reachedMachine;
+  }
+
+  void handOver(Receiver receiver, long timeMillis, Value value) {
+    dropNewEvents();
+    receiver.applied(timeMillis, value, commands, events);
+  }
+}

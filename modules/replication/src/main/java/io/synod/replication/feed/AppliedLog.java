@@ -1,0 +1,99 @@
+package io.synod.replication.feed;
+
+import io.synod.api.effect.AppliedValue;
+import io.synod.api.effect.LogArchive;
+import io.synod.api.effect.Snapshots;
+import io.synod.api.model.InstanceId;
+import io.synod.api.model.LogPoint;
+import io.synod.api.model.Value;
+import java.util.ArrayDeque;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/**
+ * Notes what each value has done while it is applied. Keeps the newest values in memory, and gives
+ * all to the archive. A replay makes the same notes again. Loop thread only.
+ */
+public final class AppliedLog {
+  /** Enough for a consumer that keeps up, and little work for the garbage collector. */
+  private static final long RECENT_BYTES = 4L << 20;
+  private static final int PART_OF_LOG_MEMORY = 8;
+
+  private final LogArchive archive;
+  private final LongSupplier memory;
+  /** Of the values that are delivered and not applied yet. */
+  private final ArrayDeque<LogPoint> digests = new ArrayDeque<>();
+  private final ArrayDeque<AppliedValue> recent = new ArrayDeque<>();
+  private long recentBytes;
+  private long newEventBytes;
+  private LogPoint last = new LogPoint(InstanceId.NONE, 0);
+
+  /** Without an archive, memory stands in for it as far as it can. */
+  public AppliedLog(Snapshots snapshots, long keepBytes) {
+    this.archive = snapshots.archive();
+    long wanted = archive == LogArchive.NONE ? Math.max(keepBytes, RECENT_BYTES) : RECENT_BYTES;
+    this.memory = () -> Math.min(wanted, snapshots.logMemory() / PART_OF_LOG_MEMORY);
+  }
+
+  /** The value of this instance will be applied after those delivered before. */
+  public void delivered(LogPoint point) {
+    digests.add(point);
+  }
+
+  /** The next value is applied; see {@link AppliedValue}. */
+  public void applied(
+      long timeMillis, Value value, BitSet commands, List<AppliedValue.Event> events) {
+    AppliedValue applied =
+        new AppliedValue(last.digest(), digests.remove(), timeMillis, value, commands, events);
+    last = applied.point();
+    archive.append(applied);
+    newEventBytes += applied.eventBytes();
+    // The newest value does not count, so that a large one does not drive out all others at once.
+    for (long limit = memory.getAsLong(); recentBytes > limit; ) {
+      recentBytes -= recent.remove().size();
+    }
+    recent.add(applied);
+    recentBytes += applied.size();
+  }
+
+  /** A snapshot has replaced the state, which leaves a gap. */
+  void restored(LogPoint point) {
+    digests.removeIf(delivered -> !point.instance().before(delivered.instance()));
+    recent.clear();
+    recentBytes = 0;
+    last = point;
+  }
+
+  /** The size of the events since the last call. */
+  public int takeEventBytes() {
+    int taken = (int) Math.min(newEventBytes, Integer.MAX_VALUE);
+    newEventBytes = 0;
+    return taken;
+  }
+
+  LogPoint last() {
+    return last;
+  }
+
+  LogArchive archive() {
+    return archive;
+  }
+
+  /** Values from this instance on are in memory, or not applied yet. */
+  InstanceId firstRecent() {
+    return last.instance().plus(1L - recent.size());
+  }
+
+  /** The values in memory from that instance on. Most consumers want the last few. */
+  Collection<AppliedValue> recentFrom(InstanceId from) {
+    ArrayDeque<AppliedValue> found = new ArrayDeque<>();
+    Iterator<AppliedValue> backwards = recent.descendingIterator();
+    for (long left = last.instance().minus(from); left >= 0; left--) {
+      found.addFirst(backwards.next());
+    }
+    return found;
+  }
+}

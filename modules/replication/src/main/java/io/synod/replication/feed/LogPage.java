@@ -1,0 +1,96 @@
+package io.synod.replication.feed;
+
+import io.synod.api.broadcast.Batch;
+import io.synod.api.effect.AppliedValue;
+import io.synod.api.log.AppliedCommand;
+import io.synod.api.log.LogOutcome;
+import io.synod.api.log.Position;
+import io.synod.api.model.LogPoint;
+import io.synod.replication.log.LogDigests;
+import io.synod.replication.log.LogEntry;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/** Collects the commands after a position for one answer. */
+final class LogPage {
+  private final String cluster;
+  private final Position after;
+  private final List<AppliedCommand> commands = new ArrayList<>();
+  private long room;
+  private Position next;
+  private int nextEvent;
+
+  LogPage(String cluster, Position after, int maxBytes) {
+    this.cluster = cluster;
+    this.after = after;
+    this.room = maxBytes;
+  }
+
+  /** The answer from values that begin with the first unread instance; there is at least one. */
+  LogOutcome of(Collection<AppliedValue> values) {
+    AppliedValue first = values.iterator().next();
+    if (!fits(first.instance().equals(after.instance())
+        ? first.point().digest() : first.digestBefore())) {
+      return ofOtherHistory();
+    }
+    for (AppliedValue applied : values) {
+      nextEvent = 0;
+      if (!applied.commands().isEmpty()) {
+        Batch.forEach(applied.value(), (index, entry) -> add(applied, index, entry));
+      }
+      if (room < 0) {
+        break;
+      }
+      next = position(applied.point(), Position.END);
+    }
+    return new LogOutcome.Commands(commands, next);
+  }
+
+  /** The answer if the position is the end of the log. */
+  LogOutcome atEnd(LogPoint end) {
+    return fits(end.digest())
+        ? new LogOutcome.Commands(commands, position(end, Position.END)) : ofOtherHistory();
+  }
+
+  private boolean fits(long digest) {
+    return after.cluster().isEmpty() || LogDigests.match(after.digest(), digest);
+  }
+
+  private LogOutcome ofOtherHistory() {
+    return new LogOutcome.Refused("the log had other commands up to the position " + after
+        + ": the cluster was created again since. Begin again with a query or a backup");
+  }
+
+  private void add(AppliedValue applied, int index, ByteBuffer entry) {
+    boolean known = applied.instance().equals(after.instance()) && index <= after.index();
+    if (room < 0 || known || !applied.commands().get(index)) {
+      return;
+    }
+    ByteBuffer payload = LogEntry.payload(entry).orElseThrow();
+    byte[] bytes = new byte[payload.remaining()];
+    payload.get(bytes);
+    AppliedCommand command = new AppliedCommand(position(applied.point(), index),
+        applied.timeMillis(), bytes, events(applied.events(), index));
+    room -= command.size();
+    if (room >= 0 || commands.isEmpty()) {
+      commands.add(command);
+      next = command.position();
+    }
+  }
+
+  private List<byte[]> events(List<AppliedValue.Event> all, int index) {
+    List<byte[]> own = new ArrayList<>();
+    for (; nextEvent < all.size() && all.get(nextEvent).index() <= index; nextEvent++) {
+      if (all.get(nextEvent).index() == index) {
+        own.add(all.get(nextEvent).bytes().clone());
+      }
+    }
+    return own;
+  }
+
+  private Position position(LogPoint point, int index) {
+    return new Position(cluster, point.instance(), index, point.digest());
+  }
+}

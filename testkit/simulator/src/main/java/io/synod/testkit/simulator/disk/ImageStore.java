@@ -1,0 +1,82 @@
+package io.synod.testkit.simulator.disk;
+
+import io.synod.api.model.InstanceId;
+import io.synod.api.storage.SnapshotInfo;
+import io.synod.api.storage.SnapshotStore;
+import io.synod.api.storage.StorageException;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The snapshots of a simulated disk as a store, for one run. Only the newest outlasts a crash. */
+public final class ImageStore implements SnapshotStore {
+  private final SimulatedDisk disk;
+  private final Runnable crashPoint;
+  private final TreeMap<InstanceId, SnapshotImage> images = new TreeMap<>();
+
+  /** {@code crashPoint} is called immediately before and after a commit. */
+  public ImageStore(SimulatedDisk disk, Runnable crashPoint) {
+    this.disk = disk;
+    this.crashPoint = crashPoint;
+    Optional.ofNullable(disk.snapshot()).ifPresent(image -> images.put(image.last(), image));
+  }
+
+  @Override
+  public Optional<SnapshotInfo> newest() throws StorageException {
+    return images.isEmpty() ? Optional.empty() : Optional.of(
+        new SnapshotInfo(images.lastKey(), images.lastEntry().getValue().verified()));
+  }
+
+  @Override
+  public Sink create(InstanceId last) {
+    ByteArrayOutputStream content = new ByteArrayOutputStream();
+    return new Sink() {
+      @Override
+      public OutputStream stream() {
+        return content;
+      }
+
+      @Override
+      public SnapshotInfo commit() {
+        images.put(last, SnapshotImage.of(last, content.toByteArray()));
+        crashPoint.run();
+        disk.snapshot(images.get(last));
+        crashPoint.run();
+        return new SnapshotInfo(last, content.size());
+      }
+
+      @Override
+      public void close() {}
+    };
+  }
+
+  @Override
+  public InputStream openNewest() throws StorageException {
+    SnapshotImage newest = images.lastEntry().getValue();
+    return new ByteArrayInputStream(newest.bytes(), 0, newest.verified());
+  }
+
+  @Override
+  public int read(InstanceId last, long offset, ByteBuffer into) throws StorageException {
+    SnapshotImage image = images.get(last);
+    if (image == null) {
+      return -1;
+    }
+    long left = Math.max(0, image.verified() - offset);
+    byte[] part = image.part(offset, (int) Math.min(into.remaining(), left));
+    into.put(part);
+    return part.length;
+  }
+
+  @Override
+  public void deleteOlderThan(InstanceId last) {
+    images.keySet().removeIf(older -> older.before(last) && older.before(images.lastKey()));
+  }
+
+  @Override
+  public void close() {}
+}
