@@ -24,7 +24,7 @@ record LogReading(
 
   private ClientMessage message(LogOutcome outcome) {
     if (outcome instanceof LogOutcome.Commands page) {
-      // A node that is cut off would say for ever that nothing is new.
+      // Without this check, a partitioned node would keep returning empty results.
       return page.commands().isEmpty() && guide.state() instanceof ClientMessage.Stalled stalled
           ? new ClientMessage.Refusal(Kind.UNAVAILABLE, 0, request, stalled.reason())
           : new ClientMessage.LogResult(request, false, page.next(), page.commands());
