@@ -46,6 +46,7 @@
     <module>modules/replication</module>
     <module>reconfig</module>
     <module>modules/node</module>
+    <module>modules/host</module>
     <module>modules/figures</module>
     <module>common/codec</module>
     <module>common/callbacks</module>
@@ -226,6 +227,7 @@
       <dependency><groupId>io.synod.modules</groupId><artifactId>synod-broadcast</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod.modules</groupId><artifactId>synod-replication</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod.modules</groupId><artifactId>synod-node</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.synod.modules</groupId><artifactId>synod-host</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-fakes</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-test-servers</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod.modules</groupId><artifactId>synod-reconfig</artifactId><version>${project.version}</version></dependency>

@@ -31,6 +31,7 @@
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-broadcast</artifactId></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-replication</artifactId></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-node</artifactId></dependency>
+    <dependency><groupId>io.synod.modules</groupId><artifactId>synod-host</artifactId></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-reconfig</artifactId></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-codec</artifactId></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-callbacks</artifactId></dependency>

@@ -104,6 +104,7 @@ final class LayerRules {
     layers.put("reconfig", List.of("quorum", "retransmission"));
     // Above them: it connects the layers of one node.
     layers.put("node", List.of("retransmission", "replication", "reconfig"));
+    layers.put("host", List.of("reconfig", "node"));
     return Collections.unmodifiableMap(layers);
   }
 }

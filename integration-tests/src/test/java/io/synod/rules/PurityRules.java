@@ -31,7 +31,7 @@ final class PurityRules {
 
   /** The layers that read and write snapshots, or a value of several parts, as streams. */
   private static final List<String> SNAPSHOT_LAYERS =
-      List.of("broadcast", "replication", "node", "reconfig", "legacy");
+      List.of("broadcast", "replication", "node", "reconfig", "legacy", "host");
 
   private static final Set<String> HASH_ORDERED =
       Set.of(

@@ -1,6 +1,8 @@
 package io.synod.codec;
 
 import com.esotericsoftware.kryo.kryo5.Kryo;
+import com.esotericsoftware.kryo.kryo5.KryoException;
+import com.esotericsoftware.kryo.kryo5.Registration;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
@@ -19,5 +21,20 @@ final class TypeRegistry {
           type + " has the number of " + kryo.getRegistration(id).getType());
     }
     kryo.register(type, new FunctionSerializer<>(writer, reader), id);
+  }
+
+  /** Writes a message inside another one. */
+  void writeInner(WireOutput out, Object inner) {
+    kryo.writeClassAndObject(out, inner);
+  }
+
+  /** Reads it. It is never of the {@code outer} kind, so that no bytes can exhaust the stack. */
+  <T> T readInner(WireInput in, Class<T> family, Class<?> outer) {
+    Registration announced = kryo.readClass(in);
+    Class<?> type = announced == null ? Void.class : announced.getType();
+    if (!family.isAssignableFrom(type) || outer.isAssignableFrom(type)) {
+      throw new KryoException("a " + type.getSimpleName() + " in a " + outer.getSimpleName());
+    }
+    return family.cast(kryo.readObject(in, type, announced.getSerializer()));
   }
 }

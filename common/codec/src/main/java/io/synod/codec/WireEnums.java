@@ -3,6 +3,7 @@ package io.synod.codec;
 import com.esotericsoftware.kryo.kryo5.KryoException;
 import io.synod.api.membership.DiskState;
 import io.synod.api.message.ClientMessage;
+import io.synod.api.message.HostMessage;
 import io.synod.api.message.ReconfigMessage;
 import io.synod.api.message.ReplicationMessage.Skip;
 import io.synod.api.message.ReplicationMessage.StateHash.HashStatus;
@@ -51,6 +52,14 @@ final class WireEnums<E extends Enum<E>> {
 
   static final WireEnums<HashStatus> HASH_STATUSES = new WireEnums<>(
       List.of(HashStatus.BEHIND, HashStatus.HASHING, HashStatus.DONE, HashStatus.NONE));
+
+  static final WireEnums<HostMessage.Call.Kind> CALLS = new WireEnums<>(List.of(
+      HostMessage.Call.Kind.COMMAND, HostMessage.Call.Kind.QUERY, HostMessage.Call.Kind.LOCAL_QUERY,
+      HostMessage.Call.Kind.REPORT, HostMessage.Call.Kind.AWAIT));
+
+  static final WireEnums<HostMessage.Answer.Status> ANSWERS = new WireEnums<>(List.of(
+      HostMessage.Answer.Status.DONE, HostMessage.Answer.Status.REFUSED,
+      HostMessage.Answer.Status.UNKNOWN));
 
   private final List<E> byNumber;
 

@@ -136,5 +136,12 @@ final class WireIds {
   static final int REQUEST_STATE_HASH = 180;
   static final int STATE_HASH = 181;
 
+  // Hosts: 190 to 199.
+  static final int HOST_HEARTBEAT = 190;
+  static final int ENVELOPE = 191;
+  static final int MISSING = 192;
+  static final int CALL = 193;
+  static final int ANSWER = 194;
+
   private WireIds() {}
 }

@@ -13,12 +13,14 @@ import io.synod.api.node.NodeObserver;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Setting;
+import io.synod.api.plugin.Slot;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.TransportException;
 import io.synod.runtime.config.ConfigurationInputs;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.config.ReplacedPlugins;
 import io.synod.runtime.injection.ApplicationBindings;
 import io.synod.runtime.node.BackupHeader;
 import io.synod.runtime.node.BackupRestorer;
@@ -240,6 +242,26 @@ public final class NodeBuilder {
   public MemoryNode startMemory()
       throws InvalidConfigurationException, StorageException, TransportException {
     return new MemoryNodeAdapter(startRegisters());
+  }
+
+  /** The configuration of this builder with other values for some keys, for a host. */
+  NodeConfig resolve(Map<String, String> others) throws InvalidConfigurationException {
+    NodeBuilder other = new NodeBuilder(this);
+    other.overrides.putAll(others);
+    return other.startable().config();
+  }
+
+  /** The plugins that it would choose, also if the configuration has errors. */
+  Map<Slot, Plugin> chosen(Map<String, String> others) throws InvalidConfigurationException {
+    Map<String, String> all = new LinkedHashMap<>(overrides);
+    all.putAll(others);
+    return ReplacedPlugins.configured(
+        Synod.catalog(more), new ConfigurationInputs(file, all, System.getenv()));
+  }
+
+  /** Later calls of this builder do not change the copy. */
+  NodeBuilder copy() {
+    return new NodeBuilder(this);
   }
 
   private NodeAssembly assembly() throws InvalidConfigurationException {

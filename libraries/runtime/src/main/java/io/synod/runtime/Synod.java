@@ -22,6 +22,11 @@ public final class Synod {
     return new NodeBuilder();
   }
 
+  /** A builder for a host, which runs many groups; start it with {@link HostBuilder#start}. */
+  public static HostBuilder host() {
+    return new HostBuilder();
+  }
+
   /**
    * All plugins, variants and configuration keys on the class path.
    *

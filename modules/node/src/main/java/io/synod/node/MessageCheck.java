@@ -5,6 +5,7 @@ import io.synod.api.message.BroadcastMessage.Decided;
 import io.synod.api.message.BroadcastMessage.Decisions;
 import io.synod.api.message.BroadcastMessage.NodeProgress;
 import io.synod.api.message.BroadcastMessage.SnapshotOffer;
+import io.synod.api.message.HostMessage;
 import io.synod.api.message.Message;
 import io.synod.api.message.ReconfigMessage.ConfigurationActive;
 import io.synod.api.message.ReconfigMessage.RequestReconfiguration;
@@ -86,7 +87,9 @@ final class MessageCheck {
   }
 
   private Optional<String> validationError(Message message) {
-    if (message instanceof Accept m) {
+    if (message instanceof HostMessage) {
+      return Optional.of("its sender is a host of many groups, and this is a single node");
+    } else if (message instanceof Accept m) {
       return ballot(m.ballot()).or(() -> areWellFormed(m.values()) ? changes(m.values())
           : Optional.of("it proposes a malformed batch"));
     } else if (message instanceof StartBallot m) {

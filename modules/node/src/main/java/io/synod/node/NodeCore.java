@@ -83,7 +83,7 @@ public final class NodeCore implements MessageHandler {
     replication = new Replication(layers, questions::hasLostStore, around.refusedLimits());
     Replica replica = replication.replica();
     store = new StoreChecks(layers, replica, replication.digests(), events, around.passives(),
-        around.equalAtFounders());
+        around.equalAtFounders(), around.network()::willAnswer);
     peers = Peers.of(layers, around.network(), around.space(), around.passives(), questions);
     register = new RegisterMessages(layers, store, peers.eras(), around.passives());
     settings = new SettingsAgreement(
@@ -329,6 +329,11 @@ public final class NodeCore implements MessageHandler {
   /** What the node reports about itself. */
   public StatusReport report() {
     return report;
+  }
+
+  /** What this node has to do. */
+  public Activity activity() {
+    return new Activity(layers, replication, members, health.diagnosis());
   }
 
   /** Takes a snapshot now; false if another one is running or decisions are not applied yet. */

@@ -26,6 +26,9 @@ import io.synod.api.replication.Outcome.Rejected.Reason;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.api.replication.ReplicatedStateMachine;
+import io.synod.api.replication.ReplicatedStateMachine.LogReader;
+import io.synod.api.replication.ReplicatedStateMachine.Reader;
+import io.synod.api.replication.ReplicatedStateMachine.SessionListener;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.legacy.OldSnapshot;
@@ -511,6 +514,12 @@ public final class Replica implements ReplicatedStateMachine {
 
   public long waiting() {
     return callers.commands();
+  }
+
+  /** Whether a command or a read of a caller at this node has no answer yet. */
+  public boolean isAnyWaiting() {
+    return callers.isAnyWaiting() || readService.isAnyWaiting()
+        || feed.filter(LogFeed::isAnyWaiting).isPresent();
   }
 
   private record Waiter(Consumer<Outcome> then) implements PendingCommands.Waiter {

@@ -5,6 +5,7 @@ import io.synod.api.plugin.InstalledPlugins;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Slot;
+import io.synod.host.HostSettings;
 import io.synod.node.leader.LeaderPreference;
 import io.synod.reconfig.change.ChangeSettings;
 import io.synod.replication.limits.ReplicationSettings;
@@ -80,6 +81,7 @@ public final class Catalog {
     ReplicationSettings.all().forEach(s -> catalog.declare(s, "replication"));
     ChangeSettings.all().forEach(s -> catalog.declare(s, "changes of members"));
     LeaderPreference.all().forEach(s -> catalog.declare(s, "the preferred leader"));
+    HostSettings.all().forEach(s -> catalog.declare(s, "hosts"));
     AbdSettings.all().forEach(s -> catalog.declare(s, "atomic registers"));
     catalog.ofNoPlugin.addAll(catalog.keys.keySet());
     more.forEach(s -> catalog.ofNoPlugin.add(s.key()));

@@ -28,6 +28,7 @@ import io.synod.runtime.config.check.FrameLimit;
 import io.synod.runtime.config.check.SwapWarnings;
 import io.synod.runtime.node.gateway.ClientGateway;
 import io.synod.runtime.node.gateway.ClientGuide;
+import io.synod.runtime.node.io.Commons;
 import io.synod.runtime.node.io.PassiveAcceptorThreads;
 import io.synod.runtime.node.io.ProcessEnvironment;
 import io.synod.runtime.node.io.ProcessOutput;
@@ -43,9 +44,10 @@ import io.synod.runtime.node.monitor.ProcessResources;
 import io.synod.runtime.node.request.MachineAccess;
 import io.synod.runtime.node.request.RequestContext;
 import io.synod.runtime.wiring.AssembledNode;
-import io.synod.runtime.wiring.NodeAssembly;
+import io.synod.runtime.wiring.NodeEnvironment;
 import io.synod.security.SafeLog;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Puts a {@link NodeCore} into this process: gives it disk, network, clients and listeners. */
 final class LogNode implements NodeKind<Node> {
@@ -65,15 +67,26 @@ final class LogNode implements NodeKind<Node> {
   private final NodeNotifier notifier;
   private final ClientGateway clients;
 
-  static LogNode open(NodeAssembly assembly, StateMachine machine, Measurements measurements,
-      NodeThreads threads, CertificateWatch certificate) throws StorageException {
-    NodeConfig config = assembly.config();
+  /** Opens the store and creates the layers. If it throws, it has closed the store again. */
+  interface Composer {
+    AssembledNode compose(NodeEnvironment environment) throws StorageException;
+
+    /** Whether that peer is known to run. */
+    default boolean willAnswer(NodeId id) {
+      return false;
+    }
+  }
+
+  static LogNode open(NodeConfig config, Composer composer, StateMachine machine,
+      Measurements measurements, NodeThreads threads, CertificateWatch certificate, Commons commons)
+      throws StorageException {
     ProcessEnvironment environment = new ProcessEnvironment(config, machine, threads.loop(),
-        threads.timers(), threads.clock(), threads.callbacks().watchdog(), measurements);
+        threads.timers(), threads.clock(), threads.callbacks().watchdog(), measurements, commons);
     AssembledNode assembled = null;
     try {
-      assembled = assembly.compose(environment);
-      return new LogNode(config, assembled, environment, threads, certificate, measurements);
+      assembled = composer.compose(environment);
+      return new LogNode(
+          config, assembled, environment, threads, certificate, measurements, composer::willAnswer);
     } catch (StorageException | RuntimeException | Error e) {
       closeSnapshots(config, environment);
       if (assembled != null) {
@@ -84,7 +97,8 @@ final class LogNode implements NodeKind<Node> {
   }
 
   private LogNode(NodeConfig config, AssembledNode assembled, ProcessEnvironment environment,
-      NodeThreads threads, CertificateWatch certificate, Measurements measurements) {
+      NodeThreads threads, CertificateWatch certificate, Measurements measurements,
+      Predicate<NodeId> running) {
     this.config = config;
     this.assembled = assembled;
     this.environment = environment;
@@ -92,10 +106,11 @@ final class LogNode implements NodeKind<Node> {
     this.certificate = certificate;
     this.measurements = measurements;
     ProtocolStack layers = assembled.layers();
-    Capacity capacity = new Capacity(config.node(), environment.space());
+    Capacity capacity =
+        new Capacity(config.node(), environment.space(), environment.commons().heap());
     long requestBytes = config.get(ReplicationSettings.MAX_COMMAND);
     queueBytes = HeapShare.limited(config).get(RuntimeSettings.QUEUE_BYTES);
-    network = new TransportNetwork(assembled.transport(), config.members(), measurements);
+    network = new TransportNetwork(assembled.transport(), config.members(), measurements, running);
     passives = new PassiveAcceptorThreads(
         config, layers.context(), this::fromPassive, this::inbox, measurements);
     core = new NodeCore(layers, new Surroundings(network, new ProcessSpace(capacity, output()),
@@ -146,7 +161,21 @@ final class LogNode implements NodeKind<Node> {
 
   @Override
   public EventLoop.Turn turn() {
-    return new NodeTurn(core, output().effects(), clients, notifier, threads.completions());
+    return turn(core);
+  }
+
+  /** With a handler that stands in front of the core. */
+  EventLoop.Turn turn(MessageHandler handler) {
+    return new NodeTurn(
+        core, handler, output().effects(), clients, notifier, threads.completions());
+  }
+
+  NodeCore core() {
+    return core;
+  }
+
+  ProtocolStack layers() {
+    return assembled.layers();
   }
 
   @Override
@@ -163,7 +192,9 @@ final class LogNode implements NodeKind<Node> {
   public void replayed(InstanceId neededSnapshot) throws StorageException {
     refuseWithoutSnapshot(neededSnapshot);
     environment.snapshots().replayed();
-    logMembers();
+    if (!threads.shared()) {
+      logMembers();
+    }
   }
 
   private void refuseWithoutSnapshot(InstanceId needed) throws StorageException {
@@ -208,8 +239,10 @@ final class LogNode implements NodeKind<Node> {
     } catch (StoreRefusedException e) {
       throw new StorageException(e.getMessage(), e);
     }
-    LOG.info("[{}] listens on {}, store {}{}", config.node(), transport().listening(),
-        storage().identity().incarnation(), storage().fresh() ? " (new)" : "");
+    if (!threads.shared()) {
+      LOG.info("[{}] listens on {}, store {}{}", config.node(), transport().listening(),
+          storage().identity().incarnation(), storage().fresh() ? " (new)" : "");
+    }
   }
 
   @Override

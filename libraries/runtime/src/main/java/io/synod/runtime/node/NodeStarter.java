@@ -8,6 +8,7 @@ import io.synod.api.storage.StorageException;
 import io.synod.api.transport.TransportException;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.node.io.Commons;
 import io.synod.runtime.node.monitor.CertificateWatch;
 import io.synod.runtime.node.monitor.Measurements;
 import io.synod.runtime.wiring.NodeAssembly;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 
 /**
  * Starts a node from its configuration. Each method blocks until the node has replayed its journal
@@ -38,7 +40,8 @@ public final class NodeStarter {
       List<NodeObserver> observers) throws StorageException, TransportException {
     Rehearsal.playOnce();
     return start(assembly.config(), callers, (threads, certificate) ->
-        LogNode.open(assembly, machine, new Measurements(observers), threads, certificate));
+        LogNode.open(assembly.config(), assembly::compose, machine, new Measurements(observers),
+            threads, certificate, Commons.alone()));
   }
 
   /** Starts a node with atomic registers. */
@@ -68,12 +71,12 @@ public final class NodeStarter {
       threads.callbacks().close();
       throw e;
     }
-    Shutdown shutdown = new Shutdown(config.node(), threads, node.resources());
+    Shutdown shutdown = new Shutdown(config.node().name(), threads, node.resources());
     CompletableFuture<Void> booted = new CompletableFuture<>();
     shutdown.keepProcessAlive();
     threads.callbacks().watchdog().add(threads.loop());
     threads.loop().start(node.turn(), node.transport(), () -> {
-      boot(config, node);
+      boot(config, node, Replay::logSpeed);
       booted.complete(null);
     }, shutdown::ended);
     await(booted, shutdown);
@@ -82,10 +85,12 @@ public final class NodeStarter {
   }
 
   /** The first task of the loop. */
-  private static void boot(NodeConfig config, NodeKind<?> node) throws StorageException {
+  static void boot(NodeConfig config, NodeKind<?> node, Consumer<Replay> replayed)
+      throws StorageException {
     node.prepare();
     Replay replay = new Replay(config, node.output(), node::recover);
     replay.run(node.storage().journal());
+    replayed.accept(replay);
     node.replayed(replay.needsSnapshot());
     try {
       node.transport().start(node.peers(), node.clients());

@@ -11,10 +11,14 @@ import io.synod.runtime.node.request.CallerFutures;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
-/** The loop of a node, and the threads that run the callbacks of its users. */
+/**
+ * The loop of a node, and the threads that run the callbacks of its users.
+ *
+ * @param shared whether they belong to a host, which does not log each start and stop of a replica
+ */
 record NodeThreads(
     Clock clock, LoopTimers timers, EventLoop loop, CallbackExecutor callbacks,
-    CallerFutures completions) {
+    CallerFutures completions, boolean shared) {
   /** Does not start the loop. Without {@code callers}, a thread of the node runs the callbacks. */
   static NodeThreads of(NodeConfig config, Optional<Executor> callers) {
     String name = "synod-" + config.node();
@@ -22,6 +26,7 @@ record NodeThreads(
     LoopTimers timers = new LoopTimers(clock);
     EventLoop loop = new EventLoop(name, timers, config.get(RuntimeSettings.SPIN).toNanos());
     CallbackExecutor callbacks = new CallbackExecutor("node " + config.node(), name, callers);
-    return new NodeThreads(clock, timers, loop, callbacks, new CallerFutures(callbacks, loop));
+    return new NodeThreads(
+        clock, timers, loop, callbacks, new CallerFutures(callbacks, loop), false);
   }
 }

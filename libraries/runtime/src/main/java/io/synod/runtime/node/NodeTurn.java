@@ -1,5 +1,6 @@
 package io.synod.runtime.node;
 
+import io.synod.api.effect.MessageHandler;
 import io.synod.api.storage.StorageException;
 import io.synod.node.DurabilityRule;
 import io.synod.node.NodeCore;
@@ -10,8 +11,8 @@ import io.synod.runtime.node.request.CallerFutures;
 
 /** The end of a turn: first the core, then disk and network, then the callers. */
 record NodeTurn(
-    NodeCore core, DurabilityRule effects, ClientGateway clients, NodeNotifier notifier,
-    CallerFutures completions)
+    NodeCore core, MessageHandler handler, DurabilityRule effects, ClientGateway clients,
+    NodeNotifier notifier, CallerFutures completions)
     implements EventLoop.Turn {
   @Override
   public boolean pending() {
@@ -27,7 +28,7 @@ record NodeTurn(
 
   @Override
   public void end() throws StorageException {
-    effects.runUntilQuiet(core);
+    effects.runUntilQuiet(handler);
     EventLoop.forgetInterrupt();
     effects.flush();
     clients.sendReplies();

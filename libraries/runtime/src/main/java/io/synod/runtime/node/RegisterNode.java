@@ -11,6 +11,7 @@ import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.ClientReceiver;
+import io.synod.api.transport.ClientReceiver.ClientLink;
 import io.synod.api.transport.Transport;
 import io.synod.runtime.config.HeapShare;
 import io.synod.runtime.config.NodeConfig;
@@ -65,7 +66,8 @@ final class RegisterNode implements NodeKind<AbdNode>, EventLoop.Turn {
     DiskSpace space = DiskSpace.of(self, storage(), config.data());
     registers.disk(space::isShortForRewrite);
     requests = new RequestContext(threads.loop(), threads.completions(), threads.callbacks(),
-        new RequestContext.Limits(queueBytes / 2, queueBytes, new Capacity(self, space)));
+        new RequestContext.Limits(
+            queueBytes / 2, queueBytes, new Capacity(self, space, Capacity.heapWatch())));
   }
 
   @Override

@@ -5,7 +5,6 @@ import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.Journal;
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.MessageCodec;
-import io.synod.codec.KryoCodec;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.node.io.ProcessOutput;
 import io.synod.security.SafeLog;
@@ -20,14 +19,16 @@ final class Replay {
   private final NodeConfig config;
   private final ProcessOutput output;
   private final Consumer<DurableRecord> core;
-  private final MessageCodec codec = new KryoCodec();
+  private final MessageCodec codec;
   private long records;
+  private long micros;
   private InstanceId needed = InstanceId.NONE;
 
   Replay(NodeConfig config, ProcessOutput output, Consumer<DurableRecord> core) {
     this.config = config;
     this.output = output;
     this.core = core;
+    this.codec = output.codec();
   }
 
   /** The snapshot that the journal needs; NONE if it needs none. */
@@ -39,7 +40,10 @@ final class Replay {
   void run(Journal journal) throws StorageException {
     long start = System.nanoTime();
     journal.replay(this::recover);
-    long micros = Math.max(1, TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - start));
+    micros = Math.max(1, TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - start));
+  }
+
+  void logSpeed() {
     if (records > 0) {
       LOG.info("[{}] replayed {} records in {} ms ({} records/s)", config.node(), records,
           micros / 1_000, records * 1_000_000 / micros);

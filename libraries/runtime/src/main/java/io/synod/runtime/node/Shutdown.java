@@ -1,6 +1,5 @@
 package io.synod.runtime.node;
 
-import io.synod.api.model.NodeId;
 import io.synod.api.storage.Journal;
 import io.synod.api.storage.StorageException;
 import io.synod.callbacks.CallbackExecutor;
@@ -38,22 +37,24 @@ final class Shutdown {
   /** Longest time for everything; each resource also has a shorter limit. */
   private static final long ALL_SECONDS = 40;
 
-  private final NodeId self;
+  private final String self;
   private final EventLoop loop;
   private final CallerFutures completions;
   private final CallbackExecutor callbacks;
   private final Resources resources;
+  private final boolean shared;
   private final AtomicBoolean orderly = new AtomicBoolean();
   private final CompletableFuture<Void> stopped = new CompletableFuture<>();
   private final CompletableFuture<Optional<Throwable>> done = new CompletableFuture<>();
   private final CountDownLatch released = new CountDownLatch(1);
 
-  Shutdown(NodeId self, NodeThreads threads, Resources resources) {
+  Shutdown(String self, NodeThreads threads, Resources resources) {
     this.self = self;
     this.loop = threads.loop();
     this.completions = threads.completions();
     this.callbacks = threads.callbacks();
     this.resources = resources;
+    this.shared = threads.shared();
   }
 
   /** Keeps the process running until the node has ended, or until {@code close} has given up. */
@@ -149,11 +150,15 @@ final class Shutdown {
       completions.fail(stopped, new IllegalStateException(
           "node " + self + " stopped: " + reason(failure.get()), failure.get()));
     } else {
-      LOG.info("[{}] stopped", self);
+      if (!shared) {
+        LOG.info("[{}] stopped", self);
+      }
       completions.add(stopped, null);
     }
     attempt(completions::handOver);
-    attempt(callbacks::close);
+    if (!shared) {
+      attempt(callbacks::close);
+    }
     done.complete(failure);
     released.countDown();
   }

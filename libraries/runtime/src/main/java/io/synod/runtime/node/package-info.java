@@ -11,7 +11,7 @@
  *
  * <p>The parts, from the lowest:
  * <ul>
- * <li>{@code loop} is the thread of the algorithms; {@code monitor} measures and watches.
+ * <li>{@code loop} has the threads of the algorithms; {@code monitor} measures and watches.
  * <li>{@code request}, {@code members} and {@code gateway} take the requests of callers and
  *     clients; {@code listener} reports changes.
  * <li>{@code snapshot} and {@code io} do the work on disk and network.

@@ -17,6 +17,11 @@ public interface PeerNetwork {
   /** Called every second: whether to accept messages of unknown nodes. */
   default void listenToAll(boolean all) {}
 
+  /** Whether that node is known to run, so that it will answer, however late. */
+  default boolean willAnswer(NodeId id) {
+    return false;
+  }
+
   /** Why the release, the transport or the TLS of a peer does not fit. */
   default Optional<String> incompatibility(NodeId id) {
     return Optional.empty();

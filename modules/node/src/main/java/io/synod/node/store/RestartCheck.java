@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Checks whether the store of a restarted node is an old copy, such as a restored backup. An old
@@ -57,6 +58,7 @@ final class RestartCheck {
   private final PeerStores peers;
   private final Consumer<StoreEvent> events;
   private final LogComparison logs;
+  private final Predicate<NodeId> willAnswer;
   private final Retransmission resend;
   private final StartHistory starts;
   private final WitnessMarks witnesses;
@@ -89,7 +91,8 @@ final class RestartCheck {
   /** {@code logs} asks the same peers for the state of their logs. */
   RestartCheck(
       ProtocolStack layers, StartHistory starts, PeerStores peers, LogComparison logs,
-      PassiveAcceptors passives, Consumer<StoreEvent> events) {
+      PassiveAcceptors passives, Predicate<NodeId> willAnswer, Consumer<StoreEvent> events) {
+    this.willAnswer = willAnswer;
     this.layers = layers;
     this.context = layers.context();
     this.starts = starts;
@@ -289,7 +292,8 @@ final class RestartCheck {
    */
   void settle() {
     long waited = context.clock().nanos() - beganNanos;
-    if (state == State.CHECKING && (waited >= TIMEOUT_NANOS || answered.containsAll(asked))) {
+    if (state == State.CHECKING && asked.stream().allMatch(
+        peer -> answered.contains(peer) || waited >= TIMEOUT_NANOS && !willAnswer.test(peer))) {
       witnesses.record(false);
       if (isQuorum() && (waited >= WITNESS_TIMEOUT_NANOS || !witnesses.isAwaited())) {
         pass();

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Decides whether this node may vote, lead and serve requests. It may not while its store could
@@ -47,7 +48,8 @@ public final class StoreChecks {
 
   /** {@code equalAtFounders} has further settings that the first members must share, by key. */
   public StoreChecks(ProtocolStack layers, Replica replica, LogDigests log, LayerEventQueue events,
-      PassiveAcceptors passives, SortedMap<String, String> equalAtFounders) {
+      PassiveAcceptors passives, SortedMap<String, String> equalAtFounders,
+      Predicate<NodeId> willAnswer) {
     this.layers = layers;
     this.context = layers.context();
     this.replica = replica;
@@ -59,7 +61,7 @@ public final class StoreChecks {
     StartHistory starts = new StartHistory();
     this.stores = new PeerStores(context.effects());
     this.logs = new LogComparison(layers, log, starts, stores, results);
-    this.restart = new RestartCheck(layers, starts, stores, logs, passives, results);
+    this.restart = new RestartCheck(layers, starts, stores, logs, passives, willAnswer, results);
     this.losses = new LostStoreNotifier(context, layers.configurations());
   }
 

@@ -228,6 +228,11 @@ public final class LogTime implements TotalOrderBroadcast.TimeSource {
     return !clock.running() && awaitsDelivery() || deadlines.mayBeOverdue();
   }
 
+  /** The nanoseconds until the state machine's next deadline, if it has one. */
+  public OptionalLong untilDeadline() {
+    return deadlines.nanosUntilNext(nowMillis());
+  }
+
   private long now() {
     return context.clock().nanos();
   }

@@ -4,6 +4,8 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.replication.apply.UserCode;
 import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -40,6 +42,13 @@ final class MachineDeadlines {
   boolean mayBeOverdue() {
     return clock.running()
         ? next() <= clock.read(context.clock().nanos()) - OVERDUE_MILLIS : next() != NONE;
+  }
+
+  /** About when the next deadline passes, from now on. */
+  OptionalLong nanosUntilNext(long nowMillis) {
+    long due = next();
+    return due == NONE ? OptionalLong.empty()
+        : OptionalLong.of(TimeUnit.MILLISECONDS.toNanos(Math.max(0, due - nowMillis)));
   }
 
   /** The first deadline that the delivered log has not reached, or {@link #NONE}. */

@@ -136,4 +136,8 @@ public final class LogFeed {
     read.then().accept(outcome);
     return true;
   }
+
+  public boolean isAnyWaiting() {
+    return readsDisk || !waiting.isEmpty();
+  }
 }

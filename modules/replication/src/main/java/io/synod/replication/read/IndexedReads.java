@@ -78,4 +78,8 @@ final class IndexedReads {
   void takeLateBlocked(long now, List<WaitingRead> late) {
     WaitingRead.takeLate(blocked, now, late);
   }
+
+  boolean isAnyWaiting() {
+    return !waiting.isEmpty() || !blocked.isEmpty();
+  }
 }

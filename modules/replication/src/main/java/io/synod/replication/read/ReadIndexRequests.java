@@ -147,4 +147,8 @@ final class ReadIndexRequests {
       resend.stop();
     }
   }
+
+  boolean isAnyWaiting() {
+    return !fresh.isEmpty() || !asked.isEmpty();
+  }
 }

@@ -152,4 +152,8 @@ public final class ReadService {
     late.forEach(read -> read.then().accept(
         new ReadOutcome.Unavailable("no quorum answered in time")));
   }
+
+  public boolean isAnyWaiting() {
+    return confirmed.isAnyWaiting() || leased.isAnyWaiting() || indexed.isAnyWaiting();
+  }
 }

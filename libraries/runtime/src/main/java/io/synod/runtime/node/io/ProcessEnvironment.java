@@ -31,7 +31,6 @@ import io.synod.runtime.node.snapshot.StatePlace;
 import io.synod.runtime.wiring.NodeEnvironment;
 import io.synod.runtime.wiring.NodeLog;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.random.RandomGenerator;
 
 /**
@@ -48,7 +47,7 @@ public final class ProcessEnvironment implements NodeEnvironment {
   private final Path data;
   private final long keepBytes;
   private final Measurements measurements;
-  private final SecureRandom random = new SecureRandom();
+  private final Commons commons;
   private ProcessOutput output;
   private SnapshotThread snapshots;
   private DiskSpace space;
@@ -56,7 +55,8 @@ public final class ProcessEnvironment implements NodeEnvironment {
 
   public ProcessEnvironment(
       NodeConfig config, StateMachine machine, EventLoop loop, LoopTimers timers, Clock clock,
-      Watchdog watchdog, Measurements measurements) {
+      Watchdog watchdog, Measurements measurements, Commons commons) {
+    this.commons = commons;
     this.data = config.data();
     this.keepBytes =
         DiskDefaults.of(machine, config.settings()).get(ReplicationSettings.KEEP_BYTES);
@@ -86,7 +86,7 @@ public final class ProcessEnvironment implements NodeEnvironment {
 
   @Override
   public RandomGenerator random() {
-    return random;
+    return commons.random();
   }
 
   @Override
@@ -101,7 +101,8 @@ public final class ProcessEnvironment implements NodeEnvironment {
 
   @Override
   public Effects effects(Storage storage, Transport transport) {
-    output = new ProcessOutput(self, storage, transport, loop::post);
+    output = new ProcessOutput(
+        self, storage.journal(), storage.durable(), transport, loop::post, commons.codecs());
     return output.effects();
   }
 
@@ -112,7 +113,8 @@ public final class ProcessEnvironment implements NodeEnvironment {
     String name = "synod-" + self;
     snapshots = new SnapshotThread(name, StatePlace.of(machine, storage),
         ArchiveThread.open(name, storage, keepBytes, space, eventLog(), loop::post), space,
-        watchdog, loop::post);
+        watchdog, loop::post,
+        commons.background().apply(name + "-snapshots"), commons.logMemory());
     return snapshots;
   }
 
@@ -125,6 +127,10 @@ public final class ProcessEnvironment implements NodeEnvironment {
         new MasterServers(config.settings()), MasterKey.of(config.settings(), config.cluster()),
         loop::post);
     return masterRegister;
+  }
+
+  public Commons commons() {
+    return commons;
   }
 
   /** Closes the connection to the configuration master. */

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * The journal and the network of a node. {@link DurabilityRule} decides what is written and sent
@@ -27,7 +28,7 @@ public final class ProcessOutput implements DurabilityRule.Output {
 
   private final Journal journal;
   private final Transport transport;
-  private final KryoCodec codec = new KryoCodec();
+  private final Supplier<KryoCodec> codecs;
   private final Consumer<LoopTask> poster;
   private final DurabilityRule effects;
   private final ForceTimes times = new ForceTimes();
@@ -47,6 +48,13 @@ public final class ProcessOutput implements DurabilityRule.Output {
   ProcessOutput(
       NodeId self, Journal journal, boolean durable, Transport transport,
       Consumer<LoopTask> poster) {
+    this(self, journal, durable, transport, poster, Commons.oneCodec());
+  }
+
+  ProcessOutput(
+      NodeId self, Journal journal, boolean durable, Transport transport,
+      Consumer<LoopTask> poster, Supplier<KryoCodec> codecs) {
+    this.codecs = codecs;
     this.journal = journal;
     this.transport = transport;
     this.poster = poster;
@@ -70,6 +78,11 @@ public final class ProcessOutput implements DurabilityRule.Output {
     return effects;
   }
 
+  /** For the present turn. */
+  public KryoCodec codec() {
+    return codecs.get();
+  }
+
   /** A record was replayed: a checkpoint makes older records unnecessary. */
   public void recovered(DurableRecord record, long position) {
     if (record.startsSegment()) {
@@ -83,9 +96,9 @@ public final class ProcessOutput implements DurabilityRule.Output {
       measurements.voted(votes.first(), votes.values().size());
     }
     if (record.startsSegment()) {
-      checkpoint = journal.appendCheckpoint(codec.encodeRecord(record));
+      checkpoint = journal.appendCheckpoint(codec().encodeRecord(record));
     } else {
-      journal.appendParts(codec.encodeRecordInParts(record));
+      journal.appendParts(codec().encodeRecordInParts(record));
     }
   }
 

@@ -8,17 +8,20 @@ import io.synod.node.peers.PeerNetwork;
 import io.synod.runtime.node.monitor.Measurements;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Tells the transport of a node what its core knows about the peers. Loop thread only. */
 public final class TransportNetwork implements PeerNetwork {
   private final Transport transport;
   private final Measurements measurements;
+  private final Predicate<NodeId> running;
   private Map<NodeId, PeerAddress> addresses;
   private boolean listening;
 
   /** The addresses of the configuration file are used until the log names others. */
-  public TransportNetwork(
-      Transport transport, Map<NodeId, PeerAddress> configured, Measurements measurements) {
+  public TransportNetwork(Transport transport, Map<NodeId, PeerAddress> configured,
+      Measurements measurements, Predicate<NodeId> running) {
+    this.running = running;
     this.transport = transport;
     this.addresses = configured;
     this.measurements = measurements;
@@ -41,6 +44,11 @@ public final class TransportNetwork implements PeerNetwork {
   @Override
   public void listenToAll(boolean all) {
     transport.listenToAll(all);
+  }
+
+  @Override
+  public boolean willAnswer(NodeId id) {
+    return running.test(id);
   }
 
   @Override

@@ -5,34 +5,35 @@ import io.synod.api.message.LinkMessage;
 import io.synod.api.message.Message;
 import io.synod.api.model.NodeId;
 import io.synod.api.storage.StorageException;
-import io.synod.api.transport.Poller;
 import io.synod.api.transport.Transport;
 import io.synod.callbacks.DeferredWakeUp;
 import io.synod.callbacks.Watchdog;
 import io.synod.security.SafeLog;
 import java.lang.invoke.VarHandle;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jctools.queues.atomic.MpscUnboundedAtomicArrayQueue;
 
 /**
- * The thread that runs all algorithms of a node, and its queue, the only way for input. A turn
+ * The loop that runs all algorithms of a node, and its queue, the only way for input. A turn
  * takes the tasks that have arrived (up to a limit), runs the timers that are due, delivers
- * messages of the node to itself, then passes the results to disk and network. Between two turns
- * the loop polls the network, if the transport allows that, and sleeps if there is nothing to do.
- * While the loop is busy, adding a task costs no system call.
+ * messages of the node to itself, then passes the results to disk and network. The turns run one
+ * after the other, on a thread of its own or on those of a {@link LoopPool}. While the loop is
+ * busy, adding a task costs no system call.
  *
  * <p>Any exception on the loop ends it: nothing of that turn reaches disk, network or callers.
- *
- * <p>The thread is a daemon, because code of the user may block it forever. {@code Shutdown} keeps
- * the process running while the node runs.
  */
 public final class EventLoop implements Watchdog.Work {
   /** The part of a turn besides its tasks. */
   public interface Turn {
+    /** Called before the tasks. Returns whether {@link #end} must follow in any case. */
+    default boolean begin() {
+      return false;
+    }
+
     /** Whether there is something to do although no task has arrived. */
     boolean pending();
 
@@ -50,6 +51,8 @@ public final class EventLoop implements Watchdog.Work {
 
   private static final SafeLog LOG = SafeLog.of(EventLoop.class);
   private static final int CHUNK = 1024;
+  /** A host has thousands of queues, most of them empty. */
+  private static final int POOLED_CHUNK = 32;
   private static final int TASKS_A_TURN = 1024;
 
   /**
@@ -60,32 +63,40 @@ public final class EventLoop implements Watchdog.Work {
 
   private static final long LONG_START_SECONDS = 40;
 
-  private final MpscUnboundedAtomicArrayQueue<LoopTask> queue =
-      new MpscUnboundedAtomicArrayQueue<>(CHUNK);
+  private final MpscUnboundedAtomicArrayQueue<LoopTask> queue;
   private final AtomicLong queuedBytes = new AtomicLong();
-  private final AtomicBoolean parked = new AtomicBoolean();
   private final AtomicLong turns = new AtomicLong();
   private final AtomicLong dropped = new AtomicLong();
   private final DeferredWakeUp wakeUp = new DeferredWakeUp(this::unparkForTasks);
   private final LoopTimers timers;
-  private final long spinNanos;
-  private final Thread thread;
+  private final String name;
+  private final LoopRunner runner;
   private final Object afterwards = new Object();
   private volatile boolean stopping;
   private volatile boolean ended;
-  private volatile Poller poller = new Parking();
   private Turn turn;
   private Consumer<Optional<Throwable>> onEnd;
 
+  /** With a thread of its own. */
   public EventLoop(String name, LoopTimers timers, long spinNanos) {
+    this(name, timers, CHUNK, loop -> new OwnThread(loop, name, spinNanos));
+  }
+
+  /** With the threads of that pool. */
+  public EventLoop(String name, LoopTimers timers, LoopPool pool) {
+    this(name, timers, POOLED_CHUNK, pool::runner);
+  }
+
+  private EventLoop(
+      String name, LoopTimers timers, int chunk, Function<EventLoop, LoopRunner> runners) {
+    this.name = name;
     this.timers = timers;
-    this.spinNanos = spinNanos;
-    this.thread = new Thread(this::run, name);
-    thread.setDaemon(true);
+    this.queue = new MpscUnboundedAtomicArrayQueue<>(chunk);
+    this.runner = runners.apply(this);
   }
 
   /**
-   * Starts the thread; {@code boot} is its first task.
+   * Starts the loop; {@code boot} is its first task.
    *
    * @param transport is not started yet; the loop polls it, if it allows that
    * @param whenEnded runs last on the thread, with the exception that ended it, if there was one
@@ -94,9 +105,9 @@ public final class EventLoop implements Watchdog.Work {
       Turn turns, Transport transport, LoopTask boot, Consumer<Optional<Throwable>> whenEnded) {
     this.turn = turns;
     this.onEnd = whenEnded;
-    queue.offer(() -> transport.poller().ifPresent(its -> poller = its));
+    queue.offer(() -> transport.poller().ifPresent(runner::pollWith));
     queue.offer(boot);
-    thread.start();
+    runner.start();
   }
 
   /**
@@ -162,7 +173,7 @@ public final class EventLoop implements Watchdog.Work {
     long count = dropped.incrementAndGet();
     if (Long.bitCount(count) == 1) {
       LOG.warn("[{}] overloaded: dropped a message from {}; {} messages dropped so far",
-          thread.getName(), from, count);
+          name, from, count);
     }
   }
 
@@ -187,7 +198,7 @@ public final class EventLoop implements Watchdog.Work {
 
   /** Whether the calling thread is the loop. */
   public boolean isCurrent() {
-    return Thread.currentThread().equals(thread);
+    return Thread.currentThread().equals(runner.thread());
   }
 
   /** Whether the loop was told to end, or has ended. May be called on any thread. */
@@ -202,12 +213,13 @@ public final class EventLoop implements Watchdog.Work {
 
   /** The current stack trace of the loop. May be called on any thread. */
   public Watchdog.Stack where() {
-    return new Watchdog.Stack(thread);
+    return new Watchdog.Stack(
+        Objects.requireNonNullElse(runner.thread(), Thread.currentThread()));
   }
 
   @Override
   public Thread thread() {
-    return parked.get() || ended ? null : thread;
+    return runner.isIdle() || ended ? null : runner.thread();
   }
 
   @Override
@@ -223,7 +235,7 @@ public final class EventLoop implements Watchdog.Work {
     LOG.warn("[{}] this node has been busy with one step for {} s and answers no requests until it"
         + " ends. {}If the stack trace shows your state machine, that call takes too long: see"
         + " docs/user-code.md. If it shows files, check the disk",
-        thread.getName(), seconds, turn.current(), where);
+        name, seconds, turn.current(), where);
   }
 
   /** Called after tasks were added, on the same thread. */
@@ -239,17 +251,22 @@ public final class EventLoop implements Watchdog.Work {
   /** The fence puts the new task before the read of the flag; the loop uses the opposite order. */
   private void unpark() {
     VarHandle.fullFence();
-    if (parked.get() && parked.compareAndSet(true, false)) {
-      poller.wakeUp();
-    }
+    runner.wake();
   }
 
-  private void run() {
+  /** Runs one turn. Returns false if the loop has ended instead. */
+  boolean runTurn() {
     Optional<Throwable> failure = Optional.empty();
     try {
-      while (!stopping) {
-        turn();
-        awaitWork();
+      if (!stopping) {
+        turns.lazySet(turns.get() + 1);
+        boolean begun = turn.begin();
+        if (runTasks() + timers.fire() > 0 || begun || turn.pending()) {
+          turn.end();
+        }
+        forgetInterrupt();
+        runner.afterTurn();
+        return true;
       }
     } catch (Throwable e) {
       failure = Optional.of(e);
@@ -257,13 +274,7 @@ public final class EventLoop implements Watchdog.Work {
     ended = true;
     abandonQueued();
     onEnd.accept(failure);
-  }
-
-  private void turn() throws StorageException {
-    turns.lazySet(turns.get() + 1);
-    if (runTasks() + timers.fire() > 0 || turn.pending()) {
-      turn.end();
-    }
+    return false;
   }
 
   private int runTasks() throws StorageException {
@@ -293,31 +304,13 @@ public final class EventLoop implements Watchdog.Work {
     }
   }
 
-  private void awaitWork() {
-    forgetInterrupt();
-    if (spinNanos > 0 && spinFindsWork()) {
-      return;
-    }
-    parked.set(true);
-    VarHandle.fullFence();
-    poller.poll(hasWork() ? 0 : wakeUp.limit(timers.untilNext()));
-    parked.set(false);
-  }
-
-  private boolean hasWork() {
+  boolean hasWork() {
     return !queue.isEmpty() || turn.pending() || stopping;
   }
 
-  private boolean spinFindsWork() {
-    long start = System.nanoTime();
-    do {
-      poller.poll(0);
-      if (hasWork() || timers.untilNext() == 0) {
-        return true;
-      }
-      Thread.onSpinWait();
-    } while (System.nanoTime() - start <= spinNanos);
-    return false;
+  /** How long the loop may sleep if no task arrives. */
+  long sleepNanos() {
+    return wakeUp.limit(timers.untilNext());
   }
 
   /**
@@ -329,19 +322,6 @@ public final class EventLoop implements Watchdog.Work {
       for (LoopTask task = queue.poll(); task != null; task = queue.poll()) {
         task.abandoned();
       }
-    }
-  }
-
-  /** Waits without a network. */
-  private final class Parking implements Poller {
-    @Override
-    public void poll(long waitNanos) {
-      LockSupport.parkNanos(this, waitNanos);
-    }
-
-    @Override
-    public void wakeUp() {
-      LockSupport.unpark(thread);
     }
   }
 

@@ -8,8 +8,9 @@ public record Capacity(NodeId self, DiskSpace disk, HeapWatch heap) {
   /** Leaves memory for snapshots and for commands that are on their way. */
   private static final double HEAP_PART = 0.9;
 
-  public Capacity(NodeId self, DiskSpace disk) {
-    this(self, disk, new HeapWatch(HEAP_PART));
+  /** One for all nodes of a host, because it may request a collection. */
+  public static HeapWatch heapWatch() {
+    return new HeapWatch(HEAP_PART);
   }
 
   /** The reason why a command of that size is not accepted now. May be called on any thread. */

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * How much of the heap the log may use now. It gives way to other objects before they make the node
- * refuse commands. Unlike {@link HeapWatch} it never requests a collection. Loop thread only.
+ * refuse commands. Unlike {@link HeapWatch} it never requests a collection. Thread-safe.
  */
 public final class LogMemory {
   private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -16,8 +16,8 @@ public final class LogMemory {
   private static final double SHORT = 0.7;
 
   private final List<MemoryPoolMXBean> pools;
-  private long lookedAt = System.nanoTime() - CHECK_NANOS;
-  private long bytes;
+  private volatile long lookedAt = System.nanoTime() - CHECK_NANOS;
+  private volatile long bytes = HeapShare.ofLog(false);
 
   /** For these pools of old objects. */
   public LogMemory(List<MemoryPoolMXBean> pools) {

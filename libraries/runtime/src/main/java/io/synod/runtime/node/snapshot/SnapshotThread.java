@@ -4,6 +4,7 @@ import io.synod.api.effect.LogArchive;
 import io.synod.api.effect.Snapshots;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
+import io.synod.api.replication.ReplicatedStateMachine.Reader;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.api.storage.SnapshotInfo;
 import io.synod.api.storage.SnapshotStore;
@@ -31,6 +32,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * Writes, receives and reads snapshots on one background thread, in the order of the calls, and
@@ -56,7 +58,7 @@ public final class SnapshotThread implements Snapshots {
   private final OlderSnapshots older;
   private final Consumer<LoopTask> poster;
   private final DiskSpace space;
-  private final LogMemory memory = new LogMemory(HeapWatch.oldPools());
+  private final LongSupplier logMemory;
   private final Watchdog watchdog;
   private final ExecutorService thread;
   private final HashThreads hashes;
@@ -68,9 +70,20 @@ public final class SnapshotThread implements Snapshots {
   /** Background thread only: the snapshot that is being received. */
   private IncomingSnapshot receiving;
 
+  /** With a thread of its own, and all the memory for logs. */
   public SnapshotThread(
       String name, StatePlace place, Optional<ArchiveThread> logFiles, DiskSpace space,
       Watchdog watchdog, Consumer<LoopTask> poster) throws StorageException {
+    this(name, place, logFiles, space, watchdog, poster, ownThread(name + "-snapshots"),
+        new LogMemory(HeapWatch.oldPools())::bytes);
+  }
+
+  /** {@code thread} runs its tasks one after the other, and is shut down by {@link #close}. */
+  public SnapshotThread(
+      String name, StatePlace place, Optional<ArchiveThread> logFiles, DiskSpace space,
+      Watchdog watchdog, Consumer<LoopTask> poster, ExecutorService thread, LongSupplier logMemory)
+      throws StorageException {
+    this.logMemory = logMemory;
     this.space = space;
     this.name = name;
     this.place = place;
@@ -81,8 +94,13 @@ public final class SnapshotThread implements Snapshots {
     this.poster = poster;
     this.hashes = new HashThreads(name + "-state-hash", poster);
     store.newest().ifPresent(this::becameNewest);
-    this.thread = Executors.newSingleThreadExecutor(task -> {
-      Thread background = new Thread(task, name + "-snapshots");
+    this.thread = thread;
+  }
+
+  /** Starts the thread with its first task. */
+  public static ExecutorService ownThread(String name) {
+    return Executors.newSingleThreadExecutor(task -> {
+      Thread background = new Thread(task, name);
       background.setDaemon(true);
       return background;
     });
@@ -145,7 +163,7 @@ public final class SnapshotThread implements Snapshots {
 
   @Override
   public long logMemory() {
-    return memory.bytes();
+    return logMemory.getAsLong();
   }
 
   @Override

@@ -1,0 +1,64 @@
+package io.synod.api.host;
+
+import io.synod.api.MayGrow;
+import io.synod.api.model.NodeId;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * What a new group should be. Begin with {@link #named}.
+ *
+ * @param variant as for {@code synod.variant}; a variant file must be at every host
+ * @param copies the number of hosts with a replica, 1 to 9; 0 for the usual number of the variant:
+ *     two for {@code vertical-paxos}, otherwise three, or fewer in a cluster of fewer hosts
+ * @param hosts where the copies must be; empty if the master may choose, and balance them
+ * @param passives acceptors that are no processes, each as in {@code synod.members}
+ */
+@MayGrow
+public record GroupSpec(
+    String name, String variant, int copies, List<NodeId> hosts, List<String> passives) {
+  /** The largest number of copies, and of passive acceptors. */
+  public static final int MAX_COPIES = 9;
+
+  /** Refuses wrong values with an IllegalArgumentException. */
+  public GroupSpec {
+    Objects.requireNonNull(variant, "variant");
+    hosts = List.copyOf(hosts);
+    passives = List.copyOf(passives);
+    if (GroupId.checkedName(name).startsWith("synod.")) {
+      throw new IllegalArgumentException("names that begin with 'synod.' are reserved");
+    } else if (copies < 0 || copies > MAX_COPIES || passives.size() > MAX_COPIES) {
+      throw new IllegalArgumentException("a group has 1 to " + MAX_COPIES + " copies, and at most"
+          + " as many passive acceptors; not " + copies + " and " + passives.size());
+    } else if (!hosts.isEmpty() && hosts.stream().distinct().count() != copies
+        || hosts.size() > copies) {
+      throw new IllegalArgumentException(copies + " copies need as many different hosts, not "
+          + hosts);
+    }
+  }
+
+  /** A group of {@code multi-paxos} that the master places. */
+  public static GroupSpec named(String name) {
+    return new GroupSpec(name, "multi-paxos", 0, List.of(), List.of());
+  }
+
+  /** The same with another variant. */
+  public GroupSpec variant(String other) {
+    return new GroupSpec(name, other, copies, hosts, passives);
+  }
+
+  /** The same with so many copies. */
+  public GroupSpec copies(int number) {
+    return new GroupSpec(name, variant, number, hosts, passives);
+  }
+
+  /** The same with a copy at each of these hosts. The first one is the preferred leader. */
+  public GroupSpec on(List<NodeId> chosen) {
+    return new GroupSpec(name, variant, chosen.size(), chosen, passives);
+  }
+
+  /** The same with these passive acceptors, which no other group may use. */
+  public GroupSpec passives(List<String> members) {
+    return new GroupSpec(name, variant, copies, hosts, members);
+  }
+}

@@ -1,0 +1,69 @@
+package io.synod.api.host;
+
+import io.synod.api.model.NodeId;
+import io.synod.api.node.Node;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * A process that runs replicas of many groups, with one port, one directory and one certificate.
+ * The hosts of a cluster include a <em>master</em>, which decides where each group has its copies.
+ * Without the master, healthy groups continue, but no change is possible.
+ *
+ * <p>Any thread may call any method, at any host. No method blocks unless it says so. Stages are
+ * completed on the thread for callbacks. They fail with an {@link IllegalArgumentException} if the
+ * request is refused and nothing has changed, and with an {@link IllegalStateException} if the
+ * outcome is not known, or this host has stopped. Later releases may add methods.
+ */
+public interface Host extends AutoCloseable {
+  /** The name of this host, {@code synod.node}. */
+  NodeId name();
+
+  /**
+   * Creates a group, and completes when it has a leader. If a group of that name has the same
+   * variant and number of copies, completes with its id. So the program of each host may make the
+   * same call at each start. Waits up to 30 s for the master, and for enough hosts.
+   */
+  CompletionStage<GroupId> create(GroupSpec group);
+
+  /**
+   * Creates a new group with the state of a {@link Node#backup}, which may be that of a single
+   * node. The group begins with one copy at this host, and gets the others in the background. The
+   * caller closes the stream when the stage has completed.
+   */
+  CompletionStage<GroupId> restore(GroupSpec group, InputStream backup);
+
+  /**
+   * Completes when the master has stored the change durably, and this host knows of it. Copies move
+   * afterwards, while their groups serve: see {@link GroupInfo#moving}.
+   */
+  CompletionStage<Void> change(HostChange change);
+
+  /** The copies that would move after that change, or why it would be refused. Changes nothing. */
+  CompletionStage<List<CopyMove>> plan(HostChange change);
+
+  /**
+   * The replica of that group at this host; empty if there is none. It is an ordinary node, but the
+   * host owns it: do not close it, and move it with {@link #change}. It stops when the master moves
+   * it away. A client reaches a group wherever it is. The stage fails if the replica has stopped.
+   */
+  CompletionStage<Optional<Node>> replica(String group);
+
+  /** Where that group is, as far as this host knows; empty if it is unknown or deleted. */
+  Optional<GroupInfo> group(String name);
+
+  /** The hosts that this one knows, by name. */
+  List<HostInfo> hosts();
+
+  /** Asks all hosts that answer how their replicas are. Wakes no group, and needs no master. */
+  CompletionStage<Overview> overview();
+
+  /** Completes when this host has stopped; fails with the reason if it has stopped by itself. */
+  CompletionStage<Void> stopped();
+
+  /** Stops all replicas and closes the files. Blocks; idempotent. Other hosts take over. */
+  @Override
+  void close();
+}

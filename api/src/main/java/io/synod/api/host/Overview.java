@@ -1,0 +1,23 @@
+package io.synod.api.host;
+
+import io.synod.api.MayGrow;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * All hosts and groups of a cluster, by name.
+ *
+ * @param master the group of the master; empty until this host has heard of it
+ * @param problems what keeps the asked host from working fully, each with the next step
+ */
+@MayGrow
+public record Overview(
+    List<HostInfo> hosts, List<GroupStatus> groups, Optional<GroupStatus> master,
+    List<String> problems) {
+  /** Copies the lists. */
+  public Overview {
+    hosts = List.copyOf(hosts);
+    groups = List.copyOf(groups);
+    problems = List.copyOf(problems);
+  }
+}

@@ -1,0 +1,142 @@
+package io.synod.runtime;
+
+import com.google.inject.Module;
+import io.synod.api.host.GroupId;
+import io.synod.api.host.Host;
+import io.synod.api.host.HostInfo;
+import io.synod.api.node.Node;
+import io.synod.api.plugin.Plugin;
+import io.synod.api.plugin.Setting;
+import io.synod.api.plugin.Slot;
+import io.synod.api.replication.StateMachine;
+import io.synod.api.storage.StorageException;
+import io.synod.api.transport.TransportException;
+import io.synod.runtime.config.InvalidConfigurationException;
+import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.host.HostInputs;
+import io.synod.runtime.host.HostProcess;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+
+/**
+ * Configures and starts hosts, each of which runs many groups. Not for use by several threads at
+ * once. A host reads the keys of a node: {@code synod.node} is its name, and {@code synod.members}
+ * lists the first hosts. The other keys apply to all its groups.
+ */
+public final class HostBuilder {
+  private static final int MAX_LABELS = 16;
+  private static final int MAX_LABEL_BYTES = 1_024;
+
+  private final NodeBuilder keys = new NodeBuilder();
+  private final SortedMap<String, String> labels = new TreeMap<>();
+  private Function<GroupId, StateMachine> machines;
+  private Optional<Executor> executor = Optional.empty();
+  private BiConsumer<GroupId, Node> onReplica = (group, node) -> {};
+
+  HostBuilder() {}
+
+  /** As {@link NodeBuilder#configuration(Path)}. */
+  public HostBuilder configuration(Path path) {
+    keys.configuration(path);
+    return this;
+  }
+
+  /** As {@link NodeBuilder#set}. */
+  public HostBuilder set(String key, String value) {
+    keys.set(key, value);
+    return this;
+  }
+
+  /** As {@link NodeBuilder#settings}. */
+  public HostBuilder settings(List<Setting<?>> more) {
+    keys.settings(more);
+    return this;
+  }
+
+  /** As {@link NodeBuilder#plugin}. The object serves all groups, from several threads. */
+  public HostBuilder plugin(Plugin plugin) {
+    keys.plugin(plugin);
+    return this;
+  }
+
+  /** As {@link NodeBuilder#bindings}. */
+  public HostBuilder bindings(Module module) {
+    keys.bindings(module);
+    return this;
+  }
+
+  /**
+   * Makes a new, empty state machine for a replica of that group; required. It is called on several
+   * threads, at each start of a replica, and must give the same kind of machine at all hosts. If it
+   * throws, only that replica stops. Calls of a machine never overlap; its thread changes.
+   */
+  public HostBuilder machines(Function<GroupId, StateMachine> factory) {
+    machines = Objects.requireNonNull(factory, "factory");
+    return this;
+  }
+
+  /**
+   * Tells the application of each replica that has started here, so that it can add its listeners.
+   * Runs as a callback. {@link Node#stopped} completes when the replica has moved away.
+   */
+  public HostBuilder onReplica(BiConsumer<GroupId, Node> listener) {
+    onReplica = Objects.requireNonNull(listener, "listener");
+    return this;
+  }
+
+  /** As {@link NodeBuilder#executor}. Without it, one thread runs the callbacks of all groups. */
+  public HostBuilder executor(Executor callers) {
+    executor = Optional.of(callers);
+    return this;
+  }
+
+  /**
+   * Tells the other hosts something about this one, such as the address of another port: see
+   * {@link HostInfo#labels}. At most 16 labels, each of at most 1,024 bytes with its key.
+   */
+  public HostBuilder label(String key, String value) {
+    if ((key + value).getBytes(StandardCharsets.UTF_8).length > MAX_LABEL_BYTES
+        || labels.size() >= MAX_LABELS && !labels.containsKey(key)) {
+      throw new IllegalArgumentException(
+          "a host has at most " + MAX_LABELS + " labels of " + MAX_LABEL_BYTES + " bytes");
+    }
+    labels.put(key, Objects.requireNonNull(value, "value"));
+    return this;
+  }
+
+  /**
+   * Starts the host. Blocks until it has read its journal and listens for connections. Its replicas
+   * start in the background, first those that get requests.
+   *
+   * @throws InvalidConfigurationException with every error found
+   * @throws StorageException when the store cannot be opened or read
+   * @throws TransportException when the address is in use or cannot be bound
+   */
+  public Host start() throws InvalidConfigurationException, StorageException, TransportException {
+    Objects.requireNonNull(machines, "call machines(…) before start()");
+    return HostProcess.start(new HostInputs(
+        new Keys(keys.copy()), machines, executor, new TreeMap<>(labels), onReplica));
+  }
+
+  private record Keys(NodeBuilder builder) implements HostInputs.Configurations {
+    @Override
+    public NodeConfig resolve(Map<String, String> others) throws InvalidConfigurationException {
+      return builder.resolve(others);
+    }
+
+    @Override
+    public Map<Slot, Plugin> chosen(Map<String, String> others)
+        throws InvalidConfigurationException {
+      return builder.chosen(others);
+    }
+  }
+}

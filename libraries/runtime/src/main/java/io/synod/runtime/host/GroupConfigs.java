@@ -1,0 +1,181 @@
+package io.synod.runtime.host;
+
+import io.synod.api.host.GroupSpec;
+import io.synod.api.membership.Seat;
+import io.synod.api.model.Incarnation;
+import io.synod.api.model.Member;
+import io.synod.api.model.NodeId;
+import io.synod.api.model.Role;
+import io.synod.api.plugin.Plugin;
+import io.synod.api.plugin.Settings;
+import io.synod.api.plugin.Slot;
+import io.synod.broadcast.BroadcastSettings;
+import io.synod.election.omega.OmegaPlugin;
+import io.synod.host.ReplicaPlan;
+import io.synod.host.directory.Copy;
+import io.synod.host.directory.GroupEntry;
+import io.synod.host.directory.Shape;
+import io.synod.reconfig.change.Suspension;
+import io.synod.reconfig.master.MasterSettings;
+import io.synod.replication.limits.ReplicationSettings;
+import io.synod.runtime.config.HeapShare;
+import io.synod.runtime.config.InvalidConfigurationException;
+import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.config.PassiveMembers;
+import io.synod.runtime.config.RuntimeSettings;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The configuration of each replica: that of the host, with the variant and the members of its
+ * group. It is resolved once for each shape, and all replicas of that shape share its parts.
+ * Thread-safe; the first call for a shape reads files.
+ */
+final class GroupConfigs {
+  private static final int USUAL_COPIES = 3;
+  /** Failures are the hosts' business; these only find a replica that hangs or is cut off. */
+  private static final Duration HEARTBEAT = Duration.ofMillis(400);
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration TIMEOUT_MAX = Duration.ofSeconds(4);
+
+  private final NodeConfig host;
+  private final HostInputs.Configurations configurations;
+  private final Map<String, Map<Slot, Plugin>> variants = new HashMap<>();
+  private final Map<Shape, NodeConfig> templates = new HashMap<>();
+
+  GroupConfigs(NodeConfig host, HostInputs.Configurations configurations) {
+    this.host = host;
+    this.configurations = configurations;
+  }
+
+  /** Both this method and its result refuse with an IllegalArgumentException. */
+  IntFunction<Shape> shapes(GroupSpec spec) {
+    if (spec.copies() > 0) {
+      Shape shape = shape(spec, spec.copies());
+      return hosts -> shape;
+    }
+    List<Supplier<Shape>> bySize = new ArrayList<>();
+    int usual = isMastered(spec.variant()) || !spec.passives().isEmpty() ? 2 : USUAL_COPIES;
+    for (int copies = 1; copies < usual; copies++) {
+      bySize.add(shapeOrRefusal(spec, copies));
+    }
+    Shape full = shape(spec, usual);
+    return hosts -> hosts >= usual ? full : bySize.get(hosts - 1).get();
+  }
+
+  private Supplier<Shape> shapeOrRefusal(GroupSpec spec, int copies) {
+    try {
+      Shape shape = shape(spec, copies);
+      return () -> shape;
+    } catch (IllegalArgumentException refusal) {
+      return () -> {
+        throw refusal;
+      };
+    }
+  }
+
+  private Shape shape(GroupSpec spec, int copies) {
+    List<Seat> passives = spec.passives().stream().map(Seat::parse).toList();
+    passives.forEach(this::refuseUnlessAllowed);
+    boolean proposers = passives.stream().anyMatch(seat -> seat.role() == Role.PASSIVE);
+    boolean cheap = passives.isEmpty() && is(spec.variant(), Slot.QUORUM, Suspension.CHEAP);
+    int main = cheap ? copies / 2 + 1 : copies;
+    List<Role> roles = IntStream.range(0, copies).mapToObj(
+        i -> proposers ? Role.PROPOSER : i < main ? Role.ACCEPTOR : Role.AUXILIARY).toList();
+    Shape shape = new Shape(spec.variant(), roles, spec.passives(), isMastered(spec.variant()));
+    try {
+      if (template(shape).variant().keepsRegisters()) {
+        throw new IllegalArgumentException(
+            "a host cannot run the variant " + spec.variant() + ", which has no state machine");
+      }
+      return shape;
+    } catch (InvalidConfigurationException e) {
+      throw new IllegalArgumentException("the group " + spec.name() + " cannot have " + copies
+          + " copies of " + spec.variant() + ": " + e.getMessage(), e);
+    }
+  }
+
+  private void refuseUnlessAllowed(Seat seat) {
+    if (seat.isProcess()) {
+      throw new IllegalArgumentException(seat.id() + " is a process, and no passive acceptor");
+    }
+    new PassiveMembers(host)
+        .refused(new Member(seat.id(), Incarnation.FIRST_STORE, seat.acceptor(), seat.role()))
+        .ifPresent(why -> {
+          throw new IllegalArgumentException(why);
+        });
+  }
+
+  private boolean isMastered(String variant) {
+    return is(variant, Slot.RECONFIG, "master");
+  }
+
+  private synchronized boolean is(String variant, Slot slot, String plugin) {
+    try {
+      if (!variants.containsKey(variant)) {
+        variants.put(
+            variant, configurations.chosen(Map.of(RuntimeSettings.VARIANT.key(), variant)));
+      }
+    } catch (InvalidConfigurationException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+    Plugin chosen = variants.get(variant).get(slot);
+    return chosen != null && chosen.name().equals(plugin);
+  }
+
+  NodeConfig of(ReplicaPlan plan) throws InvalidConfigurationException {
+    GroupEntry group = plan.group();
+    NodeConfig template = template(group.shape().first(group.founders().size()));
+    return new NodeConfig(plan.copy().id(), group.id().name() + "." + group.id().generation(),
+        Collections.emptySortedMap(), plan.initial(template.initialConfiguration()),
+        template.listen(), template.data(), template.variant(), template.settings(),
+        template.modules(), template.quorums(), template.passives(), template.values(), List.of(),
+        template.file());
+  }
+
+  private synchronized NodeConfig template(Shape shape) throws InvalidConfigurationException {
+    if (!templates.containsKey(shape)) {
+      NodeConfig config = configurations.resolve(keys(shape));
+      templates.put(shape, new NodeConfig(config.node(), config.cluster(), config.members(),
+          config.initialConfiguration(), config.listen(), config.data(), config.variant(),
+          hosted(config), config.modules(), config.quorums(), config.passives(), config.values(),
+          config.warnings(), config.file()));
+    }
+    return templates.get(shape);
+  }
+
+  private Map<String, String> keys(Shape shape) {
+    Stream<String> processes = IntStream.range(0, shape.roles().size()).mapToObj(
+        i -> new Copy(i + 1, NodeId.of("copy"), 0).seat(shape.roles().get(i)).toString());
+    return Map.of(
+        RuntimeSettings.VARIANT.key(), shape.variant(),
+        RuntimeSettings.MEMBERS.key(),
+        Stream.concat(processes, shape.passives().stream()).collect(Collectors.joining(",")),
+        RuntimeSettings.LISTEN.key(), host.listen().toString(),
+        // The plugin demands an address, although the host gives it the register.
+        MasterSettings.SERVERS.key(), shape.mastered() ? "hosts:1" : "",
+        // A replica in memory, or a founder of the master with a new disk, waits to be replaced.
+        ReplicationSettings.NEW_INCARNATION.key(), "true");
+  }
+
+  private static Settings hosted(NodeConfig config) {
+    Settings settings = HeapShare.limited(config);
+    if (!settings.has(BroadcastSettings.PROGRESS)) {
+      settings = settings.with(BroadcastSettings.PROGRESS, HEARTBEAT);
+    }
+    boolean tuned = config.modules().get(Slot.ELECTION).name().equals("lease")
+        || Stream.of(OmegaPlugin.HEARTBEAT, OmegaPlugin.TIMEOUT, OmegaPlugin.TIMEOUT_MAX)
+            .anyMatch(config.settings()::has);
+    return tuned ? settings : settings.with(OmegaPlugin.HEARTBEAT, HEARTBEAT)
+        .with(OmegaPlugin.TIMEOUT, TIMEOUT).with(OmegaPlugin.TIMEOUT_MAX, TIMEOUT_MAX);
+  }
+}

@@ -1,0 +1,127 @@
+package io.synod.runtime.host;
+
+import io.synod.api.host.CopyMove;
+import io.synod.api.host.GroupId;
+import io.synod.api.host.GroupInfo;
+import io.synod.api.host.GroupSpec;
+import io.synod.api.host.Host;
+import io.synod.api.host.HostChange;
+import io.synod.api.host.HostInfo;
+import io.synod.api.host.Overview;
+import io.synod.api.model.NodeId;
+import io.synod.api.node.Node;
+import io.synod.host.Administration;
+import io.synod.runtime.node.HostedNode;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+
+/** Passes the calls of the embedding program to the loop of a host. */
+final class HostHandle implements Host {
+  private final HostProcess host;
+  private final CompletionStage<Void> stopped;
+
+  HostHandle(HostProcess host) {
+    this.host = host;
+    this.stopped = forCaller(host.done().thenAccept(failure -> failure.ifPresent(cause -> {
+      throw new IllegalStateException("host " + name() + " stopped: " + cause.getMessage(), cause);
+    })));
+  }
+
+  @Override
+  public NodeId name() {
+    return host.config().node();
+  }
+
+  @Override
+  public CompletionStage<GroupId> create(GroupSpec group) {
+    return forCaller(prepared(group).thenCompose(
+        ready -> host.ask(request -> host.core().administration().create(ready, request))));
+  }
+
+  @Override
+  public CompletionStage<GroupId> restore(GroupSpec group, InputStream backup) {
+    throw new UnsupportedOperationException("restore");
+  }
+
+  /** The first group of a variant reads files. */
+  private CompletionStage<Administration.NewGroup> prepared(GroupSpec group) {
+    Objects.requireNonNull(group, "group");
+    ReplicaParts parts = host.parts();
+    return CompletableFuture.supplyAsync(() -> new Administration.NewGroup(
+        group, parts.configs().shapes(group), parts.commons().random().nextLong(), false),
+        parts.background());
+  }
+
+  @Override
+  public CompletionStage<Void> change(HostChange change) {
+    if (Objects.requireNonNull(change, "change") instanceof HostChange.Create create) {
+      return create(create.group()).thenAccept(id -> {});
+    }
+    return forCaller(host.ask(request -> host.core().administration().change(change, request)));
+  }
+
+  @Override
+  public CompletionStage<List<CopyMove>> plan(HostChange change) {
+    if (Objects.requireNonNull(change, "change") instanceof HostChange.Create create) {
+      return forCaller(prepared(create.group()).thenCompose(
+          ready -> host.ask(request -> host.core().administration().plan(ready, request))));
+    }
+    return forCaller(host.ask(request -> host.core().administration().plan(change, request)));
+  }
+
+  @Override
+  public CompletionStage<Optional<Node>> replica(String group) {
+    return forCaller(host.replica(Objects.requireNonNull(group, "group"))
+        .thenApply(started -> started.map(HostedNode.Started::node)));
+  }
+
+  @Override
+  public Optional<GroupInfo> group(String name) {
+    return host.known().group(name);
+  }
+
+  @Override
+  public List<HostInfo> hosts() {
+    return host.known().hosts();
+  }
+
+  @Override
+  public CompletionStage<Overview> overview() {
+    return forCaller(host.ask(request -> host.core().overview(request::done)));
+  }
+
+  /** Code that the caller chains to the result must never run on a loop. */
+  private <T> CompletionStage<T> forCaller(CompletionStage<T> inner) {
+    CompletableFuture<T> stage = new CompletableFuture<>();
+    inner.whenComplete((result, failure) -> host.parts().callbacks().run(() -> {
+      if (failure == null) {
+        stage.complete(result);
+      } else {
+        stage.completeExceptionally(
+            failure instanceof CompletionException wrapper ? wrapper.getCause() : failure);
+      }
+    }));
+    return stage;
+  }
+
+  @Override
+  public CompletionStage<Void> stopped() {
+    return stopped;
+  }
+
+  @Override
+  public void close() {
+    host.loop().stop();
+    host.done().join();
+  }
+
+  @Override
+  public String toString() {
+    return "host " + name();
+  }
+}

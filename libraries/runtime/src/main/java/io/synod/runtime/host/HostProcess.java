@@ -1,0 +1,292 @@
+package io.synod.runtime.host;
+
+import io.synod.api.effect.Clock;
+import io.synod.api.effect.MessageHandler;
+import io.synod.api.host.Host;
+import io.synod.api.host.HostInfo;
+import io.synod.api.message.HostMessage;
+import io.synod.api.message.Message;
+import io.synod.api.model.Incarnation;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.Plugins;
+import io.synod.api.plugin.Slot;
+import io.synod.api.storage.StorageException;
+import io.synod.api.transport.PeerAddress;
+import io.synod.api.transport.Transport;
+import io.synod.api.transport.TransportException;
+import io.synod.codec.KryoCodec;
+import io.synod.host.HostContext;
+import io.synod.host.HostCore;
+import io.synod.host.HostSettings;
+import io.synod.host.HostStoppedException;
+import io.synod.host.ReplicaPlan;
+import io.synod.host.Request;
+import io.synod.host.directory.GroupEntry;
+import io.synod.host.directory.HostEntry;
+import io.synod.runtime.config.HeapShare;
+import io.synod.runtime.config.InvalidConfigurationException;
+import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.host.store.HostStore;
+import io.synod.runtime.node.HostedNode;
+import io.synod.runtime.node.NodeStarter;
+import io.synod.runtime.node.loop.EventLoop;
+import io.synod.runtime.node.loop.LoopTimers;
+import io.synod.runtime.node.loop.SystemClock;
+import io.synod.runtime.wiring.NodeLog;
+import io.synod.security.SafeLog;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+
+/** Puts a {@link HostCore} into this process, and ends it. */
+public final class HostProcess implements HostContext.Environment, EventLoop.Turn, MessageHandler {
+  private static final SafeLog LOG = SafeLog.of("io.synod.host");
+  private static final long HEAP_PER_COPY = 128 << 10;
+  private static final long CLOSE_SECONDS = 20;
+
+  private final NodeConfig config;
+  private final HostInputs inputs;
+  private final Clock clock = new SystemClock();
+  private final LoopTimers timers = new LoopTimers(clock);
+  private final EventLoop loop;
+  private final HostStore store;
+  private final ReplicaParts parts;
+  private final Transport transport;
+  private final HostCore core;
+  private final KnownGroups known = new KnownGroups();
+  /** Each replica that runs, with the stage of its end. */
+  private final Map<HostedNode, CompletableFuture<Void>> replicas = new ConcurrentHashMap<>();
+  private final OpenRequests requests = new OpenRequests();
+  private final CompletableFuture<Void> booted = new CompletableFuture<>();
+  private final CompletableFuture<Optional<Throwable>> done = new CompletableFuture<>();
+
+  private HostProcess(NodeConfig config, HostInputs inputs, PeerAddress address)
+      throws StorageException {
+    this.config = config;
+    this.inputs = inputs;
+    this.loop = new EventLoop("synod-" + config.node(), timers, 0);
+    this.store = HostStore.open(config, config.get(HostSettings.JOURNAL_BYTES), this::fail);
+    try {
+      NodeLog log = new NodeLog(LOG, config.node());
+      Incarnation incarnation = store.identity().incarnation();
+      this.transport = config.module(Slot.TRANSPORT, Plugins.TransportPlugin.class).node(
+          new Plugins.LocalEndpoint(config.cluster(), config.node(), incarnation, config.listen()),
+          KryoCodec::new, HeapShare.limited(config), log);
+      int capacity = (int) Math.min(
+          config.get(HostSettings.MAX_COPIES), Runtime.getRuntime().maxMemory() / HEAP_PER_COPY);
+      this.core = new HostCore(new HostContext(
+          new HostEntry.Profile(config.node(), incarnation.number(), address,
+              config.get(HostSettings.ZONE), capacity, inputs.labels()),
+          config.members(), store.own(), clock, timers, new SecureRandom(), log, config.settings(),
+          this));
+      this.parts = new ReplicaParts(config, inputs, store);
+    } catch (RuntimeException | Error e) {
+      store.close();
+      throw e;
+    }
+  }
+
+  /** Blocks until the host has read its journal and listens. Its replicas start afterwards. */
+  public static Host start(HostInputs inputs)
+      throws InvalidConfigurationException, StorageException, TransportException {
+    NodeConfig config = inputs.configurations().resolve(Map.of());
+    PeerAddress address = HostChecks.address(config);
+    config.warnings().forEach(LOG::warn);
+    NodeStarter.warmUp();
+    HostProcess host = new HostProcess(config, inputs, address);
+    host.run();
+    return new HostHandle(host);
+  }
+
+  private void run() throws StorageException, TransportException {
+    CompletableFuture<TransportException> notListening = new CompletableFuture<>();
+    new Thread(done::join, "synod-" + config.node() + "-alive").start(); // the others are daemons
+    loop.start(this, transport, () -> {
+      core.recover();
+      try {
+        transport.start(loop.receiver(this, parts.queueBytes()), new HostClients(this));
+      } catch (TransportException e) {
+        notListening.complete(e);
+        loop.stop();
+        return;
+      }
+      transport.listenToAll(true); // a new host introduces itself
+      core.start();
+      LOG.info("[{}] this host listens on {}, store {}{}", config.node(), transport.listening(),
+          store.identity().incarnation(), store.fresh() ? " (new)" : "");
+      booted.complete(null);
+    }, this::ended);
+    CompletableFuture.anyOf(booted, done).join();
+    if (notListening.isDone()) {
+      throw notListening.join();
+    } else if (booted.isDone()) {
+      parts.certificate().followUntil(done);
+    } else if (done.join().orElseThrow() instanceof StorageException storage) {
+      throw storage;
+    } else {
+      throw new IllegalStateException("the host could not start", done.join().orElseThrow());
+    }
+  }
+
+  private void fail(StorageException cause) {
+    loop.post(() -> {
+      throw cause;
+    });
+  }
+
+  /** On the loop, after its last turn. */
+  private void ended(Optional<Throwable> failure) {
+    failure.filter(cause -> booted.isDone()).ifPresent(this::report);
+    requests.failAll("the host " + config.node() + " has stopped");
+    try {
+      transport.close();
+      replicas.keySet().forEach(HostedNode::stop);
+      CompletableFuture.allOf(replicas.values().toArray(CompletableFuture<?>[]::new))
+          .get(CLOSE_SECONDS, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (ExecutionException | TimeoutException | RuntimeException e) {
+      LOG.warn("[{}] closes without waiting for {} replicas, such as {}. Nothing that was"
+          + " acknowledged is lost", config.node(), replicas.size(),
+          replicas.keySet().stream().limit(3).toList(), e);
+    } finally {
+      try {
+        store.close();
+      } finally {
+        done.complete(failure);
+        parts.close();
+      }
+    }
+  }
+
+  private void report(Throwable cause) {
+    if (cause instanceof HostStoppedException || cause instanceof StorageException) {
+      LOG.error("[{}] stopped: {}", config.node(), cause.getMessage());
+    } else {
+      LOG.error("[{}] stopped: {}", config.node(), cause.toString(), cause);
+    }
+  }
+
+  @Override
+  public void send(NodeId host, HostMessage message) {
+    transport.send(host, message);
+  }
+
+  @Override
+  public void reach(Map<NodeId, PeerAddress> hosts) {
+    transport.peers(hosts);
+  }
+
+  @Override
+  public void post(Runnable task) {
+    loop.post(task::run);
+  }
+
+  @Override
+  public HostContext.Running start(ReplicaPlan plan) {
+    HostedNode node = new HostedNode(plan, parts);
+    replicas.put(node, new CompletableFuture<>());
+    if (!plan.group().isMaster()) {
+      node.started().thenAccept(started -> parts.callbacks()
+          .run(() -> inputs.onReplica().accept(plan.group().id(), started.node())));
+    }
+    node.start(() -> replicas.remove(node).complete(null));
+    return node;
+  }
+
+  @Override
+  public void erase(long number, Runnable then) {
+    parts.background().execute(() -> {
+      try {
+        store.erase(number);
+        then.run();
+      } catch (StorageException e) {
+        fail(e);
+      }
+    });
+  }
+
+  @Override
+  public void changed(GroupEntry group) {
+    known.changed(group);
+  }
+
+  @Override
+  public void changed(List<HostInfo> hosts) {
+    known.changed(hosts);
+  }
+
+  @Override
+  public void onMessage(NodeId from, Message message) {
+    core.onMessage(from, message);
+  }
+
+  @Override
+  public void onDown(NodeId peer) {
+    core.onDown(peer);
+  }
+
+  @Override
+  public void endOfTurn() {
+    transport.flush();
+  }
+
+  @Override
+  public boolean pending() {
+    return false;
+  }
+
+  @Override
+  public void end() {
+    if (booted.isDone()) {
+      endOfTurn();
+    }
+  }
+
+  NodeConfig config() {
+    return config;
+  }
+
+  EventLoop loop() {
+    return loop;
+  }
+
+  /** Only for the loop. */
+  HostCore core() {
+    return core;
+  }
+
+  ReplicaParts parts() {
+    return parts;
+  }
+
+  KnownGroups known() {
+    return known;
+  }
+
+  /** Completed at the very end, with the exception that has ended the host, if there was one. */
+  CompletableFuture<Optional<Throwable>> done() {
+    return done;
+  }
+
+  /** The replica of that group, which is started if it waits. Completed on any loop. */
+  CompletionStage<Optional<HostedNode.Started>> replica(String group) {
+    return this.<Optional<HostContext.Running>>ask(request -> core.replica(group, request))
+        .thenCompose(running -> running.isEmpty()
+            ? CompletableFuture.completedFuture(Optional.empty())
+            : ((HostedNode) running.get()).started().thenApply(Optional::of));
+  }
+
+  /** Runs a request on the loop. Completed there, or when the host has stopped. */
+  <T> CompletionStage<T> ask(Consumer<Request<T>> body) {
+    return requests.add(loop, body);
+  }
+}

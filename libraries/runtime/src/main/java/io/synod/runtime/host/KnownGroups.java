@@ -1,0 +1,35 @@
+package io.synod.runtime.host;
+
+import io.synod.api.host.GroupInfo;
+import io.synod.api.host.HostInfo;
+import io.synod.host.directory.GroupEntry;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** What the loop of a host has last said about groups and hosts, for any thread. */
+final class KnownGroups {
+  private final Map<String, GroupEntry> groups = new ConcurrentHashMap<>();
+  private volatile List<HostInfo> hosts = List.of();
+
+  void changed(GroupEntry group) {
+    if (group.isDeleted()) {
+      groups.remove(group.id().name());
+    } else if (!group.isMaster()) {
+      groups.put(group.id().name(), group);
+    }
+  }
+
+  void changed(List<HostInfo> all) {
+    hosts = all;
+  }
+
+  Optional<GroupInfo> group(String name) {
+    return Optional.ofNullable(groups.get(name)).map(GroupEntry::info);
+  }
+
+  List<HostInfo> hosts() {
+    return hosts;
+  }
+}

@@ -1,0 +1,134 @@
+package io.synod.runtime.host;
+
+import io.synod.api.plugin.Plugins;
+import io.synod.api.plugin.Slot;
+import io.synod.api.replication.StateMachine;
+import io.synod.api.storage.Storage;
+import io.synod.api.storage.StorageException;
+import io.synod.api.storage.StoreIdentity;
+import io.synod.callbacks.CallbackExecutor;
+import io.synod.codec.KryoCodec;
+import io.synod.host.ReplicaPlan;
+import io.synod.runtime.config.HeapShare;
+import io.synod.runtime.config.InvalidConfigurationException;
+import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.config.RuntimeSettings;
+import io.synod.runtime.host.store.HostStore;
+import io.synod.runtime.node.HostedNode;
+import io.synod.runtime.node.io.Commons;
+import io.synod.runtime.node.loop.LoopPool;
+import io.synod.runtime.node.monitor.Capacity;
+import io.synod.runtime.node.monitor.CertificateWatch;
+import io.synod.runtime.node.monitor.HeapWatch;
+import io.synod.runtime.node.monitor.LogMemory;
+import io.synod.runtime.store.Stores;
+import java.security.SecureRandom;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/** What the replicas of a host share, and where each gets what is its own. Thread-safe. */
+final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
+  private static final int BACKGROUND_THREADS = 4;
+  private static final long SPARE_SECONDS = 10;
+  /** Each log may have this much in the heap. Larger ones share what a single node would have. */
+  private static final long SMALL_LOG = 32 << 10;
+
+  private final HostInputs inputs;
+  private final HostStore store;
+  private final GroupConfigs configs;
+  private final long queueBytes;
+  private final LoopPool pool;
+  private final CallbackExecutor callbacks;
+  private final CertificateWatch certificate;
+  private final ThreadPoolExecutor background;
+  private final Commons commons;
+
+  ReplicaParts(NodeConfig config, HostInputs inputs, HostStore store) {
+    String name = "synod-" + config.node();
+    this.inputs = inputs;
+    this.store = store;
+    this.configs = new GroupConfigs(config, inputs.configurations());
+    this.queueBytes = HeapShare.limited(config).get(RuntimeSettings.QUEUE_BYTES);
+    this.certificate = new CertificateWatch(config);
+    this.pool = new LoopPool(name);
+    this.callbacks = new CallbackExecutor("host " + config.node(), name, inputs.executor());
+    this.background = new ThreadPoolExecutor(BACKGROUND_THREADS, BACKGROUND_THREADS, SPARE_SECONDS,
+        TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
+          Thread thread = new Thread(task, name + "-files");
+          thread.setDaemon(true);
+          return thread;
+        });
+    background.allowCoreThreadTimeOut(true);
+    ThreadLocal<KryoCodec> codecs = ThreadLocal.withInitial(KryoCodec::new);
+    LogMemory memory = new LogMemory(HeapWatch.oldPools());
+    this.commons = new Commons(codecs::get, new SecureRandom(), unused -> new Lane(background),
+        () -> Math.max(SMALL_LOG, memory.bytes() / Math.max(1, store.ownersAbove(SMALL_LOG))),
+        Capacity.heapWatch());
+  }
+
+  GroupConfigs configs() {
+    return configs;
+  }
+
+  /** For work that blocks. Its threads end by themselves. */
+  Executor background() {
+    return background;
+  }
+
+  @Override
+  public LoopPool pool() {
+    return pool;
+  }
+
+  @Override
+  public CallbackExecutor callbacks() {
+    return callbacks;
+  }
+
+  @Override
+  public CertificateWatch certificate() {
+    return certificate;
+  }
+
+  @Override
+  public Commons commons() {
+    return commons;
+  }
+
+  @Override
+  public long queueBytes() {
+    return queueBytes;
+  }
+
+  @Override
+  public NodeConfig config(ReplicaPlan plan) throws InvalidConfigurationException {
+    return configs.of(plan);
+  }
+
+  @Override
+  public StateMachine machine(ReplicaPlan plan) {
+    return plan.master().orElseGet(() -> Objects.requireNonNull(
+        inputs.machines().apply(plan.group().id()), "machines(…) has returned null"));
+  }
+
+  /** A variant without a disk keeps its votes in memory, also in a host that has a disk. */
+  @Override
+  public Storage storage(ReplicaPlan plan, NodeConfig config) throws StorageException {
+    Plugins.StoragePlugin plugin = config.module(Slot.STORAGE, Plugins.StoragePlugin.class);
+    if (!plugin.durable()) {
+      return new Stores(plugin, config.cluster(), config.node(), config.settings())
+          .open(config.data());
+    }
+    return store.replica(plan.copy().number(),
+        new StoreIdentity(config.cluster(), config.node(), plan.incarnation()), plan.fresh());
+  }
+
+  @Override
+  public void close() {
+    pool.close();
+    callbacks.close();
+  }
+}

@@ -1,0 +1,258 @@
+package io.synod.runtime.node;
+
+import io.synod.api.effect.Clock;
+import io.synod.api.effect.EventLog;
+import io.synod.api.model.NodeId;
+import io.synod.api.node.Node;
+import io.synod.api.plugin.NodeContext;
+import io.synod.api.plugin.Plugins;
+import io.synod.api.plugin.Quorums;
+import io.synod.api.plugin.Slot;
+import io.synod.api.reconfig.CompareAndSetRegister;
+import io.synod.api.replication.StateMachine;
+import io.synod.api.storage.Storage;
+import io.synod.api.storage.StorageException;
+import io.synod.api.transport.ClientReceiver;
+import io.synod.api.transport.Transport;
+import io.synod.callbacks.CallbackExecutor;
+import io.synod.host.HostContext;
+import io.synod.host.ReplicaPlan;
+import io.synod.host.replica.HostedReplica;
+import io.synod.node.LayerPlugins;
+import io.synod.runtime.config.InvalidConfigurationException;
+import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.node.io.Commons;
+import io.synod.runtime.node.loop.EventLoop;
+import io.synod.runtime.node.loop.LoopPool;
+import io.synod.runtime.node.loop.LoopTask;
+import io.synod.runtime.node.loop.LoopTimers;
+import io.synod.runtime.node.loop.SystemClock;
+import io.synod.runtime.node.monitor.CertificateWatch;
+import io.synod.runtime.node.monitor.Measurements;
+import io.synod.runtime.node.request.CallerFutures;
+import io.synod.runtime.wiring.AssembledNode;
+import io.synod.runtime.wiring.NodeEnvironment;
+import io.synod.security.SafeLog;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * A node that is a replica in a host. It has the same parts as a single node, but the threads, the
+ * journal and the connections of the host. All its code runs on its loop, also its creation.
+ */
+public final class HostedNode implements HostContext.Running, EventLoop.Turn {
+  private static final SafeLog LOG = SafeLog.of("io.synod.node");
+  /** Other replicas take over from one whose turn has lasted longer. */
+  private static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  private final ReplicaPlan plan;
+  private final Parts parts;
+  private final NodeThreads threads;
+  private final HostedReplica replica;
+  private final CompletableFuture<Started> started = new CompletableFuture<>();
+  /** Both are null until the node is created. */
+  private volatile EventLoop.Turn turn;
+  private Shutdown shutdown;
+
+  /** The node for the application, and its end for clients. */
+  public record Started(Node node, ClientReceiver clients) {}
+
+  /** What the host provides. The methods that may block are called on the replica's loop. */
+  public interface Parts {
+    LoopPool pool();
+
+    CallbackExecutor callbacks();
+
+    CertificateWatch certificate();
+
+    Commons commons();
+
+    /** The limit of the messages that wait for one replica. */
+    long queueBytes();
+
+    /** May block. */
+    NodeConfig config(ReplicaPlan plan) throws InvalidConfigurationException;
+
+    /** May block. */
+    StateMachine machine(ReplicaPlan plan);
+
+    /** Opens or creates the store of the replica; may block. */
+    Storage storage(ReplicaPlan plan, NodeConfig config) throws StorageException;
+  }
+
+  /** Nothing runs before {@link #start}. */
+  public HostedNode(ReplicaPlan plan, Parts parts) {
+    this.plan = plan;
+    this.parts = parts;
+    Clock clock = new SystemClock();
+    LoopTimers timers = new LoopTimers(clock);
+    EventLoop loop = new EventLoop(toString(), timers, parts.pool());
+    this.threads = new NodeThreads(
+        clock, timers, loop, parts.callbacks(), new CallerFutures(parts.callbacks(), loop), true);
+    this.replica = new HostedReplica(plan.link(), clock, timers);
+  }
+
+  /** Returns at once. {@code then} runs last, when the replica has closed everything. */
+  public void start(Runnable then) {
+    Transport network = new ReplicaTransport(replica, plan.link());
+    threads.callbacks().watchdog().add(threads.loop());
+    threads.loop().start(this, network, () -> boot(network), failure -> {
+      ended(failure);
+      then.run();
+    });
+  }
+
+  /** Completed on the replica's loop, or fails with the reason why it cannot start. */
+  public CompletionStage<Started> started() {
+    return started;
+  }
+
+  private void boot(Transport network) throws StorageException {
+    NodeConfig config;
+    try {
+      config = parts.config(plan);
+    } catch (InvalidConfigurationException e) {
+      throw new StorageException("its variant cannot be used at this host: " + e.getMessage());
+    }
+    LogNode node = LogNode.open(config, new Layers(config, network), parts.machine(plan),
+        Measurements.NONE, threads, parts.certificate(), parts.commons());
+    shutdown = new Shutdown(toString(), threads, node.resources());
+    NodeStarter.boot(config, node, replay -> {});
+    replica.started(node.core(), node.layers(), plan.group());
+    turn = node.turn(replica);
+    started.complete(new Started(node.handle(shutdown), node.clients()));
+  }
+
+  private void ended(Optional<Throwable> failure) {
+    threads.callbacks().watchdog().remove(threads.loop());
+    if (shutdown != null) {
+      shutdown.ended(failure);
+    } else {
+      failure.ifPresent(cause -> LOG.error("[{}] cannot start: {}", this, cause.toString(), cause));
+    }
+    started.completeExceptionally(new IllegalStateException("the replica " + this + " has stopped"
+        + failure.map(cause -> ": " + cause).orElse(""), failure.orElse(null)));
+    plan.link().ended(failure);
+  }
+
+  @Override
+  public boolean begin() {
+    replica.beginTurn();
+    return true;
+  }
+
+  @Override
+  public boolean pending() {
+    return turn != null && turn.pending();
+  }
+
+  @Override
+  public void end() throws StorageException {
+    turn.end();
+  }
+
+  @Override
+  public String current() {
+    return turn == null ? "" : turn.current();
+  }
+
+  @Override
+  public boolean offer(Consumer<HostedReplica> task, long bytes) {
+    return threads.loop().offer(
+        new Weighed(replica, task, (int) Math.min(bytes + LoopTask.BASE_WEIGHT, 1 << 30)),
+        parts.queueBytes());
+  }
+
+  private record Weighed(HostedReplica replica, Consumer<HostedReplica> task, int weight)
+      implements LoopTask {
+    @Override
+    public void run() {
+      task.accept(replica);
+    }
+  }
+
+  @Override
+  public void post(Consumer<HostedReplica> task) {
+    threads.loop().post(() -> task.accept(replica));
+  }
+
+  @Override
+  public boolean isStuck() {
+    return LoopPool.turnNanos(threads.loop()) >= STUCK_NANOS;
+  }
+
+  @Override
+  public void stop() {
+    threads.loop().stop();
+  }
+
+  @Override
+  public String toString() {
+    return plan.group().id().name() + " " + plan.copy().id();
+  }
+
+  /** As the Guice modules of a single node, which would cost each replica milliseconds. */
+  private final class Layers implements LogNode.Composer {
+    private final NodeConfig config;
+    private final Transport network;
+
+    Layers(NodeConfig config, Transport network) {
+      this.config = config;
+      this.network = network;
+    }
+
+    @Override
+    public AssembledNode compose(NodeEnvironment environment) throws StorageException {
+      Storage storage = parts.storage(plan, config);
+      try {
+        NodeContext context = new NodeContext(config.node(), storage.identity().incarnation(),
+            config.initialConfiguration(), environment.effects(storage, network),
+            environment.clock(), replica.timers(), environment.random(), new Log(),
+            environment.settings(config.settings()));
+        CompareAndSetRegister master = plan.group().shape().mastered()
+            ? replica.register(plan.group().id()) : CompareAndSetRegister.NONE;
+        return new AssembledNode(storage, network, plugins().create(context,
+            new LayerPlugins.LayerInputs(
+                storage.durable(), master, environment.machine(), environment.snapshots(storage))));
+      } catch (StorageException | RuntimeException | Error e) {
+        storage.close();
+        throw e;
+      }
+    }
+
+    private LayerPlugins plugins() {
+      return new LayerPlugins(new Quorums(config::quorum),
+          config.module(Slot.RECONFIG, Plugins.Reconfig.class),
+          config.module(Slot.REGISTER, Plugins.Register.class),
+          config.module(Slot.CONSENSUS, Plugins.Consensus.class),
+          config.module(Slot.ELECTION, Plugins.Election.class),
+          config.module(Slot.BROADCAST, Plugins.Broadcast.class));
+    }
+
+    @Override
+    public boolean willAnswer(NodeId id) {
+      return replica.willAnswer(id);
+    }
+  }
+
+  /** The elections of thousands of groups are details. */
+  private final class Log implements EventLog {
+    @Override
+    public void info(String line) {
+      LOG.debug("[{}] {}", HostedNode.this, line);
+    }
+
+    @Override
+    public void warn(String line) {
+      LOG.warn("[{}] {}", HostedNode.this, line);
+    }
+
+    @Override
+    public void warn(String line, Throwable cause) {
+      LOG.warn("[{}] {}", HostedNode.this, line, cause);
+    }
+  }
+}

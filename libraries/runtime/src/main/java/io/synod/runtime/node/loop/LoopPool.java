@@ -1,0 +1,166 @@
+package io.synod.runtime.node.loop;
+
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * A few threads for the loops of many nodes. A loop with work gets one turn, and then queues behind
+ * the others. For each thread that a long turn holds, the pool has one more. So a slow or stuck
+ * state machine takes no thread from other groups.
+ */
+public final class LoopPool implements AutoCloseable {
+  private static final long LOOK_MILLIS = 100;
+  private static final long LONG_TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+  private static final int MAX_MORE = 512;
+  private static final long SPARE_SECONDS = 10;
+
+  private final int size = Math.max(2, Runtime.getRuntime().availableProcessors());
+  private final Set<Worker> workers = ConcurrentHashMap.newKeySet();
+  private final ThreadPoolExecutor threads;
+  private final ScheduledThreadPoolExecutor alarms;
+
+  /** {@code name} begins the names of the threads. */
+  @SuppressWarnings("FutureReturnValueIgnored") // resizing does not fail
+  public LoopPool(String name) {
+    threads = new ThreadPoolExecutor(size, size + MAX_MORE, SPARE_SECONDS, TimeUnit.SECONDS,
+        new LinkedBlockingQueue<>(), task -> new Worker(task, name + "-groups"),
+        new ThreadPoolExecutor.DiscardPolicy());
+    alarms = new ScheduledThreadPoolExecutor(1, task -> {
+      Thread thread = new Thread(task, name + "-timers");
+      thread.setDaemon(true);
+      return thread;
+    }, new ThreadPoolExecutor.DiscardPolicy());
+    alarms.setRemoveOnCancelPolicy(true);
+    alarms.scheduleWithFixedDelay(this::resize, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private void resize() {
+    long held = workers.stream().filter(worker -> worker.busyNanos() >= LONG_TURN_NANOS).count();
+    threads.setCorePoolSize(size + (int) Math.min(held, MAX_MORE));
+  }
+
+  /** For how long the present turn of a loop of a pool has run; 0 if there is none. Any thread. */
+  public static long turnNanos(EventLoop loop) {
+    return loop.thread() instanceof Worker worker ? worker.busyNanos() : 0;
+  }
+
+  LoopRunner runner(EventLoop loop) {
+    return new Share(loop);
+  }
+
+  /** Turns that run are finished; no others begin. Does not wait. */
+  @Override
+  public void close() {
+    alarms.shutdownNow();
+    threads.shutdown();
+  }
+
+  private final class Worker extends Thread {
+    private static final long IDLE = Long.MIN_VALUE;
+
+    private volatile long busySince = IDLE;
+
+    Worker(Runnable task, String name) {
+      super(task, name);
+      setDaemon(true);
+    }
+
+    @Override
+    public void run() {
+      workers.add(this);
+      try {
+        super.run();
+      } finally {
+        workers.remove(this);
+      }
+    }
+
+    long busyNanos() {
+      long since = busySince;
+      return since == IDLE ? 0 : System.nanoTime() - since;
+    }
+  }
+
+  /** One loop. It is in the queue or running at most once. */
+  private final class Share implements LoopRunner, Runnable {
+    private static final int IDLE = 0;
+    private static final int SCHEDULED = 1;
+    /** Also woken since its turn has begun. */
+    private static final int AGAIN = 2;
+
+    private final EventLoop loop;
+    /** Not idle before the start, so that nothing runs before it. */
+    private final AtomicInteger state = new AtomicInteger(SCHEDULED);
+    private volatile Thread running;
+    private ScheduledFuture<?> alarm;
+    private long alarmNanos;
+
+    Share(EventLoop loop) {
+      this.loop = loop;
+    }
+
+    @Override
+    public void start() {
+      threads.execute(this);
+    }
+
+    @Override
+    public void wake() {
+      if (state.get() != AGAIN
+          && state.getAndUpdate(before -> before == IDLE ? SCHEDULED : AGAIN) == IDLE) {
+        threads.execute(this);
+      }
+    }
+
+    @Override
+    public void run() {
+      Worker worker = (Worker) Thread.currentThread();
+      state.set(SCHEDULED);
+      worker.busySince = System.nanoTime();
+      running = worker;
+      boolean goesOn = loop.runTurn();
+      running = null;
+      worker.busySince = Worker.IDLE;
+      if (!goesOn) {
+        cancelAlarm(); // it stays scheduled, and so is never run again
+      } else if (loop.hasWork() || !setAlarm() || !state.compareAndSet(SCHEDULED, IDLE)) {
+        threads.execute(this);
+      }
+    }
+
+    /** Returns false if a timer is due already. An earlier alarm is kept: it only costs a turn. */
+    private boolean setAlarm() {
+      long sleep = loop.sleepNanos();
+      long now = System.nanoTime();
+      boolean kept = alarm != null && alarmNanos - now > 0 && alarmNanos - now <= sleep;
+      if (sleep > 0 && sleep != LoopTimers.NEVER && !kept) {
+        cancelAlarm();
+        alarmNanos = now + sleep;
+        alarm = alarms.schedule(this::wake, sleep, TimeUnit.NANOSECONDS);
+      }
+      return sleep > 0;
+    }
+
+    private void cancelAlarm() {
+      if (alarm != null) {
+        alarm.cancel(false);
+      }
+    }
+
+    @Override
+    public boolean isIdle() {
+      return running == null;
+    }
+
+    @Override
+    public Thread thread() {
+      return running;
+    }
+  }
+}

@@ -1,0 +1,297 @@
+package io.synod.host;
+
+import io.synod.api.host.CopyMove;
+import io.synod.api.host.GroupId;
+import io.synod.api.host.GroupSpec;
+import io.synod.api.host.HostChange;
+import io.synod.api.message.HostMessage;
+import io.synod.api.model.NodeId;
+import io.synod.host.directory.Copy;
+import io.synod.host.directory.Entries;
+import io.synod.host.directory.Forecast;
+import io.synod.host.directory.GroupEntry;
+import io.synod.host.directory.HostChoice;
+import io.synod.host.directory.HostEntry;
+import io.synod.host.directory.Order;
+import io.synod.host.directory.Placer;
+import io.synod.host.directory.Shape;
+import io.synod.host.directory.Wire;
+import java.io.DataInputStream;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Carries out what applications and operators ask for, with orders to the master. */
+public final class Administration {
+  /** Of each request, from when its turn has come. */
+  private static final long TIMEOUT_NANOS = Duration.ofSeconds(30).toNanos();
+  /** Hosts that start together find each other within this time. */
+  private static final long GATHER_NANOS = Duration.ofSeconds(10).toNanos();
+  /** More would only make each one slower. */
+  private static final int MAX_RUNNING = 200;
+  private static final int MAX_WAITING = 100_000;
+
+  private final HostContext context;
+  private final Entries entries;
+  private final Calls calls;
+  private final Registration registration;
+  private final Supplier<Placer.Absences> hosts;
+  private final Queue<Runnable> waiting = new ArrayDeque<>();
+  private final List<BooleanSupplier> conditions = new ArrayList<>();
+  private final long startedAt;
+  private int running;
+
+  /**
+   * A group to create.
+   *
+   * @param shapes for the number of hosts that there are; refuses with an IllegalArgumentException
+   * @param token a random number, under which a backup for the group can be found
+   */
+  public record NewGroup(GroupSpec spec, IntFunction<Shape> shapes, long token, boolean restored) {}
+
+  Administration(HostContext context, Entries entries, Calls calls, Registration registration,
+      Supplier<Placer.Absences> hosts) {
+    this.context = context;
+    this.entries = entries;
+    this.calls = calls;
+    this.registration = registration;
+    this.hosts = hosts;
+    this.startedAt = context.clock().nanos();
+  }
+
+  public void create(NewGroup group, Request<GroupId> request) {
+    String name = group.spec().name();
+    begin(request, job -> job.when(() -> hasHostsFor(group), () -> job.order(order(group),
+        () -> entries.group(name).ifPresentOrElse(created -> awaitLeader(job, created.id()),
+            () -> job.failed(new IllegalStateException(name + " was deleted meanwhile"))))));
+  }
+
+  /** Just after a start, hosts that are about to register must not be left out. */
+  private boolean hasHostsFor(NewGroup group) {
+    List<HostEntry> known = entries.hosts();
+    Set<NodeId> live = hosts.get().live();
+    return context.clock().nanos() - startedAt >= GATHER_NANOS
+        || known.size() >= Math.max(context.founders().size(), group.spec().copies())
+        && known.stream().map(HostEntry::name).collect(Collectors.toCollection(TreeSet::new))
+            .equals(live);
+  }
+
+  private Order order(NewGroup group) {
+    GroupSpec spec = group.spec();
+    Optional<GroupEntry> exists = entries.group(spec.name());
+    int serving = (int) entries.hosts().stream()
+        .filter(host -> host.duty() == HostEntry.Duty.SERVING).count();
+    Shape shape = group.shapes()
+        .apply(exists.map(entry -> entry.shape().roles().size()).orElse(Math.max(1, serving)));
+    List<NodeId> first = spec.hosts();
+    if (group.restored() && first.isEmpty()) {
+      first = List.of(context.self());
+    } else if (group.restored() && !first.get(0).equals(context.self())) {
+      throw new IllegalArgumentException("a restored group begins at the host that has the backup,"
+          + " so " + context.self() + " must be its first host");
+    }
+    return new Order.Create(spec.name(), shape, first, List.copyOf(hosts.get().live()),
+        group.token(), group.restored());
+  }
+
+  private void awaitLeader(Job<GroupId> job, GroupId id) {
+    calls.repeat(then -> {
+      Optional<Copy> asked = entries.group(id.name()).filter(group -> group.id().equals(id))
+          .flatMap(group -> group.layout().copies().stream()
+              .filter(copy -> hosts.get().live().contains(copy.host())).findFirst());
+      asked.ifPresentOrElse(
+          copy -> calls.host(
+              copy.host(), HostMessage.Call.Kind.AWAIT, Wire.number(copy.number()), then),
+          () -> then.accept(Calls.answer(0, HostMessage.Answer.Status.UNKNOWN, "no copy is up")));
+    }, job::hasTime, answer -> {
+      if (answer.status() == HostMessage.Answer.Status.DONE) {
+        job.done(id);
+      } else {
+        job.failed(new IllegalStateException("the group " + id.name() + " exists, but has no"
+            + " leader: " + Calls.reason(answer) + ". A new group needs all its hosts once; if one"
+            + " is gone, delete the group and create it again"));
+      }
+    });
+  }
+
+  /** Any change but the creation of a group. */
+  public void change(HostChange change, Request<Void> request) {
+    begin(request, job -> job.current(() -> job.order(order(change), () -> job.done(null))));
+  }
+
+  public void plan(HostChange change, Request<List<CopyMove>> request) {
+    plan(() -> order(change), request);
+  }
+
+  public void plan(NewGroup group, Request<List<CopyMove>> request) {
+    plan(() -> order(group), request);
+  }
+
+  private void plan(Supplier<Order> order, Request<List<CopyMove>> request) {
+    begin(request,
+        job -> job.current(() -> job.done(Forecast.of(entries, hosts.get(), order.get()))));
+  }
+
+  private Order order(HostChange change) {
+    if (change instanceof HostChange.Delete c) {
+      return new Order.Delete(group(c.group()).id());
+    } else if (change instanceof HostChange.Move c) {
+      return move(c);
+    } else if (change instanceof HostChange.Drain c) {
+      return assign(c.host(), HostEntry.Duty.DRAINING);
+    } else if (change instanceof HostChange.Resume c) {
+      return assign(c.host(), HostEntry.Duty.SERVING);
+    }
+    NodeId host = ((HostChange.Remove) change).host();
+    if (hosts.get().live().contains(host)) {
+      throw new IllegalArgumentException(host + " still runs: drain it, and stop it");
+    }
+    return assign(host, HostEntry.Duty.REMOVED);
+  }
+
+  private Order move(HostChange.Move move) {
+    GroupEntry group = group(move.group());
+    List<NodeId> wanted = new ArrayList<>(group.layout().hosts());
+    int position = wanted.indexOf(move.from());
+    if (position < 0 || !move.to().equals(move.from()) && wanted.contains(move.to())) {
+      throw new IllegalArgumentException("no copy of " + move.group() + " can move from "
+          + move.from() + " to " + move.to() + ": its hosts are " + wanted);
+    }
+    new HostChoice(entries, entries.loads(), hosts.get().live()).require(move.to());
+    wanted.set(position, move.to());
+    return new Order.Place(group.id(), group.version(), wanted, position, group.layout().leader(),
+        !group.isMaster() && !move.to().equals(move.from()));
+  }
+
+  private Order assign(NodeId name, HostEntry.Duty duty) {
+    HostEntry host = entries.host(name).orElseThrow(() -> HostChoice.unknown(name, entries));
+    return new Order.Assign(name, host.version(), duty);
+  }
+
+  private GroupEntry group(String name) {
+    return entries.group(GroupId.checkedName(name))
+        .orElseThrow(() -> new IllegalArgumentException(entries.last(name).isPresent()
+            ? "the group " + name + " is deleted" : "no group is named " + name));
+  }
+
+  private <T> void begin(Request<T> request, Consumer<Job<T>> body) {
+    if (waiting.size() >= MAX_WAITING) {
+      request.failed(new IllegalArgumentException(MAX_WAITING + " changes wait already"));
+      return;
+    }
+    waiting.add(() -> {
+      Job<T> job = new Job<>(request);
+      job.when(registration::isCurrent, () -> body.accept(job));
+    });
+    check();
+  }
+
+  /** Called regularly, and when the directory has changed. */
+  void check() {
+    while (running < MAX_RUNNING && !waiting.isEmpty()) {
+      running++;
+      waiting.remove().run();
+    }
+    List<BooleanSupplier> due = List.copyOf(conditions);
+    conditions.clear();
+    due.stream().filter(condition -> !condition.getAsBoolean()).toList().forEach(conditions::add);
+  }
+
+  /** One request, with its deadline. */
+  private final class Job<T> implements Request<T> {
+    private final Request<T> request;
+    private final long deadline = context.clock().nanos() + TIMEOUT_NANOS;
+
+    Job(Request<T> request) {
+      this.request = request;
+    }
+
+    boolean hasTime() {
+      return context.clock().nanos() - deadline < 0;
+    }
+
+    /** {@code then} may refuse the request with an IllegalArgumentException. */
+    void when(BooleanSupplier condition, Runnable then) {
+      BooleanSupplier step = () -> {
+        if (condition.getAsBoolean()) {
+          attempt(then);
+        } else if (hasTime()) {
+          return false;
+        } else {
+          failed(new IllegalStateException(
+              registration.problem().orElse("the master has not answered in time")));
+        }
+        return true;
+      };
+      if (!step.getAsBoolean()) {
+        conditions.add(step);
+      }
+    }
+
+    private void attempt(Runnable step) {
+      try {
+        step.run();
+      } catch (IllegalArgumentException refusal) {
+        failed(refusal);
+      }
+    }
+
+    /** Runs {@code then} when this host knows all changes that were made before. */
+    void current(Runnable then) {
+      ask(HostMessage.Call.Kind.QUERY, new Order.Version(), then);
+    }
+
+    /** Runs {@code then} when this host knows the effect of the order. */
+    void order(Order order, Runnable then) {
+      ask(HostMessage.Call.Kind.COMMAND, order, then);
+    }
+
+    private void ask(HostMessage.Call.Kind kind, Order order, Runnable then) {
+      int[] tries = new int[1];
+      calls.repeat(answer -> {
+        tries[0]++;
+        calls.master(kind, order, answer);
+      }, this::hasTime, answer -> Calls.decoded(answer, DataInputStream::readLong).ifPresentOrElse(
+          version -> when(() -> entries.version() >= version, then),
+          () -> failed(failure(answer, tries[0]))));
+    }
+
+    /** After a try without an answer, the order may be refused just because it has had effect. */
+    private RuntimeException failure(HostMessage.Answer answer, int tries) {
+      if (answer.status() != HostMessage.Answer.Status.REFUSED) {
+        return new IllegalStateException("the master has not answered in time ("
+            + Calls.reason(answer) + "), so the change may or may not be made. Start its hosts");
+      }
+      return tries == 1 ? new IllegalArgumentException(Calls.reason(answer))
+          : new IllegalStateException("a first try has had no answer, and the next is refused: "
+              + Calls.reason(answer));
+    }
+
+    @Override
+    public void done(T result) {
+      end();
+      request.done(result);
+    }
+
+    @Override
+    public void failed(RuntimeException why) {
+      end();
+      request.failed(why);
+    }
+
+    private void end() {
+      running--;
+      context.environment().post(Administration.this::check);
+    }
+  }
+}

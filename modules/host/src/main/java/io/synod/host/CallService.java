@@ -1,0 +1,144 @@
+package io.synod.host;
+
+import io.synod.api.message.HostMessage;
+import io.synod.api.model.InstanceId;
+import io.synod.api.model.NodeId;
+import io.synod.api.replication.Outcome;
+import io.synod.api.replication.ReadMode;
+import io.synod.api.replication.ReadOutcome;
+import io.synod.api.replication.ReplicatedStateMachine;
+import io.synod.host.directory.GroupEntry;
+import io.synod.host.directory.Verdict;
+import io.synod.host.directory.Wire;
+import io.synod.host.replica.ReplicaReport;
+import java.io.DataInputStream;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/** Answers the calls of hosts, with the replica of the master if it is here. */
+final class CallService {
+  /** About 1 MB of reasons in one report. */
+  private static final int MAX_PROBLEMS = 1_000;
+
+  private final HostContext context;
+  private final ReplicaTable replicas;
+  private final BiConsumer<NodeId, HostMessage> network;
+  /** Those who wait for the leader of a replica, by its number; the last call of each host. */
+  private final Map<Long, Map<NodeId, Long>> awaiting = new TreeMap<>();
+
+  CallService(HostContext context, ReplicaTable replicas, BiConsumer<NodeId, HostMessage> network) {
+    this.context = context;
+    this.replicas = replicas;
+    this.network = network;
+  }
+
+  void onCall(NodeId from, HostMessage.Call call) {
+    switch (call.kind()) {
+      case REPORT -> network.accept(from, done(call.number(), report()));
+      case AWAIT -> await(from, call);
+      default -> toMaster(from, call);
+    }
+  }
+
+  private byte[] report() {
+    int[] problems = new int[1];
+    return Wire.encode(replicas.all(), (all, out) -> Wire.list(all, (replica, to) -> {
+      ReplicaReport report = replica.lastReport();
+      boolean tooMany = !report.problem().isEmpty() && problems[0]++ >= MAX_PROBLEMS;
+      to.writeLong(replica.copy().number());
+      (tooMany ? new ReplicaReport(report.state(), report.resting(), "see the log of the host")
+          : report).writeTo(to);
+    }, out));
+  }
+
+  private void await(NodeId from, HostMessage.Call call) {
+    Optional<LocalReplica> replica =
+        Calls.decoded(call.bytes(), DataInputStream::readLong).flatMap(replicas::numbered);
+    if (replica.isEmpty()) {
+      network.accept(from, unknown(call.number(), context.self() + " does not have it"));
+      return;
+    }
+    awaiting.computeIfAbsent(replica.get().copy().number(), number -> new TreeMap<>())
+        .merge(from, call.number(), (earlier, later) -> {
+          network.accept(from, unknown(earlier, "it has no leader yet"));
+          return later;
+        });
+    replicas.need(replica.get());
+    reported(replica.get());
+  }
+
+  void reported(LocalReplica replica) {
+    ReplicaReport report = replica.lastReport();
+    if (report.hasLeader() || report.state() == ReplicaReport.State.STOPPED) {
+      Optional.ofNullable(awaiting.remove(replica.copy().number())).orElse(Map.of())
+          .forEach((host, call) -> network.accept(host, report.hasLeader() ? done(call, new byte[0])
+              : Calls.answer(call, HostMessage.Answer.Status.REFUSED,
+                  "its copy at " + context.self() + " has stopped: " + report.problem())));
+    }
+  }
+
+  private void toMaster(NodeId from, HostMessage.Call call) {
+    Consumer<HostMessage.Answer> reply =
+        answer -> context.environment().post(() -> network.accept(from, answer));
+    boolean taken = master().flatMap(LocalReplica::running).filter(loop -> !loop.isStuck()
+        && loop.offer(replica -> run(call, replica.machine(), reply), call.payloadBytes()))
+        .isPresent();
+    if (!taken) {
+      network.accept(from, unknown(call.number(), "the master does not run at " + context.self()));
+    }
+  }
+
+  /** The replica of the master that is asked here; of two, the one that knows a leader. */
+  Optional<LocalReplica> master() {
+    return replicas.of(GroupEntry.MASTER.name()).stream()
+        .filter(replica -> replica.running().isPresent())
+        .max(Comparator.comparing(replica -> replica.lastReport().state()));
+  }
+
+  /** On the loop of the master's replica. */
+  private static void run(
+      HostMessage.Call call, ReplicatedStateMachine master, Consumer<HostMessage.Answer> reply) {
+    long number = call.number();
+    if (call.kind() == HostMessage.Call.Kind.COMMAND) {
+      master.submit(call.bytes(), outcome -> reply.accept(answer(number, outcome)));
+    } else {
+      master.read(
+          call.kind() == HostMessage.Call.Kind.QUERY ? ReadMode.LINEARIZABLE : ReadMode.STALE,
+          InstanceId.NONE, call.bytes(), outcome -> reply.accept(answer(number, outcome)));
+    }
+  }
+
+  private static HostMessage.Answer answer(long number, Outcome outcome) {
+    if (outcome instanceof Outcome.Applied applied) {
+      return done(number, applied.result());
+    } else if (outcome instanceof Outcome.Rejected rejected) {
+      boolean isFinal = rejected.reason() == Outcome.Rejected.Reason.STATE_MACHINE
+          || rejected.reason() == Outcome.Rejected.Reason.TOO_LARGE;
+      return isFinal ? Calls.answer(number, HostMessage.Answer.Status.REFUSED, rejected.detail())
+          : unknown(number, rejected.detail());
+    }
+    return unknown(number, "no quorum of the master has answered");
+  }
+
+  private static HostMessage.Answer answer(long number, ReadOutcome outcome) {
+    if (outcome instanceof ReadOutcome.Answer answer) {
+      Verdict verdict = Verdict.decode(answer.result());
+      return verdict.refused()
+          ? new HostMessage.Answer(number, HostMessage.Answer.Status.REFUSED, verdict.bytes())
+          : done(number, verdict.bytes());
+    }
+    return unknown(number, "no quorum of the master has answered");
+  }
+
+  private static HostMessage.Answer done(long number, byte[] bytes) {
+    return new HostMessage.Answer(number, HostMessage.Answer.Status.DONE, bytes);
+  }
+
+  private static HostMessage.Answer unknown(long number, String why) {
+    return Calls.answer(number, HostMessage.Answer.Status.UNKNOWN, why);
+  }
+}

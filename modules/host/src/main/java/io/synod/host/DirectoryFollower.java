@@ -1,0 +1,51 @@
+package io.synod.host;
+
+import io.synod.api.message.HostMessage;
+import io.synod.host.directory.Changes;
+import io.synod.host.directory.Entries;
+import io.synod.host.directory.Order;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Keeps the host's copy of the directory up to date, from the replicas of the master. */
+final class DirectoryFollower {
+  private final HostRecords records;
+  private final HostPeers peers;
+  private final Calls calls;
+  private final Consumer<Changes> onChanges;
+  private boolean fetching;
+
+  DirectoryFollower(HostRecords records, HostPeers peers, Calls calls, Consumer<Changes> then) {
+    this.records = records;
+    this.peers = peers;
+    this.calls = calls;
+    this.onChanges = then;
+  }
+
+  /** Asks only if a heartbeat has shown a later version, so an idle cluster asks nothing. */
+  void check() {
+    long known = records.entries().version();
+    if (!fetching) {
+      peers.masters().stream().filter(master -> master.version() > known)
+          .max(Comparator.comparingLong(HostPeers.Master::version)).ifPresent(master -> {
+            fetching = true;
+            calls.host(master.host(), HostMessage.Call.Kind.LOCAL_QUERY,
+                new Order.Follow(known).encode(), this::onAnswer);
+          });
+    }
+  }
+
+  private void onAnswer(HostMessage.Answer answer) {
+    Entries entries = records.entries();
+    Optional<Changes> news = Calls.decoded(answer, Changes::readFrom)
+        .filter(changes -> changes.version() > entries.version()
+            && (entries.origin() == 0 || entries.origin() == changes.origin()));
+    fetching = news.isPresent();
+    news.ifPresent(changes -> records.merge(changes, () -> {
+      fetching = false;
+      onChanges.accept(changes);
+      check();
+    }));
+  }
+}

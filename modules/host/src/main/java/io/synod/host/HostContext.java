@@ -1,0 +1,74 @@
+package io.synod.host;
+
+import io.synod.api.effect.Clock;
+import io.synod.api.effect.EventLog;
+import io.synod.api.effect.Timers;
+import io.synod.api.host.HostInfo;
+import io.synod.api.message.HostMessage;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.Settings;
+import io.synod.api.storage.Journal;
+import io.synod.api.transport.PeerAddress;
+import io.synod.host.directory.GroupEntry;
+import io.synod.host.directory.HostEntry;
+import io.synod.host.replica.HostedReplica;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/**
+ * What the parts of a host get from the process or the simulator. Only its loop uses it.
+ *
+ * @param founders the first hosts, which make the master; this one need not be among them
+ * @param journal the host's own records
+ */
+public record HostContext(
+    HostEntry.Profile profile, SortedMap<NodeId, PeerAddress> founders, Journal journal,
+    Clock clock, Timers timers, RandomGenerator random, EventLog log, Settings settings,
+    Environment environment) {
+
+  public NodeId self() {
+    return profile.name();
+  }
+
+  /** The network, the loop and the replicas of a host. No method blocks. */
+  public interface Environment {
+    /** Best effort; leaves at the end of the turn. Never for the host itself. */
+    void send(NodeId host, HostMessage message);
+
+    /** The addresses of the other hosts. */
+    void reach(Map<NodeId, PeerAddress> hosts);
+
+    /** Runs a task on the loop of the host, in order. Any thread. An exception stops the host. */
+    void post(Runnable task);
+
+    /** Begins to start a replica. What is posted to it runs after its start. */
+    Running start(ReplicaPlan plan);
+
+    /** Deletes the records and files of a replica that does not run; then calls back, anywhere. */
+    void erase(long number, Runnable then);
+
+    /** The host's copy of the directory has this entry now. */
+    default void changed(GroupEntry group) {}
+
+    /** What the host knows about the hosts has changed. */
+    default void changed(List<HostInfo> hosts) {}
+  }
+
+  /** A replica with a loop of its own. Any thread; no method blocks. */
+  public interface Running {
+    /** Returns false, and drops the task, if too many bytes wait already. */
+    boolean offer(Consumer<HostedReplica> task, long bytes);
+
+    /** Never drops the task while the replica runs. */
+    void post(Consumer<HostedReplica> task);
+
+    /** Whether its present turn has lasted so long that others should act without it. */
+    boolean isStuck();
+
+    /** Ends it after its present turn. {@link ReplicaPlan.Link#ended} follows. */
+    void stop();
+  }
+}

@@ -1,0 +1,270 @@
+package io.synod.host;
+
+import io.synod.api.host.Overview;
+import io.synod.api.message.HostMessage;
+import io.synod.api.message.Message;
+import io.synod.api.model.NodeId;
+import io.synod.api.replication.StateMachine;
+import io.synod.api.storage.StorageException;
+import io.synod.host.directory.Changes;
+import io.synod.host.directory.Directory;
+import io.synod.host.directory.Entries;
+import io.synod.host.directory.GroupEntry;
+import io.synod.host.directory.Order;
+import io.synod.host.replica.HostLink;
+import io.synod.host.replica.Liveness;
+import io.synod.host.replica.ReplicaReport;
+import io.synod.node.store.StoreRefusedException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/**
+ * One host: a list of its parts, and of where each message goes. The runtime or the simulator calls
+ * it, always on the loop of the host. That loop runs no code of the user, so heartbeats never wait
+ * for a state machine. An exception of any method stops the host.
+ */
+public final class HostCore {
+  private final HostContext context;
+  private final HostRecords records;
+  private final HostPeers peers;
+  private final Calls calls;
+  private final Registration registration;
+  private final ReplicaTable replicas;
+  private final CallService service;
+  private final DirectoryFollower follower;
+  private final Placement placement;
+  private final Administration administration;
+  /** Of the directory in the replica of the master that is here. */
+  private long masterVersion;
+
+  /** Connects the parts; nothing else happens before {@link #recover} and {@link #start}. */
+  public HostCore(HostContext context) {
+    this(context, UnaryOperator.identity());
+  }
+
+  /** {@code master} may wrap the state machine of the master, to watch it. */
+  public HostCore(HostContext context, UnaryOperator<StateMachine> master) {
+    this.context = context;
+    records = new HostRecords(context);
+    peers = new HostPeers(context, records.entries());
+    calls = new Calls(context, peers, records.entries(), this::send);
+    registration = new Registration(context, records, calls, this::onRegistered);
+    replicas = new ReplicaTable(context, records, new Replicas(), registration::isConfirmed,
+        () -> master.apply(new Directory(this::onMasterVersion)));
+    service = new CallService(context, replicas, this::send);
+    follower = new DirectoryFollower(records, peers, calls, this::onChanges);
+    placement = new Placement(context, peers, records.entries(), calls);
+    administration =
+        new Administration(context, records.entries(), calls, registration, placement::absences);
+    peers.onChange(this::onLiveness);
+  }
+
+  /** Reads the host's own records; may block. */
+  public void recover() throws StorageException {
+    records.replay();
+    if (records.oldCopy().isPresent()) {
+      throw new StorageException(records.oldCopy().get());
+    }
+  }
+
+  /** Takes part. The network must be ready. */
+  public void start() {
+    Entries entries = records.entries();
+    GroupEntry master = GroupEntry.master(List.copyOf(context.founders().keySet()));
+    replicas.start();
+    entries.groups().forEach(context.environment()::changed);
+    if (entries.last(master.id().name()).isEmpty()) {
+      Changes founding = new Changes(0, 0, List.of(), List.of(master));
+      records.merge(founding, () -> onChanges(founding));
+    }
+    peers.directoryChanged();
+    registration.start();
+    tick();
+  }
+
+  private void tick() {
+    long interval = context.settings().nanos(HostSettings.TIMEOUT) / HostPeers.BEATS_PER_TIMEOUT;
+    context.timers().after(interval, this::tick);
+    announceMaster();
+    peers.tick();
+    calls.check();
+    follower.check();
+    replicas.tick(interval);
+    placement.check();
+    administration.check();
+  }
+
+  /** A message of the host that the transport has authenticated. */
+  public void onMessage(NodeId from, Message message) {
+    if (message instanceof HostMessage.Heartbeat m) {
+      peers.onHeartbeat(from, m);
+      follower.check();
+    } else if (peers.heard(from)) {
+      route(from, message);
+    }
+  }
+
+  /** The transport says that the process of that host has ended. */
+  public void onDown(NodeId host) {
+    peers.onDown(host);
+  }
+
+  private void route(NodeId from, Message message) {
+    if (message instanceof HostMessage.Envelope m) {
+      deliver(from, m);
+    } else if (message instanceof HostMessage.Missing m) {
+      replicas.numbered(m.to()).flatMap(LocalReplica::running)
+          .ifPresent(loop -> loop.offer(replica -> replica.onMissing(from, m.replica()), 0));
+    } else if (message instanceof HostMessage.Call m) {
+      service.onCall(from, m);
+    } else if (message instanceof HostMessage.Answer m) {
+      calls.onAnswer(from, m);
+    }
+  }
+
+  private void deliver(NodeId from, HostMessage.Envelope envelope) {
+    replicas.numbered(envelope.to())
+        .filter(replica -> replica.group().id().generation() == envelope.group())
+        .flatMap(replicas::need).filter(loop -> !loop.isStuck()).ifPresentOrElse(
+            loop -> loop.offer(
+                replica -> replica.onEnvelope(from, envelope), envelope.payloadBytes()),
+            () -> send(from, new HostMessage.Missing(envelope.to(), envelope.from())));
+  }
+
+  private void send(NodeId host, HostMessage message) {
+    if (host.equals(context.self())) {
+      context.environment().post(() -> route(host, message));
+    } else {
+      context.environment().send(host, message);
+    }
+  }
+
+  private void onChanges(Changes changes) {
+    for (GroupEntry changed : changes.groups()) {
+      GroupEntry group = records.entries().last(changed.id().name()).orElseThrow();
+      replicas.changed(group);
+      context.environment().changed(group);
+    }
+    replicas.startMore();
+    peers.directoryChanged();
+    context.environment().changed(peers.infos());
+    administration.check();
+  }
+
+  private void onLiveness() {
+    replicas.onLiveness();
+    calls.check();
+    context.environment().changed(peers.infos());
+  }
+
+  private void onRegistered() {
+    replicas.startMore();
+    administration.check();
+  }
+
+  /** On the loop of the master's replica. */
+  private void onMasterVersion(long version) {
+    context.environment().post(() -> {
+      masterVersion = Math.max(masterVersion, version);
+      announceMaster();
+      follower.check();
+    });
+  }
+
+  private void announceMaster() {
+    Optional<ReplicaReport.State> state = service.master()
+        .map(replica -> replica.lastReport().state())
+        .filter(its -> its != ReplicaReport.State.STOPPED);
+    masterVersion = replicas.of(GroupEntry.MASTER.name()).isEmpty() ? 0 : masterVersion;
+    peers.master(state.isPresent() ? masterVersion : HostPeers.NO_MASTER,
+        state.equals(Optional.of(ReplicaReport.State.LEADING)));
+  }
+
+  /** Creates, moves and deletes groups, and drains hosts. */
+  public Administration administration() {
+    return administration;
+  }
+
+  /** Starts the replica of that group, if it is here and waits; gives the one to use. */
+  public void replica(String group, Request<Optional<HostContext.Running>> request) {
+    Optional<LocalReplica> best = replicas.of(group).stream().filter(r -> !r.group().isMaster())
+        .max(Comparator.comparing(replica -> replica.lastReport().hasLeader()));
+    Optional<HostContext.Running> loop = best.flatMap(replicas::need);
+    if (best.isEmpty() || loop.isPresent()) {
+      request.done(loop);
+    } else {
+      request.failed(new IllegalStateException(best.get().isWaiting()
+          ? registration.problem().orElseThrow() : "the replica of " + group + " at "
+              + context.self() + " has stopped: " + best.get().lastReport().problem()));
+    }
+  }
+
+  /** Asks all live hosts. */
+  public void overview(Consumer<Overview> then) {
+    List<String> problems = new ArrayList<>(peers.problems());
+    registration.problem().ifPresent(problems::add);
+    new Overviews(records.entries()).collect(peers, calls, problems, then);
+  }
+
+  /** What the replicas ask for. */
+  private final class Replicas implements LocalReplica.Owner {
+    @Override
+    public Liveness liveness() {
+      return peers.liveness();
+    }
+
+    @Override
+    public void send(LocalReplica from, List<HostLink.Outgoing> messages) {
+      long group = from.group().id().generation();
+      for (HostLink.Outgoing out : messages) {
+        HostCore.this.send(out.host(), new HostMessage.Envelope(
+            peers.run(), group, from.copy().number(), out.to(), out.message()));
+      }
+      mayVote(from);
+    }
+
+    /** A replica that is awake sends from time to time, or at least asks the master. */
+    private void mayVote(LocalReplica replica) {
+      if (replica.group().shape().mastered()) {
+        registration.voted();
+      }
+    }
+
+    @Override
+    public void ask(HostMessage.Call.Kind kind, Order order, Consumer<HostMessage.Answer> then) {
+      if (order instanceof Order.Swap) {
+        registration.voted();
+      }
+      calls.master(kind, order, then);
+    }
+
+    @Override
+    public void reported(LocalReplica replica) {
+      replicas.reported(replica);
+      service.reported(replica);
+      if (replica.group().isMaster()) {
+        announceMaster();
+      }
+    }
+
+    /** All replicas share the journal, so if one has an old copy of its records, all have. */
+    @Override
+    public void ended(LocalReplica replica, Optional<Throwable> failure) {
+      replicas.ended(replica);
+      reported(replica);
+      if (failure.orElse(null) instanceof StoreRefusedException refused && refused.isOldCopy()) {
+        String why = "the directory of " + context.self() + " is an old copy, which has forgotten"
+            + " votes of " + replica.group().id().name() + ". Start the host with its latest"
+            + " directory, or with an empty one";
+        replicas.all().forEach(other -> other.running().ifPresent(HostContext.Running::stop));
+        records.oldCopy(why, () -> {
+          throw new HostStoppedException(why, null);
+        });
+      }
+    }
+  }
+}

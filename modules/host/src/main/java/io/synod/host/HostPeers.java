@@ -1,0 +1,251 @@
+package io.synod.host;
+
+import io.synod.api.host.HostInfo;
+import io.synod.api.message.HostMessage;
+import io.synod.api.model.NodeId;
+import io.synod.api.transport.PeerAddress;
+import io.synod.host.directory.Entries;
+import io.synod.host.directory.HostEntry;
+import io.synod.host.replica.Liveness;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Exchanges heartbeats with the other hosts, and so finds their failures for all groups. */
+final class HostPeers {
+  static final int BEATS_PER_TIMEOUT = 5;
+  static final long NO_MASTER = -1;
+
+  /** A host that has failed gets no leaders back for this time. */
+  private static final long STEADY_NANOS = Duration.ofSeconds(10).toNanos();
+  /** Hosts that are not in the directory yet, and so must be answered to get there. */
+  private static final int MAX_STRANGERS = 256;
+
+  private final HostContext context;
+  private final Entries entries;
+  private final long timeout;
+  private final int run;
+  private final SortedMap<NodeId, Peer> peers = new TreeMap<>();
+  private Map<NodeId, PeerAddress> reached = Map.of();
+  private long masterVersion = NO_MASTER;
+  private boolean leadsMaster;
+  private long tickedAt;
+  /** Written on the host's loop, and read on those of the replicas. */
+  private volatile Liveness liveness = Liveness.UNKNOWN;
+  private Runnable onChange = () -> {};
+
+  /** A live host with a replica of the master. */
+  record Master(NodeId host, long version, boolean leads) {}
+
+  /** Times are nanoseconds in which this host ran: its own pause makes nobody look silent. */
+  private static final class Peer {
+    private PeerAddress address;
+    private HostMessage.Heartbeat last;
+    private long silence;
+    private long untilSteady;
+    private boolean foreign;
+  }
+
+  HostPeers(HostContext context, Entries entries) {
+    this.context = context;
+    this.entries = entries;
+    this.timeout = context.settings().nanos(HostSettings.TIMEOUT);
+    this.run = context.random().nextInt();
+    this.tickedAt = context.clock().nanos();
+  }
+
+  void onChange(Runnable listener) {
+    onChange = listener;
+  }
+
+  int run() {
+    return run;
+  }
+
+  /** Any thread. */
+  Liveness liveness() {
+    return liveness;
+  }
+
+  /** The directory may name other hosts or addresses. A heartbeat is newer than both. */
+  void directoryChanged() {
+    Map<NodeId, PeerAddress> named = new TreeMap<>(context.founders());
+    named.keySet().removeIf(entries::isRemoved);
+    entries.hosts().forEach(host -> named.put(host.name(), host.profile().address()));
+    named.remove(context.self());
+    peers.entrySet().removeIf(peer -> !named.containsKey(peer.getKey()) && isDown(peer.getValue()));
+    named.forEach((name, address) -> {
+      Peer peer = peers.computeIfAbsent(name, same -> new Peer());
+      peer.address = peer.last == null || isDown(peer) ? address : peer.address;
+    });
+    publish();
+  }
+
+  void tick() {
+    long passed = Math.min(context.clock().nanos() - tickedAt, 2 * timeout / BEATS_PER_TIMEOUT);
+    tickedAt = context.clock().nanos();
+    peers.forEach((name, peer) -> {
+      peer.silence += passed;
+      peer.untilSteady -= passed;
+    });
+    publish();
+    beat();
+  }
+
+  /** Tells the others at once what the own replica of the master is now. */
+  void master(long version, boolean leads) {
+    if (version != masterVersion || leads != leadsMaster) {
+      masterVersion = version;
+      leadsMaster = leads;
+      beat();
+    }
+  }
+
+  private void beat() {
+    peers.forEach(this::beat);
+  }
+
+  private void beat(NodeId name, Peer peer) {
+    context.environment().send(name, new HostMessage.Heartbeat(run, entries.origin(),
+        context.profile().address().toString(), masterVersion, leadsMaster,
+        peer.last != null && !isDown(peer)));
+  }
+
+  void onHeartbeat(NodeId from, HostMessage.Heartbeat beat) {
+    Optional<PeerAddress> address = address(beat);
+    if (address.isEmpty() || from.name().length() > HostEntry.Profile.MAX_NAME
+        || from.equals(context.self())
+        || !peers.containsKey(from) && peers.size() >= entries.hosts().size() + MAX_STRANGERS) {
+      return;
+    }
+    Peer peer = peers.computeIfAbsent(from, name -> new Peer());
+    peer.foreign =
+        beat.origin() != 0 && entries.origin() != 0 && beat.origin() != entries.origin();
+    peer.address = address.get();
+    boolean returns = peer.last == null || isDown(peer) || peer.last.run() != beat.run();
+    if (returns && peer.last != null) {
+      peer.untilSteady = STEADY_NANOS;
+    }
+    boolean same = !returns && peer.last.hearsYou() == beat.hearsYou();
+    peer.last = beat;
+    peer.silence = peer.foreign ? Math.max(timeout, peer.silence) : 0;
+    if (!same || peer.foreign) {
+      publish();
+    }
+    if (returns && !peer.foreign) {
+      beat(from, peer);
+    }
+  }
+
+  private static Optional<PeerAddress> address(HostMessage.Heartbeat beat) {
+    try {
+      return Optional.of(PeerAddress.parse(beat.address()));
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * Another message, or a part of one, has arrived. Returns whether its sender belongs to this
+   * cluster: the replicas of another master have the same numbers.
+   */
+  boolean heard(NodeId from) {
+    Peer peer = peers.get(from);
+    if (peer == null || peer.last == null || peer.foreign) {
+      return false;
+    }
+    if (!isDown(peer)) {
+      peer.silence = 0;
+    }
+    return true;
+  }
+
+  /** The transport says that the process of that host has ended. */
+  void onDown(NodeId name) {
+    Peer peer = peers.get(name);
+    if (peer != null) {
+      peer.silence = Math.max(timeout, peer.silence);
+      publish();
+    }
+  }
+
+  private boolean isDown(Peer peer) {
+    return peer.silence >= timeout;
+  }
+
+  private void publish() {
+    Map<NodeId, PeerAddress> addresses = new TreeMap<>();
+    Map<NodeId, Liveness.Presence> hosts = new TreeMap<>();
+    hosts.put(context.self(), new Liveness.Up(run, true, true));
+    peers.forEach((name, peer) -> {
+      addresses.put(name, peer.address);
+      hosts.put(name, isDown(peer) ? new Liveness.Down() : peer.last == null
+          ? new Liveness.Expected()
+          : new Liveness.Up(peer.last.run(), peer.last.hearsYou(), peer.untilSteady <= 0));
+    });
+    if (!addresses.equals(reached)) {
+      reached = addresses;
+      context.environment().reach(addresses);
+    }
+    if (!hosts.equals(liveness.hosts())) {
+      hosts.forEach(this::logChange);
+      liveness = new Liveness(hosts);
+      onChange.run();
+    }
+  }
+
+  private void logChange(NodeId name, Liveness.Presence now) {
+    Liveness.Presence before = liveness.of(name);
+    if (now instanceof Liveness.Down && before instanceof Liveness.Up) {
+      context.log().warn("the host " + name + " is down");
+    } else if (now instanceof Liveness.Up && !(before instanceof Liveness.Up)
+        && !name.equals(context.self())) {
+      context.log().info("the host " + name + " is up");
+    }
+  }
+
+  /** Those that have been down for at least so long. */
+  Set<NodeId> downFor(long nanos) {
+    return peers.keySet().stream().filter(name -> peers.get(name).silence - timeout >= nanos)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** This host first, if it is one. */
+  List<Master> masters() {
+    List<Master> masters = new ArrayList<>();
+    masters.add(new Master(context.self(), masterVersion, leadsMaster));
+    peers.forEach((name, peer) -> {
+      if (peer.last != null && !isDown(peer) && peer.last.hearsYou()) {
+        masters.add(new Master(name, peer.last.masterVersion(), peer.last.leadsMaster()));
+      }
+    });
+    masters.removeIf(master -> master.version() == NO_MASTER);
+    return masters;
+  }
+
+  boolean leadsMaster() {
+    return leadsMaster;
+  }
+
+  List<String> problems() {
+    return peers.keySet().stream().filter(name -> peers.get(name).foreign)
+        .map(name -> name + " has another master than " + context.self() + ", so they ignore each"
+            + " other. One of them was started with an empty directory and has founded a new"
+            + " cluster: empty it again, and name running hosts, not itself, in its synod.members")
+        .toList();
+  }
+
+  List<HostInfo> infos() {
+    return entries.hosts().stream().map(host -> new HostInfo(host.name(), host.profile().address(),
+        host.profile().zone(), host.profile().labels(),
+        liveness.of(host.name()) instanceof Liveness.Up, host.duty() == HostEntry.Duty.DRAINING,
+        entries.loads().copies(host.name()), entries.loads().leaders(host.name()))).toList();
+  }
+}

@@ -1,0 +1,208 @@
+package io.synod.host;
+
+import io.synod.api.model.Incarnation;
+import io.synod.api.storage.Journal;
+import io.synod.api.storage.StorageException;
+import io.synod.host.directory.Changes;
+import io.synod.host.directory.Entries;
+import io.synod.host.directory.Wire;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What a host stores about itself: its copy of the directory, the replicas that it has created, and
+ * its mark. Each record can be replayed twice, so a checkpoint simply writes all of them again.
+ */
+final class HostRecords {
+  private static final long LEAST_REWRITE = 1L << 20;
+  private static final int GROUPS_PER_RECORD = 1_000;
+
+  private final HostContext context;
+  private final Entries entries = new Entries();
+  private final SortedMap<Long, Created> created = new TreeMap<>();
+  private Mark mark = new Mark(0, 0);
+  private Optional<String> oldCopy = Optional.empty();
+  /** So many changes are in the journal, but not in the entries. */
+  private int merging;
+  private long bytes;
+  private long rewriteAt = LEAST_REWRITE;
+
+  /** A replica has a store here. */
+  record Created(long number, String group, Incarnation incarnation) {}
+
+  /** {@code token} is that of a start which the master has not confirmed; otherwise 0. */
+  record Mark(long number, long token) {}
+
+  HostRecords(HostContext context) {
+    this.context = context;
+  }
+
+  void replay() throws StorageException {
+    context.journal().replay((position, record) -> {
+      bytes += record.remaining();
+      try {
+        Wire.decode(Wire.of(record), this::read).run();
+      } catch (IllegalArgumentException e) {
+        throw new StorageException("a record of the host cannot be read: " + e.getMessage(), e);
+      }
+    });
+  }
+
+  private Runnable read(DataInputStream in) throws IOException {
+    int tag = in.readUnsignedByte();
+    if (tag == 'D') {
+      Changes changes = Changes.readFrom(in);
+      return () -> entries.merge(changes);
+    } else if (tag == 'C') {
+      Created replica = new Created(in.readLong(), in.readUTF(), new Incarnation(in.readLong()));
+      return () -> created.put(replica.number(), replica);
+    } else if (tag == 'E') {
+      long number = in.readLong();
+      return () -> created.remove(number);
+    } else if (tag == 'M') {
+      Mark found = new Mark(in.readLong(), in.readLong());
+      return () -> mark = found;
+    } else if (tag == 'O') {
+      String why = in.readUTF();
+      return () -> oldCopy = Optional.of(why);
+    }
+    throw new IOException("no record has the tag " + tag);
+  }
+
+  private static <T> byte[] record(char tag, T value, Wire.Writer<T> writer) {
+    return Wire.encode(value, (same, out) -> {
+      out.writeByte(tag);
+      writer.write(same, out);
+    });
+  }
+
+  private static byte[] record(Created replica) {
+    return record('C', replica, (same, out) -> {
+      out.writeLong(same.number());
+      out.writeUTF(same.group());
+      out.writeLong(same.incarnation().number());
+    });
+  }
+
+  private static byte[] record(Mark mark) {
+    return record('M', mark, (same, out) -> {
+      out.writeLong(same.number());
+      out.writeLong(same.token());
+    });
+  }
+
+  Entries entries() {
+    return entries;
+  }
+
+  SortedMap<Long, Created> created() {
+    return Collections.unmodifiableSortedMap(created);
+  }
+
+  Mark mark() {
+    return mark;
+  }
+
+  Optional<String> oldCopy() {
+    return oldCopy;
+  }
+
+  /** The entries change when that is durable: a removed replica must never be started again. */
+  void merge(Changes changes, Runnable then) {
+    append(record('D', changes, Changes::writeTo));
+    merging++;
+    afterSync(() -> {
+      entries.merge(changes);
+      merging--;
+      rewriteIfLong();
+      then.run();
+    });
+  }
+
+  /** The replica's own records follow in the same journal, so their force covers this one. */
+  void add(Created replica) {
+    created.put(replica.number(), replica);
+    append(record(replica));
+  }
+
+  void erased(long number) {
+    created.remove(number);
+    append(record('E', number, (same, out) -> out.writeLong(same)));
+  }
+
+  void mark(Mark next, Runnable then) {
+    mark = next;
+    append(record(next));
+    rewriteIfLong();
+    afterSync(then);
+  }
+
+  void oldCopy(String why, Runnable then) {
+    oldCopy = Optional.of(why);
+    append(record('O', why, (same, out) -> out.writeUTF(same)));
+    afterSync(then);
+  }
+
+  private void rewriteIfLong() {
+    if (bytes < rewriteAt || merging > 0 || oldCopy.isPresent()) {
+      return;
+    }
+    try {
+      bytes = 0;
+      long checkpoint = context.journal().appendCheckpoint(ByteBuffer.wrap(record(mark)));
+      long version = -1;
+      while (version < entries.version()) {
+        Changes page = entries.after(version, GROUPS_PER_RECORD);
+        append(record('D', page, Changes::writeTo));
+        version = page.version();
+      }
+      created.values().forEach(replica -> append(record(replica)));
+      rewriteAt = Math.max(LEAST_REWRITE, 2 * bytes);
+      afterSync(() -> drop(checkpoint));
+    } catch (StorageException e) {
+      throw failure(e);
+    }
+  }
+
+  private void drop(long checkpoint) {
+    try {
+      context.journal().dropBefore(checkpoint);
+    } catch (StorageException e) {
+      throw failure(e);
+    }
+  }
+
+  private void append(byte[] record) {
+    bytes += record.length;
+    try {
+      context.journal().append(ByteBuffer.wrap(record));
+    } catch (StorageException e) {
+      throw failure(e);
+    }
+  }
+
+  private void afterSync(Runnable then) {
+    context.journal().sync(new Journal.SyncListener() {
+      @Override
+      public void durable(long position) {
+        context.environment().post(then);
+      }
+
+      @Override
+      public void failed(StorageException cause) {
+        context.environment().post(() -> {
+          throw failure(cause);
+        });
+      }
+    });
+  }
+
+  private static HostStoppedException failure(StorageException cause) {
+    return new HostStoppedException(cause.getMessage(), cause);
+  }
+}

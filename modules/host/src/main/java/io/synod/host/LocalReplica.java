@@ -1,0 +1,131 @@
+package io.synod.host;
+
+import io.synod.api.message.HostMessage;
+import io.synod.api.model.Incarnation;
+import io.synod.api.replication.StateMachine;
+import io.synod.host.directory.Copy;
+import io.synod.host.directory.GroupEntry;
+import io.synod.host.directory.Order;
+import io.synod.host.replica.Liveness;
+import io.synod.host.replica.ReplicaReport;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** One replica of this host, as the host's loop sees it, and the link through which it answers. */
+final class LocalReplica implements ReplicaPlan.Link {
+  private final HostContext context;
+  private final Owner owner;
+  private final Copy copy;
+  private GroupEntry group;
+  private Stage stage = new Waiting();
+  private ReplicaReport report = ReplicaReport.WAITING;
+
+  /** What a replica asks of the rest of the host. Except for {@code liveness}, on its loop. */
+  interface Owner {
+    Liveness liveness();
+
+    void send(LocalReplica from, List<Outgoing> messages);
+
+    void ask(HostMessage.Call.Kind kind, Order order, Consumer<HostMessage.Answer> then);
+
+    void reported(LocalReplica replica);
+
+    void ended(LocalReplica replica, Optional<Throwable> failure);
+  }
+
+  private sealed interface Stage {}
+
+  private record Waiting() implements Stage {}
+
+  private record Started(HostContext.Running loop) implements Stage {}
+
+  /** It is retired, and its last turn may still run. */
+  private record Stopping() implements Stage {}
+
+  private record Ended() implements Stage {}
+
+  LocalReplica(HostContext context, Owner owner, GroupEntry group, Copy copy) {
+    this.context = context;
+    this.owner = owner;
+    this.group = group;
+    this.copy = copy;
+  }
+
+  Copy copy() {
+    return copy;
+  }
+
+  GroupEntry group() {
+    return group;
+  }
+
+  ReplicaReport lastReport() {
+    return stage instanceof Started started && started.loop().isStuck()
+        ? ReplicaReport.stopped("it is stuck in one step; the log of the host has its stack trace")
+        : report;
+  }
+
+  boolean isWaiting() {
+    return stage instanceof Waiting;
+  }
+
+  Optional<HostContext.Running> running() {
+    return stage instanceof Started started ? Optional.of(started.loop()) : Optional.empty();
+  }
+
+  void start(Incarnation incarnation, boolean fresh, Optional<StateMachine> master) {
+    report = ReplicaReport.STARTING;
+    stage = new Started(context.environment()
+        .start(new ReplicaPlan(group, copy, incarnation, fresh, master, this)));
+  }
+
+  void assign(GroupEntry newer) {
+    group = newer;
+    running().ifPresent(loop -> loop.post(replica -> replica.assign(newer)));
+  }
+
+  /** Returns whether its store is free now; otherwise {@link Owner#ended} follows. */
+  boolean retire() {
+    Optional<HostContext.Running> loop = running();
+    loop.ifPresent(HostContext.Running::stop);
+    stage = loop.isPresent() ? new Stopping() : new Ended();
+    return loop.isEmpty();
+  }
+
+  @Override
+  public Liveness liveness() {
+    return owner.liveness();
+  }
+
+  @Override
+  public void send(List<Outgoing> messages) {
+    context.environment().post(() -> owner.send(this, messages));
+  }
+
+  @Override
+  public void ask(HostMessage.Call.Kind kind, Order order, Consumer<HostMessage.Answer> then) {
+    context.environment().post(() -> owner.ask(kind, order,
+        answer -> running().ifPresent(loop -> loop.post(replica -> then.accept(answer)))));
+  }
+
+  @Override
+  public void report(ReplicaReport now) {
+    context.environment().post(() -> {
+      report = now;
+      owner.reported(this);
+    });
+  }
+
+  @Override
+  public void ended(Optional<Throwable> failure) {
+    context.environment().post(() -> {
+      stage = new Ended();
+      report = ReplicaReport.stopped(failure
+          .map(cause -> Objects.requireNonNullElse(cause.getMessage(), cause.toString()))
+          .orElse("the application has closed it"));
+      owner.ended(this, failure);
+    });
+  }
+}

@@ -1,0 +1,82 @@
+package io.synod.host;
+
+import io.synod.api.host.GroupStatus;
+import io.synod.api.host.Overview;
+import io.synod.api.message.HostMessage;
+import io.synod.api.model.NodeId;
+import io.synod.host.directory.Copy;
+import io.synod.host.directory.Entries;
+import io.synod.host.directory.GroupEntry;
+import io.synod.host.directory.Wire;
+import io.synod.host.replica.ReplicaReport;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** Asks the live hosts how their replicas are, and joins that with the directory. Used once. */
+final class Overviews {
+  private final Entries entries;
+  private final Map<NodeId, Map<Long, ReplicaReport>> reports = new TreeMap<>();
+  private int awaited;
+
+  Overviews(Entries entries) {
+    this.entries = entries;
+  }
+
+  void collect(HostPeers peers, Calls calls, List<String> problems, Consumer<Overview> then) {
+    Set<NodeId> live = peers.liveness().live();
+    awaited = live.size();
+    live.forEach(host -> calls.host(host, HostMessage.Call.Kind.REPORT, new byte[0], answer -> {
+      Calls.decoded(answer, Overviews::read).ifPresent(its -> reports.put(host, its));
+      if (--awaited == 0) {
+        then.accept(new Overview(peers.infos(),
+            entries.groups().stream().filter(group -> !group.isMaster()).map(this::status).toList(),
+            entries.group(GroupEntry.MASTER.name()).map(this::status), problems));
+      }
+    }));
+  }
+
+  private static Map<Long, ReplicaReport> read(DataInputStream in) throws IOException {
+    Map<Long, ReplicaReport> reports = new TreeMap<>();
+    Wire.list(in, from -> Map.entry(from.readLong(), ReplicaReport.readFrom(from)))
+        .forEach(report -> reports.put(report.getKey(), report.getValue()));
+    return reports;
+  }
+
+  private GroupStatus status(GroupEntry group) {
+    List<Copy> copies = group.layout().all();
+    List<String> problems = new ArrayList<>();
+    Optional<NodeId> leader = Optional.empty();
+    boolean resting = true;
+    int working = 0;
+    for (Copy copy : copies) {
+      ReplicaReport report = report(copy);
+      if (report.problem().isEmpty()) {
+        working++;
+      } else {
+        problems.add("the copy at " + copy.host() + ": " + report.problem());
+      }
+      resting &= report.resting();
+      leader = report.state() == ReplicaReport.State.LEADING ? Optional.of(copy.host()) : leader;
+    }
+    GroupStatus.Health health = problems.isEmpty() ? GroupStatus.Health.HEALTHY
+        : group.shape().mayWorkWith(working, group.layout().copies().size())
+            ? GroupStatus.Health.DEGRADED : GroupStatus.Health.UNAVAILABLE;
+    return new GroupStatus(group.info(), health, leader, resting, problems);
+  }
+
+  private ReplicaReport report(Copy copy) {
+    if (!entries.exists(copy)) {
+      return ReplicaReport.stopped("the host has lost its directory");
+    } else if (!reports.containsKey(copy.host())) {
+      return ReplicaReport.stopped("the host is down");
+    }
+    return reports.get(copy.host()).getOrDefault(copy.number(), ReplicaReport.WAITING);
+  }
+}

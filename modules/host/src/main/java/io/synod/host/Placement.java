@@ -1,0 +1,59 @@
+package io.synod.host;
+
+import io.synod.api.message.HostMessage;
+import io.synod.host.directory.Entries;
+import io.synod.host.directory.Order;
+import io.synod.host.directory.Placer;
+import java.io.DataInputStream;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/** Runs the {@link Placer} while the master leads at this host, and sends its orders. */
+final class Placement {
+  /** Longer than a restart, which should not cost every busy group a new copy. */
+  private static final long AWAY_NANOS = Duration.ofSeconds(10).toNanos();
+
+  private final HostPeers peers;
+  private final Entries entries;
+  private final Calls calls;
+  private final long lostNanos;
+  /** What the last round was computed from; nothing is computed while that stays the same. */
+  private Optional<Map.Entry<Long, Placer.Absences>> basis = Optional.empty();
+  private int unanswered;
+  private long awaitedVersion;
+
+  Placement(HostContext context, HostPeers peers, Entries entries, Calls calls) {
+    this.peers = peers;
+    this.entries = entries;
+    this.calls = calls;
+    this.lostNanos = context.settings().nanos(HostSettings.REPLACE_AFTER);
+  }
+
+  Placer.Absences absences() {
+    return new Placer.Absences(peers.liveness().live(),
+        peers.downFor(Math.min(AWAY_NANOS, lostNanos)), peers.downFor(lostNanos));
+  }
+
+  void check() {
+    if (!peers.leadsMaster() || unanswered > 0 || entries.version() < awaitedVersion) {
+      return;
+    }
+    Map.Entry<Long, Placer.Absences> now = Map.entry(entries.version(), absences());
+    if (basis.equals(Optional.of(now))) {
+      return;
+    }
+    basis = Optional.of(now);
+    for (Order order : Placer.next(entries, now.getValue())) {
+      unanswered++;
+      calls.master(HostMessage.Call.Kind.COMMAND, order, answer -> {
+        unanswered--;
+        Calls.decoded(answer, DataInputStream::readLong)
+            .ifPresent(version -> awaitedVersion = Math.max(awaitedVersion, version));
+        if (answer.status() == HostMessage.Answer.Status.UNKNOWN) {
+          basis = Optional.empty();
+        }
+      });
+    }
+  }
+}

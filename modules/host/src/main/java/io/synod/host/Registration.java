@@ -1,0 +1,100 @@
+package io.synod.host;
+
+import io.synod.api.message.HostMessage;
+import io.synod.host.directory.HostEntry;
+import io.synod.host.directory.Order;
+import io.synod.host.directory.Wire;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Tells the master of each start of this host, and of its later marks. Replicas of Vertical Paxos
+ * wait for the first answer, because only the master can tell them that their store is an old copy.
+ */
+final class Registration {
+  private static final long MARK_NANOS = Duration.ofSeconds(10).toNanos();
+
+  private final HostContext context;
+  private final HostRecords records;
+  private final Calls calls;
+  private final Runnable onConfirmed;
+  /** A version of the directory that has this start. */
+  private OptionalLong confirmed = OptionalLong.empty();
+  private String lastFailure = "the master has not answered yet";
+  private boolean hasVoted;
+
+  Registration(HostContext context, HostRecords records, Calls calls, Runnable onConfirmed) {
+    this.context = context;
+    this.records = records;
+    this.calls = calls;
+    this.onConfirmed = onConfirmed;
+  }
+
+  /** The mark rises only when the master has answered, so restarts cannot make a copy look new. */
+  void start() {
+    HostRecords.Mark last = records.mark();
+    HostRecords.Mark mark = last.token() != 0 ? last
+        : new HostRecords.Mark(last.number(), context.random().nextLong() | 1);
+    Order order = new Order.Register(context.profile(), mark.number(), mark.token(),
+        records.entries().version(), List.copyOf(context.founders().keySet()));
+    records.mark(mark, () -> calls.repeat(
+        then -> calls.master(HostMessage.Call.Kind.COMMAND, order, answer -> {
+          lastFailure = answer.status() == HostMessage.Answer.Status.UNKNOWN
+              ? Calls.reason(answer) : lastFailure;
+          then.accept(answer);
+        }), () -> true, this::onAnswer));
+  }
+
+  private void onAnswer(HostMessage.Answer answer) {
+    if (answer.status() == HostMessage.Answer.Status.REFUSED) {
+      throw new HostStoppedException("the master refuses it: " + Calls.reason(answer), null);
+    }
+    records.mark(new HostRecords.Mark(records.mark().number() + 1, 0), () -> {
+      confirmed = OptionalLong.of(Wire.number(answer.bytes()));
+      context.timers().after(MARK_NANOS, this::raise);
+      onConfirmed.run();
+    });
+  }
+
+  boolean isConfirmed() {
+    return confirmed.isPresent();
+  }
+
+  /** Whether this host knows at least the directory of its start. */
+  boolean isCurrent() {
+    return confirmed.isPresent() && confirmed.getAsLong() <= records.entries().version();
+  }
+
+  /** A replica of Vertical Paxos has sent a promise or a vote, or has decided. */
+  void voted() {
+    hasVoted = true;
+  }
+
+  private void raise() {
+    if (!hasVoted) {
+      context.timers().after(MARK_NANOS, this::raise);
+      return;
+    }
+    hasVoted = false;
+    long next = records.mark().number() + 1;
+    records.mark(new HostRecords.Mark(next, 0), () -> calls.master(HostMessage.Call.Kind.COMMAND,
+        new Order.Mark(context.profile().store(), next), answer -> {
+          hasVoted |= answer.status() != HostMessage.Answer.Status.DONE;
+          context.timers().after(MARK_NANOS, this::raise);
+        }));
+  }
+
+  Optional<String> problem() {
+    if (!isCurrent()) {
+      return Optional.of(context.self() + " has not joined the master since its start ("
+          + lastFailure + "), so its groups of vertical-paxos wait. Start most hosts of the master;"
+          + " a new cluster needs all of " + context.founders().keySet());
+    }
+    return records.entries().host(context.self()).map(HostEntry::profile)
+        .filter(context.profile()::equals).isPresent() ? Optional.empty()
+        : Optional.of("the master has removed " + context.self() + ", or another process has"
+            + " started under its name. Stop that one, and start this host again");
+  }
+}

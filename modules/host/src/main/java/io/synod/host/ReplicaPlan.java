@@ -1,0 +1,51 @@
+package io.synod.host;
+
+import io.synod.api.membership.Seat;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.Incarnation;
+import io.synod.api.model.Member;
+import io.synod.api.replication.StateMachine;
+import io.synod.host.directory.Copy;
+import io.synod.host.directory.GroupEntry;
+import io.synod.host.replica.HostLink;
+import java.util.Iterator;
+import java.util.Optional;
+
+/**
+ * All that is needed to start one replica.
+ *
+ * @param incarnation its own, and never that of the host: an old copy of the host that creates the
+ *     replica again must not pass for the first one
+ * @param fresh whether it has never been started
+ * @param master its state machine, if this is a replica of the master
+ */
+public record ReplicaPlan(GroupEntry group, Copy copy, Incarnation incarnation, boolean fresh,
+    Optional<StateMachine> master, Link link) {
+
+  /** The way back to the host. Any thread. */
+  public interface Link extends HostLink {
+    /** Called once, when the replica no longer uses its store; with the failure, if any. */
+    void ended(Optional<Throwable> failure);
+  }
+
+  /** Whether its store must first be written from a backup. */
+  public boolean needsBackup() {
+    return fresh && group.restored() && group.founders().get(0).number() == copy.number();
+  }
+
+  /**
+   * Era 0 of the group.
+   *
+   * @param template that of its variant, with a process for each founder, in the same order
+   */
+  public Configuration initial(Configuration template) {
+    Iterator<Copy> founders = group.founders().iterator();
+    return template.members(template.members().stream().map(member -> {
+      if (!member.isProcess()) {
+        return member;
+      }
+      Seat seat = founders.next().seat(member.role());
+      return new Member(seat.id(), member.incarnation(), seat.acceptor(), seat.role());
+    }).toList());
+  }
+}

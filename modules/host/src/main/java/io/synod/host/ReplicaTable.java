@@ -1,0 +1,170 @@
+package io.synod.host;
+
+import io.synod.api.model.Incarnation;
+import io.synod.api.replication.StateMachine;
+import io.synod.host.directory.Copy;
+import io.synod.host.directory.GroupEntry;
+import io.synod.host.replica.HostedReplica;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * The replicas of this host. Only the directory adds and removes them; no message does. They are
+ * started a few at a time, and at once when somebody needs one.
+ */
+final class ReplicaTable {
+  /** So many may look for their leader at once, each for at most two seconds. */
+  private static final int MAX_STARTING = 200;
+  private static final long STARTING_NANOS = Duration.ofSeconds(2).toNanos();
+  /** So many resting replicas learn of a failure in a second. Those with requests know at once. */
+  private static final int TOLD_PER_SECOND = 1_000;
+
+  private final HostContext context;
+  private final HostRecords records;
+  private final LocalReplica.Owner owner;
+  private final BooleanSupplier isRegistered;
+  private final Supplier<StateMachine> masters;
+  private final Map<Long, LocalReplica> byNumber = new LinkedHashMap<>();
+  private final Map<String, List<LocalReplica>> byGroup = new LinkedHashMap<>();
+  private final Set<LocalReplica> waiting = new LinkedHashSet<>();
+  private final Map<LocalReplica, Long> startedAt = new LinkedHashMap<>();
+  private final Set<LocalReplica> untold = new LinkedHashSet<>();
+
+  ReplicaTable(HostContext context, HostRecords records, LocalReplica.Owner owner,
+      BooleanSupplier isRegistered, Supplier<StateMachine> masters) {
+    this.context = context;
+    this.records = records;
+    this.owner = owner;
+    this.isRegistered = isRegistered;
+    this.masters = masters;
+  }
+
+  /** After the replay: a crash may have interrupted removals. */
+  void start() {
+    records.entries().groups().forEach(this::changed);
+    for (HostRecords.Created replica : List.copyOf(records.created().values())) {
+      if (!byNumber.containsKey(replica.number())
+          && records.entries().last(replica.group()).isPresent()) {
+        erase(replica.number());
+      }
+    }
+  }
+
+  /** An entry that is on disk. It is newer than each replica here, so what it omits is retired. */
+  void changed(GroupEntry group) {
+    List<Copy> own = group.layout().all().stream()
+        .filter(copy -> copy.isIn(context.self(), context.profile().store())).toList();
+    for (LocalReplica replica : of(group.id().name())) {
+      if (own.stream().noneMatch(copy -> copy.number() == replica.copy().number())) {
+        retire(replica);
+      }
+    }
+    List<LocalReplica> now = new ArrayList<>();
+    for (Copy copy : own) {
+      LocalReplica replica = byNumber.computeIfAbsent(
+          copy.number(), number -> new LocalReplica(context, owner, group, copy));
+      replica.assign(group);
+      now.add(replica);
+      if (replica.isWaiting()) {
+        waiting.add(replica);
+      }
+    }
+    byGroup.compute(group.id().name(), (name, old) -> now.isEmpty() ? null : List.copyOf(now));
+    if (group.isMaster() || group.layout().moving()) {
+      now.forEach(this::need);
+    }
+  }
+
+  private void retire(LocalReplica replica) {
+    byNumber.remove(replica.copy().number());
+    waiting.remove(replica);
+    if (replica.retire()) {
+      erase(replica.copy().number());
+    }
+  }
+
+  void ended(LocalReplica replica) {
+    startedAt.remove(replica);
+    if (!byNumber.containsKey(replica.copy().number())) {
+      erase(replica.copy().number());
+    }
+  }
+
+  private void erase(long number) {
+    if (records.created().containsKey(number)) {
+      context.environment()
+          .erase(number, () -> context.environment().post(() -> records.erased(number)));
+    }
+  }
+
+  /** Two, while a copy is made again at the same host. */
+  List<LocalReplica> of(String group) {
+    return byGroup.getOrDefault(group, List.of());
+  }
+
+  Optional<LocalReplica> numbered(long number) {
+    return Optional.ofNullable(byNumber.get(number));
+  }
+
+  Collection<LocalReplica> all() {
+    return byNumber.values();
+  }
+
+  /** Starts the replica now, if it may and has not been. Returns its loop if it runs. */
+  Optional<HostContext.Running> need(LocalReplica replica) {
+    if (replica.isWaiting() && mayStart(replica)) {
+      long number = replica.copy().number();
+      boolean fresh = !records.created().containsKey(number);
+      if (fresh) {
+        records.add(new HostRecords.Created(
+            number, replica.group().id().name(), Incarnation.random(context.random())));
+      }
+      waiting.remove(replica);
+      startedAt.put(replica, context.clock().nanos());
+      replica.start(records.created().get(number).incarnation(), fresh,
+          replica.group().isMaster() ? Optional.of(masters.get()) : Optional.empty());
+    }
+    return replica.running();
+  }
+
+  private boolean mayStart(LocalReplica replica) {
+    return !replica.group().shape().mastered() || isRegistered.getAsBoolean();
+  }
+
+  void reported(LocalReplica replica) {
+    if (replica.lastReport().hasLeader() && startedAt.remove(replica) != null) {
+      startMore();
+    }
+  }
+
+  void startMore() {
+    waiting.stream().filter(this::mayStart).limit(Math.max(0, MAX_STARTING - startedAt.size()))
+        .toList().forEach(this::need);
+  }
+
+  /** Hosts have failed or returned. */
+  void onLiveness() {
+    untold.addAll(byNumber.values());
+  }
+
+  void tick(long intervalNanos) {
+    long now = context.clock().nanos();
+    startedAt.values().removeIf(nanos -> now - nanos >= STARTING_NANOS);
+    startMore();
+    long left = Math.max(1, TOLD_PER_SECOND * intervalNanos / Duration.ofSeconds(1).toNanos());
+    for (Iterator<LocalReplica> next = untold.iterator(); left > 0 && next.hasNext(); left--) {
+      next.next().running().ifPresent(loop -> loop.post(HostedReplica::onLiveness));
+      next.remove();
+    }
+  }
+}

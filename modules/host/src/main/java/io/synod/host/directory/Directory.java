@@ -1,0 +1,319 @@
+package io.synod.host.directory;
+
+import io.synod.api.host.GroupId;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.NodeId;
+import io.synod.api.model.Role;
+import io.synod.api.replication.CommandRejectedException;
+import io.synod.api.replication.StateMachine;
+import io.synod.api.storage.SnapshotContent;
+import io.synod.reconfig.change.Suspension;
+import io.synod.reconfig.master.MasterState;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
+
+/**
+ * The state machine of the master. It keeps the hosts and groups, and for each group of Vertical
+ * Paxos the register with its eras. It checks each order, because the sender may know only an old
+ * state. An order that is refused changes nothing.
+ */
+public final class Directory implements StateMachine {
+  /** About 150 kB of changes in one answer. */
+  private static final int PAGE_GROUPS = 1_000;
+  private static final byte[] NOTHING = new byte[0];
+
+  private final LongConsumer onVersion;
+  private Entries entries = new Entries();
+  private StoreMarks marks = new StoreMarks();
+  /** By generation. */
+  private SortedMap<Long, byte[]> registers = new TreeMap<>();
+
+  private record Image(Changes entries, List<StoreMarks.Seen> marks,
+      List<Map.Entry<Long, byte[]>> registers) {
+    void writeTo(DataOutputStream out) throws IOException {
+      entries.writeTo(out);
+      Wire.list(marks, StoreMarks.Seen::writeTo, out);
+      Wire.list(registers, (register, to) -> {
+        to.writeLong(register.getKey());
+        Wire.bytes(register.getValue(), to);
+      }, out);
+    }
+
+    static Image readFrom(DataInputStream in) throws IOException {
+      return new Image(Changes.readFrom(in), Wire.list(in, StoreMarks.Seen::readFrom),
+          Wire.list(in, from -> Map.entry(from.readLong(), Wire.bytes(from))));
+    }
+  }
+
+  /** {@code onVersion} is told the version after each batch and each restore. */
+  public Directory(LongConsumer onVersion) {
+    this.onVersion = onVersion;
+  }
+
+  /** A directory for trying orders; it has these entries, and no registers. */
+  public static Directory trial(Entries known) {
+    Directory trial = new Directory(version -> {});
+    trial.entries.merge(known.all());
+    return trial;
+  }
+
+  public Entries entries() {
+    return entries;
+  }
+
+  @Override
+  public byte[] apply(Context context, ByteBuffer command) {
+    try {
+      return run(Order.decode(Wire.of(command)));
+    } catch (IllegalArgumentException refusal) {
+      throw new CommandRejectedException(refusal.getMessage());
+    }
+  }
+
+  @Override
+  public void endOfBatch(Context context) {
+    onVersion.accept(entries.version());
+  }
+
+  /** Refuses with an IllegalArgumentException. */
+  public byte[] run(Order order) {
+    if (order instanceof Order.Register o) {
+      register(o);
+    } else if (order instanceof Order.Mark o) {
+      marks.reached(o.store(), o.mark());
+    } else if (order instanceof Order.Create o) {
+      return Wire.number(create(o).version());
+    } else if (order instanceof Order.Delete o) {
+      delete(o.group());
+    } else if (order instanceof Order.Place o) {
+      place(o);
+    } else if (order instanceof Order.Settle o) {
+      settle(o);
+    } else if (order instanceof Order.Assign o) {
+      assign(o);
+    } else if (order instanceof Order.Swap o) {
+      return swap(o);
+    } else {
+      return answer(order);
+    }
+    return Wire.number(entries.version());
+  }
+
+  private void register(Order.Register order) {
+    HostEntry.Profile host = order.host();
+    refuseIf(order.known() > entries.version(), "the master has forgotten changes that "
+        + host.name() + " knows, so its hosts run with old or empty directories. Stop them, and"
+        + " start them with their latest ones");
+    GroupEntry master = entries.group(GroupEntry.MASTER.name())
+        .orElseGet(() -> GroupEntry.master(order.founders()));
+    refuseIf(master.isDeleted(), "a master needs founders");
+    refuseIf(!marks.starts(host.store(), order.mark(), order.token()), "the directory of "
+        + host.name() + " is an old copy, which has forgotten votes. Start the host with its latest"
+        + " directory, or with an empty one");
+    if (entries.origin() == 0) {
+      entries.found(host.store());
+    }
+    Optional<HostEntry> before = entries.host(host.name());
+    if (before.filter(known -> known.profile().equals(host)).isEmpty()) {
+      entries.put(new HostEntry(
+          host, entries.next(), before.map(HostEntry::duty).orElse(HostEntry.Duty.SERVING)));
+    }
+    Layout old = master.layout();
+    List<Copy> bound = old.copies().stream().map(copy -> copy.isIn(host.name(), host.store())
+        ? new Copy(copy.number(), copy.host(), host.store()) : copy).toList();
+    if (master.version() == 0 || !bound.equals(old.copies())) {
+      put(master, new Layout(bound, old.leaving(), old.leader(), old.moving(), false, false));
+    }
+  }
+
+  private GroupEntry create(Order.Create order) {
+    Optional<GroupEntry> last = entries.last(order.name());
+    if (last.isPresent() && last.get().token() == order.token()) {
+      return last.get(); // also if it is deleted: a late repetition must not bring it back
+    } else if (last.isPresent() && !last.get().isDeleted()) {
+      Shape shape = last.get().shape();
+      refuseIf(order.restored() || !shape.equals(order.shape()) || last.get().isMaster(),
+          "the group " + order.name() + " exists already, with " + shape.roles().size()
+              + " copies of " + shape.variant());
+      return last.get();
+    }
+    List<NodeId> hosts = new HostChoice(entries, entries.loads(), order.live())
+        .forNewGroup(order.first(), order.shape().roles().size());
+    GroupId id = new GroupId(order.name(), entries.next());
+    List<Copy> copies = hosts.stream().map(this::newCopy).toList();
+    boolean grows = order.restored() && copies.size() > 1;
+    GroupEntry group = new GroupEntry(id, entries.next(), order.shape(),
+        grows ? copies.subList(0, 1) : copies, order.token(), order.restored(),
+        new Layout(copies, List.of(), 0, grows, !grows && hosts.equals(order.first()), false));
+    entries.put(group);
+    return group;
+  }
+
+  private Copy newCopy(NodeId host) {
+    return new Copy(entries.next(), host, host(host).profile().store());
+  }
+
+  private void delete(GroupId id) {
+    refuseIf(id.equals(GroupEntry.MASTER), "the master cannot be deleted");
+    entries.group(id.name()).filter(group -> group.id().equals(id))
+        .ifPresent(group -> put(group, Layout.DELETED));
+    registers.remove(id.generation());
+  }
+
+  /**
+   * A copy that leaves never returns, so each new target has a member that no era has named. A
+   * leader that still works on an older target can therefore not make it after the new one.
+   */
+  private void place(Order.Place order) {
+    GroupEntry group = group(order.group());
+    Layout old = group.layout();
+    List<NodeId> hosts = order.hosts();
+    List<Role> roles = group.shape().roles();
+    refuseIf(group.version() != order.version(), "the group has changed meanwhile: try again");
+    refuseIf(hosts.size() < old.copies().size() || hosts.size() > roles.size()
+        || hosts.stream().distinct().count() < hosts.size()
+        || order.leader() < 0 || order.leader() >= hosts.size()
+        || !roles.get(order.leader()).leads(),
+        "the group " + group.id().name() + " cannot have its copies at " + hosts);
+    IntPredicate stays = i -> i < old.copies().size() && i != order.renewed()
+        && old.copies().get(i).host().equals(hosts.get(i));
+    IntStream.range(0, hosts.size()).filter(stays.negate()).forEach(i -> host(hosts.get(i)));
+    List<Copy> copies = IntStream.range(0, hosts.size())
+        .mapToObj(i -> stays.test(i) ? old.copies().get(i) : newCopy(hosts.get(i))).toList();
+    put(group, new Layout(copies, old.all().stream().filter(c -> !copies.contains(c)).toList(),
+        order.leader(), old.moving() || !copies.equals(old.copies()), old.pinned() || order.pins(),
+        old.degraded()));
+  }
+
+  private void settle(Order.Settle order) {
+    GroupEntry group = withCopies(order.group(), order.copies());
+    // The next leader would read the acceptors of each era from the complete one on.
+    refuseIf(registers.containsKey(group.id().generation())
+        && !namesOnly(MasterState.decode(register(group)), group.layout().copies()),
+        "the master does not know yet that the last era is complete");
+    if (group.layout().moving()) {
+      put(group, group.layout().settled());
+    }
+  }
+
+  private void assign(Order.Assign order) {
+    Optional<HostEntry> known = entries.host(order.host());
+    if (known.map(HostEntry::duty).orElse(HostEntry.Duty.REMOVED) == order.duty()) {
+      return;
+    }
+    HostEntry host = host(order.host());
+    refuseIf(host.version() != order.version(), "the host has changed meanwhile: try again");
+    if (order.duty() == HostEntry.Duty.REMOVED) {
+      entries.groups().forEach(group -> refuseIf(
+          group.layout().all().stream().anyMatch(copy -> copy.host().equals(host.name())),
+          host.name() + " still has a copy of " + group.id().name() + ": drain it first"));
+    }
+    entries.put(new HostEntry(host.profile(), entries.next(), order.duty()));
+  }
+
+  private byte[] swap(Order.Swap order) {
+    GroupEntry group = group(order.group());
+    if (Arrays.equals(register(group), order.expected())) {
+      MasterState state = MasterState.decode(order.update());
+      refuseIf(!namesOnly(state, group.layout().all()), "an era names a copy that is retired");
+      registers.put(group.id().generation(), order.update());
+      Configuration last = state.eras().configurations().get(state.eras().latestDecided());
+      boolean degraded =
+          last != null && last.ids().stream().anyMatch(id -> Suspension.of(last, id));
+      if (degraded != group.layout().degraded()) {
+        put(group, group.layout().degraded(degraded));
+      }
+    }
+    return register(group);
+  }
+
+  private static boolean namesOnly(MasterState state, List<Copy> copies) {
+    List<NodeId> ids = copies.stream().map(Copy::id).toList();
+    return state.eras().configurations().values().stream().flatMap(era -> era.members().stream())
+        .allMatch(member -> !member.isProcess() || ids.contains(member.id()));
+  }
+
+  private byte[] register(GroupEntry group) {
+    return registers.getOrDefault(group.id().generation(), NOTHING);
+  }
+
+  /** A query that is refused answers with its reason, because that is no failure of this code. */
+  @Override
+  public byte[] query(ByteBuffer query) {
+    try {
+      return Verdict.of(answer(Order.decode(Wire.of(query))));
+    } catch (IllegalArgumentException refusal) {
+      return Verdict.refusal(refusal.getMessage());
+    }
+  }
+
+  private byte[] answer(Order order) {
+    if (order instanceof Order.Follow o) {
+      return Wire.encode(entries.after(o.known(), PAGE_GROUPS), Changes::writeTo);
+    } else if (order instanceof Order.Swap o) {
+      return register(group(o.group()));
+    } else if (order instanceof Order.Confirm o) {
+      return Wire.number(withCopies(o.group(), o.copies()).version());
+    } else if (order instanceof Order.Version) {
+      return Wire.number(entries.version());
+    }
+    throw new IllegalArgumentException("this order is no query");
+  }
+
+  /** A deleted group must not see an empty register, which it would take for its first one. */
+  private GroupEntry group(GroupId id) {
+    return entries.group(id.name()).filter(group -> group.id().equals(id))
+        .orElseThrow(() -> new IllegalArgumentException("the group " + id + " is deleted"));
+  }
+
+  private GroupEntry withCopies(GroupId id, List<Long> numbers) {
+    GroupEntry group = group(id);
+    refuseIf(!group.layout().numbers().equals(numbers), "the group has another target now");
+    return group;
+  }
+
+  private HostEntry host(NodeId name) {
+    return entries.host(name).orElseThrow(() -> HostChoice.unknown(name, entries));
+  }
+
+  private void put(GroupEntry group, Layout layout) {
+    entries.put(group.with(entries.next(), layout));
+  }
+
+  private static void refuseIf(boolean wrong, String why) {
+    if (wrong) {
+      throw new IllegalArgumentException(why);
+    }
+  }
+
+  @Override
+  public SnapshotContent snapshot() {
+    Image image = new Image(entries.all(), marks.all(), registers.entrySet().stream()
+        .map(register -> Map.entry(register.getKey(), register.getValue())).toList());
+    return out -> Wire.write(image, Image::writeTo, out);
+  }
+
+  @Override
+  public void restore(InputStream snapshot) throws IOException {
+    Image image = Wire.read(snapshot, Image::readFrom);
+    entries = new Entries();
+    entries.merge(image.entries());
+    marks = new StoreMarks();
+    image.marks().forEach(marks::add);
+    registers = new TreeMap<>();
+    image.registers().forEach(register -> registers.put(register.getKey(), register.getValue()));
+    onVersion.accept(entries.version());
+  }
+}

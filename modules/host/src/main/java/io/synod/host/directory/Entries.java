@@ -1,0 +1,113 @@
+package io.synod.host.directory;
+
+import io.synod.api.model.NodeId;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The hosts and groups, as the master has them and as each host copies them. */
+public final class Entries {
+  private final SortedMap<NodeId, HostEntry> hosts = new TreeMap<>();
+  private final SortedMap<String, GroupEntry> groups = new TreeMap<>();
+  private final NavigableMap<Long, GroupEntry> byVersion = new TreeMap<>();
+  private final Loads loads = new Loads();
+  private long origin;
+  private long version;
+
+  /** 0 before the first host has registered. */
+  public long origin() {
+    return origin;
+  }
+
+  public long version() {
+    return version;
+  }
+
+  public Loads loads() {
+    return loads;
+  }
+
+  /** Without those that are removed. */
+  public List<HostEntry> hosts() {
+    return hosts.values().stream().filter(host -> host.duty() != HostEntry.Duty.REMOVED).toList();
+  }
+
+  public Optional<HostEntry> host(NodeId name) {
+    return Optional.ofNullable(hosts.get(name))
+        .filter(host -> host.duty() != HostEntry.Duty.REMOVED);
+  }
+
+  public boolean isRemoved(NodeId name) {
+    return hosts.containsKey(name) && host(name).isEmpty();
+  }
+
+  /** By name, with the master, and without those that are deleted. */
+  public List<GroupEntry> groups() {
+    return groups.values().stream().filter(group -> !group.isDeleted()).toList();
+  }
+
+  public Optional<GroupEntry> group(String name) {
+    return last(name).filter(group -> !group.isDeleted());
+  }
+
+  /** Also if it is deleted. */
+  public Optional<GroupEntry> last(String name) {
+    return Optional.ofNullable(groups.get(name));
+  }
+
+  /** Whether the host of that copy still has the store in which it was made. */
+  public boolean exists(Copy copy) {
+    return host(copy.host()).map(host -> copy.isIn(host.name(), host.profile().store()))
+        .orElse(copy.store() == Copy.ANY_STORE);
+  }
+
+  /** Versions, generations and the numbers of copies are drawn from here, so none repeats. */
+  long next() {
+    version = Math.max(version, GroupEntry.MAX_MASTERS) + 1;
+    return version;
+  }
+
+  void found(long itsOrigin) {
+    origin = itsOrigin;
+  }
+
+  void put(HostEntry host) {
+    hosts.merge(host.name(), host, (old, now) -> old.version() > now.version() ? old : now);
+  }
+
+  void put(GroupEntry group) {
+    GroupEntry old = groups.get(group.id().name());
+    if (old != null && old.version() > group.version()) {
+      return;
+    } else if (old != null) {
+      byVersion.remove(old.version());
+      loads.add(old, -1);
+    }
+    groups.put(group.id().name(), group);
+    byVersion.put(group.version(), group);
+    loads.add(group, 1);
+  }
+
+  /** The oldest changes after that version, with at most so many groups. */
+  public Changes after(long known, int maxGroups) {
+    List<GroupEntry> changed =
+        byVersion.tailMap(known, false).values().stream().limit(maxGroups).toList();
+    long upTo = changed.size() < maxGroups ? version : changed.get(maxGroups - 1).version();
+    return new Changes(
+        origin, upTo, hosts.values().stream().filter(h -> h.version() > known).toList(), changed);
+  }
+
+  /** Changes that are known already have no effect. */
+  public void merge(Changes changes) {
+    origin = origin == 0 ? changes.origin() : origin;
+    version = Math.max(version, changes.version());
+    changes.hosts().forEach(this::put);
+    changes.groups().forEach(this::put);
+  }
+
+  public Changes all() {
+    return after(-1, Integer.MAX_VALUE);
+  }
+}

@@ -1,0 +1,92 @@
+package io.synod.host.directory;
+
+import io.synod.api.model.NodeId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Chooses the host for a copy: first by zone, then by the number of copies, then by name. */
+public final class HostChoice {
+  private final Entries entries;
+  private final Loads loads;
+  private final List<HostEntry> serving;
+
+  /** Chooses among the {@code live} hosts that are not drained. */
+  public HostChoice(Entries entries, Loads loads, Collection<NodeId> live) {
+    this.entries = entries;
+    this.loads = loads;
+    this.serving = entries.hosts().stream()
+        .filter(host -> host.duty() == HostEntry.Duty.SERVING && live.contains(host.name()))
+        .toList();
+  }
+
+  public int size() {
+    return serving.size();
+  }
+
+  boolean serves(NodeId name) {
+    return serving.stream().anyMatch(host -> host.name().equals(name));
+  }
+
+  /** The best host besides those that have the other copies. */
+  Optional<NodeId> beside(List<NodeId> others) {
+    return serving.stream().filter(host -> !others.contains(host.name()) && hasRoom(host))
+        .map(HostEntry::name).min(Comparator.<NodeId>comparingLong(host -> inZoneOf(host, others))
+            .thenComparingInt(loads::copies));
+  }
+
+  private boolean hasRoom(HostEntry host) {
+    return loads.copies(host.name()) < host.profile().capacity();
+  }
+
+  /** How many of the others share a zone with that host. */
+  long inZoneOf(NodeId host, List<NodeId> others) {
+    String zone = zone(host);
+    return others.stream().filter(other -> zone(other).equals(zone)).count();
+  }
+
+  private String zone(NodeId host) {
+    return entries.host(host).map(entry -> entry.profile().zone()).orElse("");
+  }
+
+  /** Unless {@code first} says otherwise, the host that leads the fewest groups comes first. */
+  List<NodeId> forNewGroup(List<NodeId> first, int copies) {
+    first.forEach(this::require);
+    if (first.size() > copies || first.stream().distinct().count() < first.size()) {
+      throw new IllegalArgumentException(copies + " copies cannot be at " + first);
+    }
+    List<NodeId> hosts = new ArrayList<>(first);
+    while (hosts.size() < copies) {
+      hosts.add(beside(hosts).orElseThrow(() -> serving.size() < copies
+          ? new IllegalArgumentException(copies + " copies need as many hosts that are up and not"
+              + " drained, but there are " + serving.stream().map(HostEntry::name).toList())
+          : full("the hosts have")));
+    }
+    if (first.isEmpty()) {
+      hosts.sort(Comparator.comparingInt(loads::leaders));
+    }
+    return hosts;
+  }
+
+  /** Refuses a host that cannot take a copy now. */
+  public void require(NodeId name) {
+    HostEntry host = entries.host(name).orElseThrow(() -> unknown(name, entries));
+    if (!serving.contains(host)) {
+      throw new IllegalArgumentException("the host " + name + " is down or drained");
+    } else if (!hasRoom(host)) {
+      throw full(name + " has");
+    }
+  }
+
+  private static IllegalArgumentException full(String who) {
+    return new IllegalArgumentException("too many groups: " + who + " as many copies as"
+        + " synod.host.max-copies allows. Delete groups, add a host, or raise that limit");
+  }
+
+  public static IllegalArgumentException unknown(NodeId name, Entries entries) {
+    return new IllegalArgumentException("no host is named " + name + "; there are "
+        + entries.hosts().stream().map(HostEntry::name).toList());
+  }
+}

@@ -1,0 +1,79 @@
+package io.synod.host.directory;
+
+import io.synod.api.model.NodeId;
+import io.synod.api.transport.PeerAddress;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * A host in the directory.
+ *
+ * @param version of the directory when this entry last changed
+ */
+public record HostEntry(Profile profile, long version, Duty duty) {
+  /** Whether the master puts copies there. */
+  public enum Duty { SERVING, DRAINING, REMOVED }
+
+  /**
+   * What a host says about itself at each start.
+   *
+   * @param store the random number of its directory
+   * @param capacity the most copies that it takes
+   */
+  public record Profile(NodeId name, long store, PeerAddress address, String zone, int capacity,
+      SortedMap<String, String> labels) {
+    /** Leaves room for the number in the name of a replica. */
+    public static final int MAX_NAME = 40;
+
+    public Profile {
+      labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
+      if (name.name().length() > MAX_NAME) {
+        throw new IllegalArgumentException(
+            "the name of a host has at most " + MAX_NAME + " characters: " + name);
+      }
+    }
+
+    void writeTo(DataOutputStream out) throws IOException {
+      Wire.name(name, out);
+      out.writeLong(store);
+      out.writeUTF(address.toString());
+      out.writeUTF(zone);
+      out.writeInt(capacity);
+      Wire.list(labels.entrySet(), (label, to) -> {
+        to.writeUTF(label.getKey());
+        to.writeUTF(label.getValue());
+      }, out);
+    }
+
+    static Profile readFrom(DataInputStream in) throws IOException {
+      return new Profile(Wire.name(in), in.readLong(), PeerAddress.parse(in.readUTF()),
+          in.readUTF(), in.readInt(), readLabels(in));
+    }
+
+    private static SortedMap<String, String> readLabels(DataInputStream in) throws IOException {
+      SortedMap<String, String> labels = new TreeMap<>();
+      Wire.list(in, from -> Map.entry(from.readUTF(), from.readUTF()))
+          .forEach(label -> labels.put(label.getKey(), label.getValue()));
+      return labels;
+    }
+  }
+
+  public NodeId name() {
+    return profile.name();
+  }
+
+  void writeTo(DataOutputStream out) throws IOException {
+    profile.writeTo(out);
+    out.writeLong(version);
+    Wire.constant(duty, out);
+  }
+
+  static HostEntry readFrom(DataInputStream in) throws IOException {
+    return new HostEntry(Profile.readFrom(in), in.readLong(), Wire.constant(in, Duty.class));
+  }
+}

@@ -1,0 +1,69 @@
+package io.synod.host.directory;
+
+import io.synod.api.host.GroupId;
+import io.synod.api.model.NodeId;
+import java.util.List;
+
+/** A command or a query for the {@link Directory}. Each may arrive twice, or late. */
+public sealed interface Order {
+  /**
+   * A host has started. It is refused if its store is older than the master has seen it.
+   *
+   * @param mark the last mark of its store, see {@link StoreMarks}
+   * @param token of this start, or of an earlier one that has had no answer
+   * @param known the version of its copy of the directory
+   * @param founders of the master, for the first host that registers
+   */
+  record Register(HostEntry.Profile host, long mark, long token, long known, List<NodeId> founders)
+      implements Order {}
+
+  /** That store has this mark on disk. */
+  record Mark(long store, long mark) implements Order {}
+
+  /**
+   * Makes a group. Like that of most commands, the result is a version that has the change.
+   *
+   * @param first hosts that must have the first copies
+   * @param live hosts among which the master may choose the others
+   */
+  record Create(String name, Shape shape, List<NodeId> first, List<NodeId> live, long token,
+      boolean restored) implements Order {}
+
+  /** Deletes that life of a group. */
+  record Delete(GroupId group) implements Order {}
+
+  /**
+   * Gives a group other hosts or another leader, unless its entry has changed since.
+   *
+   * @param renewed the position of a copy that is made again at the same host, or -1
+   */
+  record Place(GroupId group, long version, List<NodeId> hosts, int renewed, int leader,
+      boolean pins) implements Order {}
+
+  /** The members of a group are exactly these copies, and each has the log. */
+  record Settle(GroupId group, List<Long> copies) implements Order {}
+
+  /** Sets the duty of a host, unless its entry has changed since. */
+  record Assign(NodeId host, long version, HostEntry.Duty duty) implements Order {}
+
+  /** Compare-and-set on the register of a group; a query if both values are equal. */
+  record Swap(GroupId group, byte[] expected, byte[] update) implements Order {}
+
+  /** A query for the {@link Changes} after that version. */
+  record Follow(long known) implements Order {}
+
+  /** A query for the version of the directory. */
+  record Version() implements Order {}
+
+  /** A query that fails unless these are still the copies of that group. */
+  record Confirm(GroupId group, List<Long> copies) implements Order {}
+
+  default byte[] encode() {
+    return Wire.encode(this, OrderFormat::write);
+  }
+
+  /** Refuses other bytes with an IllegalArgumentException. */
+  static Order decode(byte[] bytes) {
+    return Wire.decode(bytes, OrderFormat::read);
+  }
+}

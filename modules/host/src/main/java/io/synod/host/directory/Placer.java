@@ -1,0 +1,187 @@
+package io.synod.host.directory;
+
+import io.synod.api.model.NodeId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/**
+ * Finds the next moves for a directory. In the order of their priority, it replaces lost copies,
+ * empties drained hosts, spreads groups over zones, and evens out copies and leaders. Each move for
+ * balance makes the hosts strictly more even, so placement comes to rest. Used once.
+ */
+public final class Placer {
+  /** So many groups move at once, for each host that can take copies. */
+  private static final int MOVES_PER_HOST = 16;
+  /** Each change of leader wakes a group. */
+  private static final int MAX_NEW_LEADERS = 256;
+
+  private final Entries entries;
+  private final Absences absences;
+  private final Loads loads;
+  private final HostChoice choice;
+  private final List<GroupEntry> groups;
+  private final Map<String, Order.Place> orders = new LinkedHashMap<>();
+  private long moves;
+
+  /**
+   * How the hosts are.
+   *
+   * @param away down for long enough to replace the copies of groups that have suspended them
+   * @param lost down for long enough to replace all their copies
+   */
+  public record Absences(Set<NodeId> live, Set<NodeId> away, Set<NodeId> lost) {}
+
+  private Placer(Entries entries, Absences absences, int movesPerHost) {
+    this.entries = entries;
+    this.absences = absences;
+    this.loads = entries.loads().copy();
+    this.choice = new HostChoice(entries, loads, absences.live());
+    this.groups = entries.groups().stream().filter(this::canMove).toList();
+    this.moves = (long) movesPerHost * choice.size() - groups.stream()
+        .filter(group -> group.layout().moving() && areUp(group.layout().copies())).count();
+  }
+
+  /** Nothing, if most hosts seem to be down: then the one that asks is probably cut off. */
+  public static List<Order.Place> next(Entries entries, Absences absences) {
+    return next(entries, absences, MOVES_PER_HOST);
+  }
+
+  /** The same without a limit for the groups that move at once. */
+  static List<Order.Place> allAtOnce(Entries entries, Absences absences) {
+    return next(entries, absences, Integer.MAX_VALUE);
+  }
+
+  private static List<Order.Place> next(Entries entries, Absences absences, int movesPerHost) {
+    List<HostEntry> hosts = entries.hosts();
+    long live = hosts.stream().filter(host -> absences.live().contains(host.name())).count();
+    return 2 * live < hosts.size() ? List.of()
+        : new Placer(entries, absences, movesPerHost).orders();
+  }
+
+  private List<Order.Place> orders() {
+    replace(this::isLost);
+    replace((group, copy) -> entries.host(copy.host())
+        .filter(host -> host.duty() == HostEntry.Duty.DRAINING).isPresent());
+    steady(group -> group.layout().copies().size() < group.shape().roles().size(), this::grow);
+    steady(group -> !group.layout().pinned(), this::improve);
+    if (orders.isEmpty()) {
+      groups.stream().filter(group -> !group.layout().moving() && !group.isMaster())
+          .takeWhile(group -> orders.size() < MAX_NEW_LEADERS).forEach(this::lead);
+    }
+    return List.copyOf(orders.values());
+  }
+
+  /** A group without enough copies cannot carry out a move, and must not hold up others. */
+  private boolean canMove(GroupEntry group) {
+    Layout layout = group.layout();
+    return group.shape().mayWorkWith(
+        layout.all().stream().filter(this::isUp).count(), layout.copies().size());
+  }
+
+  private boolean isUp(Copy copy) {
+    return absences.live().contains(copy.host()) && entries.exists(copy);
+  }
+
+  private boolean areUp(List<Copy> copies) {
+    return copies.stream().allMatch(this::isUp);
+  }
+
+  private boolean isLost(GroupEntry group, Copy copy) {
+    return !entries.exists(copy) || absences.lost().contains(copy.host())
+        || group.layout().degraded() && absences.away().contains(copy.host());
+  }
+
+  private void replace(BiPredicate<GroupEntry, Copy> mustGo) {
+    for (GroupEntry group : groups) {
+      List<Copy> copies = group.layout().copies();
+      for (int i = 0; i < copies.size() && mayMove(group); i++) {
+        if (mustGo.test(group, copies.get(i))) {
+          int position = i;
+          choice.beside(others(group, i)).ifPresent(host -> move(group, position, host));
+        }
+      }
+    }
+  }
+
+  private void steady(Predicate<GroupEntry> chosen, Consumer<GroupEntry> step) {
+    groups.stream().filter(chosen).filter(this::mayMove)
+        .filter(group -> !group.layout().moving() && areUp(group.layout().copies())).forEach(step);
+  }
+
+  private boolean mayMove(GroupEntry group) {
+    return moves > 0 && !orders.containsKey(group.id().name());
+  }
+
+  /** All at once: two copies would be less available than one. */
+  private void grow(GroupEntry group) {
+    List<NodeId> hosts = new ArrayList<>(group.layout().hosts());
+    for (int i = hosts.size(); i < group.shape().roles().size(); i++) {
+      choice.beside(hosts).ifPresent(hosts::add);
+    }
+    if (hosts.size() == group.shape().roles().size()) {
+      order(group, hosts, -1, group.layout().leader());
+      moves--;
+    }
+  }
+
+  /** Moves a copy to an emptier zone, or to a host that has at least two copies less. */
+  private void improve(GroupEntry group) {
+    List<NodeId> hosts = group.layout().hosts();
+    List<Integer> fullestFirst = IntStream.range(0, hosts.size()).boxed()
+        .sorted(Comparator.comparingInt(i -> -loads.copies(hosts.get(i)))).toList();
+    for (int position : fullestFirst) {
+      NodeId from = hosts.get(position);
+      List<NodeId> others = others(group, position);
+      NodeId to = choice.beside(others).orElse(from);
+      long gain = choice.inZoneOf(from, others) - choice.inZoneOf(to, others);
+      if (gain > 0 || gain == 0 && !group.isMaster() && loads.copies(to) + 1 < loads.copies(from)) {
+        move(group, position, to);
+        return;
+      }
+    }
+  }
+
+  /** The preference stays with a host that is down, so that a restart changes no entry. */
+  private void lead(GroupEntry group) {
+    Layout layout = group.layout();
+    NodeId now = layout.preferred().host();
+    boolean drained = absences.live().contains(now) && !choice.serves(now);
+    IntStream.range(0, layout.copies().size())
+        .filter(i -> group.shape().roles().get(i).leads() && isUp(layout.copies().get(i))
+            && choice.serves(layout.copies().get(i).host()))
+        .boxed().min(Comparator.comparingInt(i -> loads.leaders(layout.copies().get(i).host())))
+        .filter(i -> drained || !layout.pinned() && choice.serves(now)
+            && loads.leaders(layout.copies().get(i).host()) + 1 < loads.leaders(now))
+        .ifPresent(i -> order(group, layout.hosts(), -1, i));
+  }
+
+  private static List<NodeId> others(GroupEntry group, int position) {
+    List<NodeId> others = new ArrayList<>(group.layout().hosts());
+    others.remove(position);
+    return others;
+  }
+
+  private void move(GroupEntry group, int position, NodeId to) {
+    List<NodeId> hosts = new ArrayList<>(group.layout().hosts());
+    hosts.set(position, to);
+    order(group, hosts, position, group.layout().leader());
+    moves--;
+  }
+
+  private void order(GroupEntry group, List<NodeId> hosts, int renewed, int leader) {
+    if (!group.isMaster()) {
+      loads.add(group, -1);
+      loads.add(hosts, leader, 1);
+    }
+    orders.put(group.id().name(),
+        new Order.Place(group.id(), group.version(), hosts, renewed, leader, false));
+  }
+}

@@ -1,0 +1,185 @@
+package io.synod.host.replica;
+
+import io.synod.api.membership.Change;
+import io.synod.api.membership.ChangeOutcome;
+import io.synod.api.membership.Seat;
+import io.synod.api.message.HostMessage;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.Era;
+import io.synod.api.model.InstanceId;
+import io.synod.api.model.Member;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.ProtocolStack;
+import io.synod.host.directory.Copy;
+import io.synod.host.directory.GroupEntry;
+import io.synod.host.directory.Order;
+import io.synod.node.NodeCore;
+import io.synod.reconfig.change.ReconfigurationClient;
+import io.synod.reconfig.change.Suspension;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * At the leader of a group: gives it the members and the leader that the directory wants, and tells
+ * the master when the copies that leave are no longer needed.
+ *
+ * <p>The entry may be old. So the keeper notes the last era, lets the master confirm the target,
+ * and changes only that era. A later target has a copy that the noted era lacks, so the group can
+ * settle on it only in a later era. Hence no change names a copy that is already retired.
+ */
+final class GroupKeeper {
+  private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final long AFTER_SUCCESS_NANOS = Duration.ofMillis(100).toNanos();
+
+  private final NodeCore core;
+  private final ProtocolStack layers;
+  private final HostLink host;
+  private GroupEntry entry;
+  private boolean waiting;
+  private long nextTry;
+  /** The target of a change that runs. */
+  private Optional<List<Long>> changingTo = Optional.empty();
+  /** What was decided when the members were first seen to be those of this era. */
+  private Optional<Map.Entry<Era, InstanceId>> reached = Optional.empty();
+  private String lastRefusal = "";
+
+  GroupKeeper(NodeCore core, ProtocolStack layers, HostLink host, GroupEntry entry) {
+    this.core = core;
+    this.layers = layers;
+    this.host = host;
+    this.entry = entry;
+    this.nextTry = now();
+  }
+
+  void assign(GroupEntry newer) {
+    entry = newer;
+    if (changingTo.filter(target -> !target.equals(newer.layout().numbers())).isPresent()) {
+      core.members().cancel(result -> {});
+    }
+  }
+
+  /** Whether the node must stay awake for a move. */
+  boolean isMoving() {
+    return waiting || layers.broadcast().leading() && (entry.layout().moving() || !isOnTarget());
+  }
+
+  /** The replica that should lead in the place of this one, if its host seems fit. */
+  Optional<NodeId> successor() {
+    Copy preferred = entry.layout().preferred();
+    return layers.broadcast().leading() && host.liveness().isSteady(preferred.host())
+        ? Optional.of(preferred.id()).filter(id -> !id.equals(layers.context().self()))
+        : Optional.empty();
+  }
+
+  /** Called regularly while the node is awake. */
+  void check(Predicate<NodeId> reachable) {
+    if (waiting || now() - nextTry < 0 || !layers.broadcast().leading()) {
+      return;
+    }
+    if (!isOnTarget()) {
+      confirmAndChange();
+    } else if (entry.layout().moving()) {
+      settleIfCopied();
+    } else {
+      successor().filter(reachable).filter(layers.election().candidates()::contains)
+          .filter(id -> has(id, layers.broadcast().decided().plus(-lag())))
+          .ifPresent(id -> {
+            core.succession().prefer(id);
+            nextTry = now() + 10 * RETRY_NANOS; // if it cannot lead, the group must still serve
+          });
+    }
+  }
+
+  /** Under load no report is quite up to date. */
+  private long lag() {
+    return Math.min(1_000, layers.broadcast().decided().minus(InstanceId.NONE));
+  }
+
+  private Configuration lastEra() {
+    return layers.configurations().configuration(layers.configurations().latestDecided());
+  }
+
+  private boolean isOnTarget() {
+    List<Member> members = lastEra().members().stream().filter(Member::isProcess).toList();
+    List<NodeId> wanted = entry.layout().copies().stream().map(Copy::id).toList();
+    return members.size() == wanted.size()
+        && members.stream().allMatch(member -> wanted.contains(member.id()));
+  }
+
+  private void confirmAndChange() {
+    Era era = layers.configurations().latestDecided();
+    GroupEntry target = entry;
+    Change change = new Change.SetMembers(Stream.concat(
+        target.seats().stream(), lastEra().passive().stream().map(Seat::of)).toList());
+    waiting = true;
+    host.ask(HostMessage.Call.Kind.QUERY, new Order.Confirm(target.id(), target.layout().numbers()),
+        answer -> {
+          if (answer.status() == HostMessage.Answer.Status.DONE) {
+            changingTo = Optional.of(target.layout().numbers());
+            core.members().client().change(Optional.of(era), change, new Changed());
+          } else {
+            done(RETRY_NANOS);
+          }
+        });
+  }
+
+  private final class Changed implements ReconfigurationClient.Listener {
+    @Override
+    public void doing(String what) {}
+
+    @Override
+    public void done(ChangeOutcome outcome) {
+      changingTo = Optional.empty();
+      GroupKeeper.this.done(outcome instanceof ChangeOutcome.Active ? 0 : RETRY_NANOS);
+      if (outcome instanceof ChangeOutcome.Refused refused
+          && !refused.reason().equals(lastRefusal)) {
+        lastRefusal = refused.reason();
+        layers.context().log().warn("the move to " + entry.layout().hosts() + " is tried again: "
+            + lastRefusal);
+      }
+    }
+  }
+
+  /**
+   * The copies that leave may go when the last era is active, and each of its replicas votes, has
+   * recorded it, and has the log up to then on its disk.
+   */
+  private void settleIfCopied() {
+    Era era = layers.configurations().latestDecided();
+    if (!era.equals(layers.configurations().active())) {
+      return;
+    }
+    if (reached.filter(seen -> seen.getKey().equals(era)).isEmpty()) {
+      reached = Optional.of(Map.entry(era, layers.broadcast().decided()));
+    }
+    InstanceId upTo = reached.orElseThrow().getValue();
+    Configuration members = lastEra();
+    if (members.learners().stream().allMatch(id -> !Suspension.of(members, id) && has(id, upTo))) {
+      Order settle = new Order.Settle(entry.id(), entry.layout().numbers());
+      waiting = true;
+      layers.broadcast().markDecided();
+      layers.context().effects().afterSync(() -> host.ask(HostMessage.Call.Kind.COMMAND, settle,
+          answer -> done(answer.status() == HostMessage.Answer.Status.DONE
+              ? RETRY_NANOS : 3 * AFTER_SUCCESS_NANOS)));
+    }
+  }
+
+  private boolean has(NodeId id, InstanceId upTo) {
+    return id.equals(layers.context().self()) || layers.broadcast().progressOf(id)
+        .filter(report -> report.active().equals(layers.configurations().active())
+            && !report.decided().before(upTo)).isPresent();
+  }
+
+  private void done(long pauseNanos) {
+    waiting = false;
+    nextTry = now() + pauseNanos;
+  }
+
+  private long now() {
+    return layers.context().clock().nanos();
+  }
+}

@@ -1,0 +1,245 @@
+package io.synod.host.replica;
+
+import io.synod.api.effect.Clock;
+import io.synod.api.effect.MessageHandler;
+import io.synod.api.effect.Timers;
+import io.synod.api.host.GroupId;
+import io.synod.api.message.HostMessage;
+import io.synod.api.message.Message;
+import io.synod.api.model.InstanceId;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.reconfig.CompareAndSetRegister;
+import io.synod.api.replication.ReplicatedStateMachine;
+import io.synod.host.directory.GroupEntry;
+import io.synod.host.directory.Order;
+import io.synod.node.Activity;
+import io.synod.node.NodeCore;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Optional;
+
+/**
+ * One node in a host. The environment creates the layers with {@link #timers} and {@link #register}
+ * of this object, passes the node's messages through {@link #address}, and calls {@link #beginTurn}
+ * and {@link #endOfTurn} in each turn.
+ *
+ * <p>The node <em>rests</em> when it has had no request and no news for a while: it has no timers
+ * then, and so sends nothing. Each replica decides that alone, because its peers do not miss its
+ * heartbeats ({@link PeerReplica}). It still handles messages, and wakes if one is news.
+ */
+public final class HostedReplica implements MessageHandler {
+  /** Longer than the pauses of retransmissions, so that whatever is unfinished shows itself. */
+  private static final long LINGER_NANOS = Duration.ofMillis(2_500).toNanos();
+  /** Longer than all time-outs: what is not settled by then waits for another host. */
+  private static final long UNSETTLED_NANOS = Duration.ofSeconds(15).toNanos();
+  /** In case a reason to wake was lost, a resting node reports its log this often. */
+  private static final long REFRESH_NANOS = Duration.ofMinutes(10).toNanos();
+
+  private final HostLink host;
+  private final Clock clock;
+  private final Timers alarms;
+  private final RestingTimers timers;
+  private final PeerReplicas peers;
+  private NodeCore core;
+  private ProtocolStack layers;
+  private Activity activity;
+  private GroupKeeper keeper;
+  private long workedAt;
+  private InstanceId decided = InstanceId.NONE;
+  private Timers.Timer alarm = () -> {};
+  private ReplicaReport reported = ReplicaReport.STARTING;
+
+  public HostedReplica(HostLink host, Clock clock, Timers timers) {
+    this.host = host;
+    this.clock = clock;
+    this.alarms = timers;
+    this.timers = new RestingTimers(timers, clock);
+    this.peers = new PeerReplicas(clock);
+  }
+
+  /** For the {@code NodeContext}. */
+  public Timers timers() {
+    return timers;
+  }
+
+  /** The register of that group at the master. A refusal is silence for the node. */
+  public CompareAndSetRegister register(GroupId group) {
+    return (expected, update, then) -> host.ask(
+        Arrays.equals(expected, update) ? HostMessage.Call.Kind.QUERY
+            : HostMessage.Call.Kind.COMMAND,
+        new Order.Swap(group, expected, update), answer -> {
+          if (answer.status() == HostMessage.Answer.Status.DONE) {
+            then.accept(answer.bytes());
+          }
+        });
+  }
+
+  /** For {@code PeerNetwork}. A host answers for its replicas, if only that they are missing. */
+  public boolean willAnswer(NodeId id) {
+    return peers.named(id).filter(peer -> !peer.isMissing()
+        && host.liveness().answers(peer.copy().host())).isPresent();
+  }
+
+  /** Called once, when the node has started. */
+  public void started(NodeCore node, ProtocolStack itsLayers, GroupEntry entry) {
+    core = node;
+    layers = itsLayers;
+    activity = node.activity();
+    keeper = new GroupKeeper(node, itsLayers, host, entry);
+    workedAt = clock.nanos();
+    check();
+  }
+
+  /** The node sends a message, now or after a force. Empty if no host can have the receiver. */
+  public Optional<HostLink.Outgoing> address(NodeId to, Message message) {
+    return peers.named(to).map(peer -> {
+      if (!PeerReplica.isRoutine(message) && peer.isReachable(host.liveness())) {
+        work();
+      }
+      return new HostLink.Outgoing(peer.copy().host(), peer.copy().number(), message);
+    });
+  }
+
+  /** Before the first task or timer of a turn. */
+  public void beginTurn() {
+    if (core != null) {
+      Liveness hosts = host.liveness();
+      long now = clock.nanos();
+      peers.forEach(peer -> peer.repeat(hosts, now, core));
+    }
+  }
+
+  /** A message has arrived from that host, which the transport has authenticated. */
+  public void onEnvelope(NodeId from, HostMessage.Envelope envelope) {
+    PeerReplica peer = peers.at(from, envelope.from());
+    if (peer.heard(envelope.message(), envelope.run())) {
+      work();
+    }
+    core.onMessage(peer.id(), envelope.message());
+  }
+
+  /** That host says that its replica with this number does not run. */
+  public void onMissing(NodeId from, long number) {
+    peers.at(from, number).missing();
+  }
+
+  /** The directory has another entry for the group. */
+  public void assign(GroupEntry entry) {
+    keeper.assign(entry);
+    work();
+  }
+
+  /**
+   * Hosts have failed or returned. Without a request, only few of these events are a reason to
+   * wake: a group with a master rests on, so that a short restart costs it no era.
+   */
+  public void onLiveness() {
+    Liveness hosts = host.liveness();
+    Optional<NodeId> leader = layers.election().leader();
+    boolean elects = layers.configurations().decidedByLog();
+    if (!reported.problem().isEmpty() || keeper.successor().isPresent() || peers.any(
+        peer -> peer.isAbsent() ? hosts.answers(peer.copy().host())
+            : elects && peer.hasFailed(hosts) && leader.equals(Optional.of(peer.id())))) {
+      work();
+    }
+  }
+
+  /** A message of the node to itself. */
+  @Override
+  public void onMessage(NodeId from, Message message) {
+    core.onMessage(from, message);
+  }
+
+  @Override
+  public void endOfTurn() {
+    if (timers.areResting() && activity.hasRequests()) {
+      work();
+    }
+    if (!timers.areResting()) {
+      tellFailures();
+    }
+    core.endOfTurn();
+    if (!decided.equals(layers.broadcast().decided())) {
+      decided = layers.broadcast().decided();
+      work();
+    }
+    if (!timers.areResting() && (reported.resting() || reported.state() != state())) {
+      report(false, "");
+    }
+  }
+
+  private void tellFailures() {
+    Liveness hosts = host.liveness();
+    peers.forEach(peer -> {
+      if (peer.hasFailed(hosts)) {
+        work();
+        peer.tellFailure(core);
+      }
+    });
+  }
+
+  private void work() {
+    workedAt = clock.nanos();
+    if (timers.areResting()) {
+      alarm.cancel();
+      timers.wake();
+    }
+  }
+
+  private void check() {
+    timers.after(RestingTimers.GRID_NANOS / 2, this::check);
+    keeper.check(this::isReachable);
+    if (activity.hasRequests() || keeper.isMoving()) {
+      work();
+    }
+    long idle = clock.nanos() - workedAt;
+    if (idle >= LINGER_NANOS && activity.isSettled(this::isReachable)) {
+      rest("");
+    } else if (idle >= UNSETTLED_NANOS) {
+      rest(core.report().status().problem().orElse("its replicas have not caught up"));
+    }
+  }
+
+  private boolean isReachable(NodeId id) {
+    return peers.named(id).filter(peer -> peer.isReachable(host.liveness())).isPresent();
+  }
+
+  private void rest(String problem) {
+    peers.retain(layers.configurations().activeConfiguration().ids()::contains);
+    timers.rest();
+    report(true, problem);
+    setAlarm();
+  }
+
+  /** Followers set it too, because the leader may fail while they rest. */
+  private void setAlarm() {
+    long refresh = REFRESH_NANOS + layers.context().random().nextLong(REFRESH_NANOS / 4);
+    long deadline = reported.problem().isEmpty()
+        ? activity.untilDeadline().orElse(Long.MAX_VALUE) : refresh;
+    alarm = deadline <= refresh ? alarms.after(deadline, this::work) : alarms.after(refresh, () -> {
+      layers.broadcast().report();
+      setAlarm();
+    });
+  }
+
+  private ReplicaReport.State state() {
+    if (layers.broadcast().leading()) {
+      return ReplicaReport.State.LEADING;
+    }
+    NodeId self = layers.context().self();
+    return layers.election().leader().filter(leader -> !leader.equals(self)).isPresent()
+        || layers.configurations().activeConfiguration().isAuxiliary(self)
+        ? ReplicaReport.State.FOLLOWING : ReplicaReport.State.LEADERLESS;
+  }
+
+  private void report(boolean resting, String problem) {
+    reported = new ReplicaReport(state(), resting, problem);
+    host.report(reported);
+  }
+
+  /** Takes the commands and queries for a replica of the master. */
+  public ReplicatedStateMachine machine() {
+    return core.machine();
+  }
+}

@@ -1,0 +1,63 @@
+package io.synod.node;
+
+import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.reconfig.ConfigurationSource;
+import io.synod.node.status.Diagnosis;
+import io.synod.reconfig.change.Suspension;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+
+/** What a node has to do, for a host that lets it rest. The answers change nothing. Loop only. */
+public final class Activity {
+  private final ProtocolStack layers;
+  private final Replication replication;
+  private final MemberChanges members;
+  private final Diagnosis diagnosis;
+
+  Activity(
+      ProtocolStack layers, Replication replication, MemberChanges members, Diagnosis diagnosis) {
+    this.layers = layers;
+    this.replication = replication;
+    this.members = members;
+    this.diagnosis = diagnosis;
+  }
+
+  /** Whether somebody waits for a command, a read or a change of members. */
+  public boolean hasRequests() {
+    return replication.replica().isAnyWaiting() || members.coordinator().doing().isPresent()
+        || !members.client().pending().isEmpty();
+  }
+
+  /**
+   * Whether the node has no problem, has applied all that is decided, and the members that can be
+   * reached have reported the same log and era.
+   */
+  public boolean isSettled(Predicate<NodeId> reachable) {
+    TotalOrderBroadcast log = layers.broadcast();
+    ConfigurationSource eras = layers.configurations();
+    if (diagnosis.problem().isPresent() || !eras.latestDecided().equals(eras.active())) {
+      return false;
+    } else if (eras.activeConfiguration().isAuxiliary(layers.context().self())) {
+      return true;
+    }
+    return log.delivered().equals(log.decided()) && layers.consensus().inFlight() == 0
+        && eras.learners().stream().filter(reachable).allMatch(this::isLevel);
+  }
+
+  /** Whether that member votes as it should, and has reported the log and the era of this node. */
+  private boolean isLevel(NodeId member) {
+    ConfigurationSource eras = layers.configurations();
+    return member.equals(layers.context().self())
+        || !Suspension.of(eras.activeConfiguration(), member)
+        && layers.broadcast().progressOf(member).filter(
+            report -> report.decided().equals(layers.broadcast().decided())
+                && report.active().equals(eras.active())).isPresent();
+  }
+
+  /** The nanoseconds until the next deadline of the state machine, if it has one. */
+  public OptionalLong untilDeadline() {
+    return replication.time().untilDeadline();
+  }
+}
