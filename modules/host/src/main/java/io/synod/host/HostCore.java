@@ -191,6 +191,15 @@ public final class HostCore {
 
   /** Starts the replica of that group, if it is here and waits; gives the one to use. */
   public void replica(String group, Request<Optional<HostContext.Running>> request) {
+    if (registration.isConfirmed()
+        || replicas.of(group).stream().noneMatch(replica -> replica.group().shape().mastered())) {
+      replicaNow(group, request);
+    } else {
+      registration.afterConfirmation(() -> replicaNow(group, request));
+    }
+  }
+
+  private void replicaNow(String group, Request<Optional<HostContext.Running>> request) {
     Optional<LocalReplica> best = replicas.of(group).stream().filter(r -> !r.group().isMaster())
         .max(Comparator.comparing(replica -> replica.lastReport().hasLeader()));
     Optional<HostContext.Running> loop = best.flatMap(replicas::need);

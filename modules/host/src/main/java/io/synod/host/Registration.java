@@ -5,9 +5,11 @@ import io.synod.host.directory.HostEntry;
 import io.synod.host.directory.Order;
 import io.synod.host.directory.Wire;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * Tells the master of each start of this host, and of its later marks. Replicas of Vertical Paxos
@@ -15,11 +17,13 @@ import java.util.OptionalLong;
  */
 final class Registration {
   private static final long MARK_NANOS = Duration.ofSeconds(10).toNanos();
+  private static final long WAIT_NANOS = Duration.ofSeconds(10).toNanos();
 
   private final HostContext context;
   private final HostRecords records;
   private final Calls calls;
   private final Runnable onConfirmed;
+  private final Set<Runnable> waiting = new LinkedHashSet<>();
   /** A version of the directory that has this start. */
   private OptionalLong confirmed = OptionalLong.empty();
   private String lastFailure = "the master has not answered yet";
@@ -55,6 +59,19 @@ final class Registration {
       confirmed = OptionalLong.of(Wire.number(answer.bytes()));
       context.timers().after(MARK_NANOS, this::raise);
       onConfirmed.run();
+      List<Runnable> due = List.copyOf(waiting);
+      waiting.clear();
+      due.forEach(Runnable::run);
+    });
+  }
+
+  /** Runs {@code then} once: when the master has confirmed this start, or has had time to. */
+  void afterConfirmation(Runnable then) {
+    waiting.add(then);
+    context.timers().after(WAIT_NANOS, () -> {
+      if (waiting.remove(then)) {
+        then.run();
+      }
     });
   }
 

@@ -37,7 +37,7 @@ public final class Activity {
   public boolean isSettled(Predicate<NodeId> reachable) {
     TotalOrderBroadcast log = layers.broadcast();
     ConfigurationSource eras = layers.configurations();
-    if (diagnosis.problem().isPresent() || !eras.latestDecided().equals(eras.active())) {
+    if (diagnosis.problem().isPresent() || !eras.current().equals(eras.active())) {
       return false;
     } else if (eras.activeConfiguration().isAuxiliary(layers.context().self())) {
       return true;

@@ -29,6 +29,6 @@ final class OwnSettings {
     Release release = Release.current();
     values.put(NodeSettings.RELEASE, release.version() + " (" + release.commit() + ")");
     return new NodeSettings(values, config.get(LeaseSettings.DURATION), OmegaPlugin::besideAnother,
-        () -> MasterKeyCheck.hasKey(config));
+        () -> MasterKeyCheck.hasKey(config), !config.members().isEmpty());
   }
 }

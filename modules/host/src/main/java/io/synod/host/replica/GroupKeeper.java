@@ -100,7 +100,7 @@ final class GroupKeeper {
   }
 
   private Configuration lastEra() {
-    return layers.configurations().configuration(layers.configurations().latestDecided());
+    return layers.configurations().configuration(layers.configurations().current());
   }
 
   private boolean isOnTarget() {
@@ -111,7 +111,7 @@ final class GroupKeeper {
   }
 
   private void confirmAndChange() {
-    Era era = layers.configurations().latestDecided();
+    Era era = layers.configurations().current();
     GroupEntry target = entry;
     Change change = new Change.SetMembers(Stream.concat(
         target.seats().stream(), lastEra().passive().stream().map(Seat::of)).toList());
@@ -149,7 +149,7 @@ final class GroupKeeper {
    * recorded it, and has the log up to then on its disk.
    */
   private void settleIfCopied() {
-    Era era = layers.configurations().latestDecided();
+    Era era = layers.configurations().current();
     if (!era.equals(layers.configurations().active())) {
       return;
     }

@@ -28,10 +28,11 @@ import java.util.stream.Stream;
  * @param commonElection creates the election that all members use while their own ones differ
  * @param masterHasKey whether the configuration master has this cluster's key; empty if no master
  *     is configured or answers. May block; asked only at the first start of an older store
+ * @param listsMembers whether a file names the first members, which a host's replicas do not have
  */
 public record NodeSettings(
     SortedMap<String, String> values, Duration readLease, ElectionFactory commonElection,
-    Supplier<Optional<Boolean>> masterHasKey) {
+    Supplier<Optional<Boolean>> masterHasKey, boolean listsMembers) {
   /** The key for the release among the values. */
   public static final String RELEASE = "release";
   /** The key for the use of TLS among the values. */
@@ -66,6 +67,12 @@ public record NodeSettings(
   /** Copies the values. */
   public NodeSettings {
     values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
+  }
+
+  /** For a node whose file names the first members. */
+  public NodeSettings(SortedMap<String, String> values, Duration readLease,
+      ElectionFactory commonElection, Supplier<Optional<Boolean>> masterHasKey) {
+    this(values, readLease, commonElection, masterHasKey, true);
   }
 
   /**

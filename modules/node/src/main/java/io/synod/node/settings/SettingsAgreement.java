@@ -113,7 +113,9 @@ public final class SettingsAgreement {
       if (layers.stable()) {
         formerLease.start(stored, own.readLease());
       }
-      ignored.members(layers.configurations().activeConfiguration());
+      if (own == null || own.listsMembers()) {
+        ignored.members(layers.configurations().activeConfiguration());
+      }
       peers.tellAll();
     }
   }
