@@ -32,6 +32,7 @@ import io.synod.api.message.ElectionMessage.LeaseGranted;
 import io.synod.api.message.ElectionMessage.LeaseReleased;
 import io.synod.api.message.ElectionMessage.Recovered;
 import io.synod.api.message.ElectionMessage.RequestLease;
+import io.synod.api.message.HostMessage;
 import io.synod.api.message.LinkMessage;
 import io.synod.api.message.Message;
 import io.synod.api.message.PluginMessage;
@@ -141,7 +142,16 @@ final class Samples {
   private static final StoreMark MARK = new StoreMark(START, HIGHEST, AT);
 
   static List<Message> messages() {
-    return Stream.concat(ofLayers().stream(), ofStores().stream()).toList();
+    return Stream.of(ofLayers(), ofStores(), ofHosts()).flatMap(List::stream).toList();
+  }
+
+  private static List<Message> ofHosts() {
+    return List.of(
+        new HostMessage.Heartbeat(-7, Long.MIN_VALUE, "h1:7371", -1, false, true),
+        new HostMessage.Envelope(-7, 12, 13, 14, new LinkMessage.Probe(-8)),
+        new HostMessage.Missing(14, 13),
+        new HostMessage.Call(-9, HostMessage.Call.Kind.AWAIT, new byte[] {1}),
+        new HostMessage.Answer(-9, HostMessage.Answer.Status.UNKNOWN, new byte[] {2}));
   }
 
   private static List<Message> ofStores() {

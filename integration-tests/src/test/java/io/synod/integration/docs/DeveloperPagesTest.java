@@ -52,6 +52,19 @@ class DeveloperPagesTest extends PageTest {
   }
 
   @Test
+  void aHundredGroupsOnThreeHostsSpreadToAFourth() {
+    shell.write(
+        "pom.xml", DocumentedCommands.below("docs/embedding.md", "### A new project", "xml"));
+    shell.write("hosts.properties", Section.HOSTS.code("properties"));
+    shell.run("mkdir -p src/main/java && cp " + ShellWords.root() + "/examples/embedding/src/main"
+        + "/java/io/synod/examples/embedding/{Shops,Inventory}.java src/main/java");
+    shell.run(Section.HOSTS.commands());
+    shell.awaitOutput(Pattern.compile("knows all 100 shops"), 3);
+    shell.run(Section.NEW_HOST.commands());
+    shell.awaitOutput(Pattern.compile("has left"), 75);
+  }
+
+  @Test
   void aServiceWithMoreDataThanHeapGetsANewMemberAndIsRestored() {
     shell.write("pom.xml", DocumentedCommands.below("docs/embedding.md", "### A new project", "xml")
         .stream().map(line -> line.replace("synod-typed", "synod-typed-rocksdb")).toList());

@@ -58,6 +58,8 @@ enum Section {
   DISK_NODES("docs/disk.md", "## Run three nodes"),
   DISK_REPLACE("docs/disk.md", "## Replace a member"),
   DISK_RESTORE("docs/disk.md", "## Restore a backup"),
+  HOSTS("docs/hosts.md", "## Run three hosts"),
+  NEW_HOST("docs/hosts.md", "## Add a host"),
   TYPED("docs/typed.md", "## Run it"),
   ABD("docs/variants.md", "## abd"),
   OWN_EXPLAIN("docs/own-variant.md", "## Explain it"),

@@ -9,6 +9,7 @@ import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.reconfig.change.Suspension;
 import io.synod.reconfig.master.MasterState;
+import io.synod.typed.Context;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -307,7 +308,12 @@ public final class Directory implements StateMachine {
 
   @Override
   public void restore(InputStream snapshot) throws IOException {
-    Image image = Wire.read(snapshot, Image::readFrom);
+    Image image;
+    try {
+      image = Wire.read(snapshot, Image::readFrom);
+    } catch (IllegalArgumentException e) {
+      throw new IOException("the directory is malformed: " + e.getMessage(), e);
+    }
     entries = new Entries();
     entries.merge(image.entries());
     marks = new StoreMarks();

@@ -113,7 +113,7 @@ public final class SettingsAgreement {
       if (layers.stable()) {
         formerLease.start(stored, own.readLease());
       }
-      if (own == null || own.listsMembers()) {
+      if (own.listsMembers()) {
         ignored.members(layers.configurations().activeConfiguration());
       }
       peers.tellAll();

@@ -1,0 +1,63 @@
+package io.synod.fuzz;
+
+import io.synod.api.host.GroupId;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.Member;
+import io.synod.api.model.NodeId;
+import io.synod.api.model.Role;
+import io.synod.api.replication.CommandRejectedException;
+import io.synod.api.transport.PeerAddress;
+import io.synod.host.directory.Directory;
+import io.synod.host.directory.HostEntry;
+import io.synod.host.directory.Order;
+import io.synod.host.directory.Shape;
+import io.synod.reconfig.master.MasterState;
+import io.synod.testkit.fuzz.Fuzz;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The orders that other hosts send to the master, and its snapshots. */
+class DirectoryFuzzTest {
+  private static final List<NodeId> HOSTS = List.of(NodeId.of("h1"));
+  private static final GroupId GROUP = new GroupId("g", 8);
+  private static final List<byte[]> ORDERS = Stream.of(
+      new Order.Register(new HostEntry.Profile(HOSTS.get(0), 1, new PeerAddress("h", 1), "z", 9,
+          new TreeMap<>(Map.of("k", "v"))), 0, 1, 0, HOSTS),
+      new Order.Create("g", new Shape("v", List.of(Role.ACCEPTOR), List.of(), true), List.of(),
+          HOSTS, 2, false),
+      new Order.Place(GROUP, 10, HOSTS, 0, 0, true), new Order.Settle(GROUP, List.of(11L)),
+      new Order.Swap(GROUP, new byte[0], MasterState.initial(
+          new Configuration(List.of(Member.initial("11-h1", "h:1")), "all")).encode()),
+      new Order.Assign(HOSTS.get(0), 6, HostEntry.Duty.DRAINING), new Order.Mark(1, 2),
+      new Order.Follow(0), new Order.Delete(GROUP)).map(Order::encode).toList();
+
+  private static Directory after(int orders) {
+    Directory directory = new Directory(version -> {});
+    ORDERS.subList(0, orders).forEach(order -> directory.apply(null, ByteBuffer.wrap(order)));
+    return directory;
+  }
+
+  @Test
+  void anyOrderIsCarriedOutOrRejected() throws Exception {
+    new Fuzz(1, ORDERS).check(5_000, bytes -> {
+      Directory directory = after(3);
+      directory.query(ByteBuffer.wrap(bytes));
+      directory.apply(null, ByteBuffer.wrap(bytes));
+    }, CommandRejectedException.class);
+  }
+
+  @Test
+  void anySnapshotIsReadOrRefusedAsDamaged() throws Exception {
+    ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
+    after(5).snapshot().writeTo(snapshot);
+    new Fuzz(1, List.of(snapshot.toByteArray())).check(5_000,
+        bytes -> after(0).restore(new ByteArrayInputStream(bytes)), IOException.class);
+  }
+}

@@ -1,0 +1,128 @@
+package io.synod.integration.hosts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.synod.api.host.GroupId;
+import io.synod.api.host.GroupSpec;
+import io.synod.api.host.GroupStatus;
+import io.synod.api.host.Host;
+import io.synod.api.host.Overview;
+import io.synod.api.model.NodeId;
+import io.synod.api.node.Node;
+import io.synod.api.replication.Outcome;
+import io.synod.api.replication.StateMachine;
+import io.synod.examples.embedding.Counter;
+import io.synod.runtime.HostBuilder;
+import io.synod.runtime.Synod;
+import io.synod.testkit.cluster.NodeAddresses;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Hosts h1, h2, … in this process, with sockets and files. The first three are the founders. */
+final class CounterHosts implements AutoCloseable {
+  static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  final Map<String, String> keys = new TreeMap<>(Map.of("synod.storage.file.segment", "256K"));
+  volatile Function<GroupId, StateMachine> machines = group -> new Counter();
+  private final Path directory;
+  private final List<NodeAddresses> addresses = NodeAddresses.free(5);
+  private final SortedMap<NodeId, Host> running = new TreeMap<>();
+
+  CounterHosts(Path directory) {
+    this.directory = directory;
+  }
+
+  static NodeId name(int host) {
+    return NodeId.of("h" + host);
+  }
+
+  static <T> T join(CompletionStage<T> stage) {
+    return stage.toCompletableFuture().orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join();
+  }
+
+  Path data(int host) {
+    return directory.resolve(name(host).name());
+  }
+
+  void start(int... hosts) throws Exception {
+    for (int host : hosts) {
+      HostBuilder builder = Synod.host().set("synod.node", name(host).name())
+          .set("synod.members", IntStream.rangeClosed(1, 3)
+              .mapToObj(i -> name(i) + "@" + addresses.get(i - 1).listen())
+              .collect(Collectors.joining(",")))
+          .set("synod.listen", addresses.get(host - 1).listen().toString())
+          .set("synod.data", data(host).toString()).machines(group -> machines.apply(group));
+      keys.forEach(builder::set);
+      running.put(name(host), builder.start());
+    }
+  }
+
+  void stop(int... hosts) {
+    IntStream.of(hosts).forEach(host -> running.remove(name(host)).close());
+  }
+
+  Host host(int host) {
+    return running.get(name(host));
+  }
+
+  Host any() {
+    return running.get(running.firstKey());
+  }
+
+  /** The groups g0, g1, … with these variants. */
+  List<String> create(String... variants) {
+    return IntStream.range(0, variants.length)
+        .mapToObj(i -> any().create(GroupSpec.named("g" + i).variant(variants[i]))).toList()
+        .stream().map(created -> join(created).name()).toList();
+  }
+
+  /** At the first running host that should have a copy. */
+  Node replica(String group) {
+    return await().atMost(PATIENCE).pollDelay(Duration.ZERO).until(() -> any().group(group).stream()
+        .flatMap(info -> info.hosts().stream()).filter(running::containsKey).findFirst()
+        .flatMap(host -> join(running.get(host).replica(group))), Optional::isPresent)
+        .orElseThrow();
+  }
+
+  /** Adds one to each counter. */
+  void assertCountTo(long expected, List<String> groups) {
+    List<CompletionStage<Outcome>> outcomes =
+        groups.stream().map(group -> replica(group).submit(new byte[0])).toList();
+    for (int i = 0; i < groups.size(); i++) {
+      assertThat(join(outcomes.get(i))).as(groups.get(i)).isInstanceOfSatisfying(
+          Outcome.Applied.class,
+          applied -> assertThat(ByteBuffer.wrap(applied.result()).getLong()).isEqualTo(expected));
+    }
+  }
+
+  Overview until(Predicate<Overview> condition) {
+    return await().atMost(PATIENCE).until(() -> join(any().overview()), condition);
+  }
+
+  Overview untilAll(Predicate<GroupStatus> condition) {
+    return until(all -> all.groups().stream().allMatch(condition)
+        && all.master().filter(condition).isPresent());
+  }
+
+  static boolean isWhole(GroupStatus group) {
+    return group.health() == GroupStatus.Health.HEALTHY && !group.info().moving();
+  }
+
+  @Override
+  public void close() {
+    running.values().forEach(Host::close);
+  }
+}

@@ -1,0 +1,263 @@
+package io.synod.integration.hosts;
+
+import static io.synod.integration.hosts.CounterHosts.PATIENCE;
+import static io.synod.integration.hosts.CounterHosts.join;
+import static io.synod.integration.hosts.CounterHosts.name;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.synod.api.host.GroupSpec;
+import io.synod.api.host.GroupStatus;
+import io.synod.api.host.Host;
+import io.synod.api.host.HostChange;
+import io.synod.api.host.Overview;
+import io.synod.api.model.Ballot;
+import io.synod.api.model.NodeId;
+import io.synod.api.node.Node;
+import io.synod.examples.disk.Inventory;
+import io.synod.examples.disk.Warehouse;
+import io.synod.examples.embedding.Counter;
+import io.synod.testkit.decorator.ForwardingMachine;
+import io.synod.tools.cluster.Directories;
+import io.synod.typed.Context;
+import io.synod.typed.TypedClient;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("realtime")
+class HostsTest {
+  @TempDir
+  private Path directory;
+  private CounterHosts hosts;
+
+  @BeforeEach
+  void prepare() {
+    hosts = new CounterHosts(directory);
+  }
+
+  @AfterEach
+  void close() {
+    hosts.close();
+  }
+
+  @Test
+  void groupsOfSeveralVariantsSurviveAFailureAndARestartOfAllHosts() throws Exception {
+    hosts.start(1, 2, 3);
+    List<String> groups = hosts.create("multi-paxos", "paxos", "vertical-paxos", "cheap-paxos");
+    hosts.assertCountTo(1, groups);
+    hosts.stop(1, 2, 3);
+    hosts.start(1, 2, 3);
+    hosts.assertCountTo(2, groups);
+    hosts.stop(1);
+    hosts.assertCountTo(3, groups.subList(0, 2));
+  }
+
+  @Test
+  void whatCannotBeDoneIsRefusedWithItsReason() throws Exception {
+    hosts.keys.put("synod.host.max-copies", "2");
+    hosts.start(1, 2, 3);
+    hosts.create("multi-paxos", "multi-paxos");
+    Host host = hosts.host(2);
+    assertRefused(host.create(GroupSpec.named("third")), "too many groups");
+    assertRefused(host.create(GroupSpec.named("g0").variant("paxos")), "exists already");
+    assertRefused(host.create(GroupSpec.named("x").variant("abd")), "no state machine");
+    assertRefused(host.create(GroupSpec.named("x").variant("raft")), "'raft' is unknown");
+    assertRefused(host.create(GroupSpec.named("x").copies(5)), "5 copies need as many hosts");
+    assertRefused(host.create(GroupSpec.named("x").passives(List.of("d@disk:///d"))), "allowed");
+    assertRefused(host.change(new HostChange.Delete("x")), "no group is named x");
+    assertRefused(host.change(new HostChange.Drain(name(9))), "no host is named h9");
+    assertRefused(host.change(new HostChange.Remove(name(1))), "still runs");
+    join(host.change(new HostChange.Delete("g1")));
+    assertRefused(host.change(new HostChange.Move("g1", name(1), name(1))), "g1 is deleted");
+    assertThat(join(host.replica("g1"))).isEmpty();
+  }
+
+  private static void assertRefused(CompletionStage<?> stage, String reason) {
+    assertThatThrownBy(() -> join(stage)).cause().isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining(reason);
+  }
+
+  @Test
+  @Tag("slow")
+  void groupsThatHangOrFailDoNotStopTheOthers() throws Exception {
+    CompletableFuture<Void> released = new CompletableFuture<>();
+    hosts.machines = group -> new ForwardingMachine(new Counter()) {
+      @Override
+      public byte[] apply(Context context, ByteBuffer command) {
+        if (group.name().equals("g1")) {
+          throw new IllegalStateException("the counter is broken");
+        } else if (!group.name().equals("g0")) {
+          released.join();
+        }
+        return super.apply(context, command);
+      }
+    };
+    hosts.start(1, 2, 3);
+    List<String> groups =
+        hosts.create(Collections.nCopies(8, "multi-paxos").toArray(String[]::new));
+    groups.subList(1, 8).forEach(group -> hosts.replica(group).submit(new byte[0]));
+    Overview overview = hosts.until(
+        all -> all.groups().stream().filter(group -> !group.problems().isEmpty()).count() == 7);
+    hosts.assertCountTo(1, List.of("g0"));
+    released.complete(null);
+    assertThat(overview.groups().get(1).problems().toString()).contains("the counter is broken");
+    assertThat(overview.groups().get(2).problems().toString()).contains("stuck");
+  }
+
+  @Test
+  @Tag("slow")
+  void restingGroupsKeepTheirLeaderAndWakeForARequestOrADeadline() throws Exception {
+    CompletableFuture<Void> deadlinePassed = new CompletableFuture<>();
+    hosts.machines = group -> group.name().equals("g2") ? new Alarm(deadlinePassed) : new Counter();
+    hosts.start(1, 2, 3);
+    List<String> groups = hosts.create("multi-paxos", "vertical-paxos", "multi-paxos");
+    hosts.assertCountTo(1, groups);
+    hosts.untilAll(group -> group.resting() && CounterHosts.isWhole(group));
+    List<Ballot> ballots = promised(groups);
+    assertThat(deadlinePassed).succeedsWithin(PATIENCE);
+    assertThat(join(hosts.replica("g0").status()).problem()).isEmpty();
+    hosts.assertCountTo(2, groups);
+    assertThat(promised(groups)).isEqualTo(ballots);
+  }
+
+  private List<Ballot> promised(List<String> groups) {
+    return groups.stream().map(group -> join(hosts.replica(group).status()).promised()).toList();
+  }
+
+  /** Has a deadline long after a replica begins to rest. */
+  private static final class Alarm extends ForwardingMachine {
+    private final CompletableFuture<Void> passed;
+    private OptionalLong deadline = OptionalLong.empty();
+
+    Alarm(CompletableFuture<Void> passed) {
+      super(new Counter());
+      this.passed = passed;
+    }
+
+    @Override
+    public byte[] apply(Context context, ByteBuffer command) {
+      deadline = OptionalLong.of(context.timeMillis() + 7_000);
+      return super.apply(context, command);
+    }
+
+    @Override
+    public OptionalLong nextDeadlineMillis(long timeMillis) {
+      if (timeMillis >= deadline.orElse(Long.MAX_VALUE)) {
+        passed.complete(null);
+      }
+      return deadline;
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void groupsAndTheMasterMoveToANewHostAndAwayFromADrainedOne() throws Exception {
+    hosts.start(1, 2, 3);
+    List<String> groups = hosts.create("multi-paxos", "paxos", "vertical-paxos", "cheap-paxos",
+        "diskless", "vertical-paxos", "multi-paxos+lease", "unstable-processes");
+    hosts.assertCountTo(1, groups);
+    hosts.start(4);
+    hosts.until(all -> all.hosts().size() == 4 && all.hosts().get(3).copies() >= 5);
+    join(hosts.any().change(new HostChange.Drain(name(1))));
+    hosts.untilAll(group -> CounterHosts.isWhole(group) && !group.info().hosts().contains(name(1)));
+    hosts.stop(1);
+    await().atMost(PATIENCE).until(() -> !hosts.any().hosts().get(0).live());
+    join(hosts.any().change(new HostChange.Remove(name(1))));
+    hosts.assertCountTo(2, groups);
+    assertThat(hosts.any().hosts()).hasSize(3);
+  }
+
+  @Test
+  @Tag("slow")
+  void aStateOnDiskMovesAndLeavesNoFilesBehind() throws Exception {
+    hosts.machines = group -> Warehouse.machine();
+    hosts.start(1, 2, 3);
+    join(hosts.any().create(GroupSpec.named("g").on(List.of(name(1)))));
+    shop().submit(new Inventory.Restock("bolt", 7));
+    await().atMost(PATIENCE).ignoreExceptions()
+        .until(() -> join(hosts.replica("g").snapshot()) != null);
+    assertThat(hosts.data(1).resolve("groups")).isNotEmptyDirectory();
+    join(hosts.any().change(new HostChange.Move("g", name(1), name(2))));
+    hosts.untilAll(CounterHosts::isWhole);
+    assertThat(shop().query(new Inventory.Stock("bolt"))).isEqualTo(7);
+    await().atMost(PATIENCE)
+        .untilAsserted(() -> assertThat(hosts.data(1).resolve("groups")).isEmptyDirectory());
+  }
+
+  private TypedClient<Inventory> shop() {
+    Node node = hosts.replica("g");
+    return new TypedClient<>(Inventory.TYPES, node::submit, node::read);
+  }
+
+  @Test
+  @Tag("slow")
+  void aGroupWithPassiveAcceptorsMoves() throws Exception {
+    hosts.keys.put("synod.passive.allowed", directory.toString());
+    hosts.start(1, 2, 3);
+    List<String> disks = Stream.of("d1", "d2", "d3")
+        .map(disk -> disk + "@disk://" + directory.resolve(disk).toUri().getRawPath()).toList();
+    join(hosts.any().create(
+        GroupSpec.named("g").variant("disk-paxos").passives(disks).on(List.of(name(1), name(2)))));
+    hosts.assertCountTo(1, List.of("g"));
+    join(hosts.any().change(new HostChange.Move("g", name(1), name(3))));
+    hosts.untilAll(CounterHosts::isWhole);
+    hosts.assertCountTo(2, List.of("g"));
+  }
+
+  @Test
+  @Tag("slow")
+  void anOldCopyOfAHostIsRefusedAndAnEmptyOneGetsItsGroupsAgain() throws Exception {
+    hosts.start(1, 2, 3);
+    List<String> groups = hosts.create("multi-paxos", "vertical-paxos", "vertical-paxos");
+    hosts.assertCountTo(1, groups);
+    hosts.stop(1);
+    Path old = directory.resolve("old");
+    try (Stream<Path> files = Files.walk(hosts.data(1))) {
+      for (Path file : files.toList()) {
+        Files.copy(file, old.resolve(hosts.data(1).relativize(file)));
+      }
+    }
+    hosts.start(1);
+    hosts.until(all -> all.problems().isEmpty());
+    hosts.assertCountTo(2, groups);
+    hosts.stop(1);
+    Directories.delete(hosts.data(1));
+    Files.move(old, hosts.data(1));
+    hosts.start(1);
+    assertThat(hosts.host(1).stopped()).failsWithin(PATIENCE).withThrowableThat()
+        .withMessageContaining("old copy");
+    hosts.stop(1);
+    Directories.delete(hosts.data(1));
+    hosts.start(1);
+    hosts.until(all -> all.problems().isEmpty());
+    hosts.untilAll(CounterHosts::isWhole);
+    hosts.stop(2);
+    hosts.assertCountTo(3, groups);
+  }
+
+  @Test
+  @Tag("slow")
+  void healthyGroupsGoOnWithoutTheMaster() throws Exception {
+    hosts.start(1, 2, 3, 4, 5);
+    hosts.until(all -> all.hosts().size() == 5);
+    List<NodeId> others = List.of(name(4), name(5));
+    join(hosts.any().create(GroupSpec.named("a").variant("vertical-paxos").on(others)));
+    join(hosts.any().create(GroupSpec.named("b").on(others)));
+    hosts.untilAll(GroupStatus::resting);
+    hosts.stop(1, 2, 3);
+    hosts.assertCountTo(1, List.of("a", "b"));
+  }
+}

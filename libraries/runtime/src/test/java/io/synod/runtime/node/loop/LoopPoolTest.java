@@ -1,0 +1,64 @@
+package io.synod.runtime.node.loop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
+
+import io.synod.api.transport.Transport;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("realtime")
+class LoopPoolTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  private final LoopPool pool = new LoopPool("test");
+  private final LoopTimers timers = new LoopTimers(new SystemClock());
+
+  @AfterEach
+  void close() {
+    pool.close();
+  }
+
+  private EventLoop start(LoopTimers its, LoopTask boot) {
+    EventLoop loop = new EventLoop("loop", its, pool);
+    loop.start(mock(EventLoop.Turn.class), mock(Transport.class), boot, failure -> {});
+    return loop;
+  }
+
+  @Test
+  void loopsThatAreStuckTakeNoThreadFromAnother() {
+    CompletableFuture<Void> released = new CompletableFuture<>();
+    for (int i = 0; i < Runtime.getRuntime().availableProcessors() + 2; i++) {
+      start(new LoopTimers(new SystemClock()), released::join);
+    }
+    start(timers, () -> released.complete(null));
+    assertThat(released).succeedsWithin(PATIENCE);
+  }
+
+  @Test
+  void tasksOfManyThreadsAllRunAndNeverOverlap() {
+    EventLoop loop = start(timers, () -> {});
+    int[] count = new int[1];
+    CompletableFuture<Integer> counted = new CompletableFuture<>();
+    IntStream.range(0, 20_000).parallel().forEach(i -> loop.post(() -> count[0]++));
+    loop.post(() -> counted.complete(count[0]));
+    assertThat(counted).succeedsWithin(PATIENCE).isEqualTo(20_000);
+  }
+
+  @Test
+  void anEarlierTimerReplacesTheAlarmOfALaterOne() {
+    CompletableFuture<Void> fired = new CompletableFuture<>();
+    CompletableFuture<Void> set = new CompletableFuture<>();
+    EventLoop loop = start(timers, () -> {
+      timers.after(Duration.ofHours(1).toNanos(), () -> {});
+      timers.after(1_000_000, () -> set.complete(null));
+    });
+    set.join();
+    loop.post(() -> timers.after(50_000_000, () -> fired.complete(null)));
+    assertThat(fired).succeedsWithin(PATIENCE);
+  }
+}
