@@ -32,9 +32,10 @@ class DirectoryFuzzTest {
           new TreeMap<>(Map.of("k", "v"))), 0, 1, 0, HOSTS),
       new Order.Create("g", new Shape("v", List.of(Role.ACCEPTOR), List.of(), true), List.of(),
           HOSTS, 2, false),
-      new Order.Place(GROUP, 10, HOSTS, 0, 0, true), new Order.Settle(GROUP, List.of(11L)),
+      new Order.Settle(GROUP, List.of(9L)),
       new Order.Swap(GROUP, new byte[0], MasterState.initial(
-          new Configuration(List.of(Member.initial("11-h1", "h:1")), "all")).encode()),
+          new Configuration(List.of(Member.initial("9-h1", "h:1")), "all")).encode()),
+      new Order.Place(GROUP, 10, HOSTS, 0, 0, true),
       new Order.Assign(HOSTS.get(0), 6, HostEntry.Duty.DRAINING), new Order.Mark(1, 2),
       new Order.Follow(0), new Order.Delete(GROUP)).map(Order::encode).toList();
 
@@ -47,7 +48,7 @@ class DirectoryFuzzTest {
   @Test
   void anyOrderIsCarriedOutOrRejected() throws Exception {
     new Fuzz(1, ORDERS).check(5_000, bytes -> {
-      Directory directory = after(3);
+      Directory directory = after(2);
       directory.query(ByteBuffer.wrap(bytes));
       directory.apply(null, ByteBuffer.wrap(bytes));
     }, CommandRejectedException.class);

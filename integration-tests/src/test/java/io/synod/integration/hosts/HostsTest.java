@@ -25,6 +25,7 @@ import io.synod.typed.TypedClient;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
@@ -75,7 +76,6 @@ class HostsTest {
     assertRefused(host.create(GroupSpec.named("g0").variant("paxos")), "exists already");
     assertRefused(host.create(GroupSpec.named("x").variant("abd")), "no state machine");
     assertRefused(host.create(GroupSpec.named("x").variant("raft")), "'raft' is unknown");
-    assertRefused(host.create(GroupSpec.named("x").copies(5)), "5 copies need as many hosts");
     assertRefused(host.create(GroupSpec.named("x").passives(List.of("d@disk:///d"))), "allowed");
     assertRefused(host.change(new HostChange.Delete("x")), "no group is named x");
     assertRefused(host.change(new HostChange.Drain(name(9))), "no host is named h9");
@@ -207,8 +207,11 @@ class HostsTest {
   void aGroupWithPassiveAcceptorsMoves() throws Exception {
     hosts.keys.put("synod.passive.allowed", directory.toString());
     hosts.start(1, 2, 3);
-    List<String> disks = Stream.of("d1", "d2", "d3")
-        .map(disk -> disk + "@disk://" + directory.resolve(disk).toUri().getRawPath()).toList();
+    List<String> disks = new ArrayList<>();
+    for (String disk : List.of("d1", "d2", "d3")) {
+      Path its = Files.createDirectory(directory.resolve(disk));
+      disks.add(disk + "@disk://" + its.toUri().getRawPath());
+    }
     join(hosts.any().create(
         GroupSpec.named("g").variant("disk-paxos").passives(disks).on(List.of(name(1), name(2)))));
     hosts.assertCountTo(1, List.of("g"));

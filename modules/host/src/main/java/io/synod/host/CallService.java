@@ -73,11 +73,11 @@ final class CallService {
 
   void reported(LocalReplica replica) {
     ReplicaReport report = replica.lastReport();
-    if (report.hasLeader() || report.state() == ReplicaReport.State.STOPPED) {
+    if (report.hasLeader() || !report.problem().isEmpty()) {
       Optional.ofNullable(awaiting.remove(replica.copy().number())).orElse(Map.of())
           .forEach((host, call) -> network.accept(host, report.hasLeader() ? done(call, new byte[0])
               : Calls.answer(call, HostMessage.Answer.Status.REFUSED,
-                  "its copy at " + context.self() + " has stopped: " + report.problem())));
+                  "its copy at " + context.self() + " says: " + report.problem())));
     }
   }
 

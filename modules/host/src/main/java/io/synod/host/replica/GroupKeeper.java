@@ -33,7 +33,12 @@ import java.util.stream.Stream;
  */
 final class GroupKeeper {
   private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
-  private static final long AFTER_SUCCESS_NANOS = Duration.ofMillis(100).toNanos();
+  /** The master hears of a complete era a moment after the group. */
+  private static final long SETTLE_AGAIN_NANOS = Duration.ofMillis(200).toNanos();
+  /** A change is refused while that of an earlier leader or target ends. */
+  private static final int USUAL_REFUSALS = 4;
+  /** Under load no report is quite up to date. */
+  private static final long MAX_LAG = 1_000;
 
   private final NodeCore core;
   private final ProtocolStack layers;
@@ -45,7 +50,7 @@ final class GroupKeeper {
   private Optional<List<Long>> changingTo = Optional.empty();
   /** What was decided when the members were first seen to be those of this era. */
   private Optional<Map.Entry<Era, InstanceId>> reached = Optional.empty();
-  private String lastRefusal = "";
+  private long refusals;
 
   GroupKeeper(NodeCore core, ProtocolStack layers, HostLink host, GroupEntry entry) {
     this.core = core;
@@ -85,18 +90,15 @@ final class GroupKeeper {
     } else if (entry.layout().moving()) {
       settleIfCopied();
     } else {
+      InstanceId decided = layers.broadcast().decided();
+      InstanceId recent = decided.plus(-Math.min(MAX_LAG, decided.minus(InstanceId.NONE)));
       successor().filter(reachable).filter(layers.election().candidates()::contains)
-          .filter(id -> has(id, layers.broadcast().decided().plus(-lag())))
+          .filter(id -> has(id, recent))
           .ifPresent(id -> {
             core.succession().prefer(id);
             nextTry = now() + 10 * RETRY_NANOS; // if it cannot lead, the group must still serve
           });
     }
-  }
-
-  /** Under load no report is quite up to date. */
-  private long lag() {
-    return Math.min(1_000, layers.broadcast().decided().minus(InstanceId.NONE));
   }
 
   private Configuration lastEra() {
@@ -135,11 +137,11 @@ final class GroupKeeper {
     public void done(ChangeOutcome outcome) {
       changingTo = Optional.empty();
       GroupKeeper.this.done(outcome instanceof ChangeOutcome.Active ? 0 : RETRY_NANOS);
-      if (outcome instanceof ChangeOutcome.Refused refused
-          && !refused.reason().equals(lastRefusal)) {
-        lastRefusal = refused.reason();
+      refusals = outcome instanceof ChangeOutcome.Refused ? refusals + 1 : 0;
+      if (outcome instanceof ChangeOutcome.Refused refused && refusals >= USUAL_REFUSALS
+          && Long.bitCount(refusals) == 1) {
         layers.context().log().warn("the move to " + entry.layout().hosts() + " is tried again: "
-            + lastRefusal);
+            + refused.reason());
       }
     }
   }
@@ -164,7 +166,7 @@ final class GroupKeeper {
       layers.broadcast().markDecided();
       layers.context().effects().afterSync(() -> host.ask(HostMessage.Call.Kind.COMMAND, settle,
           answer -> done(answer.status() == HostMessage.Answer.Status.DONE
-              ? RETRY_NANOS : 3 * AFTER_SUCCESS_NANOS)));
+              ? RETRY_NANOS : SETTLE_AGAIN_NANOS)));
     }
   }
 

@@ -69,6 +69,11 @@ class DirectoryTest {
   }
 
   @Test
+  void aGroupNeedsAHostForEachCopy() {
+    assertRefused(cluster.creation("g", shape(5, false)), "5 copies need as many hosts");
+  }
+
+  @Test
   void hostsTakeNoMoreCopiesThanTheirLimit() {
     cluster.create(300, 3);
     assertRefused(cluster.creation("more", shape(1, false)), "synod.host.max-copies");

@@ -23,9 +23,19 @@ class LoopPoolTest {
     pool.close();
   }
 
+  private record Nothing() implements EventLoop.Turn {
+    @Override
+    public boolean pending() {
+      return false;
+    }
+
+    @Override
+    public void end() {}
+  }
+
   private EventLoop start(LoopTimers its, LoopTask boot) {
     EventLoop loop = new EventLoop("loop", its, pool);
-    loop.start(mock(EventLoop.Turn.class), mock(Transport.class), boot, failure -> {});
+    loop.start(new Nothing(), mock(Transport.class), boot, failure -> {});
     return loop;
   }
 
