@@ -22,6 +22,7 @@
     <!-- Merged into this jar. -->
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-quorum</artifactId></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-retransmission</artifactId></dependency>
+    <dependency><groupId>io.synod.modules</groupId><artifactId>synod-host-journal</artifactId></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-legacy</artifactId></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-register</artifactId></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-passive</artifactId></dependency>

@@ -65,6 +65,7 @@ class ArchitectureTest {
   @Test
   void everyDirectoryOfModulesIsALayer() throws IOException {
     Path modules = SourceTree.root().resolve("modules");
-    assertThat(SourceTree.directoriesIn(modules)).isSubsetOf(LayerRules.LAYERS.keySet());
+    assertThat(SourceTree.directoriesIn(modules)).map(name -> name.replace('-', '.'))
+        .isSubsetOf(LayerRules.LAYERS.keySet());
   }
 }

@@ -91,6 +91,7 @@ final class LayerRules {
     layers.put("quorum", List.of());
     layers.put("retransmission", List.of());
     layers.put("legacy", List.of());
+    layers.put("host.journal", List.of());
     layers.put("register", List.of("quorum", "retransmission"));
     layers.put("passive", List.of("register"));
     layers.put("consensus", List.of("quorum", "retransmission", "register"));

@@ -158,7 +158,7 @@ final class TidyRules {
         + module
             .replaceFirst("^(modules|common|libraries|apps)/", "")
             .replaceFirst("-plugins/", "/")
-            .replaceFirst("^typed-", "typed/")
+            .replaceFirst("^(typed|host)-", "$1/")
             .replaceFirst("spring-boot(-starter)?$", "spring")
             .replace('/', '.');
   }

@@ -14,6 +14,7 @@ import io.synod.api.reconfig.CompareAndSetRegister;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.register.LocalAcceptor;
 import io.synod.api.register.RoundBasedRegister;
+import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
@@ -252,6 +253,12 @@ public abstract class ForwardingPlugin<P extends Plugin> implements Plugin {
     @Override
     public Optional<StoreIdentity> identify(Path directory) {
       return inner.identify(directory);
+    }
+
+    @Override
+    public Optional<SnapshotStore> openSnapshots(
+        Path directory, StoreIdentity owner, Settings settings) throws StorageException {
+      return inner.openSnapshots(directory, owner, settings);
     }
 
     @Override

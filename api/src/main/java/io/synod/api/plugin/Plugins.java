@@ -15,6 +15,7 @@ import io.synod.api.reconfig.CompareAndSetRegister;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.register.LocalAcceptor;
 import io.synod.api.register.RoundBasedRegister;
+import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
@@ -273,6 +274,17 @@ public final class Plugins {
     Storage open(
         Path directory, String cluster, NodeId self, Incarnation newIncarnation,
         Settings settings) throws StorageException;
+
+    /**
+     * Opens snapshots without a store, for a replica of a host; empty if the plugin cannot, and so
+     * cannot serve a host. The caller keeps others out of {@code directory}. A host has thousands
+     * of them, so this must be quick, and must create no file or thread: the first snapshot creates
+     * the directory, whose parent exists by then.
+     */
+    default Optional<SnapshotStore> openSnapshots(
+        Path directory, StoreIdentity owner, Settings settings) throws StorageException {
+      return Optional.empty();
+    }
 
     /**
      * Tells by its name whether a file or directory, directly in the directory of a store, is a

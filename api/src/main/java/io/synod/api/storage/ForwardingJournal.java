@@ -3,11 +3,13 @@ package io.synod.api.storage;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Forwards all calls to another journal, also those that later releases add.
  * A decorator extends it and overrides some of them. Records arrive through {@link #append},
  * {@link #appendParts} and {@link #appendCheckpoint}: override all three to see all of them.
+ * One that changes their bytes must undo this in {@link #replay} and in {@link #reader}.
  */
 public abstract class ForwardingJournal implements Journal {
   /** Receives the calls. */
@@ -16,6 +18,11 @@ public abstract class ForwardingJournal implements Journal {
   /** Forwards to {@code inner}. */
   protected ForwardingJournal(Journal inner) {
     this.inner = Objects.requireNonNull(inner, "inner");
+  }
+
+  @Override
+  public Optional<Reader> reader() {
+    return inner.reader();
   }
 
   @Override

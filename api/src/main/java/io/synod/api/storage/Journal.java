@@ -2,6 +2,7 @@ package io.synod.api.storage;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * An append-only log of records. The caller can have it forced to disk. Positions grow with every
@@ -25,6 +26,25 @@ public interface Journal extends AutoCloseable {
 
     /** A write or a force failed: the journal accepts no more records. */
     void failed(StorageException cause);
+  }
+
+  /** Reads a journal while it is in use. One thread at a time, which may be any thread. */
+  interface Reader {
+    /**
+     * Visits the records from position {@code first} to {@code last}, both included, in order; may
+     * block. They must have been replayed or reported durable. They must not be dropped, and the
+     * journal not closed, before this call returns. The visitor may append, if its thread may.
+     * Damaged or missing records are refused.
+     */
+    void read(long first, long last, Visitor visitor) throws StorageException;
+  }
+
+  /**
+   * A reader for this journal; empty if it has none, and so cannot serve a host. Called at most
+   * once, before the replay: a journal in memory keeps its records only for a reader.
+   */
+  default Optional<Reader> reader() {
+    return Optional.empty();
   }
 
   /**

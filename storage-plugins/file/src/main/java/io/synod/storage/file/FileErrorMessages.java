@@ -6,7 +6,8 @@ import java.nio.file.Path;
 
 /** Error messages for problems with a file. */
 public final class FileErrorMessages {
-  private static final String ADVICE =
+  /** The end of each message about damage. */
+  public static final String ADVICE =
       "; the store cannot be trusted any more: keep a copy of the directory for inspection and"
           + " bring the node back as a new member with an empty one";
 

@@ -6,6 +6,7 @@ import io.synod.api.storage.StoreIdentity;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 
 /**
@@ -78,6 +79,11 @@ final class FileJournal extends ThreadedJournal {
     public void close() {
       writer.close();
     }
+  }
+
+  @Override
+  public Optional<Reader> reader() {
+    return Optional.of(new SegmentReader(disk, files, identity));
   }
 
   @Override

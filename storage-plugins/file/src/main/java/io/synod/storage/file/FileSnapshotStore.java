@@ -119,6 +119,13 @@ final class FileSnapshotStore implements SnapshotStore {
     }
   }
 
+  /** Closes the snapshot that was read last, if it ends at this offset. */
+  void closeIfReadUpTo(long offset) {
+    if (partly != null && offset >= partly.length()) {
+      closePartly();
+    }
+  }
+
   private void closePartly() {
     if (partly != null) {
       partly.close();

@@ -5,6 +5,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
+import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
@@ -50,6 +51,12 @@ public final class FileStoragePlugin implements Plugins.StoragePlugin {
   @Override
   public Optional<Predicate<String>> ownFiles() {
     return Optional.of(DirectoryStorage::owns);
+  }
+
+  @Override
+  public Optional<SnapshotStore> openSnapshots(
+      Path directory, StoreIdentity owner, Settings settings) {
+    return Optional.of(new SeparateSnapshots(directory, owner));
   }
 
   @Override

@@ -26,6 +26,9 @@ import java.util.zip.CRC32C;
  * of the lines before.
  */
 public final class IdentityFile {
+  /** The format of the file in the directory of a host. */
+  public static final String HOST = "synod-host";
+
   private static final Pattern FORMAT = Pattern.compile("(synod-[a-z0-9-]+) ([0-9]{1,9})");
   private static final String STORE = "synod-store";
   private static final int VERSION = 1;
@@ -123,6 +126,12 @@ public final class IdentityFile {
       throw new StorageException("directory " + path.getParent() + " is a store of storage '"
           + kind(found) + "', not '" + kind(format) + "': choose " + Slot.STORAGE.key() + " = "
           + kind(found) + ", or give the node another directory");
+    } else if (found.equals(HOST) && format.startsWith(STORE)) {
+      throw new StorageException("directory " + path.getParent() + " belongs to a host, not to a"
+          + " single node: start it as a host, or give the node another directory");
+    } else if (found.startsWith(STORE) && format.equals(HOST)) {
+      throw new StorageException("directory " + path.getParent() + " belongs to a single node, not"
+          + " to a host: give the host an empty directory");
     } else if (!found.equals(format)) {
       throw new StorageException(path + " says '" + first + "', not '" + format + " " + VERSION
           + "': this directory is in use for something else");

@@ -3,17 +3,38 @@ package io.synod.storage.memory;
 import io.synod.api.storage.Journal;
 import io.synod.api.storage.StorageException;
 import java.nio.ByteBuffer;
+import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * Counts records and discards their bytes: a journal is read only after a restart, and this one
- * does not survive a restart. A sync answers within the call.
+ * Counts records, and discards their bytes unless it has a reader: otherwise a journal is read only
+ * after a restart, which this one does not survive. A sync answers within the call.
  */
 final class MemoryJournal implements Journal {
   private final TreeSet<Long> checkpoints = new TreeSet<>();
+  private final NavigableMap<Long, byte[]> records = new ConcurrentSkipListMap<>();
+  private boolean hasReader;
   private long last;
   private boolean replayed;
   private boolean closed;
+
+  @Override
+  public Optional<Reader> reader() {
+    hasReader = true;
+    return Optional.of(this::read);
+  }
+
+  private void read(long from, long to, Visitor visitor) throws StorageException {
+    for (long position = from; position <= to; position++) {
+      byte[] record = records.get(position);
+      if (record == null) {
+        throw new StorageException("the journal in memory has no record " + position);
+      }
+      visitor.record(position, ByteBuffer.wrap(record).asReadOnlyBuffer());
+    }
+  }
 
   @Override
   public void replay(Visitor visitor) {
@@ -30,6 +51,11 @@ final class MemoryJournal implements Journal {
     }
     if (!replayed) {
       throw new IllegalStateException("a journal must be replayed before it is appended to");
+    }
+    if (hasReader) {
+      byte[] copy = new byte[record.remaining()];
+      record.get(record.position(), copy);
+      records.put(last + 1, copy);
     }
     return ++last;
   }
@@ -57,10 +83,12 @@ final class MemoryJournal implements Journal {
           "record " + position + " is not a checkpoint of this journal");
     }
     checkpoints.headSet(position).clear();
+    records.headMap(position).clear();
   }
 
   @Override
   public void close() {
     closed = true;
+    records.clear();
   }
 }

@@ -223,6 +223,25 @@ final class Database {
     return last;
   }
 
+  /** Visits the records from {@code first} to {@code last}. Any thread. */
+  void read(long first, long last, Journal.Visitor visitor) throws StorageException {
+    try (ReadOptions reading = new ReadOptions().setFillCache(false);
+        RocksIterator records = rocks.newIterator(reading)) {
+      records.seek(EntryEncoder.key(first));
+      for (long position = first; position <= last; position++) {
+        if (!records.isValid() || position(records.key()) != position) {
+          records.status();
+          throw FileErrorMessages.of(directory, "record " + position + " is missing", null);
+        }
+        byte[] value = records.value();
+        visitor.record(position, ByteBuffer.wrap(value, 1, value.length - 1).slice());
+        records.next();
+      }
+    } catch (RocksDBException e) {
+      throw refused(directory, e);
+    }
+  }
+
   /** Writes to the database's log without forcing it. */
   void write(WriteBatch records) throws IOException {
     try {

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
@@ -42,6 +43,11 @@ final class RocksJournal extends ThreadedJournal {
 
   /** A batch that the thread must write; {@code last} is the position of its last record. */
   private record Published(WriteBatch batch, long last, long bytes) {}
+
+  @Override
+  public Optional<Reader> reader() {
+    return Optional.of(database::read);
+  }
 
   @Override
   protected JournalBackend medium() {

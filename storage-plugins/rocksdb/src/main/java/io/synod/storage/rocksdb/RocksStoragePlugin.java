@@ -6,12 +6,14 @@ import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import io.synod.api.storage.Journal;
+import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
 import io.synod.storage.file.DirectoryStorage;
 import io.synod.storage.file.DurableEndFile;
 import io.synod.storage.file.JournalInspector;
+import io.synod.storage.file.SeparateSnapshots;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -69,6 +71,12 @@ public final class RocksStoragePlugin
   @Override
   public Optional<Predicate<String>> ownFiles() {
     return Optional.of(name -> name.equals(DATABASE) || DirectoryStorage.owns(name));
+  }
+
+  @Override
+  public Optional<SnapshotStore> openSnapshots(
+      Path directory, StoreIdentity owner, Settings settings) {
+    return Optional.of(new SeparateSnapshots(directory, owner));
   }
 
   @Override

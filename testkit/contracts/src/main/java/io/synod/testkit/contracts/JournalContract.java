@@ -11,6 +11,7 @@ import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.codec.KryoCodec;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -188,6 +189,65 @@ public abstract class JournalContract extends StorageFixture {
       storage.journal().dropBefore(2);
     }
     assertThat(replayed(open().journal())).containsExactly("2:checkpoint");
+  }
+
+  @Test
+  void aReaderGivesEachRangeOfAJournalInUse() throws Exception {
+    Journal journal = open().journal();
+    Journal.Reader reader = readerOf(journal);
+    replayed(journal);
+    List<Long> positions = new ArrayList<>();
+    List<String> written = new ArrayList<>();
+    for (int i = 0; i < 12; i++) {
+      String record = i + "x".repeat(1_000 * i);
+      positions.add(i % 5 == 4
+          ? journal.appendCheckpoint(bytes(record)) : journal.append(bytes(record)));
+      written.add(positions.get(i) + ":" + record);
+      synced(journal);
+      for (int first = 0; first <= i; first++) {
+        assertThat(read(reader, positions.get(first), positions.get(i)))
+            .isEqualTo(written.subList(first, i + 1));
+      }
+    }
+    journal.dropBefore(positions.get(4));
+    assertThat(read(reader, positions.get(5), positions.get(9))).isEqualTo(written.subList(5, 10));
+  }
+
+  @Test
+  void aReaderCanCopyRecordsToTheEndOfItsJournal() throws Exception {
+    Journal journal = open().journal();
+    Journal.Reader reader = readerOf(journal);
+    replayed(journal);
+    long first = journal.append(bytes("a"));
+    journal.append(bytes("b"));
+    List<Long> copies = new ArrayList<>();
+    reader.read(first, synced(journal), (position, bytes) -> copies.add(journal.append(bytes)));
+    assertThat(read(reader, copies.get(0), synced(journal)))
+        .containsExactly(copies.get(0) + ":a", copies.get(1) + ":b");
+  }
+
+  @Test
+  void aReaderRefusesRecordsThatAreMissing() throws Exception {
+    Journal journal = open().journal();
+    Journal.Reader reader = readerOf(journal);
+    replayed(journal);
+    journal.append(bytes("a"));
+    long last = synced(journal);
+    assertThatThrownBy(() -> read(reader, last, last + 1)).isInstanceOf(StorageException.class);
+  }
+
+  private static Journal.Reader readerOf(Journal journal) {
+    Optional<Journal.Reader> reader = journal.reader();
+    assumeTrue(reader.isPresent(), "does not apply: the storage serves no host");
+    return reader.get();
+  }
+
+  private static List<String> read(Journal.Reader reader, long first, long last)
+      throws StorageException {
+    List<String> records = new ArrayList<>();
+    reader.read(first, last, (position, bytes) ->
+        records.add(position + ":" + StandardCharsets.UTF_8.decode(bytes)));
+    return records;
   }
 
   @Test

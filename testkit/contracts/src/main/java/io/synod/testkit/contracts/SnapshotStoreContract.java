@@ -9,10 +9,12 @@ import io.synod.api.storage.SnapshotInfo;
 import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
+import io.synod.api.storage.StoreIdentity;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +46,40 @@ public abstract class SnapshotStoreContract extends StorageFixture {
   private static byte[] newest(SnapshotStore store) throws IOException {
     try (InputStream in = store.openNewest()) {
       return in.readAllBytes();
+    }
+  }
+
+  private SnapshotStore separate() throws IOException {
+    Optional<SnapshotStore> store = tested().openSnapshots(
+        directory.resolve("replica"), new StoreIdentity(CLUSTER, NODE, FIRST), settings());
+    assumeTrue(store.isPresent(), "does not apply: the storage serves no host");
+    return store.get();
+  }
+
+  @Test
+  void snapshotsWithoutAStoreCreateNothingBeforeTheFirstOne() throws Exception {
+    try (SnapshotStore store = separate()) {
+      assertThat(store.newest()).isEmpty();
+      assertThat(store.read(ONE, 0, ByteBuffer.allocate(1))).isEqualTo(-1);
+      store.deleteOlderThan(ONE);
+      assertThat(directory).isEmptyDirectory();
+    }
+  }
+
+  @Test
+  void snapshotsWithoutAStoreAreReadBack() throws Exception {
+    byte[] content = content(100, 1);
+    try (SnapshotStore store = separate()) {
+      store(store, TEN, content);
+      ByteBuffer part = ByteBuffer.allocate(content.length);
+      assertThat(store.read(TEN, 0, part)).isEqualTo(content.length);
+      assertThat(part.array()).isEqualTo(content);
+      assertThat(store.read(TEN, content.length, part.clear())).isZero();
+    }
+    if (tested().durable()) {
+      try (SnapshotStore store = separate()) {
+        assertThat(newest(store)).isEqualTo(content);
+      }
     }
   }
 

@@ -1,0 +1,108 @@
+package io.synod.runtime.host.store;
+
+import io.synod.api.storage.StorageException;
+import io.synod.api.storage.StoreIdentity;
+import io.synod.files.Volume;
+import io.synod.host.journal.Damage;
+import io.synod.runtime.store.OsVolume;
+import io.synod.storage.file.FileErrorMessages;
+import io.synod.storage.file.IdentityFile;
+import io.synod.storage.file.OwnerOnlyFiles;
+import io.synod.storage.file.VolumeEntries;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The directory of a host. Its file {@code identity} has another format than that of a node, so
+ * neither takes the directory of the other. The lock of the main store guards all of it.
+ */
+record HostDirectory(Path root) {
+  Path main() {
+    return root.resolve("main");
+  }
+
+  Path cold() {
+    return root.resolve("cold");
+  }
+
+  Path replica(long number) {
+    return groups().resolve(Long.toString(number));
+  }
+
+  private Path groups() {
+    return root.resolve("groups");
+  }
+
+  private Path identity() {
+    return root.resolve("identity");
+  }
+
+  private Path newIdentity() {
+    return root.resolve("identity.tmp");
+  }
+
+  /** Empty if a host may be created here. Refuses what no host has made. Changes nothing. */
+  Optional<StoreIdentity> owner() throws StorageException {
+    if (Files.exists(identity())) {
+      StoreIdentity owner = IdentityFile.read(IdentityFile.HOST, identity());
+      if (!Files.exists(main())) {
+        throw Damage.of(main() + " is missing");
+      }
+      return Optional.of(owner);
+    }
+    List<Path> own = List.of(main(), cold(), groups(), newIdentity());
+    for (Path entry : entries()) {
+      if (!own.contains(entry) && !VolumeEntries.contains(entry)) {
+        throw new StorageException("directory " + root + " is not empty and belongs to no host (it"
+            + " has " + entry.getFileName() + "): give the host an empty directory");
+      }
+    }
+    return Optional.empty();
+  }
+
+  private List<Path> entries() throws StorageException {
+    try {
+      return Files.isDirectory(root) ? Volume.list(root) : List.of();
+    } catch (IOException e) {
+      throw FileErrorMessages.unreadable(root, e);
+    }
+  }
+
+  /** Completes the directory, after both stores exist and before the first record is written. */
+  void claim(StoreIdentity owner) throws StorageException {
+    OwnerOnlyFiles.restrict(root);
+    Volume volume = new OsVolume();
+    try {
+      Files.createDirectories(groups());
+      if (!Files.exists(identity())) {
+        Files.write(newIdentity(), IdentityFile.bytes(IdentityFile.HOST, owner));
+        volume.force(newIdentity());
+        Files.move(newIdentity(), identity(), StandardCopyOption.ATOMIC_MOVE);
+        Path parent = root.toRealPath().getParent();
+        if (parent != null) {
+          volume.force(parent);
+        }
+      }
+      volume.force(root);
+    } catch (IOException e) {
+      throw FileErrorMessages.unwritable(root, e);
+    }
+  }
+
+  void erase(long number) throws StorageException {
+    try {
+      if (Files.exists(replica(number))) {
+        Volume volume = new OsVolume();
+        volume.delete(replica(number));
+        volume.force(groups());
+      }
+    } catch (IOException e) {
+      throw new StorageException(replica(number) + " is no longer needed but cannot be deleted ("
+          + e + "): see that the user of this host may write to it", e);
+    }
+  }
+}

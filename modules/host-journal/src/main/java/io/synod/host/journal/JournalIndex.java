@@ -1,0 +1,106 @@
+package io.synod.host.journal;
+
+import io.synod.api.storage.Journal;
+import io.synod.api.storage.StorageException;
+import io.synod.host.journal.SharedRecord.Kind;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.TreeMap;
+
+/** Appends to the main journal, and knows what is live in both journals. */
+final class JournalIndex {
+  final Journal main;
+  final TreeMap<Long, Owner> owners = new TreeMap<>();
+  final Span cold = new Span();
+  /** Of the main journal, oldest first. */
+  final Deque<Span> spans = new ArrayDeque<>();
+  private final long spanBytes;
+  private long mainBytes;
+  private long threshold = Long.MAX_VALUE;
+  private int aboveThreshold;
+
+  JournalIndex(Journal main, long spanBytes) {
+    this.main = main;
+    this.spanBytes = spanBytes;
+  }
+
+  Owner owner(long number) {
+    if (number < 0) {
+      throw new IllegalArgumentException("an owner is not negative, but was " + number);
+    }
+    return owners.computeIfAbsent(number, Owner::new);
+  }
+
+  long append(Owner owner, Kind kind, List<ByteBuffer> body) throws StorageException {
+    long position = append(kind, owner.number, body);
+    count(owner, -1);
+    owner.add(position, kind, Span.size(Journal.length(body)), spans.getLast());
+    count(owner, 1);
+    return position;
+  }
+
+  long append(Kind kind, long number, List<ByteBuffer> body) throws StorageException {
+    long size = Span.size(Journal.length(body));
+    if (spans.isEmpty() || spans.getLast().bytes + size > spanBytes) {
+      appended(main.appendCheckpoint(SharedRecord.header(Kind.START, 0)), Kind.START, Span.size(0));
+    }
+    long position = main.appendParts(SharedRecord.encode(kind, number, body));
+    appended(position, kind, size);
+    return position;
+  }
+
+  /** The main journal has this record as its last one. */
+  void appended(long position, Kind kind, long size) {
+    // A crash while segments are deleted may leave the end of a span.
+    if (kind == Kind.START || spans.isEmpty()) {
+      spans.add(new Span());
+    }
+    spans.getLast().add(position, size);
+    mainBytes += size;
+  }
+
+  void dropBefore(Owner owner, long position) throws StorageException {
+    if (!owner.hasCheckpoint(position)) {
+      throw new IllegalArgumentException(
+          "record " + position + " is not a checkpoint of owner " + owner.number);
+    }
+    if (owner.oldest().first < position) {
+      append(owner, Kind.DROPPED, SharedRecord.bodyOf(position));
+      count(owner, -1);
+      owner.dropBefore(position);
+      count(owner, 1);
+    }
+  }
+
+  /** Deletes the spans of the main journal before this one. */
+  void deleteBefore(Span kept) throws StorageException {
+    main.dropBefore(kept.first);
+    while (spans.getFirst() != kept) {
+      mainBytes -= spans.removeFirst().bytes;
+    }
+  }
+
+  long mainBytes() {
+    return mainBytes;
+  }
+
+  int ownersAbove(long bytes) {
+    if (bytes < 0) {
+      throw new IllegalArgumentException("a size is not negative, but was " + bytes);
+    }
+    if (bytes != threshold) {
+      threshold = bytes;
+      aboveThreshold = 0;
+      owners.values().forEach(owner -> count(owner, 1));
+    }
+    return aboveThreshold;
+  }
+
+  private void count(Owner owner, int change) {
+    if (owner.keptBytes() > threshold) {
+      aboveThreshold += change;
+    }
+  }
+}

@@ -1,0 +1,195 @@
+package io.synod.host.journal;
+
+import io.synod.api.storage.Journal;
+import io.synod.api.storage.StorageException;
+import io.synod.host.journal.SharedRecord.Kind;
+import io.synod.host.journal.Step.Purpose;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The journals of many owners in one, so that one force serves all of them. An owner is a number
+ * that is never used again.
+ *
+ * <p>Old records that are still needed move to a second, cold journal, so that no owner keeps old
+ * segments. The driver asks {@link #isCollectionDue} after appends, and runs the steps of {@link
+ * #collect}. Only one task with steps runs at a time.
+ *
+ * <p>Not thread-safe: one lock must guard this object, its views and its steps. Only {@link
+ * Step#work} and the replay of a view need no lock.
+ */
+public final class SharedJournal {
+  private final JournalIndex index;
+  private final Journal cold;
+  private final Selection.Readers readers;
+  private final Limits limits;
+  private boolean busy;
+
+  /**
+   * Sizes in bytes. A record counts with 48 bytes more than its length.
+   *
+   * @param collectAbove live records are copied out of a main journal that is larger
+   * @param span the main journal gets a checkpoint before it has grown by more than this. It is
+   *     also the least garbage for which the cold journal is rewritten
+   */
+  public record Limits(long collectAbove, long span) {
+    private static final long SMALLEST_SPAN = 256;
+
+    /** Refuses a span that the records of the collector itself could fill. */
+    public Limits {
+      if (collectAbove <= 0 || span < SMALLEST_SPAN) {
+        throw new IllegalArgumentException("the limit of a shared journal must be positive, and a"
+            + " span at least " + SMALLEST_SPAN + " bytes, but they are " + collectAbove + " and "
+            + span);
+      }
+    }
+  }
+
+  private SharedJournal(
+      JournalIndex index, Journal cold, Selection.Readers readers, Limits limits) {
+    this.index = index;
+    this.cold = cold;
+    this.readers = readers;
+    this.limits = limits;
+  }
+
+  /**
+   * Replays both journals; blocks. The live records of each owner stay in the heap until its view
+   * is replayed. The caller closes the journals.
+   */
+  public static SharedJournal recover(Journal main, Journal cold, Limits limits)
+      throws StorageException {
+    Selection.Readers readers = new Selection.Readers(reader(main), reader(cold));
+    JournalIndex index = new JournalIndex(main, limits.span);
+    new Recovery(index).run(cold);
+    return new SharedJournal(index, cold, readers, limits);
+  }
+
+  private static Journal.Reader reader(Journal journal) throws StorageException {
+    return journal.reader().orElseThrow(() -> new StorageException("a host must read its journal"
+        + " while it runs, but " + journal.getClass().getName() + " does not implement reader():"
+        + " choose another storage, such as file"));
+  }
+
+  /**
+   * The journal of that owner. An owner has one open view at a time. If it had one before, {@link
+   * #reload} must run first.
+   */
+  public Journal view(long number) throws StorageException {
+    Owner owner = available(number);
+    if (needsReload(number)) {
+      throw new IllegalStateException("the records of owner " + number + " must be reloaded first");
+    }
+    owner.view = new View(index, owner, owner.loaded == null ? List.of() : owner.loaded);
+    owner.loaded = null;
+    return owner.view;
+  }
+
+  private Owner available(long number) throws StorageException {
+    Owner owner = index.owner(number);
+    if (owner.isRemoved() || owner.view != null) {
+      throw new NotOpenException(number, owner.isRemoved() ? "was removed" : "is in use");
+    }
+    return owner;
+  }
+
+  /** Whether the owner has records that an earlier view has replayed or appended. */
+  public boolean needsReload(long number) {
+    Owner owner = index.owners.get(number);
+    return owner != null && owner.loaded == null && owner.view == null && owner.keptBytes() > 0;
+  }
+
+  /** Begins to read the records of an owner for its next view. */
+  public Step reload(long number) throws StorageException {
+    Owner owner = available(number);
+    begin();
+    Selection live = new Selection(List.of(owner), index.cold, span -> true);
+    List<LoadedRecord> records = new ArrayList<>();
+    Step.Work read = () ->
+        live.read(readers, (position, record) -> records.add(LoadedRecord.of(position, record)));
+    Step reading = new Step(Purpose.NONE, read, cold, () -> {
+      owner.loaded = owner.isRemoved() ? null : records;
+      busy = false;
+      return Optional.empty();
+    });
+    return new Step(Purpose.ORIGINALS, index.main, () -> Optional.of(reading));
+  }
+
+  /**
+   * Ends an owner for good, and closes its view. Durable with the next force. Idempotent. A
+   * tombstone of a few bytes stays, so that the number is refused from now on.
+   */
+  public void remove(long number) throws StorageException {
+    Owner owner = index.owner(number);
+    if (!owner.isRemoved()) {
+      index.append(owner, Kind.REMOVED, List.of());
+      owner.view = null;
+      owner.loaded = null;
+    }
+  }
+
+  /** Starts to force the records of all owners. */
+  public void sync(Journal.SyncListener listener) {
+    index.main.sync(listener);
+  }
+
+  /** The size of the owner's records that are not dropped, counted as in {@link Limits}. */
+  public long keptBytes(long number) {
+    Owner owner = index.owners.get(number);
+    return owner == null ? 0 : owner.keptBytes();
+  }
+
+  /** How many owners keep more bytes. Takes constant time while the argument stays the same. */
+  public int ownersAbove(long bytes) {
+    return index.ownersAbove(bytes);
+  }
+
+  /** Whether {@link #collect} has work. Takes constant time. */
+  public boolean isCollectionDue() {
+    return !busy && (isMainDue() || isColdDue());
+  }
+
+  private boolean isMainDue() {
+    return !index.spans.isEmpty() && mustGo(index.spans.getFirst(), index.mainBytes());
+  }
+
+  /** A dead span costs nothing to collect, so it need not wait for the limit. */
+  private boolean mustGo(Span oldest, long mainBytes) {
+    return oldest != index.spans.getLast() && (oldest.live == 0 || mainBytes > limits.collectAbove);
+  }
+
+  private boolean isColdDue() {
+    return index.cold.bytes - index.cold.live >= Math.max(index.cold.live, limits.span);
+  }
+
+  /** Begins a collection, if one is due. */
+  public Optional<Step> collect() {
+    if (!isCollectionDue()) {
+      return Optional.empty();
+    }
+    begin();
+    // The cold journal goes first, because under load the main one may always be due.
+    CollectionRun run = isColdDue() ? CollectionRun.ofCold(index, cold, readers)
+        : CollectionRun.ofMain(index, cold, readers, oldestThatStays());
+    return Optional.of(run.start(() -> busy = false));
+  }
+
+  private Span oldestThatStays() {
+    long bytes = index.mainBytes();
+    for (Span span : index.spans) {
+      if (!mustGo(span, bytes)) {
+        return span;
+      }
+      bytes -= span.bytes;
+    }
+    throw new IllegalStateException("the last of " + index.spans.size() + " spans must stay");
+  }
+
+  private void begin() {
+    if (busy) {
+      throw new IllegalStateException("a collection or a reload has not ended yet");
+    }
+    busy = true;
+  }
+}
