@@ -37,8 +37,6 @@ public final class Administration {
   private static final long TIMEOUT_NANOS = Duration.ofSeconds(30).toNanos();
   /** Hosts that start together find each other within this time. */
   private static final long GATHER_NANOS = Duration.ofSeconds(10).toNanos();
-  /** More would only make each one slower. */
-  private static final int MAX_RUNNING = 200;
   private static final int MAX_WAITING = 100_000;
 
   private final HostContext context;
@@ -48,6 +46,7 @@ public final class Administration {
   private final Supplier<Placer.Absences> hosts;
   private final Queue<Runnable> waiting = new ArrayDeque<>();
   private final List<BooleanSupplier> conditions = new ArrayList<>();
+  private final Window window = new Window();
   private final long startedAt;
   private int running;
 
@@ -198,7 +197,7 @@ public final class Administration {
 
   /** Called regularly, and when the directory has changed. */
   void check() {
-    while (running < MAX_RUNNING && !waiting.isEmpty()) {
+    while (running < window.size() && !waiting.isEmpty()) {
       running++;
       waiting.remove().run();
     }
@@ -291,6 +290,7 @@ public final class Administration {
 
     private void end() {
       running--;
+      window.ended(context.clock().nanos() - deadline + TIMEOUT_NANOS);
       context.environment().post(Administration.this::check);
     }
   }

@@ -23,8 +23,7 @@ import java.util.function.Supplier;
  * started a few at a time, and at once when somebody needs one.
  */
 final class ReplicaTable {
-  /** So many may look for their leader at once, each for at most two seconds. */
-  private static final int MAX_STARTING = 200;
+  /** A replica that has found no leader by then makes room for the next one. */
   private static final long STARTING_NANOS = Duration.ofSeconds(2).toNanos();
   /** So many resting replicas learn of a failure in a second. Those with requests know at once. */
   private static final int TOLD_PER_SECOND = 1_000;
@@ -38,6 +37,7 @@ final class ReplicaTable {
   private final Map<String, List<LocalReplica>> byGroup = new LinkedHashMap<>();
   private final Set<LocalReplica> waiting = new LinkedHashSet<>();
   private final Map<LocalReplica, Long> startedAt = new LinkedHashMap<>();
+  private final Window starting = new Window();
   private final Set<LocalReplica> untold = new LinkedHashSet<>();
 
   ReplicaTable(HostContext context, HostRecords records, LocalReplica.Owner owner,
@@ -142,13 +142,14 @@ final class ReplicaTable {
   }
 
   void reported(LocalReplica replica) {
-    if (replica.lastReport().hasLeader() && startedAt.remove(replica) != null) {
+    if (replica.lastReport().hasLeader() && startedAt.containsKey(replica)) {
+      starting.ended(context.clock().nanos() - startedAt.remove(replica));
       startMore();
     }
   }
 
   void startMore() {
-    waiting.stream().filter(this::mayStart).limit(Math.max(0, MAX_STARTING - startedAt.size()))
+    waiting.stream().filter(this::mayStart).limit(Math.max(0, starting.size() - startedAt.size()))
         .toList().forEach(this::need);
   }
 
@@ -159,7 +160,12 @@ final class ReplicaTable {
 
   void tick(long intervalNanos) {
     long now = context.clock().nanos();
-    startedAt.values().removeIf(nanos -> now - nanos >= STARTING_NANOS);
+    for (Iterator<Long> next = startedAt.values().iterator(); next.hasNext();) {
+      if (now - next.next() >= STARTING_NANOS) {
+        starting.ended(STARTING_NANOS);
+        next.remove();
+      }
+    }
     startMore();
     long left = Math.max(1, TOLD_PER_SECOND * intervalNanos / Duration.ofSeconds(1).toNanos());
     for (Iterator<LocalReplica> next = untold.iterator(); left > 0 && next.hasNext(); left--) {

@@ -45,6 +45,7 @@ final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
   private final CertificateWatch certificate;
   private final ThreadPoolExecutor background;
   private final Commons commons;
+  private final WarningBudget warnings;
 
   ReplicaParts(NodeConfig config, HostInputs inputs, HostStore store) {
     String name = "synod-" + config.node();
@@ -53,6 +54,7 @@ final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
     this.configs = new GroupConfigs(config, inputs.configurations());
     this.queueBytes = HeapShare.limited(config).get(RuntimeSettings.QUEUE_BYTES);
     this.certificate = new CertificateWatch(config);
+    this.warnings = new WarningBudget(config.node());
     this.pool = new LoopPool(name);
     this.callbacks = new CallbackExecutor("host " + config.node(), name, inputs.executor());
     this.background = new ThreadPoolExecutor(BACKGROUND_THREADS, BACKGROUND_THREADS, SPARE_SECONDS,
@@ -101,6 +103,11 @@ final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
   @Override
   public long queueBytes() {
     return queueBytes;
+  }
+
+  @Override
+  public boolean mayWarn() {
+    return warnings.mayWarn();
   }
 
   @Override

@@ -73,6 +73,9 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     /** The limit of the messages that wait for one replica. */
     long queueBytes();
 
+    /** Whether a replica may log another warning now. */
+    boolean mayWarn();
+
     /** May block. */
     NodeConfig config(ReplicaPlan plan) throws InvalidConfigurationException;
 
@@ -89,7 +92,9 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     this.parts = parts;
     Clock clock = new SystemClock();
     LoopTimers timers = new LoopTimers(clock);
-    EventLoop loop = new EventLoop(toString(), timers, parts.pool());
+    // Groups that recover wait for the master, so it must not queue behind them.
+    EventLoop loop = plan.group().isMaster() ? new EventLoop(toString(), timers, 0)
+        : new EventLoop(toString(), timers, parts.pool());
     this.threads = new NodeThreads(
         clock, timers, loop, parts.callbacks(), new CallerFutures(parts.callbacks(), loop), true);
     this.replica = new HostedReplica(plan.link(), clock, timers);
@@ -247,12 +252,18 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
 
     @Override
     public void warn(String line) {
-      LOG.warn("[{}] {}", HostedNode.this, line);
+      warn(line, null);
     }
 
     @Override
     public void warn(String line, Throwable cause) {
-      LOG.warn("[{}] {}", HostedNode.this, line, cause);
+      if (!plan.group().isMaster() && !parts.mayWarn()) {
+        info(line);
+      } else if (cause == null) {
+        LOG.warn("[{}] {}", HostedNode.this, line);
+      } else {
+        LOG.warn("[{}] {}", HostedNode.this, line, cause);
+      }
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.synod.runtime.node.loop;
 
+import io.synod.tools.torture.network.Relay.State;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -16,7 +17,9 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class LoopPool implements AutoCloseable {
   private static final long LOOK_MILLIS = 100;
-  private static final long LONG_TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+  /** A thread that runs may only lack a processor, and then more threads would do harm. */
+  private static final long RUNNING_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+  private static final long WAITING_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
   private static final int MAX_MORE = 512;
   private static final long SPARE_SECONDS = 10;
 
@@ -41,7 +44,7 @@ public final class LoopPool implements AutoCloseable {
   }
 
   private void resize() {
-    long held = workers.stream().filter(worker -> worker.busyNanos() >= LONG_TURN_NANOS).count();
+    long held = workers.stream().filter(Worker::isHeld).count();
     threads.setCorePoolSize(size + (int) Math.min(held, MAX_MORE));
   }
 
@@ -79,6 +82,11 @@ public final class LoopPool implements AutoCloseable {
       } finally {
         workers.remove(this);
       }
+    }
+
+    boolean isHeld() {
+      boolean waits = getState() == State.WAITING || getState() == State.TIMED_WAITING;
+      return busyNanos() >= (waits ? WAITING_NANOS : RUNNING_NANOS);
     }
 
     long busyNanos() {
