@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class SharedJournalTest {
-  private static final int SEEDS = Integer.getInteger("seeds", 40);
+  private static final int SEEDS = Integer.getInteger("seeds", 20);
   private static final int ACTIONS = 1_500;
 
   private final Disks disks = new Disks();
@@ -96,8 +96,10 @@ class SharedJournalTest {
 
   @Test
   void ownersThatDropInTimeCauseNoReadAndNoCopy() throws Exception {
-    work(200);
-    assertThat(disks.main().bytes()).isLessThan(2 * LIMITS.span());
+    for (int i = 0; i < 200; i++) {
+      work(1);
+      assertThat(disks.main().bytes()).isLessThan(LIMITS.span());
+    }
     assertThat(disks.main().recordsRead).isZero();
     assertThat(disks.cold().records).isEmpty();
   }

@@ -284,12 +284,31 @@ class HostStoreTest {
   @Test
   void aDamagedJournalStopsTheStartWithAdvice() throws Exception {
     withARecordInTheColdJournal();
-    Path segment = segments("cold").get(0);
-    byte[] content = Files.readAllBytes(segment);
-    content[new String(content, StandardCharsets.ISO_8859_1).indexOf("promise")]++;
-    Files.write(segment, content);
+    Path segment = damagePromiseIn("cold");
     assertThatThrownBy(this::restart).hasMessageContainingAll(
         segment.getFileName() + " is damaged", "host with an empty directory", "join again");
+  }
+
+  @Test
+  void damageThatTheCollectorFindsStopsTheHostAndDeletesNothing() throws Exception {
+    restart();
+    Journal idle = started(1).journal();
+    idle.append(bytes("promise"));
+    idle.append(bytes("x".repeat(10_000))); // in the next segment, so that the first is complete
+    Journals.force(idle);
+    Path segment = damagePromiseIn("main");
+    idle.append(bytes("x".repeat((int) LIMIT)));
+    await().until(() -> !failures.isEmpty());
+    assertThat(failures.get(0)).hasMessageContainingAll("is damaged", "join again");
+    assertThatThrownBy(() -> idle.append(bytes("vote"))).hasMessageContaining("is damaged");
+    assertThat(segment).exists();
+  }
+
+  private Path damagePromiseIn(String journal) throws IOException {
+    Path segment = segments(journal).get(0);
+    byte[] content = Files.readAllBytes(segment);
+    content[new String(content, StandardCharsets.ISO_8859_1).indexOf("promise")]++;
+    return Files.write(segment, content);
   }
 
   @Test
