@@ -21,6 +21,14 @@ import java.util.OptionalLong;
  * client --- Ping ----------&gt; node --- Pong | Working | Stalled | Refusal --&gt;
  * </pre>
  *
+ * <p>A host answers the greeting with {@link Hosts}. The client then opens a channel for each
+ * group, which stands for a connection to one replica and carries the messages above.
+ * <pre>
+ * client --- OpenChannel ---&gt; host --- ChannelState --&gt;
+ * client --- InChannel -----&gt; host --- InChannel | ChannelState --&gt;
+ * client --- CloseChannel --&gt; host
+ * </pre>
+ *
  * <p>Later releases may add kinds.
  */
 @MayGrow
@@ -43,10 +51,20 @@ public sealed interface ClientMessage {
 
   /**
    * The answer to this request if it is larger than the frames of the transport and therefore
-   * cannot be sent; empty for messages that are always small.
+   * cannot be sent; empty for messages that are always small. It needs {@link #withContent}.
    */
   default Optional<Refusal> refusal(String why) {
     return Optional.empty();
+  }
+
+  /** The message itself, or the one in its channel. Roles apply to this one. */
+  default ClientMessage content() {
+    return this;
+  }
+
+  /** {@code other}, in the channel of this message if it has one. For answers of a transport. */
+  default ClientMessage withContent(ClientMessage other) {
+    return other;
   }
 
   /** Asks for a new session. The answer repeats {@code nonce}, also after a retry. */
@@ -283,6 +301,100 @@ public sealed interface ClientMessage {
     @Override
     public long size() {
       return BASE_SIZE + addresses.stream().mapToLong(String::length).sum();
+    }
+  }
+
+  /**
+   * The answer of a host to the greeting, and to a later ping if the hosts have changed.
+   *
+   * @param self how other hosts name this one, as {@code host:port}; empty if it does not tell
+   * @param others some or all of the others
+   */
+  record Hosts(String self, List<String> others) implements ClientMessage {
+    /** Copies the list. */
+    public Hosts {
+      others = List.copyOf(others);
+    }
+
+    @Override
+    public long size() {
+      return BASE_SIZE + self.length() + others.stream().mapToLong(String::length).sum();
+    }
+  }
+
+  /**
+   * Asks a host for a channel to its replica of that group. The client chooses a new number. This
+   * replaces an earlier channel of the connection to the same group.
+   */
+  record OpenChannel(long channel, String group) implements ClientMessage {
+    @Override
+    public long size() {
+      return BASE_SIZE + group.length();
+    }
+  }
+
+  /** The client leaves a channel. There is no answer. */
+  record CloseChannel(long channel) implements ClientMessage {}
+
+  /**
+   * The answer to {@link OpenChannel}. Sent again when the channel ends, and at a request if the
+   * hosts have changed.
+   *
+   * @param generation of the group, or 0 if the host knows none. A channel never changes it
+   * @param hosts those with a replica, as {@code host:port}, the best first; may be empty
+   * @param reason why it is not open
+   */
+  record ChannelState(long channel, Kind kind, long generation, List<String> hosts, String reason)
+      implements ClientMessage {
+    /** Copies the list. */
+    public ChannelState {
+      hosts = List.copyOf(hosts);
+    }
+
+    @Override
+    public long size() {
+      return BASE_SIZE + reason.length() + hosts.stream().mapToLong(String::length).sum();
+    }
+
+    /** What the client may conclude. Later releases may add kinds. */
+    @MayGrow
+    public enum Kind {
+      /** The channel takes requests. */
+      OPEN,
+      /** This host has no replica that serves; another one may have. */
+      NOT_HERE,
+      /** The master has had no such group, at some time after the request for the channel. */
+      NO_GROUP
+    }
+  }
+
+  /** A request or an answer in a channel. It counts for as many bytes as its content. */
+  record InChannel(long channel, ClientMessage content) implements ClientMessage {
+    /** Refuses a channel in a channel. */
+    public InChannel {
+      if (content instanceof InChannel) {
+        throw new IllegalArgumentException("channels do not nest");
+      }
+    }
+
+    @Override
+    public long size() {
+      return content.size();
+    }
+
+    @Override
+    public Optional<ClientMessage> withoutContent(String why) {
+      return content.withoutContent(why).map(this::withContent);
+    }
+
+    @Override
+    public Optional<Refusal> refusal(String why) {
+      return content.refusal(why);
+    }
+
+    @Override
+    public ClientMessage withContent(ClientMessage other) {
+      return new InChannel(channel, other);
     }
   }
 }

@@ -2,8 +2,14 @@ package io.synod.codec;
 
 import io.synod.api.log.AppliedCommand;
 import io.synod.api.log.Position;
+import io.synod.api.message.ClientMessage;
+import io.synod.api.message.ClientMessage.ChannelState;
+import io.synod.api.message.ClientMessage.CloseChannel;
+import io.synod.api.message.ClientMessage.Hosts;
+import io.synod.api.message.ClientMessage.InChannel;
 import io.synod.api.message.ClientMessage.LogResult;
 import io.synod.api.message.ClientMessage.Members;
+import io.synod.api.message.ClientMessage.OpenChannel;
 import io.synod.api.message.ClientMessage.OpenSession;
 import io.synod.api.message.ClientMessage.Ping;
 import io.synod.api.message.ClientMessage.Pong;
@@ -17,6 +23,7 @@ import io.synod.api.message.ClientMessage.SessionOpened;
 import io.synod.api.message.ClientMessage.Stalled;
 import io.synod.api.message.ClientMessage.Submit;
 import io.synod.api.message.ClientMessage.Working;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Reads and writes the messages between clients and nodes. */
@@ -29,6 +36,7 @@ final class ClientMessages {
     queries(registry);
     log(registry);
     nodes(registry);
+    channels(registry);
     registry.add(WireIds.REFUSAL, Refusal.class,
         (out, m) -> {
           WireEnums.REFUSALS.write(out, m.kind());
@@ -57,14 +65,56 @@ final class ClientMessages {
     registry.add(WireIds.MEMBERS, Members.class,
         (out, m) -> {
           out.era(m.era());
-          out.count(m.addresses().size());
-          m.addresses().forEach(out::text);
+          writeTexts(out, m.addresses());
         },
-        in -> new Members(in.era(), Stream.generate(in::text).limit(in.elements(1)).toList()));
+        in -> new Members(in.era(), readTexts(in)));
     registry.add(WireIds.WORKING, Working.class,
         (out, m) -> out.writeBoolean(m.query()), in -> new Working(in.flag()));
     registry.add(WireIds.STALLED, Stalled.class,
         (out, m) -> out.text(m.reason()), in -> new Stalled(in.text()));
+  }
+
+  private static void channels(TypeRegistry registry) {
+    registry.add(WireIds.HOSTS, Hosts.class,
+        (out, m) -> {
+          out.text(m.self());
+          writeTexts(out, m.others());
+        },
+        in -> new Hosts(in.text(), readTexts(in)));
+    registry.add(WireIds.OPEN_CHANNEL, OpenChannel.class,
+        (out, m) -> {
+          out.number(m.channel());
+          out.text(m.group());
+        },
+        in -> new OpenChannel(in.number(), in.text()));
+    registry.add(WireIds.CLOSE_CHANNEL, CloseChannel.class,
+        (out, m) -> out.number(m.channel()), in -> new CloseChannel(in.number()));
+    registry.add(WireIds.CHANNEL_STATE, ChannelState.class,
+        (out, m) -> {
+          out.number(m.channel());
+          WireEnums.CHANNELS.write(out, m.kind());
+          out.number(m.generation());
+          writeTexts(out, m.hosts());
+          out.text(m.reason());
+        },
+        in -> new ChannelState(
+            in.number(), WireEnums.CHANNELS.read(in), in.number(), readTexts(in), in.text()));
+    registry.add(WireIds.IN_CHANNEL, InChannel.class,
+        (out, m) -> {
+          out.number(m.channel());
+          registry.writeInner(out, m.content());
+        },
+        in -> new InChannel(
+            in.number(), registry.readInner(in, ClientMessage.class, InChannel.class)));
+  }
+
+  private static void writeTexts(WireOutput out, List<String> texts) {
+    out.count(texts.size());
+    texts.forEach(out::text);
+  }
+
+  private static List<String> readTexts(WireInput in) {
+    return Stream.generate(in::text).limit(in.elements(1)).toList();
   }
 
   private static void commands(TypeRegistry registry) {

@@ -30,6 +30,10 @@ final class WireEnums<E extends Enum<E>> {
       new WireEnums<>(List.of(
           ClientMessage.Refusal.Kind.UNAVAILABLE, ClientMessage.Refusal.Kind.OVERLOADED,
           ClientMessage.Refusal.Kind.SESSION_EXPIRED, ClientMessage.Refusal.Kind.INVALID));
+  static final WireEnums<ClientMessage.ChannelState.Kind> CHANNELS =
+      new WireEnums<>(List.of(
+          ClientMessage.ChannelState.Kind.OPEN, ClientMessage.ChannelState.Kind.NOT_HERE,
+          ClientMessage.ChannelState.Kind.NO_GROUP));
   static final WireEnums<ReconfigMessage.Signal> SIGNALS =
       new WireEnums<>(List.of(
           ReconfigMessage.Signal.READY, ReconfigMessage.Signal.PROPOSE,

@@ -89,6 +89,11 @@ final class WireIds {
   static final int RESULTS = 84;
   static final int READ_LOG = 85;
   static final int LOG_RESULT = 86;
+  static final int HOSTS = 87;
+  static final int OPEN_CHANNEL = 88;
+  static final int CLOSE_CHANNEL = 89;
+  static final int CHANNEL_STATE = 90;
+  static final int IN_CHANNEL = 91;
 
   // The journal: 96 to 119.
   static final int EPOCH_STARTED = 96;

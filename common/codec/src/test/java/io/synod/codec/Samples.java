@@ -248,7 +248,12 @@ final class Samples {
         new ClientMessage.LogResult(5, false, new Position("c", AT, Position.END, -7), List.of(
             new AppliedCommand(
                 new Position("c", AT, 3, -7), 9, new byte[2], List.of(new byte[1])))),
-        new ClientMessage.Stalled("no leader is known"));
+        new ClientMessage.Stalled("no leader is known"),
+        new ClientMessage.Hosts("a:1", List.of("[::1]:7371")),
+        new ClientMessage.OpenChannel(3, "orders"), new ClientMessage.CloseChannel(3),
+        new ClientMessage.ChannelState(
+            3, ClientMessage.ChannelState.Kind.NOT_HERE, 17, List.of("a:1"), "it has moved"),
+        new ClientMessage.InChannel(3, new Submit(44, 1, 0, List.of(new byte[] {1}))));
   }
 
   static List<DurableRecord> records() {

@@ -21,7 +21,7 @@ final class ClientCore {
   private final ClientLimits limits;
   private final RandomGenerator random;
   private final Completions completions;
-  private final NodePicker nodes;
+  private final NodeChoice nodes;
   private final Failures failures;
   private final Connection connection;
   private final CommandWindow commands;
@@ -32,14 +32,20 @@ final class ClientCore {
   private boolean asked;
   private long askedAt;
   private boolean closing;
+  private boolean hasMetNode;
 
   ClientCore(
       List<PeerAddress> nodes, Connector connector, ClientLimits limits, RandomGenerator random,
       Completions completions, Consumer<String> log) {
+    this(new NodePicker(nodes, random), connector, limits, random, completions, log);
+  }
+
+  ClientCore(NodeChoice nodes, Connector connector, ClientLimits limits, RandomGenerator random,
+      Completions completions, Consumer<String> log) {
     this.limits = limits;
     this.random = random;
     this.completions = completions;
-    this.nodes = new NodePicker(nodes, random);
+    this.nodes = nodes;
     this.failures = new Failures(limits.longest(), log);
     this.connection = new Connection(this.nodes, connector, limits,
         new Backoff(limits.backoffMin(), limits.backoffMax(), random), failures);
@@ -99,7 +105,11 @@ final class ClientCore {
   void message(long attempt, ClientMessage message, long now) {
     if (!isOpen(attempt)) {
       return;
+    } else if (message instanceof ClientMessage.Hosts) {
+      atHost(now);
+      return;
     }
+    hasMetNode = true;
     connection.watch().heard(now);
     if (message instanceof ClientMessage.Result result) {
       commandsGoOn();
@@ -126,6 +136,44 @@ final class ClientCore {
     } else {
       moveOn("the node sent a " + message.getClass().getSimpleName()
           + ", which only clients send", now);
+    }
+  }
+
+  /** A client of hosts needs this connection no longer; its groups have their own. */
+  private void atHost(long now) {
+    String reason = nodes.current() + " is a host of many groups, and no single node: name a group"
+        + " with SynodClient.group(name)";
+    if (hasMetNode) {
+      moveOn(reason, now);
+    } else {
+      refuse(reason, now);
+      nodes.next();
+      leave();
+    }
+  }
+
+  /** What was requested up to that time can never be served, and the session is gone. */
+  void refuse(String reason, long requestedUpTo) {
+    endSession(reason);
+    commands.refuse(reason, requestedUpTo + limits.request());
+    reads.refuse(reason, requestedUpTo + limits.request());
+  }
+
+  /** The session is gone with its group. Commands that were sent are never sent again. */
+  void endSession(String reason) {
+    commands.abandon("no answer came, and " + reason);
+  }
+
+  /** Closes the connection, which has not failed. The next request makes another one at once. */
+  void leave() {
+    connection.close();
+    sendAllAgain(false);
+  }
+
+  /** Time counts again, after a while without requests in which {@link #act} was not called. */
+  void resume(long now) {
+    if (connection.isOpen()) {
+      connection.watch().resume(now);
     }
   }
 
@@ -278,15 +326,23 @@ final class ClientCore {
 
   /** Handles time-outs, then sends what may be sent and completes the stages of callers. */
   void endOfTurn(long now) {
+    act(now);
+    completions.flush();
+  }
+
+  /** As {@link #endOfTurn}, for a core whose stages are completed together with those of others. */
+  void act(long now) {
     commands.timeOut(now, failures);
     reads.timeOut(now, failures);
+    if (connection.isClosed() && !isIdle()) {
+      connection.connect(now);
+    }
     if (connection.onTime(commands.session(), owedSince(), now)) {
       sendAllAgain(true);
     }
     if (connection.isReady()) {
       send(now);
     }
-    completions.flush();
   }
 
   private void send(long now) {

@@ -27,6 +27,7 @@ final class ClientLoop implements Connector {
   private final Thread thread;
   private volatile boolean asleep;
   private ClientCore core;
+  private Groups groups;
   private Runnable last;
   private boolean closing;
   private long closeBy;
@@ -38,8 +39,9 @@ final class ClientLoop implements Connector {
   }
 
   /** Starts the thread, which runs {@code last} at its end. */
-  void start(ClientCore core, Runnable last) {
+  void start(ClientCore core, Groups groups, Runnable last) {
     this.core = core;
+    this.groups = groups;
     this.last = last;
     thread.start();
   }
@@ -77,6 +79,7 @@ final class ClientLoop implements Connector {
           closing = true;
           closeBy = now + nanos;
           core.closing();
+          groups.closing();
         }
       }
     });
@@ -110,22 +113,29 @@ final class ClientLoop implements Connector {
   private void run() {
     try {
       core.start(System.nanoTime());
-      while (!closing || !core.isIdle() && closeBy - System.nanoTime() > 0) {
+      while (!closing || !isIdle() && closeBy - System.nanoTime() > 0) {
         turn(events.takeAll());
         sleep();
       }
     } finally {
       // Also after a bug: no caller may wait forever.
       core.closing();
+      groups.closing();
       deliver(events.close(), System.nanoTime());
+      groups.close();
       core.close();
       last.run();
     }
   }
 
+  private boolean isIdle() {
+    return core.isIdle() && groups.isIdle();
+  }
+
   private void turn(ClientEvent inputs) {
     long now = System.nanoTime();
     deliver(inputs, now);
+    groups.act(now);
     core.endOfTurn(now);
   }
 
@@ -140,14 +150,14 @@ final class ClientLoop implements Connector {
   }
 
   private void sleep() {
-    if (!events.isEmpty() || closing && core.isIdle()) {
+    if (!events.isEmpty() || closing && isIdle()) {
       return;
     }
     if (Thread.interrupted()) { // by a callback on this thread; it would prevent sleeping
       LOG.debug("a callback has interrupted the thread of this client; this has no effect");
     }
     long now = System.nanoTime();
-    long until = core.nextTime(now);
+    long until = groups.nextTime(core.nextTime(now));
     if (closing) {
       until = NanoTime.earlier(until, closeBy);
     }
@@ -170,7 +180,7 @@ final class ClientLoop implements Connector {
         });
   }
 
-  private static String reason(Throwable failure) {
+  static String reason(Throwable failure) {
     Throwable cause = failure instanceof CompletionException && failure.getCause() != null
         ? failure.getCause() : failure;
     return cause.getMessage() == null ? cause.toString() : cause.getMessage();

@@ -304,12 +304,26 @@ final class CommandWindow {
     return waiting.isEmpty() ? otherwise : NanoTime.earlier(otherwise, waiting.peek().deadline());
   }
 
-  /** The client closes and does not wait any longer. */
-  void close() {
+  /** Gives up the session, and the commands that were sent in it. */
+  void abandon(String detail) {
     for (long s = head; s < end; s++) {
-      drop(at(s), new Outcome.Indeterminate("the client was closed before an answer came"));
+      drop(at(s), new Outcome.Indeterminate(detail));
     }
     forgetSession();
+  }
+
+  /** Rejects the unsent commands with a deadline up to that one. */
+  void refuse(String reason, long deadline) {
+    while (!waiting.isEmpty() && waiting.peek().deadline() - deadline <= 0) {
+      PendingCommand command = waiting.poll();
+      waitingBytes -= command.command().length;
+      drop(command, new Outcome.Rejected(Outcome.Rejected.Reason.UNAVAILABLE, reason));
+    }
+  }
+
+  /** The client closes and does not wait any longer. */
+  void close() {
+    abandon("the client was closed before an answer came");
     for (PendingCommand command : waiting) {
       drop(command, new Outcome.Rejected(Outcome.Rejected.Reason.CLOSED, ClientCore.CLOSED));
     }

@@ -13,7 +13,7 @@ final class Connection implements MessageSender {
   /** A connection that is {@code DRAINING} or {@code HELD} is open, but sends only pings. */
   private enum Phase { IDLE, CONNECTING, OPEN, DRAINING, HELD, PAUSING }
 
-  private final NodePicker nodes;
+  private final NodeChoice nodes;
   private final Connector connector;
   private final ClientLimits limits;
   private final Backoff backoff;
@@ -27,7 +27,7 @@ final class Connection implements MessageSender {
   private long drainingSince;
 
   Connection(
-      NodePicker nodes, Connector connector, ClientLimits limits, Backoff backoff,
+      NodeChoice nodes, Connector connector, ClientLimits limits, Backoff backoff,
       Failures failures) {
     this.nodes = nodes;
     this.connector = connector;
@@ -43,6 +43,11 @@ final class Connection implements MessageSender {
 
   boolean isOpen() {
     return link != null;
+  }
+
+  /** Whether there is no connection, and none will be made unless {@link #connect} is called. */
+  boolean isClosed() {
+    return phase == Phase.IDLE;
   }
 
   /** Whether messages can be sent now. */

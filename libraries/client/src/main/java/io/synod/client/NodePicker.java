@@ -15,7 +15,7 @@ import java.util.random.RandomGenerator;
  * Each is tried once in a round, the one that was left longest ago first. Given addresses are never
  * forgotten, because a name may lead to another node later; those of former members come last.
  */
-final class NodePicker {
+final class NodePicker implements NodeChoice {
   private final List<PeerAddress> given;
   private final RandomGenerator random;
   /** The present address comes first, and moves to the end when it is left. */
@@ -32,22 +32,23 @@ final class NodePicker {
     Collections.rotate(order, -random.nextInt(order.size()));
   }
 
-  PeerAddress current() {
+  @Override
+  public PeerAddress current() {
     return order.get(0);
   }
 
-  /** Whether these are all members, or all addresses if no node has told the members. */
-  boolean areAllIn(Set<PeerAddress> nodes) {
+  @Override
+  public boolean areAllIn(Set<PeerAddress> nodes) {
     return nodes.containsAll(newest.isEmpty() ? order : newest);
   }
 
-  /** The present node works, so a new round begins. */
-  void works() {
+  @Override
+  public void works() {
     failed.clear();
   }
 
-  /** Chooses the next address; true if all have now failed in a row. */
-  boolean next() {
+  @Override
+  public boolean next() {
     failed.add(current());
     Collections.rotate(order, -1);
     boolean allFailed = failed.containsAll(order);
@@ -65,7 +66,8 @@ final class NodePicker {
    * A node that is behind must not replace newer members. Its own are tried nevertheless: after a
    * restore, the eras of the cluster may begin lower.
    */
-  void learn(Era era, List<PeerAddress> members) {
+  @Override
+  public void learn(Era era, List<PeerAddress> members) {
     if (era.compareTo(newestEra) >= 0) {
       newest.stream().filter(given::contains).forEach(former::add);
       members.forEach(former::remove);

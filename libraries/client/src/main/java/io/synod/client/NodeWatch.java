@@ -63,6 +63,13 @@ final class NodeWatch {
     partAt = now;
   }
 
+  /** The node was not pinged for a while, so its silence says nothing. */
+  void resume(long now) {
+    heard(now);
+    pingedAt = now;
+    troubled.end();
+  }
+
   /** A node that answers commands is up to date, whatever problem it reports. */
   void applied() {
     troubled.end();

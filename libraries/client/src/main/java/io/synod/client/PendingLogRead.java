@@ -23,7 +23,7 @@ final class PendingLogRead extends Question<LogOutcome> {
   }
 
   /** Empty if other nodes are to be asked. */
-  Optional<LogOutcome> answered(NodePicker nodes, ClientMessage.LogResult result) {
+  Optional<LogOutcome> answered(NodeChoice nodes, ClientMessage.LogResult result) {
     if (!result.truncated()) {
       return Optional.of(new LogOutcome.Commands(result.commands(), result.next()));
     }

@@ -67,7 +67,7 @@ final class ReadTable {
   }
 
   /** Returns false if another node is to be asked. */
-  boolean answered(NodePicker nodes, ClientMessage.LogResult result, long now) {
+  boolean answered(NodeChoice nodes, ClientMessage.LogResult result, long now) {
     if (reads.get(result.request()) instanceof PendingLogRead read) {
       Optional<LogOutcome> outcome = read.answered(nodes, result);
       if (outcome.isEmpty()) {
@@ -122,6 +122,13 @@ final class ReadTable {
       }
       each.remove();
       giveUp(read, failures.explain("no answer within the request timeout", now));
+    }
+  }
+
+  /** Fails the reads with a deadline up to that one. */
+  void refuse(String reason, long deadline) {
+    while (!reads.isEmpty() && oldest().deadline() - deadline <= 0) {
+      invalid(reads.keySet().iterator().next(), reason);
     }
   }
 

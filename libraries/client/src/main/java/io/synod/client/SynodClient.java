@@ -1,5 +1,6 @@
 package io.synod.client;
 
+import io.synod.api.host.GroupId;
 import io.synod.api.log.LogOutcome;
 import io.synod.api.log.Position;
 import io.synod.api.model.InstanceId;
@@ -8,6 +9,7 @@ import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.api.transport.ClientTransport;
+import io.synod.api.transport.PeerAddress;
 import io.synod.callbacks.CallbackExecutor;
 import java.util.List;
 import java.util.Objects;
@@ -37,17 +39,26 @@ import java.util.function.LongFunction;
  * many in one task. Stages of different tasks may complete in another order than the commands were
  * submitted. With {@code Runnable::run} they complete on the client's own thread, which is fastest;
  * callbacks must then never block.
+ *
+ * <p>If the addresses are those of hosts, requests go to a {@link #group}.
  */
 public final class SynodClient implements AutoCloseable {
   private final ClientLoop loop;
+  private final Groups groups;
+  private final Optional<String> group;
   private final InFlightLimit limit;
   private final long requestNanos;
   private final long closeNanos;
   private final long commandBytes;
   private final boolean waitWhenFull;
+  private final Settings settings;
 
-  SynodClient(ClientLoop loop, InFlightLimit limit, Settings settings) {
+  private SynodClient(ClientLoop loop, Groups groups, Optional<String> group, InFlightLimit limit,
+      Settings settings) {
     this.loop = loop;
+    this.groups = groups;
+    this.group = group;
+    this.settings = settings;
     this.limit = limit;
     this.requestNanos = settings.nanos(ClientSettings.REQUEST_TIMEOUT);
     this.closeNanos = settings.nanos(ClientSettings.CLOSE_TIMEOUT);
@@ -58,6 +69,26 @@ public final class SynodClient implements AutoCloseable {
   /** A builder for a client of this cluster. */
   public static SynodClientBuilder builder(String cluster) {
     return new SynodClientBuilder(cluster);
+  }
+
+  /**
+   * The client of one group of the hosts that this client connects to. The call is cheap and sends
+   * nothing. All groups share the thread, the connections and the limits of this client, and end
+   * when it is closed; {@code close()} of a group does nothing. Commands keep their order within
+   * a group.
+   *
+   * <p>If no group has that name, commands are rejected as {@code UNAVAILABLE} and reads fail,
+   * without waiting for the request timeout. If the group is deleted and created again, later
+   * requests go to the new one; a command that was sent to the old one never does.
+   *
+   * @throws IllegalArgumentException if no group can have that name
+   */
+  public SynodClient group(String name) {
+    return new SynodClient(loop, groups, Optional.of(GroupId.checkedName(name)), limit, settings);
+  }
+
+  private boolean offer(Pending<?> request) {
+    return loop.offer(group.isEmpty() ? request : groups.addressed(group.get(), request));
   }
 
   /**
@@ -74,7 +105,7 @@ public final class SynodClient implements AutoCloseable {
           + "synod.client.outstanding and synod.client.outstanding-bytes");
     }
     PendingCommand pending = new PendingCommand(command, System.nanoTime() + requestNanos);
-    if (!loop.offer(pending)) {
+    if (!offer(pending)) {
       limit.release(1, command.length);
       return rejected(Outcome.Rejected.Reason.CLOSED, ClientCore.CLOSED);
     }
@@ -115,7 +146,7 @@ public final class SynodClient implements AutoCloseable {
     if (!reserved) {
       return CompletableFuture.completedStage(pending.unavailable("too much is outstanding: see"
           + " synod.client.outstanding and synod.client.outstanding-bytes"));
-    } else if (!loop.offer(pending)) {
+    } else if (!offer(pending)) {
       limit.release(1, bytes);
       return CompletableFuture.completedStage(pending.unavailable(ClientCore.CLOSED));
     }
@@ -124,7 +155,7 @@ public final class SynodClient implements AutoCloseable {
 
   /**
    * The number of outstanding commands and reads, including those that continue after their
-   * timeout.
+   * timeout, and those of all groups.
    */
   public int outstanding() {
     return limit.count();
@@ -139,7 +170,9 @@ public final class SynodClient implements AutoCloseable {
    */
   @Override
   public void close() {
-    loop.close(closeNanos);
+    if (group.isEmpty()) {
+      loop.close(closeNanos);
+    }
   }
 
   private boolean reserve(int bytes) {
@@ -160,15 +193,19 @@ public final class SynodClient implements AutoCloseable {
     CallbackExecutor callbacks =
         new CallbackExecutor("a client of cluster '" + from.cluster() + "'",
             "synod-client-" + from.cluster(), Optional.of(from.executor()));
-    ClientCore core = new ClientCore(List.copyOf(from.nodes()), loop, ClientLimits.of(settings),
-        from.random(), new Completions(batch -> callbacks.run(loop.wakeUp().after(batch)), limit),
-        loop::warn);
-    loop.start(core, () -> {
+    List<PeerAddress> given = List.copyOf(from.nodes());
+    ClientLimits limits = ClientLimits.of(settings);
+    Completions completions =
+        new Completions(batch -> callbacks.run(loop.wakeUp().after(batch)), limit);
+    ClientCore core = new ClientCore(given, loop, limits, from.random(), completions, loop::warn);
+    Groups groups = new Groups(new HostPool(given, transport, loop::offer, limits, from.random()),
+        limits, from.random(), completions, loop::warn);
+    loop.start(core, groups, () -> {
       callbacks.close();
       if (own) {
         transport.close();
       }
     });
-    return new SynodClient(loop, limit, settings);
+    return new SynodClient(loop, groups, Optional.empty(), limit, settings);
   }
 }

@@ -128,6 +128,11 @@ public final class Administration {
     begin(request, job -> job.current(() -> job.order(order(change), () -> job.done(null))));
   }
 
+  /** Done when this host knows all changes that were made before. */
+  public void catchUp(Request<Void> request) {
+    begin(request, job -> job.current(() -> job.done(null)));
+  }
+
   public void plan(HostChange change, Request<List<CopyMove>> request) {
     plan(() -> order(change), request);
   }

@@ -168,7 +168,8 @@ final class GroupConfigs {
   }
 
   private static Settings hosted(NodeConfig config) {
-    Settings settings = HeapShare.limited(config);
+    // The addresses of its members are only names.
+    Settings settings = HeapShare.limited(config).with(RuntimeSettings.ADVERTISE_MEMBERS, false);
     if (!settings.has(BroadcastSettings.PROGRESS)) {
       settings = settings.with(BroadcastSettings.PROGRESS, HEARTBEAT);
     }

@@ -61,6 +61,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   private final ReplicaParts parts;
   private final Transport transport;
   private final HostCore core;
+  private final HostClients clients;
   private final KnownGroups known = new KnownGroups();
   /** Each replica that runs, with the stage of its end. */
   private final Map<HostedNode, CompletableFuture<Void>> replicas = new ConcurrentHashMap<>();
@@ -88,6 +89,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
           config.members(), store.own(), clock, timers, new SecureRandom(), log, config.settings(),
           this));
       this.parts = new ReplicaParts(config, inputs, store);
+      this.clients = HostClients.of(this);
     } catch (RuntimeException | Error e) {
       store.close();
       throw e;
@@ -112,7 +114,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
     loop.start(this, transport, () -> {
       core.recover();
       try {
-        transport.start(loop.receiver(this, parts.queueBytes()), new HostClients(this));
+        transport.start(loop.receiver(this, parts.queueBytes()), clients);
       } catch (TransportException e) {
         notListening.complete(e);
         loop.stop();
@@ -198,7 +200,10 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
       node.started().thenAccept(started -> parts.callbacks()
           .run(() -> inputs.onReplica().accept(plan.group().id(), started.node())));
     }
-    node.start(() -> replicas.remove(node).complete(null));
+    node.start(() -> {
+      node.started().thenAccept(clients::ended);
+      replicas.remove(node).complete(null);
+    });
     return node;
   }
 

@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** What the loop of a host has last said about groups and hosts, for any thread. */
 final class KnownGroups {
   private final Map<String, GroupEntry> groups = new ConcurrentHashMap<>();
+  private final AtomicLong changes = new AtomicLong();
   private volatile List<HostInfo> hosts = List.of();
 
   void changed(GroupEntry group) {
@@ -19,14 +21,25 @@ final class KnownGroups {
     } else if (!group.isMaster()) {
       groups.put(group.id().name(), group);
     }
+    changes.incrementAndGet();
   }
 
   void changed(List<HostInfo> all) {
     hosts = all;
+    changes.incrementAndGet();
   }
 
   Optional<GroupInfo> group(String name) {
     return Optional.ofNullable(groups.get(name)).map(GroupEntry::info);
+  }
+
+  Optional<GroupEntry> entry(String name) {
+    return Optional.ofNullable(groups.get(name));
+  }
+
+  /** Rises after each change. */
+  long changes() {
+    return changes.get();
   }
 
   List<HostInfo> hosts() {

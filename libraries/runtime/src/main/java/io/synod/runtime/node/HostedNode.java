@@ -2,6 +2,7 @@ package io.synod.runtime.node;
 
 import io.synod.api.effect.Clock;
 import io.synod.api.effect.EventLog;
+import io.synod.api.host.GroupId;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
 import io.synod.api.plugin.NodeContext;
@@ -58,7 +59,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
   private Shutdown shutdown;
 
   /** The node for the application, and its end for clients. */
-  public record Started(Node node, ClientReceiver clients) {}
+  public record Started(GroupId group, Node node, ClientReceiver clients) {}
 
   /** What the host provides. The methods that may block are called on the replica's loop. */
   public interface Parts {
@@ -128,7 +129,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     NodeStarter.boot(config, node, replay -> {});
     replica.started(node.core(), node.layers(), plan.group());
     turn = node.turn(replica);
-    started.complete(new Started(node.handle(shutdown), node.clients()));
+    started.complete(new Started(plan.group().id(), node.handle(shutdown), node.clients()));
   }
 
   private void ended(Optional<Throwable> failure) {

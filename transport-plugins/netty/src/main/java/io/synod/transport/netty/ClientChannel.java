@@ -211,7 +211,7 @@ final class ClientChannel implements ClientLink, Runnable {
           "did not send the content of an answer to " + channel.remoteAddress() + ": " + why);
       message.withoutContent(why).ifPresent(
           rest -> batch.add(channel.alloc(), codec.encodeClient(rest)));
-      message.refusal(why).ifPresent(refused);
+      message.refusal(why).map(message::withContent).ifPresent(refused);
     } else {
       batch.add(channel.alloc(), encoded);
     }

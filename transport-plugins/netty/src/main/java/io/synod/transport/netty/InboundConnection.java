@@ -105,13 +105,15 @@ final class InboundConnection extends FrameReader {
         : inboundConnections.roleOf(certificate.get());
     if (role.isEmpty()) {
       end(ctx, certificate.orElseThrow().refusal());
-    } else if (message instanceof ClientMessage.ReadLog && certificate.isPresent()
+    } else if (message.content() instanceof ClientMessage.ReadLog && certificate.isPresent()
         && !inboundConnections.policy().showsLogTo(certificate.get(), role.get())) {
       message.refusal("this user may not read the log: add the name to "
-          + SecuritySettings.LOG_READERS.key() + " of the nodes").ifPresent(client::send);
+          + SecuritySettings.LOG_READERS.key() + " of the nodes")
+          .map(message::withContent).ifPresent(client::send);
     } else if (role.get() == Role.READ) {
-      ReaderRequests.take(message, client::send,
-          allowed -> inboundConnections.clients().onClientMessage(client, allowed));
+      ReaderRequests.take(message.content(), answer -> client.send(message.withContent(answer)),
+          allowed -> inboundConnections.clients()
+              .onClientMessage(client, message.withContent(allowed)));
     } else {
       inboundConnections.clients().onClientMessage(client, message);
     }

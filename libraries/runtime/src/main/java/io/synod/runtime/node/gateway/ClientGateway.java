@@ -52,7 +52,6 @@ public final class ClientGateway implements ClientReceiver {
     }
   }
 
-  private static final long SILENT_NANOS = TimeUnit.SECONDS.toNanos(2);
   private static final long COUNT_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
   private static final SafeLog LOG = SafeLog.of(ClientGateway.class);
@@ -96,7 +95,7 @@ public final class ClientGateway implements ClientReceiver {
       }
     }
     int weight = MessageSizes.of(message);
-    long before = from.requested().getAndAdd(weight);
+    long before = from.addRequested(weight);
     boolean fits = before == 0 || before + weight <= limits.requestsOfOne();
     if (!fits || !loop.offer(new Arrived(this, from, message, weight), limits.bytes)) {
       taken(from, message, weight);
@@ -109,7 +108,7 @@ public final class ClientGateway implements ClientReceiver {
 
   /** The message no longer waits for the loop. */
   private static void taken(ConnectedClient from, ClientMessage message, int weight) {
-    from.requested().addAndGet(-weight);
+    from.addRequested(-weight);
     if (message instanceof ClientMessage.Ping) {
       from.pings().taken();
     }
@@ -223,6 +222,7 @@ public final class ClientGateway implements ClientReceiver {
       reply(client, refusal(open, Kind.OVERLOADED, "too many requests wait at " + self));
       return;
     }
+    keepOnly(client, 0); // the client of a group pings only while it waits
     waiting++;
     machine.openSession(open.nonce(), session -> {
       waiting--;
@@ -284,7 +284,7 @@ public final class ClientGateway implements ClientReceiver {
       reply(client, refusal(query, Kind.OVERLOADED, "too many requests wait at " + self));
     } else {
       waiting++;
-      client.requested().addAndGet(query.size());
+      client.addRequested(query.size());
       machine.read(query.mode(), query.minIndex(), query.query(), new Reading(client, query));
     }
   }
@@ -315,14 +315,15 @@ public final class ClientGateway implements ClientReceiver {
     @Override
     public void accept(ReadOutcome outcome) {
       waiting--;
-      client.requested().addAndGet(-query.size());
+      client.addRequested(-query.size());
       reply(client, answer(query, outcome));
     }
   }
 
   private boolean hasRoomFor(ConnectedClient client) {
     return client.isOpen() && !client.isDisconnected()
-        && client.unsent() < limits.answersOfOne() && isBelow(limits.bytes);
+        && client.unsent() < limits.answersOfOne() && isBelow(limits.bytes)
+        && client.othersLeaveRoom();
   }
 
   /**
@@ -347,7 +348,7 @@ public final class ClientGateway implements ClientReceiver {
   private void cutSilentOnes(long now) {
     for (ConnectedClient client : clients.values()) {
       long held = client.unsent();
-      if (client.silentNanos(now) >= SILENT_NANOS) {
+      if (client.doesNotRead(now)) {
         LOG.warn("[{}] closes the connection of a client that does not read: {} bytes wait for it,"
             + " and {} bytes for all clients. The client should read its answers, or request less"
             + " at once",
@@ -382,7 +383,8 @@ public final class ClientGateway implements ClientReceiver {
     }
   }
 
-  private static ClientMessage.Refusal refusal(
+  /** A refusal with the numbers of that request. */
+  public static ClientMessage.Refusal refusal(
       ClientMessage request, Kind kind, String reason) {
     long session = 0;
     long about = 0;

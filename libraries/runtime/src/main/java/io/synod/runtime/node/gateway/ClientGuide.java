@@ -79,7 +79,7 @@ public final class ClientGuide {
     boolean auxiliary = configurations.activeConfiguration().isAuxiliary(self);
     refusal = serves ? Optional.empty() : Optional.of(self
         + (auxiliary ? " is an auxiliary and has no data" : " is not a member of the cluster")
-        + "; use one of " + addresses);
+        + (advertises ? "; use one of " + addresses : ""));
   }
 
   /** The answer to a ping. A problem of the whole cluster is no reason to go to another node. */

@@ -6,26 +6,21 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** One connection of a client. Loop thread only, unless a method says otherwise. */
 final class ConnectedClient {
-  private static final long LOOKS_IN_A_ROW_NANOS = TimeUnit.SECONDS.toNanos(1);
-
   private final ClientLink link;
   private final Map<Long, SessionReplies> sessions = new LinkedHashMap<>();
   private final AtomicLong requested = new AtomicLong();
   private final List<ClientMessage> replies = new ArrayList<>();
   private final ClientPings pings = new ClientPings();
+  private final ReaderWatch reader = new ReaderWatch();
   private volatile boolean gone;
   private ClientMessage.Members told;
   private long replyBytes;
   private boolean open = true;
   private long sentBytes;
-  private long taken;
-  private long takenNanos;
-  private long lookedNanos;
 
   ConnectedClient(ClientLink link) {
     this.link = link;
@@ -40,9 +35,18 @@ final class ConnectedClient {
     return sessions;
   }
 
-  /** Bytes of its requests that wait for the loop or for an answer. May be used on any thread. */
-  AtomicLong requested() {
-    return requested;
+  /**
+   * Adds to the bytes of its requests that wait for the loop or for an answer, and returns those
+   * that have waited before. May be called on any thread.
+   */
+  long addRequested(long bytes) {
+    return link instanceof SharedLink shared ? shared.addRequested(bytes)
+        : requested.getAndAdd(bytes);
+  }
+
+  /** Whether the answers of other gateways leave room. */
+  boolean othersLeaveRoom() {
+    return !(link instanceof SharedLink shared) || shared.hasRoomForAnswers();
   }
 
   /** May be used on any thread. */
@@ -102,18 +106,8 @@ final class ConnectedClient {
     return open ? replyBytes + link.waiting() : 0;
   }
 
-  /**
-   * How long the client has received nothing although answers wait, according to several calls in a
-   * row.
-   */
-  long silentNanos(long now) {
-    long takenNow = sentBytes - link.waiting();
-    boolean firstLook = now - lookedNanos > LOOKS_IN_A_ROW_NANOS;
-    if (firstLook || takenNow != taken || unsent() == 0) {
-      taken = takenNow;
-      takenNanos = now;
-    }
-    lookedNanos = now;
-    return now - takenNanos;
+  /** Whether the client has received nothing for long although answers wait. */
+  boolean doesNotRead(long now) {
+    return reader.doesNotRead(sentBytes - link.waiting(), unsent(), now);
   }
 }
