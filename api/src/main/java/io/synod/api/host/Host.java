@@ -32,6 +32,10 @@ public interface Host extends AutoCloseable {
    * Creates a new group with the state of a {@link Node#backup}, which may be that of a single
    * node. The group begins with one copy at this host, and gets the others in the background. The
    * caller closes the stream when the stage has completed.
+   *
+   * <p>Refuses a name that is in use, a damaged backup, passive acceptors, and a variant without a
+   * disk; no group is left then. If this host stops meanwhile, the group may be left. It then has
+   * the whole state, or serves nothing and must be deleted.
    */
   CompletionStage<GroupId> restore(GroupSpec group, InputStream backup);
 

@@ -128,6 +128,11 @@ public final class Administration {
     begin(request, job -> job.current(() -> job.order(order(change), () -> job.done(null))));
   }
 
+  /** Deletes that generation, and never a later one of the same name. */
+  public void delete(GroupId id, Request<Void> request) {
+    begin(request, job -> job.order(new Order.Delete(id), () -> job.done(null)));
+  }
+
   /** Done when this host knows all changes that were made before. */
   public void catchUp(Request<Void> request) {
     begin(request, job -> job.current(() -> job.done(null)));

@@ -30,7 +30,17 @@ public record ReplicaPlan(GroupEntry group, Copy copy, Incarnation incarnation, 
 
   /** Whether its store must first be written from a backup. */
   public boolean needsBackup() {
-    return fresh && group.restored() && group.founders().get(0).number() == copy.number();
+    return fresh && beginsWithBackup();
+  }
+
+  /** Whether it must never start with an empty store, which would be an empty group. */
+  public boolean beginsWithBackup() {
+    return group.restored() && group.founders().get(0).number() == copy.number();
+  }
+
+  /** The same for a store that has been written. */
+  public ReplicaPlan used() {
+    return new ReplicaPlan(group, copy, incarnation, false, master, link);
   }
 
   /**

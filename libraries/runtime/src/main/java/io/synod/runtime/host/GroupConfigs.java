@@ -142,7 +142,7 @@ final class GroupConfigs {
         template.file());
   }
 
-  private synchronized NodeConfig template(Shape shape) throws InvalidConfigurationException {
+  synchronized NodeConfig template(Shape shape) throws InvalidConfigurationException {
     if (!templates.containsKey(shape)) {
       NodeConfig config = configurations.resolve(keys(shape));
       templates.put(shape, new NodeConfig(config.node(), config.cluster(), config.members(),

@@ -45,7 +45,8 @@ final class HostHandle implements Host {
 
   @Override
   public CompletionStage<GroupId> restore(GroupSpec group, InputStream backup) {
-    throw new UnsupportedOperationException("restore");
+    return forCaller(new GroupRestore(host, Objects.requireNonNull(group, "group"),
+        Objects.requireNonNull(backup, "backup")).start());
   }
 
   /** The first group of a variant reads files. */

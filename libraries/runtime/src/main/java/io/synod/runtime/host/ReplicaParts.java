@@ -14,6 +14,7 @@ import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.RuntimeSettings;
 import io.synod.runtime.host.store.HostStore;
+import io.synod.runtime.node.GroupBackup;
 import io.synod.runtime.node.HostedNode;
 import io.synod.runtime.node.io.Commons;
 import io.synod.runtime.node.loop.LoopPool;
@@ -23,7 +24,10 @@ import io.synod.runtime.node.monitor.HeapWatch;
 import io.synod.runtime.node.monitor.LogMemory;
 import io.synod.runtime.store.Stores;
 import java.security.SecureRandom;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -46,6 +50,7 @@ final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
   private final ThreadPoolExecutor background;
   private final Commons commons;
   private final WarningBudget warnings;
+  private final Map<Long, GroupBackup> backups = new ConcurrentHashMap<>();
 
   ReplicaParts(NodeConfig config, HostInputs inputs, HostStore store) {
     String name = "synod-" + config.node();
@@ -73,6 +78,11 @@ final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
 
   GroupConfigs configs() {
     return configs;
+  }
+
+  /** The backups that wait for the first replica of their group, by the token of the group. */
+  Map<Long, GroupBackup> backups() {
+    return backups;
   }
 
   /** For work that blocks. Its threads end by themselves. */
@@ -113,6 +123,11 @@ final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
   @Override
   public NodeConfig config(ReplicaPlan plan) throws InvalidConfigurationException {
     return configs.of(plan);
+  }
+
+  @Override
+  public Optional<GroupBackup> backup(ReplicaPlan plan) {
+    return Optional.ofNullable(backups.remove(plan.group().token()));
   }
 
   @Override

@@ -68,17 +68,25 @@ public final class BackupRestorer {
     BackupReader reader = BackupReader.open(backup);
     BackupHeader header = reader.header();
     refuse(config, header);
-    NewDirectory.fill(config.data(),
-        unfinished -> write(assembly.with(NewStore.at(config, unfinished)), machine, reader));
+    NewDirectory.fill(config.data(), unfinished -> {
+      NodeAssembly inside = assembly.with(NewStore.at(config, unfinished));
+      write(inside.config(), inside::compose, machine, reader);
+    });
     return header;
+  }
+
+  /** Whether a node with this configuration starts from the log in its store. */
+  static boolean keepsLog(NodeConfig config) {
+    return config.module(Slot.STORAGE, Plugins.StoragePlugin.class).durable()
+        && config.module(Slot.REGISTER, Plugins.Register.class).stable()
+        && !config.variant().keepsRegisters();
   }
 
   private static void refuse(NodeConfig config, BackupHeader header)
       throws InvalidConfigurationException {
     List<String> errors = new ArrayList<>();
     Plugins.StoragePlugin storage = config.module(Slot.STORAGE, Plugins.StoragePlugin.class);
-    boolean stable = config.module(Slot.REGISTER, Plugins.Register.class).stable();
-    if (!storage.durable() || !stable || config.variant().keepsRegisters()) {
+    if (!keepsLog(config)) {
       errors.add("this node would not start from a restored log, because it keeps none on disk"
           + " (variant " + config.variant().name() + ", storage " + storage.name() + "): restore"
           + " into a cluster that does, such as with synod.variant = " + Variant.DEFAULT
@@ -102,9 +110,10 @@ public final class BackupRestorer {
     }
   }
 
-  private static void write(NodeAssembly assembly, StateMachine machine, BackupReader backup)
+  /** The checkpoint is written after the whole backup has been checked and stored. */
+  static void write(
+      NodeConfig config, LogNode.Composer assembly, StateMachine machine, BackupReader backup)
       throws StorageException {
-    NodeConfig config = assembly.config();
     ReadOnlyEnvironment environment =
         new ReadOnlyEnvironment(machine, (same, storage) -> unpack(same, storage, backup));
     AssembledNode assembled = null;

@@ -2,6 +2,7 @@ package io.synod.runtime.node;
 
 import io.synod.api.effect.Clock;
 import io.synod.api.effect.EventLog;
+import io.synod.api.effect.Timers;
 import io.synod.api.host.GroupId;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
@@ -80,6 +81,9 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     /** May block. */
     NodeConfig config(ReplicaPlan plan) throws InvalidConfigurationException;
 
+    /** Takes the backup that a caller has given for the group of that replica, if one waits. */
+    Optional<GroupBackup> backup(ReplicaPlan plan);
+
     /** May block. */
     StateMachine machine(ReplicaPlan plan);
 
@@ -123,13 +127,34 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     } catch (InvalidConfigurationException e) {
       throw new StorageException("its variant cannot be used at this host: " + e.getMessage());
     }
-    LogNode node = LogNode.open(config, new Layers(config, network), parts.machine(plan),
+    if (plan.beginsWithBackup()) {
+      restore(config, network);
+    }
+    CompareAndSetRegister master = plan.group().shape().mastered()
+        ? replica.register(plan.group().id()) : CompareAndSetRegister.NONE;
+    Layers layers = new Layers(
+        plan.beginsWithBackup() ? plan.used() : plan, config, network, replica.timers(), master);
+    LogNode node = LogNode.open(config, layers, parts.machine(plan),
         Measurements.NONE, threads, parts.certificate(), parts.commons());
     shutdown = new Shutdown(toString(), threads, node.resources());
     NodeStarter.boot(config, node, replay -> {});
     replica.started(node.core(), node.layers(), plan.group());
     turn = node.turn(replica);
     started.complete(new Started(plan.group().id(), node.handle(shutdown), node.clients()));
+  }
+
+  private void restore(NodeConfig config, Transport network) throws StorageException {
+    Optional<GroupBackup> backup = plan.needsBackup() ? parts.backup(plan) : Optional.empty();
+    if (backup.isPresent()) {
+      Timers never = (delayNanos, task) -> () -> {};
+      backup.get().write(plan.group().id(), config,
+          new Layers(plan, config, network, never, CompareAndSetRegister.NONE),
+          () -> parts.machine(plan));
+    } else {
+      try (Storage storage = parts.storage(plan.used(), config)) {
+        GroupBackup.requireWritten(plan.group().id(), storage);
+      }
+    }
   }
 
   private void ended(Optional<Throwable> failure) {
@@ -202,24 +227,29 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
 
   /** As the Guice modules of a single node, which would cost each replica milliseconds. */
   private final class Layers implements LogNode.Composer {
+    private final ReplicaPlan store;
     private final NodeConfig config;
     private final Transport network;
+    private final Timers timers;
+    private final CompareAndSetRegister master;
 
-    Layers(NodeConfig config, Transport network) {
+    Layers(ReplicaPlan store, NodeConfig config, Transport network, Timers timers,
+        CompareAndSetRegister master) {
+      this.store = store;
       this.config = config;
       this.network = network;
+      this.timers = timers;
+      this.master = master;
     }
 
     @Override
     public AssembledNode compose(NodeEnvironment environment) throws StorageException {
-      Storage storage = parts.storage(plan, config);
+      Storage storage = parts.storage(store, config);
       try {
         NodeContext context = new NodeContext(config.node(), storage.identity().incarnation(),
             config.initialConfiguration(), environment.effects(storage, network),
-            environment.clock(), replica.timers(), environment.random(), new Log(),
+            environment.clock(), timers, environment.random(), new Log(),
             environment.settings(config.settings()));
-        CompareAndSetRegister master = plan.group().shape().mastered()
-            ? replica.register(plan.group().id()) : CompareAndSetRegister.NONE;
         return new AssembledNode(storage, network, plugins().create(context,
             new LayerPlugins.LayerInputs(
                 storage.durable(), master, environment.machine(), environment.snapshots(storage))));

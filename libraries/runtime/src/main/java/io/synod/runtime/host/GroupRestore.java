@@ -1,0 +1,95 @@
+package io.synod.runtime.host;
+
+import io.synod.api.host.GroupId;
+import io.synod.api.host.GroupSpec;
+import io.synod.api.storage.StorageException;
+import io.synod.host.Administration;
+import io.synod.host.directory.Shape;
+import io.synod.runtime.config.InvalidConfigurationException;
+import io.synod.runtime.node.GroupBackup;
+import java.io.InputStream;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.IntFunction;
+
+/**
+ * Creates a group whose first replica reads a backup, and deletes it again if that fails. The
+ * backup is read once, as it arrives, so it needs no space of its own.
+ */
+final class GroupRestore {
+  private final HostProcess host;
+  private final GroupSpec spec;
+  private final InputStream stream;
+
+  GroupRestore(HostProcess host, GroupSpec spec, InputStream stream) {
+    this.host = host;
+    this.spec = spec;
+    this.stream = stream;
+  }
+
+  /** On a thread of its own, because the stream of the caller may be slow. */
+  CompletionStage<GroupId> start() {
+    return CompletableFuture.supplyAsync(this::run, task -> {
+      Thread thread = new Thread(task, "synod-" + host.config().node() + "-restore");
+      thread.setDaemon(true);
+      thread.start();
+    });
+  }
+
+  private GroupId run() {
+    if (!spec.passives().isEmpty()) {
+      throw refusal("a restored group cannot have passive acceptors", null);
+    }
+    ReplicaParts parts = host.parts();
+    IntFunction<Shape> shapes = parts.configs().shapes(spec);
+    GroupBackup backup = open(shapes.apply(GroupSpec.MAX_COPIES));
+    Administration.NewGroup group =
+        new Administration.NewGroup(spec, shapes, parts.commons().random().nextLong(), true);
+    parts.backups().put(group.token(), backup);
+    CompletableFuture<GroupId> created = host
+        .<GroupId>ask(request -> host.core().administration().create(group, request))
+        .toCompletableFuture();
+    // The creation does not wait as long as a large backup may need.
+    CompletableFuture<GroupId> ended = created.exceptionally(failure -> null);
+    CompletableFuture.anyOf(ended, backup.written()).join();
+    if (parts.backups().remove(group.token()) != null) {
+      return created.join(); // it has failed, because no replica starts without the backup
+    }
+    GroupBackup.Written written = backup.written().join();
+    if (written.failure().isPresent()) {
+      throw deleted(written.group(), written.failure().get());
+    }
+    ended.join();
+    return host.replica(spec.name()).thenApply(started -> written.group()).toCompletableFuture()
+        .join();
+  }
+
+  private GroupBackup open(Shape shape) {
+    try {
+      return new GroupBackup(host.parts().configs().template(shape.first(1)), stream);
+    } catch (InvalidConfigurationException e) {
+      throw refusal("it would begin with one copy: " + e.getMessage(), e);
+    } catch (StorageException e) {
+      throw refusal(e.getMessage(), e);
+    }
+  }
+
+  /** The group has never served, so nothing is lost. */
+  private RuntimeException deleted(GroupId group, Throwable cause) {
+    String why = Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+    try {
+      host.<Void>ask(request -> host.core().administration().delete(group, request))
+          .toCompletableFuture().join();
+      return refusal(why, cause);
+    } catch (CompletionException e) {
+      return new IllegalStateException(spec.name() + " cannot be restored: " + why + ". Delete the"
+          + " group if it still exists, because " + e.getCause().getMessage(), cause);
+    }
+  }
+
+  private IllegalArgumentException refusal(String why, Throwable cause) {
+    return new IllegalArgumentException(spec.name() + " cannot be restored: " + why, cause);
+  }
+}

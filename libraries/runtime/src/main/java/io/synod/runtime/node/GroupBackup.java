@@ -1,0 +1,77 @@
+package io.synod.runtime.node;
+
+import io.synod.api.host.GroupId;
+import io.synod.api.replication.StateMachine;
+import io.synod.api.storage.DurableRecord;
+import io.synod.api.storage.Storage;
+import io.synod.api.storage.StorageException;
+import io.synod.api.transport.MessageCodec;
+import io.synod.codec.KryoCodec;
+import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.node.backup.BackupReader;
+import java.io.InputStream;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+
+/** A backup on its way from a caller to the first replica of a new group in a host. */
+public final class GroupBackup {
+  private final BackupReader reader;
+  private final CompletableFuture<Written> written = new CompletableFuture<>();
+
+  /** After a failure, the replica does not start. */
+  public record Written(GroupId group, Optional<Throwable> failure) {}
+
+  /**
+   * Reads the header; blocks.
+   *
+   * @param config that of a replica of the group
+   */
+  public GroupBackup(NodeConfig config, InputStream backup) throws StorageException {
+    if (!BackupRestorer.keepsLog(config)) {
+      throw new StorageException("a replica of " + config.variant().name() + " in this host keeps"
+          + " no log on disk, so it would not start from a restored one");
+    }
+    this.reader = BackupReader.open(backup);
+  }
+
+  /** Completed when a replica that has taken the backup no longer reads it. */
+  public CompletableFuture<Written> written() {
+    return written;
+  }
+
+  /** The store is durable on return, and closed. */
+  void write(GroupId group, NodeConfig config, LogNode.Composer layers,
+      Supplier<StateMachine> machine) throws StorageException {
+    try {
+      BackupRestorer.write(config, layers, machine.get(), reader);
+    } catch (StorageException | RuntimeException | Error e) {
+      written.complete(new Written(group, Optional.of(e)));
+      throw e;
+    }
+    written.complete(new Written(group, Optional.empty()));
+  }
+
+  /**
+   * A restore ends with a checkpoint, and the journal has one ever after. Nothing else can write
+   * the first one, because the replica does not start without it.
+   */
+  static void requireWritten(GroupId group, Storage storage) throws StorageException {
+    KryoCodec codec = new KryoCodec();
+    AtomicBoolean found = new AtomicBoolean();
+    storage.journal().replay((position, bytes) -> {
+      try {
+        found.set(found.get() || codec.decodeRecord(bytes) instanceof DurableRecord.Checkpoint);
+      } catch (MessageCodec.MalformedException e) {
+        throw new StorageException("a record of " + group.name() + " has invalid content: "
+            + e.getMessage(), e);
+      }
+    });
+    if (!found.get()) {
+      throw new StorageException("the restore of " + group.name() + " was interrupted, so this"
+          + " copy has no state. Unless another copy serves, delete the group and restore it"
+          + " again");
+    }
+  }
+}
