@@ -1,11 +1,13 @@
 package io.synod.host;
 
+import io.synod.api.effect.Clock;
 import io.synod.api.message.HostMessage;
 import io.synod.host.directory.Entries;
 import io.synod.host.directory.Order;
 import io.synod.host.directory.Placer;
 import java.io.DataInputStream;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -13,7 +15,10 @@ import java.util.Optional;
 final class Placement {
   /** Longer than a restart, which should not cost every busy group a new copy. */
   private static final long AWAY_NANOS = Duration.ofSeconds(10).toNanos();
+  /** A round looks at all groups, so rounds that find nothing must not follow closely. */
+  private static final long PAUSE_PER_GROUP_NANOS = Duration.ofMillis(1).toNanos() / 2;
 
+  private final Clock clock;
   private final HostPeers peers;
   private final Entries entries;
   private final Calls calls;
@@ -22,8 +27,11 @@ final class Placement {
   private Optional<Map.Entry<Long, Placer.Absences>> basis = Optional.empty();
   private int unanswered;
   private long awaitedVersion;
+  private long nextRound;
 
   Placement(HostContext context, HostPeers peers, Entries entries, Calls calls) {
+    this.clock = context.clock();
+    this.nextRound = clock.nanos();
     this.peers = peers;
     this.entries = entries;
     this.calls = calls;
@@ -36,7 +44,8 @@ final class Placement {
   }
 
   void check() {
-    if (!peers.leadsMaster() || unanswered > 0 || entries.version() < awaitedVersion) {
+    if (!peers.leadsMaster() || unanswered > 0 || entries.version() < awaitedVersion
+        || clock.nanos() - nextRound < 0) {
       return;
     }
     Map.Entry<Long, Placer.Absences> now = Map.entry(entries.version(), absences());
@@ -44,7 +53,9 @@ final class Placement {
       return;
     }
     basis = Optional.of(now);
-    for (Order order : Placer.next(entries, now.getValue())) {
+    List<Order.Place> orders = Placer.next(entries, now.getValue());
+    nextRound = clock.nanos() + (orders.isEmpty() ? PAUSE_PER_GROUP_NANOS * entries.size() : 0);
+    for (Order order : orders) {
       unanswered++;
       calls.master(HostMessage.Call.Kind.COMMAND, order, answer -> {
         unanswered--;

@@ -155,7 +155,13 @@ final class ReplicaTable {
 
   /** Hosts have failed or returned. */
   void onLiveness() {
-    untold.addAll(byNumber.values());
+    for (LocalReplica replica : byNumber.values()) {
+      if (replica.lastReport().resting()) {
+        untold.add(replica);
+      } else {
+        replica.running().ifPresent(loop -> loop.post(HostedReplica::onLiveness));
+      }
+    }
   }
 
   void tick(long intervalNanos) {

@@ -25,6 +25,11 @@ public final class Entries {
     return version;
   }
 
+  /** The number of groups, with those that are deleted. */
+  public int size() {
+    return groups.size();
+  }
+
   public Loads loads() {
     return loads;
   }

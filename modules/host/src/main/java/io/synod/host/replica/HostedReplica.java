@@ -33,19 +33,27 @@ public final class HostedReplica implements MessageHandler {
   private static final long LINGER_NANOS = Duration.ofMillis(2_500).toNanos();
   /** Longer than all time-outs: what is not settled by then waits for another host. */
   private static final long UNSETTLED_NANOS = Duration.ofSeconds(15).toNanos();
+  private static final long HURRY_NANOS = Duration.ofMillis(500).toNanos();
+  /** No part of a node misses a peer sooner, except in a timer. */
+  private static final long REPEAT_NANOS = Duration.ofMillis(1_500).toNanos();
+  private static final long DEADLINE_NANOS = Duration.ofSeconds(1).toNanos();
   /** In case a reason to wake was lost, a resting node reports its log this often. */
   private static final long REFRESH_NANOS = Duration.ofMinutes(10).toNanos();
 
   private final HostLink host;
   private final Clock clock;
   private final Timers alarms;
-  private final RestingTimers timers;
-  private final PeerReplicas peers;
+  private final PacedTimers timers;
+  private final PeerReplicas peers = new PeerReplicas();
   private NodeCore core;
   private ProtocolStack layers;
   private Activity activity;
   private GroupKeeper keeper;
   private long workedAt;
+  private long hurriedAt;
+  private long repeatedAt;
+  /** What was decided at the last check. */
+  private InstanceId checked = InstanceId.NONE;
   private InstanceId decided = InstanceId.NONE;
   private Timers.Timer alarm = () -> {};
   private ReplicaReport reported = ReplicaReport.STARTING;
@@ -54,8 +62,7 @@ public final class HostedReplica implements MessageHandler {
     this.host = host;
     this.clock = clock;
     this.alarms = timers;
-    this.timers = new RestingTimers(timers, clock);
-    this.peers = new PeerReplicas(clock);
+    this.timers = new PacedTimers(timers, clock, this::repeat, this::check);
   }
 
   /** For the {@code NodeContext}. */
@@ -87,15 +94,14 @@ public final class HostedReplica implements MessageHandler {
     layers = itsLayers;
     activity = node.activity();
     keeper = new GroupKeeper(node, itsLayers, host, entry);
-    workedAt = clock.nanos();
-    check();
+    hurry();
   }
 
   /** The node sends a message, now or after a force. Empty if no host can have the receiver. */
   public Optional<HostLink.Outgoing> address(NodeId to, Message message) {
     return peers.named(to).map(peer -> {
-      if (!PeerReplica.isRoutine(message) && peer.isReachable(host.liveness())) {
-        work();
+      if (peer.isReachable(host.liveness())) {
+        note(Urgency.of(message));
       }
       return new HostLink.Outgoing(peer.copy().host(), peer.copy().number(), message);
     });
@@ -103,19 +109,21 @@ public final class HostedReplica implements MessageHandler {
 
   /** Before the first task or timer of a turn. */
   public void beginTurn() {
-    if (core != null) {
-      Liveness hosts = host.liveness();
-      long now = clock.nanos();
-      peers.forEach(peer -> peer.repeat(hosts, now, core));
+    if (core != null && clock.nanos() - repeatedAt >= REPEAT_NANOS) {
+      repeat();
     }
+  }
+
+  private void repeat() {
+    Liveness hosts = host.liveness();
+    repeatedAt = clock.nanos();
+    peers.forEach(peer -> peer.repeat(hosts, core));
   }
 
   /** A message has arrived from that host, which the transport has authenticated. */
   public void onEnvelope(NodeId from, HostMessage.Envelope envelope) {
     PeerReplica peer = peers.at(from, envelope.from());
-    if (peer.heard(envelope.message(), envelope.run())) {
-      work();
-    }
+    note(peer.heard(envelope.message(), envelope.run()));
     core.onMessage(peer.id(), envelope.message());
   }
 
@@ -127,7 +135,7 @@ public final class HostedReplica implements MessageHandler {
   /** The directory has another entry for the group. */
   public void assign(GroupEntry entry) {
     keeper.assign(entry);
-    work();
+    hurry();
   }
 
   /**
@@ -153,10 +161,10 @@ public final class HostedReplica implements MessageHandler {
 
   @Override
   public void endOfTurn() {
-    if (timers.areResting() && activity.hasRequests()) {
+    if (isResting() && activity.hasRequests()) {
       work();
     }
-    if (!timers.areResting()) {
+    if (!isResting()) {
       tellFailures();
     }
     core.endOfTurn();
@@ -164,7 +172,7 @@ public final class HostedReplica implements MessageHandler {
       decided = layers.broadcast().decided();
       work();
     }
-    if (!timers.areResting() && (reported.resting() || reported.state() != state())) {
+    if (!isResting() && (reported.resting() || reported.state() != state())) {
       report(false, "");
     }
   }
@@ -173,26 +181,55 @@ public final class HostedReplica implements MessageHandler {
     Liveness hosts = host.liveness();
     peers.forEach(peer -> {
       if (peer.hasFailed(hosts)) {
-        work();
+        hurry();
         peer.tellFailure(core);
       }
     });
   }
 
-  private void work() {
-    workedAt = clock.nanos();
-    if (timers.areResting()) {
-      alarm.cancel();
-      timers.wake();
+  private boolean isResting() {
+    return timers.pace() == PacedTimers.Pace.RESTING;
+  }
+
+  private void note(Urgency urgency) {
+    if (urgency == Urgency.WORK) {
+      work();
+    } else if (urgency == Urgency.UNUSUAL) {
+      hurry();
     }
   }
 
+  private void work() {
+    workedAt = clock.nanos();
+    if (isResting()) {
+      alarm.cancel();
+      timers.pace(PacedTimers.Pace.STEADY);
+    }
+  }
+
+  private void hurry() {
+    work();
+    hurriedAt = workedAt;
+    timers.pace(PacedTimers.Pace.QUICK);
+  }
+
+  /** Whether only a timer can help the node on. */
+  private boolean needsTimers() {
+    boolean stalled = checked.equals(decided) && activity.hasRequests();
+    checked = decided;
+    return state() == ReplicaReport.State.LEADERLESS || keeper.isMoving()
+        || stalled && peers.any(PeerReplica::isAbsent)
+        || activity.untilDeadline().orElse(Long.MAX_VALUE) < DEADLINE_NANOS;
+  }
+
+  /** After each run of the node's periodic tasks. */
   private void check() {
-    timers.after(RestingTimers.GRID_NANOS / 2, this::check);
     keeper.check(this::isReachable);
     if (activity.hasRequests() || keeper.isMoving()) {
       work();
     }
+    timers.pace(needsTimers() || clock.nanos() - hurriedAt < HURRY_NANOS
+        ? PacedTimers.Pace.QUICK : PacedTimers.Pace.STEADY);
     long idle = clock.nanos() - workedAt;
     if (idle >= LINGER_NANOS && activity.isSettled(this::isReachable)) {
       rest("");
@@ -207,7 +244,7 @@ public final class HostedReplica implements MessageHandler {
 
   private void rest(String problem) {
     peers.retain(layers.configurations().activeConfiguration().ids()::contains);
-    timers.rest();
+    timers.pace(PacedTimers.Pace.RESTING);
     report(true, problem);
     setAlarm();
   }
@@ -217,10 +254,13 @@ public final class HostedReplica implements MessageHandler {
     long refresh = REFRESH_NANOS + layers.context().random().nextLong(REFRESH_NANOS / 4);
     long deadline = reported.problem().isEmpty()
         ? activity.untilDeadline().orElse(Long.MAX_VALUE) : refresh;
-    alarm = deadline <= refresh ? alarms.after(deadline, this::work) : alarms.after(refresh, () -> {
-      layers.broadcast().report();
-      setAlarm();
-    });
+    alarm = deadline <= refresh
+        ? alarms.after(deadline, this::hurry) : alarms.after(refresh, this::refresh);
+  }
+
+  private void refresh() {
+    layers.broadcast().report();
+    setAlarm();
   }
 
   private ReplicaReport.State state() {

@@ -3,14 +3,9 @@ package io.synod.host.replica;
 import io.synod.api.effect.MessageHandler;
 import io.synod.api.message.BroadcastMessage;
 import io.synod.api.message.ElectionMessage;
-import io.synod.api.message.LinkMessage;
 import io.synod.api.message.Message;
-import io.synod.api.message.ReconfigMessage;
-import io.synod.api.message.ReplicationMessage;
-import io.synod.api.message.StoreCheckMessage;
 import io.synod.api.model.NodeId;
 import io.synod.host.directory.Copy;
-import java.time.Duration;
 
 /**
  * Another replica of the group. It sends no heartbeats while it rests. So as long as its host runs
@@ -18,14 +13,10 @@ import java.time.Duration;
  * network may duplicate any message, so this needs no rule in the protocol.
  */
 final class PeerReplica {
-  /** With the grid of the timers, this is more often than any part of a node expects a report. */
-  private static final long REPEAT_NANOS = Duration.ofMillis(150).toNanos();
-
   private final NodeId id;
   private final Copy copy;
   private Message heartbeat;
   private Message progress;
-  private long repeatedAt;
   /** Of its host when it was last heard. */
   private int run;
   private Standing standing = Standing.UNHEARD;
@@ -51,33 +42,24 @@ final class PeerReplica {
     return copy;
   }
 
-  /** Whether that message is sent from time to time, also if there is nothing to do. */
-  static boolean isRoutine(Message message) {
-    return message instanceof ElectionMessage.Alive
-        || message instanceof BroadcastMessage.NodeProgress
-        || message instanceof StoreCheckMessage.LogState
-        || message instanceof ReplicationMessage.RequestTime
-        || message instanceof ReplicationMessage.TimeReply
-        || message instanceof ReconfigMessage.Notice || message instanceof LinkMessage;
-  }
-
-  /** Returns whether the message is news, for which the node must be awake. */
-  boolean heard(Message message, int hostRun) {
-    boolean news = standing != Standing.HEARD || run != hostRun;
-    if (news) {
+  /** A routine message counts for more if it is news. */
+  Urgency heard(Message message, int hostRun) {
+    Urgency urgency = Urgency.of(message);
+    if (standing != Standing.HEARD || run != hostRun) {
       heartbeat = null;
       progress = null;
       run = hostRun;
       standing = Standing.HEARD;
+      urgency = Urgency.UNUSUAL;
     }
-    if (message instanceof ElectionMessage.Alive) {
-      news |= !message.equals(heartbeat);
+    if (message instanceof ElectionMessage.Alive && !message.equals(heartbeat)) {
       heartbeat = message;
-    } else if (message instanceof BroadcastMessage.NodeProgress) {
-      news |= !message.equals(progress);
+      return Urgency.UNUSUAL;
+    } else if (message instanceof BroadcastMessage.NodeProgress && !message.equals(progress)) {
       progress = message;
+      return urgency == Urgency.ROUTINE ? Urgency.WORK : urgency;
     }
-    return news || !isRoutine(message);
+    return urgency;
   }
 
   void missing() {
@@ -100,9 +82,8 @@ final class PeerReplica {
     return standing == Standing.MISSING || standing == Standing.DOWN;
   }
 
-  void repeat(Liveness hosts, long now, MessageHandler node) {
-    if (now - repeatedAt >= REPEAT_NANOS && isReachable(hosts)) {
-      repeatedAt = now;
+  void repeat(Liveness hosts, MessageHandler node) {
+    if (isReachable(hosts)) {
       if (heartbeat != null) {
         node.onMessage(id, heartbeat);
       }
@@ -122,11 +103,5 @@ final class PeerReplica {
   void tellFailure(MessageHandler node) {
     standing = Standing.DOWN;
     node.onDown(id);
-  }
-
-  /** The next call of {@link #repeat} delivers, whatever the origin of the clock. */
-  PeerReplica knownSince(long now) {
-    repeatedAt = now - REPEAT_NANOS;
-    return this;
   }
 }

@@ -1,6 +1,5 @@
 package io.synod.host.replica;
 
-import io.synod.api.effect.Clock;
 import io.synod.api.model.NodeId;
 import io.synod.host.directory.Copy;
 import java.util.ArrayList;
@@ -12,11 +11,6 @@ import java.util.function.Predicate;
 /** The other replicas of a group that one of them has had to do with. */
 final class PeerReplicas {
   private final List<PeerReplica> peers = new ArrayList<>();
-  private final Clock clock;
-
-  PeerReplicas(Clock clock) {
-    this.clock = clock;
-  }
 
   /** Empty for a name that no replica can have, such as that of a passive acceptor. */
   Optional<PeerReplica> named(NodeId id) {
@@ -38,7 +32,7 @@ final class PeerReplicas {
   }
 
   private PeerReplica add(Copy copy) {
-    PeerReplica peer = new PeerReplica(copy.id(), copy).knownSince(clock.nanos());
+    PeerReplica peer = new PeerReplica(copy.id(), copy);
     peers.add(peer);
     return peer;
   }
