@@ -7,7 +7,6 @@ import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.replication.log.LogFormatUpgrade;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +32,7 @@ public final class PeerSettings {
   private final NodeContext context;
   private final LogFormatUpgrade formats;
   private final Predicate<NodeId> hears;
+  private final Map<String, String> ownValues;
   private final Function<Boolean, RunningSettings> own;
   /** The last settings of each peer, which count also while it is down. */
   private final Map<NodeId, Map<String, String>> known = new TreeMap<>();
@@ -42,7 +42,8 @@ public final class PeerSettings {
   /** {@code own} makes the message with this node's settings, as a question or as an answer. */
   PeerSettings(
       ProtocolStack layers, LogFormatUpgrade formats, Predicate<NodeId> hears,
-      Function<Boolean, RunningSettings> own) {
+      Map<String, String> ownValues, Function<Boolean, RunningSettings> own) {
+    this.ownValues = ownValues;
     this.layers = layers;
     this.context = layers.context();
     this.formats = formats;
@@ -90,7 +91,8 @@ public final class PeerSettings {
   }
 
   void onMessage(NodeId from, RunningSettings theirs) {
-    known.put(from, theirs.values());
+    // Usually they are equal, and then a host's thousands of replicas need no copies.
+    known.put(from, theirs.values().equals(ownValues) ? ownValues : theirs.values());
     ofEarlierRelease.remove(from);
     if (theirs.asks()) {
       context.effects().sendNow(from, own.apply(false));
@@ -111,8 +113,11 @@ public final class PeerSettings {
 
   /** A key that only one of the two nodes uses is no difference; the choice of the plugin is. */
   List<Difference> differences(NodeId peer) {
+    Map<String, String> theirs = known.getOrDefault(peer, ownValues);
+    if (theirs.equals(ownValues)) {
+      return List.of();
+    }
     Map<String, String> ours = own.apply(false).values();
-    Map<String, String> theirs = known.getOrDefault(peer, Collections.emptyMap());
     return NodeSettings.COMPARED.stream()
         .filter(key -> ours.containsKey(key) && theirs.containsKey(key)
             && !ours.get(key).equals(theirs.get(key)))

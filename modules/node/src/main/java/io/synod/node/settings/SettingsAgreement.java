@@ -24,6 +24,7 @@ import io.synod.node.store.StoreRefusedException;
 import io.synod.replication.log.LogFormatUpgrade;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +70,8 @@ public final class SettingsAgreement {
     this.store = store;
     this.stored = new StoredSettings(layers);
     this.formerLease = new FormerReadLease(layers);
-    this.peers = new PeerSettings(layers, formats, connected::hears, this::message);
+    this.peers = new PeerSettings(layers, formats, connected::hears,
+        settings.map(NodeSettings::values).orElse(Collections.emptySortedMap()), this::message);
     this.ignored = new IgnoredKeys(context);
     settings.ifPresent(given -> election.prepare(
         common -> given.commonElection().create(common, this::support),
