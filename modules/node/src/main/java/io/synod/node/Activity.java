@@ -6,6 +6,7 @@ import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.node.status.Diagnosis;
 import io.synod.reconfig.change.Suspension;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 
@@ -31,19 +32,25 @@ public final class Activity {
   }
 
   /**
-   * Whether the node has no problem, has applied all that is decided, and the members that can be
-   * reached have reported the same log and era.
+   * What is still to be done; empty if the node has no problem, has applied all that is decided,
+   * and the members that can be reached have reported the same log and era.
    */
-  public boolean isSettled(Predicate<NodeId> reachable) {
+  public Optional<String> unsettled(Predicate<NodeId> reachable) {
+    return diagnosis.problem().or(() -> behind(reachable));
+  }
+
+  private Optional<String> behind(Predicate<NodeId> reachable) {
     TotalOrderBroadcast log = layers.broadcast();
     ConfigurationSource eras = layers.configurations();
-    if (diagnosis.problem().isPresent() || !eras.current().equals(eras.active())) {
-      return false;
-    } else if (eras.activeConfiguration().isAuxiliary(layers.context().self())) {
-      return true;
+    if (eras.activeConfiguration().isAuxiliary(layers.context().self())) {
+      return Optional.empty(); // it hears only what a quorum needs it for
+    } else if (!eras.current().equals(eras.active())) {
+      return Optional.of("era " + eras.current() + " is not active yet");
+    } else if (!log.delivered().equals(log.decided()) || layers.consensus().inFlight() > 0) {
+      return Optional.of("not all commands are applied");
     }
-    return log.delivered().equals(log.decided()) && layers.consensus().inFlight() == 0
-        && eras.learners().stream().filter(reachable).allMatch(this::isLevel);
+    return eras.learners().stream().filter(reachable).filter(id -> !isLevel(id)).findFirst()
+        .map(id -> id + " has no vote, or not the same log");
   }
 
   /** Whether that member votes as it should, and has reported the log and the era of this node. */

@@ -231,10 +231,11 @@ public final class HostedReplica implements MessageHandler {
     timers.pace(needsTimers() || clock.nanos() - hurriedAt < HURRY_NANOS
         ? PacedTimers.Pace.QUICK : PacedTimers.Pace.STEADY);
     long idle = clock.nanos() - workedAt;
-    if (idle >= LINGER_NANOS && activity.isSettled(this::isReachable)) {
-      rest("");
-    } else if (idle >= UNSETTLED_NANOS) {
-      rest(core.report().status().problem().orElse("its replicas have not caught up"));
+    if (idle >= LINGER_NANOS) {
+      Optional<String> problem = activity.unsettled(this::isReachable);
+      if (problem.isEmpty() || idle >= UNSETTLED_NANOS) {
+        rest(problem.orElse(""));
+      }
     }
   }
 
