@@ -9,7 +9,6 @@ import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.reconfig.change.Suspension;
 import io.synod.reconfig.master.MasterState;
-import io.synod.typed.Context;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
