@@ -1,6 +1,5 @@
 package io.synod.runtime.node.loop;
 
-import io.synod.tools.torture.network.Relay.State;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
