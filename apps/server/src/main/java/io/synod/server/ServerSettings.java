@@ -1,8 +1,10 @@
 package io.synod.server;
 
+import io.synod.api.host.GroupSpec;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import io.synod.security.SecuritySettings;
+import io.synod.server.shards.Shards;
 import java.time.Duration;
 import java.util.List;
 
@@ -13,6 +15,19 @@ public final class ServerSettings {
       List.of("heap", "disk"),
       "where keys and values are; disk: in RocksDB, so they may be more than the heap holds. A"
           + " node can change from heap to disk, but not back");
+  /** The number of shards; with some, the server is a host. */
+  public static final Setting<Integer> KV_SHARDS = Setting.integer("synod.kv.shards", 0, 0,
+      Shards.MAX,
+      "above 0, the server is a host that speaks the Redis Cluster protocol, and the keys are"
+          + " spread over so many groups; fixed for the life of the cluster");
+  /** The variant of new shards. */
+  public static final Setting<String> KV_SHARD_VARIANT = Setting.text("synod.kv.shard-variant",
+      "multi-paxos", "the variant with which shards are created");
+  /** The copies of new shards. */
+  public static final Setting<Integer> KV_SHARD_COPIES = Setting.integer("synod.kv.shard-copies",
+      0, 0, GroupSpec.MAX_COPIES,
+      "the number of copies with which shards are created; 0: two for vertical-paxos, otherwise"
+          + " three, or fewer in a cluster of fewer hosts");
 
   /** The address for Redis clients. */
   public static final Setting<String> RESP_LISTEN = Setting.text("synod.resp.listen",
@@ -91,11 +106,17 @@ public final class ServerSettings {
     return settings.get(KV_STATE).equals("disk");
   }
 
+  /** Whether the server runs as a host with shards. */
+  public static boolean isHost(Settings settings) {
+    return settings.get(KV_SHARDS) > 0;
+  }
+
   /** All settings of this class. */
   public static List<Setting<?>> all() {
     return List.of(RESP_LISTEN, RESP_THREADS, RESP_MAX_CONNECTIONS, RESP_MAX_REQUEST,
         RESP_MAX_OUTSTANDING, RESP_MAX_OUTPUT, RESP_MAX_MEMORY, RESP_TIMEOUT, RESP_STALL_TIMEOUT,
         RESP_IDLE_TIMEOUT, RESP_PASSWORD, USERS, ADMIN_LISTEN, ADMIN_TOKEN,
-        ADMIN_HOSTS, ADMIN_MAX_CONNECTIONS, ADMIN_STALL_TIMEOUT, KV_STATE);
+        ADMIN_HOSTS, ADMIN_MAX_CONNECTIONS, ADMIN_STALL_TIMEOUT, KV_STATE, KV_SHARDS,
+        KV_SHARD_VARIANT, KV_SHARD_COPIES);
   }
 }

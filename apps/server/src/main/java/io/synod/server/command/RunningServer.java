@@ -2,11 +2,9 @@ package io.synod.server.command;
 
 import io.opentelemetry.api.GlobalOpenTelemetry;
 import io.synod.api.node.Node;
-import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Limits;
 import io.synod.api.storage.StorageException;
-import io.synod.api.transport.PeerAddress;
 import io.synod.api.transport.TransportException;
 import io.synod.metrics.CommandTraces;
 import io.synod.replication.limits.ReplicationSettings;
@@ -18,10 +16,8 @@ import io.synod.server.ServerSettings;
 import io.synod.server.admin.AdminServer;
 import io.synod.server.admin.ServerMetrics;
 import io.synod.server.cli.CommandFailedException;
-import io.synod.server.cli.IoErrors;
 import io.synod.server.kv.KeyValueMachine;
 import io.synod.server.resp.RespServer;
-import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Future;
 
@@ -29,28 +25,22 @@ import java.util.concurrent.Future;
  * A running node with its ports. If one port cannot be opened, none is. {@link #close} blocks and
  * may be called twice.
  */
-public final class RunningServer implements AutoCloseable {
-  private interface Port {
-    int start(PeerAddress address) throws IOException;
-  }
-
+public final class RunningServer implements StartedServer {
   private static final SafeLog LOG = SafeLog.of(RunningServer.class);
 
-  private final NodeConfig config;
   private final Node node;
   private final RespServer resp;
   private final AdminServer admin;
   private final ServerMetrics metrics;
-  private final StringBuilder ready = new StringBuilder("ready");
+  private final ServerPorts ports;
 
   private RunningServer(NodeConfig config, Node node, ServerMetrics metrics) {
     this.metrics = metrics;
-    this.config = config;
     this.node = node;
     this.resp = new RespServer(node, config.settings());
     this.admin = new AdminServer(
         node, metrics, config.settings(), resp::problem);
-    ready.append(" node=").append(config.node()).append(" replication=").append(config.listen());
+    this.ports = new ServerPorts(config);
   }
 
   /** Starts the node and opens its ports; blocks until they listen. */
@@ -63,8 +53,8 @@ public final class RunningServer implements AutoCloseable {
         .observer(new CommandTraces(GlobalOpenTelemetry.get())).start();
     RunningServer server = new RunningServer(config, node, metrics);
     try {
-      server.listen(ServerSettings.RESP_LISTEN, "resp", server.resp::start);
-      server.listen(ServerSettings.ADMIN_LISTEN, "admin", server.admin::start);
+      server.ports.listen(ServerSettings.RESP_LISTEN, "resp", server.resp::start);
+      server.ports.listen(ServerSettings.ADMIN_LISTEN, "admin", server.admin::start);
       if (!ServerSettings.isOnDisk(config.settings())) {
         node.limits().thenApply(known -> expectedLimits(known, config.settings())).thenAccept(
             limits -> heapWarning(Runtime.getRuntime().maxMemory(), limits).ifPresent(LOG::warn));
@@ -95,33 +85,13 @@ public final class RunningServer implements AutoCloseable {
         + "M, or lower max-data with 'synod limits set'");
   }
 
-  private void listen(Setting<String> setting, String name, Port port) {
-    String text = config.get(setting);
-    if (text.isEmpty()) {
-      return;
-    }
-    try {
-      PeerAddress address = PeerAddress.parse(text);
-      int bound = port.start(address);
-      ready.append(' ').append(name).append('=').append(address.host()).append(':').append(bound);
-    } catch (IllegalArgumentException e) {
-      throw CommandFailedException.usage(setting.key() + ": " + e.getMessage(), e);
-    } catch (IOException e) {
-      throw CommandFailedException.failed("cannot listen on " + setting.key() + " = " + text + ": "
-          + IoErrors.reason(e) + "; choose another port, or stop the process that uses it", e);
-    }
+  @Override
+  public String readyLine() {
+    return ports.readyLine();
   }
 
-  /**
-   * The line that tells that all ports listen: {@code ready node=n1 replication=host:port
-   * resp=host:port admin=host:port}.
-   */
-  String readyLine() {
-    return ready.toString();
-  }
-
-  /** Completes when the node has stopped; exceptionally if it failed. */
-  Future<Void> stopped() {
+  @Override
+  public Future<Void> stopped() {
     return node.stopped().toCompletableFuture();
   }
 

@@ -30,6 +30,11 @@ final class ServerChecks {
     listen.ifPresent(address -> checks.check(RuntimeSettings.LISTEN, address));
     checks.check(ServerSettings.RESP_LISTEN);
     checks.check(ServerSettings.ADMIN_LISTEN);
+    PeerAddress redis = checks.ports.get(ServerSettings.RESP_LISTEN.key());
+    if (ServerSettings.isHost(settings) && redis != null && redis.port() == 0) {
+      checks.errors.add(ServerSettings.RESP_LISTEN.key() + ": with "
+          + ServerSettings.KV_SHARDS.key() + " the port cannot be 0, because other hosts name it");
+    }
     return checks.errors;
   }
 

@@ -25,9 +25,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code synod server}: runs one node until SIGTERM, or until it fails. */
+/** {@code synod server}: runs one node or host until SIGTERM, or until it fails. */
 @Command(name = "server", sortOptions = false, mixinStandardHelpOptions = true,
     description = {"Runs one node with a key-value service for Redis clients and an admin port.",
+      "With synod.kv.shards it is a host with many groups, for Redis Cluster clients.",
       "Prints a line that begins with 'ready' when all ports listen. SIGTERM stops it cleanly."},
     footer = {"", "Example: synod server --config examples/cluster/n1.properties"
       + " -D synod.resp.listen=127.0.0.1:6379"})
@@ -73,7 +74,7 @@ public final class ServerCommand implements Callable<Integer> {
       meanwhile(RocksStore::warmUp);
     }
     AtomicBoolean signalled = new AtomicBoolean();
-    try (RunningServer server = start(resolved)) {
+    try (StartedServer server = start(resolved)) {
       Thread hook = new Thread(() -> {
         signalled.set(true);
         server.close();
@@ -113,13 +114,14 @@ public final class ServerCommand implements Callable<Integer> {
     thread.start();
   }
 
-  private static RunningServer start(NodeConfig config) {
-    if (config.variant().keepsRegisters()) {
+  private StartedServer start(NodeConfig resolved) {
+    if (resolved.variant().keepsRegisters()) {
       throw CommandFailedException.usage("synod.variant = abd has only a Java API, and no server:"
           + " choose another variant, or see docs/variants.md#abd");
     }
     try {
-      return RunningServer.start(config);
+      return ServerSettings.isHost(resolved.settings())
+          ? RunningHost.start(config, overrides) : RunningServer.start(resolved);
     } catch (InvalidConfigurationException e) {
       throw CommandFailedException.usage(e.getMessage(), e);
     } catch (TransportException e) {
@@ -131,7 +133,7 @@ public final class ServerCommand implements Callable<Integer> {
     }
   }
 
-  private static int waitFor(RunningServer server) throws InterruptedException {
+  private static int waitFor(StartedServer server) throws InterruptedException {
     try {
       server.stopped().get();
       return ExitCodes.DONE;

@@ -1,7 +1,6 @@
 package io.synod.server.resp;
 
 import io.synod.api.model.InstanceId;
-import io.synod.api.node.Node;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
@@ -10,7 +9,7 @@ import io.synod.server.kv.Reply;
 import java.util.function.Consumer;
 
 /**
- * Sends the commands of one connection to the node, one batch at a time. Each batch says how many
+ * Sends the commands of one connection to one shard, one batch at a time. Each batch says how many
  * bytes of replies there is space for, and waits until the port has this memory. So replies never
  * need more memory than is reserved. Event loop only.
  */
@@ -19,7 +18,6 @@ final class BatchSender {
   private static final int ROOM_PER_COMMAND = 64;
 
   private final RespConnection connection;
-  private final Node node;
   private final SharedWrites writes;
   private final RespConfig config;
   private final PortMemory memory;
@@ -27,7 +25,8 @@ final class BatchSender {
   private Sent sent;
   private boolean atNode;
   private long room = LEAST_ROOM;
-  private ReadMode mode = ReadMode.LINEARIZABLE;
+  private ServiceState service;
+  /** Later stale reads must not show an older state than a reply has. */
   private InstanceId seen = InstanceId.NONE;
 
   /**
@@ -35,15 +34,23 @@ final class BatchSender {
    *
    * @param charge the bytes of the port's memory that it uses
    */
-  private record Sent(RequestBatch batch, long room, long charge) {}
+  private record Sent(RequestBatch batch, ReadMode mode, long room, long charge) {}
 
-  BatchSender(RespConnection connection, Node node, SharedWrites writes, RespConfig config,
-      PortMemory memory) {
+  BatchSender(
+      RespConnection connection, SharedWrites writes, RespConfig config, PortMemory memory) {
     this.connection = connection;
-    this.node = node;
     this.writes = writes;
     this.config = config;
     this.memory = memory;
+  }
+
+  /** The following batches go to this replica. */
+  void use(ServiceState replica) {
+    service = replica;
+  }
+
+  ServiceState service() {
+    return service;
   }
 
   /** Whether one more command may join the next batch; otherwise it must wait. */
@@ -62,14 +69,8 @@ final class BatchSender {
     return sent == null && gathered.isEmpty();
   }
 
-  /** Sets how the following reads without a log entry are answered. */
-  void readMode(ReadMode chosen) {
-    mode = chosen;
-  }
-
-  /** A reply that shows this log index was sent: later stale reads must not show an older state. */
-  void saw(InstanceId index) {
-    seen = InstanceId.max(seen, index);
+  boolean isSending() {
+    return sent != null;
   }
 
   /** Drops the commands that were not sent yet. */
@@ -78,13 +79,13 @@ final class BatchSender {
   }
 
   /** Sends the next batch, unless the node still has to answer one. */
-  void send() {
+  void send(ReadMode mode) {
     if (sent != null || gathered.isEmpty()) {
       return;
     }
     long wanted = room + (long) ROOM_PER_COMMAND * gathered.size();
     // Until they are answered, commands exist twice, and so may a reply that is converted.
-    Sent next = new Sent(gathered, wanted, 2 * (gathered.bytes() + wanted));
+    Sent next = new Sent(gathered, mode, wanted, 2 * (gathered.bytes() + wanted));
     sent = next;
     atNode = false;
     gathered = new RequestBatch();
@@ -105,10 +106,10 @@ final class BatchSender {
     atNode = true;
     byte[] encoded = next.batch.encode(next.room);
     if (next.batch.writes()) {
-      writes.submit(encoded,
+      writes.submit(service.node(), encoded,
           (outcome, failure) -> connection.execute(() -> submitted(next, outcome, failure)));
     } else {
-      node.read(mode, seen, encoded).whenComplete(
+      service.node().read(next.mode, seen, encoded).whenComplete(
           (outcome, failure) -> connection.execute(() -> read(next, outcome, failure)));
     }
   }
@@ -121,17 +122,21 @@ final class BatchSender {
           "ERR the command was done, but its reply is not available: " + dropped.detail());
       failed(batch, reply -> reply.complete(error));
     } else if (outcome instanceof Outcome.Rejected rejected) {
-      byte[] error = Reply.error(switch (rejected.reason()) {
-        case OVERLOADED -> "BUSY nothing was done, try again: " + rejected.detail();
-        case TOO_LARGE -> "ERR request too large: " + rejected.detail();
-        case UNAVAILABLE, CLOSED -> "UNAVAILABLE nothing was done: " + rejected.detail();
-        case STATE_MACHINE, SKIPPED -> "ERR nothing was done: " + rejected.detail();
-      });
-      failed(batch, reply -> reply.complete(error));
+      failed(batch, reply -> reject(reply, rejected));
     } else if (outcome instanceof Outcome.Indeterminate indeterminate) {
       failed(batch, reply -> reply.outcomeUnknown(indeterminate.detail()));
     } else {
       failed(batch, reply -> reply.outcomeUnknown("" + failure));
+    }
+  }
+
+  private static void reject(PendingReply reply, Outcome.Rejected rejected) {
+    String why = rejected.detail();
+    switch (rejected.reason()) {
+      case OVERLOADED -> reply.complete(Reply.error("BUSY nothing was done, try again: " + why));
+      case TOO_LARGE -> reply.complete(Reply.error("ERR request too large: " + why));
+      case UNAVAILABLE, CLOSED -> reply.nothingDone(why);
+      default -> reply.complete(Reply.error("ERR nothing was done: " + why));
     }
   }
 
@@ -162,7 +167,8 @@ final class BatchSender {
       failed(batch, reply -> reply.outcomeUnknown("the node answered no command"));
       return;
     }
-    PendingReply last = batch.batch.answer(result, index);
+    seen = InstanceId.max(seen, index);
+    PendingReply last = batch.batch.answer(result);
     if (last != null) {
       connection.hold(last, bytes.length);
     }
@@ -190,8 +196,8 @@ final class BatchSender {
   }
 
   /**
-   * The first unanswered request is late: its whole batch gets an error, and a later answer is
-   * ignored.
+   * The first unanswered request is late. If this sender has it, its whole batch gets an error, and
+   * a later answer is ignored.
    */
   void timeOut(PendingReply late, String detail) {
     if (sent != null && sent.batch.startsWith(late)) {
@@ -202,8 +208,6 @@ final class BatchSender {
     } else if (gathered.startsWith(late)) {
       gathered.slots().forEach(reply -> reply.nothingDone(detail));
       drop();
-    } else {
-      late.outcomeUnknown(detail);
     }
   }
 

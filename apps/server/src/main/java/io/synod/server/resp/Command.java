@@ -20,7 +20,8 @@ record Command(String name, Operation operation, Local local) {
     QUIT(0, 0), READMODE(1, 1), MULTI(0, 0), EXEC(0, 0), DISCARD(0, 0),
     WATCH(1, Integer.MAX_VALUE), UNWATCH(0, 0), EVAL(2, Integer.MAX_VALUE),
     EVALSHA(2, Integer.MAX_VALUE), SCRIPT(1, Integer.MAX_VALUE), ROLE(0, 0),
-    ONCE(3, Integer.MAX_VALUE);
+    ONCE(3, Integer.MAX_VALUE), CLUSTER(1, Integer.MAX_VALUE), READONLY(0, 0), READWRITE(0, 0),
+    ASKING(0, 0);
 
     private final int min;
     private final int max;
@@ -37,8 +38,15 @@ record Command(String name, Operation operation, Local local) {
   private static final List<Command> ALL = all();
   private static final Command[] TABLE = table();
 
-  static List<Command> list() {
-    return ALL;
+  /** The commands of a host, or of a single node. */
+  static List<Command> list(boolean cluster) {
+    return ALL.stream().filter(command -> command.exists(cluster)).toList();
+  }
+
+  /** Whether a host has it, or a single node. */
+  boolean exists(boolean cluster) {
+    return cluster || local != Local.CLUSTER && local != Local.READONLY && local != Local.READWRITE
+        && local != Local.ASKING;
   }
 
   /** The command with this name, in upper or lower case; null if there is none. */

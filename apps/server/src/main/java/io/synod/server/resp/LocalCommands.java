@@ -2,10 +2,7 @@ package io.synod.server.resp;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.synod.api.model.InstanceId;
-import io.synod.api.node.NodeStatus;
 import io.synod.api.replication.ReadMode;
-import io.synod.api.replication.ReadOutcome;
 import io.synod.security.Accounts;
 import io.synod.security.Role;
 import io.synod.server.kv.Glob;
@@ -20,7 +17,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -34,30 +30,29 @@ final class LocalCommands {
   private static final String ROLE = "master";
   /** The user of {@code synod.resp.password}, as in Redis. */
   private static final String DEFAULT_USER = "default";
-  private static final int ONCE_COMMAND = 3;
+  private static final int ONCE_COMMAND = KeySlots.ONCE_COMMAND;
   private static final int MAX_NAME_LENGTH = 256;
-  private static final Set<Operation> KEYLESS = Set.of(Operation.KEYS, Operation.SCAN,
-      Operation.DBSIZE, Operation.FLUSHALL, Operation.FLUSHDB, Operation.TIME);
-  private static final Set<String> MANY_KEYS = Set.of("DEL", "UNLINK", "EXISTS", "MGET", "WATCH");
   /** Only what redis-benchmark needs: it asks how durable the server is. */
   private static final Map<String, String> PARAMETERS =
       new TreeMap<>(Map.of("save", "", "appendonly", "yes"));
 
   private final RespSession session;
   private final RespConnection connection;
-  private final BatchSender sender;
+  private final ShardSenders senders;
   private final RespServer server;
   private final RespConfig config;
+  private final boolean cluster;
   private final long id;
   private byte[] clientName = new byte[0];
 
   LocalCommands(
-      RespSession session, RespConnection connection, BatchSender sender, RespServer server) {
+      RespSession session, RespConnection connection, ShardSenders senders, RespServer server) {
     this.session = session;
     this.connection = connection;
-    this.sender = sender;
+    this.senders = senders;
     this.server = server;
     this.config = server.config();
+    this.cluster = server.keyspace().cluster().isPresent();
     this.id = server.nextId();
   }
 
@@ -124,6 +119,9 @@ final class LocalCommands {
       case CONFIG -> config(words);
       case CLIENT -> client(words);
       case SCRIPT -> server.scripts().manage(words);
+      case CLUSTER -> new ClusterCommand(
+          server.keyspace().cluster().orElseThrow(), session.usesResp3()).answer(words);
+      case READONLY, READWRITE, ASKING -> Reply.ok(); // each copy takes all commands anyway
       default -> throw new IllegalStateException("no answer to " + command);
     };
   }
@@ -192,9 +190,13 @@ final class LocalCommands {
     List<byte[]> parts = new ArrayList<>(List.of(
         Reply.bulk("server"), Reply.bulk("synod"), Reply.bulk("version"), Reply.bulk("7.0.0"),
         Reply.bulk("proto"), Reply.integer(three ? 3 : 2), Reply.bulk("id"), Reply.integer(id),
-        Reply.bulk("mode"), Reply.bulk("standalone"), Reply.bulk("role"), Reply.bulk(ROLE),
+        Reply.bulk("mode"), Reply.bulk(mode()), Reply.bulk("role"), Reply.bulk(ROLE),
         Reply.bulk("modules"), Reply.array(List.of())));
     return RespArrays.map(parts, three);
+  }
+
+  private String mode() {
+    return cluster ? "cluster" : "standalone";
   }
 
   private boolean readMode(String name) {
@@ -205,21 +207,22 @@ final class LocalCommands {
       session.answer(Reply.error("ERR READMODE is linearizable, lease or stale"));
       return true;
     }
-    if (!sender.isIdle()) {
+    if (!senders.isIdle()) {
       return false;
     }
-    sender.readMode(mode.get());
+    senders.readMode(mode.get());
     session.answer(Reply.ok());
     return true;
   }
 
   private byte[] command(Words words) {
     String sub = words.count() == 1 ? "" : words.keyword(1);
+    List<Command> all = Command.list(cluster);
     return switch (sub) {
-      case "" -> Reply.array(Command.list().stream().map(this::describe).toList());
-      case "COUNT" -> Reply.integer(Command.list().size());
+      case "" -> Reply.array(all.stream().map(this::describe).toList());
+      case "COUNT" -> Reply.integer(all.size());
       case "LIST" -> Reply.array(
-          Command.list().stream().map(c -> Reply.bulk(c.name().toLowerCase(Locale.ROOT))).toList());
+          all.stream().map(c -> Reply.bulk(c.name().toLowerCase(Locale.ROOT))).toList());
       case "DOCS" -> RespArrays.map(List.of(), session.usesResp3());
       case "INFO" -> commandInfo(words);
       default -> Reply.error("ERR unknown subcommand '" + sub + "' of COMMAND");
@@ -231,24 +234,21 @@ final class LocalCommands {
     for (int i = 2; i < words.count(); i++) {
       Command command =
           Command.find(Unpooled.wrappedBuffer(words.bytes(i)), 0, words.bytes(i).length);
-      found.add(command == null ? Reply.nil() : describe(command));
+      found.add(command == null || !command.exists(cluster) ? Reply.nil() : describe(command));
     }
     return Reply.array(found);
   }
 
   /** Describes a command as Redis does: name, arity, flags, first key, last key, step. */
   private byte[] describe(Command command) {
-    boolean keyed = command.operation() != null && !KEYLESS.contains(command.operation())
-        || command.local() == Command.Local.WATCH;
-    boolean pairs = List.of("MSET", "MSETNX").contains(command.name());
-    int last = command.operation() == Operation.RENAME ? 2
-        : pairs || MANY_KEYS.contains(command.name()) ? -1 : 1;
+    KeySlots.Positions keys = cluster && command.local() == Command.Local.ONCE
+        ? new KeySlots.Positions(ONCE_COMMAND + 1, ONCE_COMMAND + 1, 1)
+        : KeySlots.positions(command);
     return Reply.array(List.of(
         Reply.bulk(command.name().toLowerCase(Locale.ROOT)), Reply.integer(command.arity()),
         RespArrays.set(
             List.of(Reply.simple(command.writes() ? "write" : "readonly")), session.usesResp3()),
-        Reply.integer(keyed ? 1 : 0), Reply.integer(keyed ? last : 0),
-        Reply.integer(!keyed ? 0 : pairs ? 2 : 1)));
+        Reply.integer(keys.first()), Reply.integer(keys.last()), Reply.integer(keys.step())));
   }
 
   private byte[] config(Words words) {
@@ -313,7 +313,7 @@ final class LocalCommands {
           "ERR wrong number of arguments for '" + inner.operation().lower() + "' command"));
       return true;
     }
-    if (!server.service().supports(inner.logFormat())) {
+    if (!session.supports(inner)) {
       session.answer(Reply.error("UNAVAILABLE nothing was done: " + inner.name()
           + " can be used when all nodes run this release"));
       return true;
@@ -327,8 +327,8 @@ final class LocalCommands {
   /** As a Redis master answers: how far the log is applied, and no replicas. */
   private void role() {
     PendingReply reply = session.slot(false);
-    answerLater(reply, server.node().status().thenApply(status -> Reply.array(List.of(
-        Reply.bulk(ROLE), Reply.integer(status.applied().number()), Reply.array(List.of())))));
+    answerLater(reply, server.keyspace().applied().thenApply(applied -> Reply.array(List.of(
+        Reply.bulk(ROLE), Reply.integer(applied), Reply.array(List.of())))));
   }
 
   private void answerLater(PendingReply reply, CompletionStage<byte[]> answer) {
@@ -338,37 +338,21 @@ final class LocalCommands {
     }));
   }
 
-  /** Asks the node for its status and for the size of its data. */
   private void info() {
     PendingReply reply = session.slot(false);
     boolean resp3 = session.usesResp3();
-    CompletionStage<String> usage =
-        server.node().read(ReadMode.STALE, InstanceId.NONE, KvCodec.encode(Operation.USAGE))
-            .handle((outcome, failure) -> outcome instanceof ReadOutcome.Answer answer
-                ? usage(answer.result()) : "");
-    answerLater(reply, server.node().status().thenCombine(usage, this::describe)
-        .thenApply(text -> RespArrays.text(text, resp3)));
+    answerLater(reply,
+        server.keyspace().info().thenApply(info -> RespArrays.text(describe(info), resp3)));
   }
 
-  /** Reads an array of two numbers. */
-  private static String usage(byte[] reply) {
-    String[] lines = new String(reply, StandardCharsets.US_ASCII).split("\r\n:?");
-    return lines.length < 3 ? ""
-        : String.join("\r\n", "used_memory:" + lines[1], "maxmemory:" + lines[2], "");
-  }
-
-  private String describe(NodeStatus status, String usage) {
+  private String describe(Keyspace.Info info) {
     return String.join("\r\n",
-        "# Server", "redis_version:7.0.0", "redis_mode:standalone", "synod_node:" + status.node(),
+        "# Server", "redis_version:7.0.0", "redis_mode:" + mode(), "synod_node:" + info.node(),
         "", "# Clients", "connected_clients:" + server.openConnections(),
         "maxclients:" + config.maxConnections(),
-        "", "# Memory", usage + "maxmemory_policy:noeviction",
+        "", "# Memory", info.memory() + "maxmemory_policy:noeviction",
         "synod_clients_memory:" + server.memory().used(),
         "synod_clients_maxmemory:" + config.maxMemory(),
-        "", "# Replication", "role:" + ROLE,
-        "synod_leader:" + status.leader().map(Object::toString).orElse(""),
-        "synod_ballot:" + status.promised(), "synod_era:" + status.era(),
-        "synod_decided:" + status.decided(), "synod_applied:" + status.applied(),
-        "synod_waiting:" + status.pendingCommands(), "");
+        "", "# Replication", "role:" + ROLE, info.last());
   }
 }

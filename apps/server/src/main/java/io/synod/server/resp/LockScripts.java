@@ -162,7 +162,7 @@ final class LockScripts {
     return new String(text, StandardCharsets.ISO_8859_1);
   }
 
-  private static String sha1(byte[] text) {
+  static String sha1(byte[] text) {
     try {
       return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(text));
     } catch (NoSuchAlgorithmException e) {

@@ -1,10 +1,11 @@
 package io.synod.server.resp;
 
 import io.netty.buffer.ByteBuf;
-import io.synod.api.model.InstanceId;
 import io.synod.server.kv.Reply;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** The position of one request in the order of replies. Event loop only. */
@@ -14,10 +15,13 @@ final class PendingReply {
 
   private final boolean writes;
   private final boolean resp3;
+  private final boolean cluster;
   private final long since;
+  /** The reply that the client gets: this one, or the one of which it is a part. */
+  private PendingReply whole = this;
+  private Optional<ServiceState> service = Optional.empty();
   private UnaryOperator<ByteBuffer> reader = UnaryOperator.identity();
   private ByteBuffer reply;
-  private InstanceId index = InstanceId.NONE;
   private long held;
   private long extraSeconds;
 
@@ -25,11 +29,37 @@ final class PendingReply {
    * For a request that arrived at this time.
    *
    * @param writes whether it may change data, so that its outcome can be unknown
+   * @param cluster whether its client expects the errors of Redis Cluster
    */
-  PendingReply(boolean writes, boolean resp3, long since) {
+  PendingReply(boolean writes, boolean resp3, boolean cluster, long since) {
     this.writes = writes;
     this.resp3 = resp3;
+    this.cluster = cluster;
     this.since = since;
+  }
+
+  /** For the answer of one shard of several, which {@code then} gets in RESP2, also an error. */
+  PendingReply part(Consumer<ByteBuffer> then) {
+    PendingReply part = new PendingReply(writes, false, cluster, since);
+    part.whole = this;
+    part.read(answer -> {
+      then.accept(answer);
+      return answer;
+    });
+    return part;
+  }
+
+  boolean belongsTo(PendingReply other) {
+    return whole == other;
+  }
+
+  /** The request needs that replica. */
+  void waitsFor(ServiceState replica) {
+    service = Optional.of(replica);
+  }
+
+  Optional<ServiceState> service() {
+    return service;
   }
 
   long since() {
@@ -50,18 +80,13 @@ final class PendingReply {
     return reply != null;
   }
 
-  /** The log index that the reply shows. */
-  InstanceId index() {
-    return index;
-  }
-
   /** The bytes of memory to release after this reply was written. */
   long held() {
     return held;
   }
 
   void hold(long bytes) {
-    held += bytes;
+    whole.held += bytes;
   }
 
   /** Lets {@code then} read the node's reply and return the one for the client, in RESP2. */
@@ -70,16 +95,15 @@ final class PendingReply {
   }
 
   /** Sets the node's reply, in RESP2. Only the first one counts. */
-  void complete(ByteBuffer answer, InstanceId at) {
+  void complete(ByteBuffer answer) {
     if (reply == null) {
-      index = at;
       ByteBuffer shown = reader.apply(answer);
       reply = resp3 ? Resp3Converter.convert(shown) : shown;
     }
   }
 
   void complete(byte[] answer) {
-    complete(ByteBuffer.wrap(answer), InstanceId.NONE);
+    complete(ByteBuffer.wrap(answer));
   }
 
   /** The node has received the request, but its outcome is not known. */
@@ -92,7 +116,7 @@ final class PendingReply {
   }
 
   void nothingDone(String detail) {
-    complete(Reply.error("UNAVAILABLE nothing was done: " + detail));
+    complete(Reply.error((cluster ? "TRYAGAIN" : "UNAVAILABLE") + " nothing was done: " + detail));
   }
 
   /** The bytes of the reply that were not written yet. */

@@ -1,6 +1,5 @@
 package io.synod.server.resp;
 
-import io.synod.api.model.InstanceId;
 import io.synod.server.kv.CommandBatch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -51,15 +50,15 @@ final class RequestBatch {
   }
 
   boolean startsWith(PendingReply reply) {
-    return slots.peek() == reply;
+    return !slots.isEmpty() && slots.peek().belongsTo(reply);
   }
 
   /** Answers the first commands and removes them; returns the last reply that was completed. */
-  PendingReply answer(CommandBatch.Result result, InstanceId index) {
+  PendingReply answer(CommandBatch.Result result) {
     PendingReply last = null;
     for (int i = 0; i < result.done(); i++) {
       last = slots.remove();
-      last.complete(result.next(), index);
+      last.complete(result.next());
       bytes -= commands.remove().length + PER_COMMAND;
     }
     return last;

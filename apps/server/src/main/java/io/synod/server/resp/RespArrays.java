@@ -33,6 +33,22 @@ final class RespArrays {
     return elements;
   }
 
+  /** One array with the elements of all these. */
+  static byte[] joined(List<ByteBuffer> arrays) {
+    List<ByteBuffer> contents = arrays.stream().map(ByteBuffer::duplicate).toList();
+    int size = 0;
+    for (ByteBuffer in : contents) {
+      in.get();
+      size += number(in);
+    }
+    byte[] head = head(size);
+    ByteBuffer all = ByteBuffer.allocate(
+        Math.toIntExact(head.length + contents.stream().mapToLong(ByteBuffer::remaining).sum()));
+    all.put(head);
+    contents.forEach(all::put);
+    return all.array();
+  }
+
   private static void skip(ByteBuffer in) {
     byte type = in.get();
     int size = number(in);

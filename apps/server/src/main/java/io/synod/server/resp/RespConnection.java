@@ -14,6 +14,7 @@ import io.synod.server.kv.Reply;
 import io.synod.transport.pipeline.TlsDetector;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
@@ -36,10 +37,9 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
   private static final int READ_AT_ONCE = 128 << 10;
 
   private final RespConfig config;
-  private final ServiceState service;
   private final PortMemory memory;
   private final RespParser parser;
-  private final BatchSender sender;
+  private final ShardSenders senders;
   private final RespSession session;
   private final ArrayDeque<PendingReply> slots = new ArrayDeque<>();
   private ChannelHandlerContext context;
@@ -59,11 +59,10 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
 
   RespConnection(RespServer server, SharedWrites writes) {
     config = server.config();
-    service = server.service();
     memory = server.memory();
     parser = new RespParser(config.maxRequest());
-    sender = new BatchSender(this, server.node(), writes, config, memory);
-    session = new RespSession(this, sender, server);
+    senders = new ShardSenders(this, server, writes);
+    session = new RespSession(this, senders, server);
   }
 
   @Override
@@ -75,7 +74,7 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
   @Override
   public void channelInactive(ChannelHandlerContext ctx) {
     closing = true;
-    sender.close();
+    senders.close();
     session.close();
     slots.forEach(this::releaseReply);
     slots.clear();
@@ -154,7 +153,7 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
         sendReplies();
         if (context.channel().isWritable()) {
           takeRequests();
-          sender.send();
+          senders.send();
         }
       } while (context.channel().isWritable() && hasReply());
       countInput();
@@ -182,7 +181,6 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
       if (reply.writeTo(out, WRITTEN_AT_ONCE - out.readableBytes())) {
         slots.remove();
         releaseReply(reply);
-        sender.saw(reply.index());
       }
       if (out.readableBytes() == WRITTEN_AT_ONCE) {
         write(out);
@@ -240,7 +238,7 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
    */
   private void refuse(ProtocolException error) {
     if (parser.hasInline()) {
-      sender.drop();
+      senders.drop();
       slots.forEach(this::releaseReply);
       slots.clear();
       LOG.info("closed the connection of {} without running its last requests: {}",
@@ -342,20 +340,22 @@ final class RespConnection extends ChannelInboundHandlerAdapter {
 
   /** Checks for requests and clients that take too long. Called a few times a second. */
   void check(long now) {
-    // A node that has become an auxiliary or was removed gets no more results.
-    boolean serves = service.hasData();
     while (!slots.isEmpty() && !hasReply()) {
+      Optional<ServiceState> service = slots.peek().service();
+      // A node that has become an auxiliary or was removed gets no more results.
+      boolean serves = service.map(ServiceState::hasData).orElse(true);
       long limit = serves ? config.timeoutNanos() + slots.peek().extraNanos() : LAST_RESULTS_NANOS;
       if (now - slots.peek().since() <= limit) {
         break;
       }
-      sender.timeOut(slots.peek(), serves
-          ? "no answer within " + limit / NANOS_IN_MILLI + " ms" + service.problem()
+      senders.timeOut(slots.peek(), serves
+          ? "no answer within " + limit / NANOS_IN_MILLI + " ms"
+              + service.map(ServiceState::problem).orElse("")
           : "this node keeps no data any more; connect to another one");
       advance();
     }
     if (waiting && slots.isEmpty()) {
-      advance(); // the request may wait for the log format
+      advance(); // the request may wait for the log format, or for a replica
     }
     boolean halfRequest = !waiting && !paused && parser.inRequest(input);
     boolean stuck = !context.channel().isWritable() && now - stuckSince > config.stallNanos();

@@ -13,14 +13,18 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
+import io.synod.api.host.Host;
 import io.synod.api.node.Node;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
+import io.synod.runtime.node.monitor.HeapWatch;
 import io.synod.security.SafeLog;
 import io.synod.security.SecuritySettings;
 import io.synod.server.ServerSettings;
 import io.synod.server.keys.PortSecurity;
 import io.synod.server.kv.Reply;
+import io.synod.server.shards.ShardKeeper;
+import io.synod.server.shards.Shards;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Comparator;
@@ -35,9 +39,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Serves Redis clients with a node whose state machine is
- * {@link io.synod.server.kv.KeyValueMachine}. Does not close the node. Thread-safe; {@link #start}
- * and {@link #close} block.
+ * Serves Redis clients with a node, or with the shards of a host, whose state machine is
+ * {@link io.synod.server.kv.KeyValueMachine}. Closes neither. Thread-safe; {@link #start} and
+ * {@link #close} block.
  */
 public final class RespServer implements AutoCloseable {
   private static final SafeLog LOG = SafeLog.of(RespServer.class);
@@ -49,11 +53,13 @@ public final class RespServer implements AutoCloseable {
   private static final long MAX_WAITED_NANOS = 1_000_000_000;
   private static final int BACKLOG = 1024;
   private static final int DRAIN_SECONDS = 3;
+  /** Less than a node itself accepts, so that it still takes commands that delete data. */
+  private static final double HEAP_PART = 0.8;
 
-  private final Node node;
+  private final Keyspace keyspace;
   private final RespConfig config;
   private final PortMemory memory;
-  private final ServiceState service;
+  private final HeapWatch heap = new HeapWatch(HEAP_PART);
   private final LockScripts scripts = new LockScripts();
   private final EventLoopGroup group;
   /** The connections of each event loop; only this loop uses its set. */
@@ -69,16 +75,25 @@ public final class RespServer implements AutoCloseable {
 
   /** Serves this node, with the limits of {@link io.synod.server.ServerSettings}. */
   public RespServer(Node node, Settings settings) {
-    this.node = node;
+    this(new WholeKeyspace(node), Optional.of(node), settings);
+  }
+
+  /** Serves the shards of this host with the protocol of Redis Cluster. */
+  public RespServer(Host host, ShardKeeper keeper, Settings settings) {
+    this(new ShardedKeyspace(host, new Shards(settings.get(ServerSettings.KV_SHARDS)), keeper),
+        Optional.empty(), settings);
+  }
+
+  private RespServer(Keyspace keyspace, Optional<Node> node, Settings settings) {
+    this.keyspace = keyspace;
     this.config = RespConfig.of(settings);
     this.memory = new PortMemory(config.maxMemory());
-    this.service = new ServiceState(node);
-    this.security = new PortSecurity(Optional.of(node), settings);
+    this.security = new PortSecurity(node, settings);
     this.group = new MultiThreadIoEventLoopGroup(config.threads(),
         new DefaultThreadFactory("synod-resp", true), NioIoHandler.newFactory());
     for (EventExecutor loop : group) {
       connections.put(loop, new LinkedHashSet<>());
-      writes.put(loop, new SharedWrites(node, loop));
+      writes.put(loop, new SharedWrites(loop));
     }
   }
 
@@ -99,7 +114,7 @@ public final class RespServer implements AutoCloseable {
     connections.forEach((loop, own) -> loop.scheduleWithFixedDelay(
         () -> check(own), CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS));
     group.next().scheduleWithFixedDelay(
-        service::update, 0, STATE_MILLIS, TimeUnit.MILLISECONDS);
+        keyspace::update, 0, STATE_MILLIS, TimeUnit.MILLISECONDS);
     return ((InetSocketAddress) listening.localAddress()).getPort();
   }
 
@@ -176,11 +191,17 @@ public final class RespServer implements AutoCloseable {
 
   /** Why this port rejects commands that add data, if it does. May be called on any thread. */
   public Optional<String> problem() {
-    return service.fullHeap().map(why -> "this node rejects writes that add data: " + why);
+    return fullHeap().map(why -> "this node rejects writes that add data: " + why);
   }
 
-  ServiceState service() {
-    return service;
+  /** Why commands that add data are rejected although a node itself would take them. */
+  Optional<String> fullHeap() {
+    return heap.isFull() ? Optional.of("the heap of this node is almost full; delete keys, or start"
+        + " the nodes with more memory (-Xmx)") : Optional.empty();
+  }
+
+  Keyspace keyspace() {
+    return keyspace;
   }
 
   LockScripts scripts() {
@@ -198,10 +219,6 @@ public final class RespServer implements AutoCloseable {
 
   int openConnections() {
     return open.get();
-  }
-
-  Node node() {
-    return node;
   }
 
   long nextId() {

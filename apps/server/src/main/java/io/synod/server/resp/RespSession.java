@@ -18,17 +18,20 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Handles the requests of one connection: passes commands on data to the {@link BatchSender} in
+ * Handles the requests of one connection: passes commands on data to the {@link ShardSenders} in
  * their order, keeps commands between MULTI and EXEC, and answers the others itself. Event loop
  * only.
  */
 final class RespSession {
   private static final int SHOWN = 128;
+  private static final String NO_KEY = "ERR this command needs a key, which chooses its shard";
 
   private final RespConnection connection;
-  private final BatchSender sender;
+  private final ShardSenders senders;
+  private final RespServer server;
   private final RespConfig config;
-  private final ServiceState service;
+  /** Present at a host. */
+  private final Optional<KeylessCommands> keyless;
   private final LocalCommands locals;
   private final LockScripts scripts;
   private final PortSecurity security;
@@ -44,15 +47,20 @@ final class RespSession {
   private Optional<ClientCertificate> certificate = Optional.empty();
   private boolean resp3;
   private long now;
+  /** The slot of the current request, and its sender; null at a host if it has no key. */
+  private int slot;
+  private BatchSender sender;
 
-  RespSession(RespConnection connection, BatchSender sender, RespServer server) {
+  RespSession(RespConnection connection, ShardSenders senders, RespServer server) {
     this.connection = connection;
-    this.sender = sender;
+    this.senders = senders;
+    this.server = server;
     this.config = server.config();
-    this.service = server.service();
+    this.keyless =
+        server.keyspace().cluster().map(shards -> new KeylessCommands(this, senders, shards));
     this.scripts = server.scripts();
     this.security = server.security();
-    this.locals = new LocalCommands(this, connection, sender, server);
+    this.locals = new LocalCommands(this, connection, senders, server);
     this.user = () ->
         server.isGuarded(connection.usesTls()) ? Optional.empty() : Optional.of(Role.WRITE);
   }
@@ -65,7 +73,8 @@ final class RespSession {
   /** Handles one request; false if it must wait for earlier ones. */
   boolean handle(RespParser parser, ByteBuf in) {
     Command command = Command.find(in, parser.offset(0), parser.length(0));
-    String error = error(command, parser, in);
+    String error =
+        error(command != null && command.exists(keyless.isPresent()) ? command : null, parser, in);
     if (error != null && queued != null && command != null
         && command.local() == Command.Local.EXEC) {
       abort("of: " + error.replaceFirst("^ERR ", ""));
@@ -75,8 +84,53 @@ final class RespSession {
       refuse(error);
       return true;
     }
-    if (!service.supports(command.logFormat())) {
+    return route(command, parser, in);
+  }
+
+  /** Finds the replica for the keys of a request, and runs it there or redirects the client. */
+  private boolean route(Command command, RespParser parser, ByteBuf in) {
+    boolean ends = command.local() == Command.Local.EXEC && queued != null && !queued.hasFailed();
+    slot = server.keyspace().slot(command, parser, in);
+    slot = ends ? KeySlots.common(slot, KeySlots.common(queued.slot(), watched.slot())) : slot;
+    sender = null;
+    String error = slot == KeySlots.SEVERAL
+        ? "CROSSSLOT Keys in request don't hash to the same slot" : null;
+    if (slot >= 0) {
+      int shard = server.keyspace().shard(slot);
+      Keyspace.Route route = senders.route(shard);
+      if (route instanceof Keyspace.Here here) {
+        sender = senders.of(shard, here.service());
+      } else if (mayWait(((Keyspace.Refused) route).patienceNanos())) {
+        return false;
+      } else {
+        error = ((Keyspace.Refused) route).error().apply(slot);
+      }
+    }
+    if (error == null) {
+      return run(command, parser, in);
+    } else if (ends) {
+      endTransaction();
+    }
+    refuse(error);
+    return true;
+  }
+
+  /** Whether the current request has arrived less than this time ago. */
+  boolean mayWait(long nanos) {
+    return System.nanoTime() - now < nanos;
+  }
+
+  /** Whether the log of the current request can have this command. */
+  boolean supports(Command command) {
+    return sender == null || sender.service().supports(command.logFormat());
+  }
+
+  private boolean run(Command command, RespParser parser, ByteBuf in) {
+    if (!supports(command)) {
       return waitForFormat(command);
+    }
+    if (sender == null && command.operation() != null) {
+      return withoutKey(command, parser, in);
     }
     if (command.runsScript()) {
       return script(command, parser, in);
@@ -87,6 +141,15 @@ final class RespSession {
     }
     return command.operation() != null ? data(command.operation(), parser, in)
         : locals.run(command.local(), parser, in);
+  }
+
+  private boolean withoutKey(Command command, RespParser parser, ByteBuf in) {
+    if (queued == null) {
+      return keyless.orElseThrow().run(command.operation(), parser, in);
+    }
+    refuse("ERR " + command.name() + " is not allowed in MULTI: it has no key, and a transaction"
+        + " has one slot");
+    return true;
   }
 
   private String error(Command command, RespParser parser, ByteBuf in) {
@@ -136,21 +199,35 @@ final class RespSession {
 
   private boolean data(Operation operation, RespParser parser, ByteBuf in) {
     long size = encodedSize(parser, 0);
-    if (size > config.maxCommand()) {
-      tooLarge(size);
+    if (!fits(size)) {
       return true;
     }
     boolean writes = operation.writes();
-    Optional<String> refusal = service.refusal(operation.addsData());
+    Optional<String> refusal = refusal(operation.addsData());
     if (refusal.isPresent()) {
       answer(Reply.error(refusal.get()));
       return true;
     }
-    if (!sender.accepts(size, writes)) {
+    if (!senders.accepts(sender, size, writes)) {
       return false;
     }
-    sender.add(encode(operation, parser, in, 0), writes, slot(writes));
+    senders.add(sender, encode(operation, parser, in, 0), writes, slot(writes));
     return true;
+  }
+
+  /** Whether a command of this size may go to a node; otherwise answers an error. */
+  boolean fits(long size) {
+    if (size > config.maxCommand()) {
+      tooLarge(size);
+    }
+    return size <= config.maxCommand();
+  }
+
+  /** The error for a command on data, if there is one; {@code adds} if it may add data. */
+  private Optional<String> refusal(boolean adds) {
+    Optional<String> refusal = sender == null ? Optional.of(NO_KEY) : sender.service().refusal();
+    return refusal.isPresent() || !adds ? refusal
+        : server.fullHeap().map(why -> "OOM nothing was done: " + why);
   }
 
   /** Sends a command of several parts through the log; false if it must wait. */
@@ -160,15 +237,15 @@ final class RespSession {
 
   private boolean submit(
       byte[] command, boolean writes, boolean adds, Consumer<PendingReply> prepare) {
-    Optional<String> refusal = service.refusal(adds);
+    Optional<String> refusal = refusal(adds);
     if (command.length > config.maxCommand()) {
       tooLarge(command.length);
     } else if (refusal.isPresent()) {
       answer(Reply.error(refusal.get()));
-    } else if (sender.accepts(command.length, writes)) {
+    } else if (senders.accepts(sender, command.length, writes)) {
       PendingReply reply = slot(writes);
       prepare.accept(reply);
-      sender.add(command, writes, reply);
+      senders.add(sender, command, writes, reply);
     } else {
       return false;
     }
@@ -177,7 +254,10 @@ final class RespSession {
 
   /** Creates the reply for the request that was just read. */
   PendingReply slot(boolean writes) {
-    PendingReply reply = new PendingReply(writes, resp3, now);
+    PendingReply reply = new PendingReply(writes, resp3, keyless.isPresent(), now);
+    if (sender != null) {
+      reply.waitsFor(sender.service());
+    }
     connection.add(reply);
     return reply;
   }
@@ -226,7 +306,7 @@ final class RespSession {
    * it waits, because the leader raises the format soon.
    */
   private boolean waitForFormat(Command command) {
-    if (service.isNew() && System.nanoTime() - now < config.timeoutNanos()) {
+    if (sender.service().isNew() && mayWait(config.timeoutNanos())) {
       return false;
     }
     refuse("UNAVAILABLE nothing was done: " + command.name()
@@ -245,7 +325,9 @@ final class RespSession {
     if (queued == null) {
       return submit(call, false);
     }
-    if (fitsQueue(call.length)) {
+    if (sender == null) {
+      refuse(NO_KEY);
+    } else if (fitsQueue(call.length)) {
       queue(() -> queued.add(call, true, false));
     }
     return true;
@@ -270,6 +352,7 @@ final class RespSession {
   private void queue(Runnable addition) {
     long before = queued.bytes();
     addition.run();
+    queued.uses(slot);
     connection.hold(queued.bytes() - before);
     answer(Reply.queued());
   }
@@ -303,7 +386,7 @@ final class RespSession {
     if (!submit(command, false, false, reply -> reply.read(answer -> target.read(keys, answer)))) {
       return false;
     }
-    target.expect(keys);
+    target.expect(keys, slot);
     connection.hold(target.bytes() - before);
     return true;
   }
@@ -330,8 +413,13 @@ final class RespSession {
       answer(Reply.error("ERR EXEC without MULTI"));
     } else if (queued.hasFailed()) {
       abort("of previous errors.");
-    } else if (!watched.isEmpty() && !sender.isIdle()
-        || !sender.accepts(queued.bytes(), queued.writes())) {
+    } else if (sender == null) { // at a host, and all its commands are of the connection
+      PendingReply reply = slot(false);
+      expectReply(queued, reply);
+      endTransaction();
+      reply.complete(Reply.array(List.of()));
+    } else if (!watched.isEmpty() && !senders.isIdle()
+        || !senders.accepts(sender, queued.bytes(), queued.writes())) {
       return false;
     } else if (!watched.isComplete()) {
       abort("WATCH has failed.");
@@ -339,12 +427,14 @@ final class RespSession {
       Transaction ended = queued;
       byte[] command = watched.isEmpty() ? ended.encode() : watched.guard(ended.encode());
       endTransaction();
-      return submit(command, ended.writes(), ended.adds(), reply -> {
-        executed = ended.reply(connection);
-        executed.ifPresent(whole -> reply.read(whole::begin));
-      });
+      return submit(command, ended.writes(), ended.adds(), reply -> expectReply(ended, reply));
     }
     return true;
+  }
+
+  private void expectReply(Transaction ended, PendingReply reply) {
+    executed = ended.reply(connection);
+    executed.ifPresent(whole -> reply.read(whole::begin));
   }
 
   /** Whether the reply to EXEC lacks elements. Later requests must wait for them. */

@@ -5,21 +5,18 @@ import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeStatus;
-import io.synod.runtime.node.monitor.HeapWatch;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Whether the node behind the port can serve commands now: it needs a state machine and, to add
- * data, a heap that is not almost full. Updated from time to time; any thread may read it.
+ * Whether a node behind the port can serve commands now: it needs a state machine. Updated from
+ * time to time; any thread may read it.
  */
 final class ServiceState {
   private static final long NEW_NANOS = 4_000_000_000L;
-  /** Less than the node itself accepts, so that it still takes commands that delete data. */
-  private static final double HEAP_PART = 0.8;
 
   private final Node node;
-  private final HeapWatch heap = new HeapWatch(HEAP_PART);
+  private volatile boolean known;
   private volatile String noData;
   private volatile String problem = "";
   private volatile int logFormat = 1;
@@ -30,6 +27,10 @@ final class ServiceState {
     this.node = node;
   }
 
+  Node node() {
+    return node;
+  }
+
   /** Asks the node again. The result is available a little later. */
   void update() {
     node.status().whenComplete((status, failure) -> {
@@ -37,6 +38,7 @@ final class ServiceState {
         noData = reason(status);
         problem = status.problem().map(text -> ": " + text).orElse("");
         logFormat = status.logFormat();
+        known = true;
         if (!led && status.leader().isPresent()) {
           ledSince = System.nanoTime();
           led = true;
@@ -86,17 +88,13 @@ final class ServiceState {
     return problem;
   }
 
-  /** The error for commands on data, if there is one; {@code adds} if they may add data. */
-  Optional<String> refusal(boolean adds) {
-    if (noData != null) {
-      return Optional.of(noData);
-    }
-    return adds ? fullHeap().map(why -> "OOM nothing was done: " + why) : Optional.empty();
+  /** Whether the node has answered, and {@link #hasData}. */
+  boolean serves() {
+    return known && hasData();
   }
 
-  /** Why commands that add data are rejected although the node itself would take them. */
-  Optional<String> fullHeap() {
-    return heap.isFull() ? Optional.of("the heap of this node is almost full; delete keys, or start"
-        + " the nodes with more memory (-Xmx)") : Optional.empty();
+  /** The error for commands on data, if there is one. */
+  Optional<String> refusal() {
+    return Optional.ofNullable(noData);
   }
 }

@@ -3,38 +3,42 @@ package io.synod.server.resp;
 import io.synod.api.node.Node;
 import io.synod.api.replication.Outcome;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 
 /**
- * Submits the writes that one event loop has read from all its connections together, so that they
- * share an instance. That event loop only.
+ * Submits the writes that one event loop has read from all its connections together, so that those
+ * for one node share an instance. That event loop only.
  */
 final class SharedWrites {
-  private final Node node;
   private final Executor loop;
-  private final List<Write> waiting = new ArrayList<>();
+  private Map<Node, List<Write>> waiting = new IdentityHashMap<>(1);
 
   private record Write(byte[] command, BiConsumer<Outcome, Throwable> then) {}
 
-  SharedWrites(Node node, Executor loop) {
-    this.node = node;
+  SharedWrites(Executor loop) {
     this.loop = loop;
   }
 
   /** {@code then} is called on any thread. */
-  void submit(byte[] command, BiConsumer<Outcome, Throwable> then) {
-    waiting.add(new Write(command, then));
-    if (waiting.size() == 1) {
+  void submit(Node node, byte[] command, BiConsumer<Outcome, Throwable> then) {
+    if (waiting.isEmpty()) {
       loop.execute(this::submitWaiting); // tasks run after the connections are read
     }
+    waiting.computeIfAbsent(node, any -> new ArrayList<>()).add(new Write(command, then));
   }
 
   private void submitWaiting() {
-    List<Write> writes = List.copyOf(waiting);
-    waiting.clear();
+    Map<Node, List<Write>> writes = waiting;
+    waiting = new IdentityHashMap<>(1);
+    writes.forEach(SharedWrites::submitAll);
+  }
+
+  private static void submitAll(Node node, List<Write> writes) {
     List<CompletionStage<Outcome>> stages =
         node.submitAll(writes.stream().map(Write::command).toList());
     for (int i = 0; i < writes.size(); i++) {

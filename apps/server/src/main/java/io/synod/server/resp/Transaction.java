@@ -23,6 +23,7 @@ final class Transaction {
   private boolean adds;
   private boolean needsWriter;
   private boolean failed;
+  private int slot = KeySlots.NONE;
 
   /** A command of the connection, and its position among all commands of the transaction. */
   record LocalCall(int position, Command.Local command, Words words) {}
@@ -41,6 +42,15 @@ final class Transaction {
     calls.add(new LocalCall(commands.size() + calls.size(), command, words));
     bytes = bytesWith(words.memory());
     needsWriter |= shared;
+  }
+
+  /** A command has keys of this slot. */
+  void uses(int keys) {
+    slot = KeySlots.common(slot, keys);
+  }
+
+  int slot() {
+    return slot;
   }
 
   /** A command was refused, so that EXEC must run none. */

@@ -17,11 +17,17 @@ final class WatchedKeys {
   private final List<byte[]> versions = new ArrayList<>();
   private int expected;
   private long bytes;
+  private int slot = KeySlots.NONE;
 
   /** The versions of these keys were requested. */
-  void expect(List<byte[]> asked) {
+  void expect(List<byte[]> asked, int theirSlot) {
+    slot = KeySlots.common(slot, theirSlot);
     expected += asked.size();
     asked.forEach(key -> bytes += key.length + PER_KEY);
+  }
+
+  int slot() {
+    return slot;
   }
 
   boolean isEmpty() {

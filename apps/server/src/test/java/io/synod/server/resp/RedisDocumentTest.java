@@ -17,7 +17,7 @@ class RedisDocumentTest {
   private static final Pattern NAME = Pattern.compile("`([A-Z]+)`");
   /** A text that begins with a word in capitals, where an error is made or returned. */
   private static final Pattern ERROR_IN_SOURCE = Pattern.compile(
-      "(?:[eE]rror\\(|Exception\\(|refuse\\(|-> |: )\"([A-Z]{3,}) ");
+      "(?:[eE]rror\\(|Exception\\(|refuse\\(|-> |: |\\? )\"([A-Z]{3,}) ");
   private static final Path PAGE = Path.of("../../docs/redis.md");
 
   @Test
@@ -28,7 +28,7 @@ class RedisDocumentTest {
         .flatMap(row -> NAME.matcher(row.split("\\|")[1]).results())
         .map((MatchResult name) -> name.group(1)).toList();
     assertThat(listed).containsExactlyInAnyOrderElementsOf(
-        Command.list().stream().map(Command::name).toList());
+        Command.list(true).stream().map(Command::name).toList());
   }
 
   @Test

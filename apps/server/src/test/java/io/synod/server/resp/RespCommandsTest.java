@@ -39,8 +39,9 @@ class RespCommandsTest {
     assertThat(client.ask("SELECT", "0")).isEqualTo("+OK");
     assertThat(client.ask("SELECT", "1")).startsWith("-ERR DB index is out of range");
     assertThat(client.ask("AUTH", "x")).startsWith("-ERR AUTH called without any password");
-    assertThat(client.ask("COMMAND", "COUNT")).isEqualTo(":" + Command.list().size());
-    assertThat(client.ask("COMMAND")).startsWith("*" + Command.list().size() + " *6 $3 get :2");
+    assertThat(client.ask("COMMAND", "COUNT")).isEqualTo(":" + Command.list(false).size());
+    assertThat(client.ask("COMMAND"))
+        .startsWith("*" + Command.list(false).size() + " *6 $3 get :2");
     assertThat(client.ask("COMMAND", "INFO", "mset", "x"))
         .isEqualTo("*2 *6 $4 mset :-3 *1 +write :1 :-1 :2 $-1");
     assertThat(client.ask("COMMAND", "DOCS")).isEqualTo("*0");
@@ -282,7 +283,8 @@ class RespCommandsTest {
     }
     fixture.node.logFormat(1);
     RespFixture.Raw second = fixture.connect();
-    Awaitility.await().until(() -> !fixture.server().service().supports(2));
+    Awaitility.await().until(() -> !((Keyspace.Here) fixture.server().keyspace().route(0)).service()
+        .supports(2));
     second.request("GETDEL", "k");
     fixture.node.logFormat(2);
     assertThat(second.reply()).isEqualTo("$-1");

@@ -9,6 +9,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -65,7 +66,8 @@ public record GroupEntry(GroupId id, long version, Shape shape, List<Copy> found
   }
 
   public GroupInfo info() {
-    return new GroupInfo(id, shape.variant(), layout.hosts(),
+    return new GroupInfo(id, shape.variant(), layout.copies().stream()
+        .sorted(Comparator.comparingLong(Copy::number)).map(Copy::host).toList(),
         layout.leaving().stream().map(Copy::host).toList(), layout.preferred().host(),
         layout.moving());
   }

@@ -1,0 +1,75 @@
+package io.synod.server.command;
+
+import io.synod.api.host.Host;
+import io.synod.api.storage.StorageException;
+import io.synod.api.transport.TransportException;
+import io.synod.runtime.HostBuilder;
+import io.synod.runtime.Synod;
+import io.synod.runtime.config.InvalidConfigurationException;
+import io.synod.runtime.config.NodeConfig;
+import io.synod.server.ServerSettings;
+import io.synod.server.kv.KeyValueMachine;
+import io.synod.server.resp.RespServer;
+import io.synod.server.shards.HostLabels;
+import io.synod.server.shards.ShardKeeper;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.Future;
+
+/**
+ * A running host with its ports. Each of its groups has a key-value machine; the shards are created
+ * in the background. If one port cannot be opened, none is.
+ */
+public final class RunningHost implements StartedServer {
+  private final Host host;
+  private final RespServer resp;
+  private final ServerPorts ports;
+  private final Future<Void> stopped;
+
+  private RunningHost(NodeConfig config, Host host) {
+    ShardKeeper keeper = new ShardKeeper(host, config.settings());
+    this.host = host;
+    this.resp = new RespServer(host, keeper, config.settings());
+    this.ports = new ServerPorts(config);
+    this.stopped = keeper.start().toCompletableFuture();
+  }
+
+  /** Starts the host of this file and opens its ports; blocks until they listen. */
+  public static RunningHost start(Path file, Map<String, String> overrides)
+      throws InvalidConfigurationException, StorageException, TransportException {
+    NodeConfig config = ConfigurationLoader.resolve(file, overrides);
+    HostBuilder builder = Synod.host().configuration(file).settings(ServerSettings.all())
+        .machines(group -> KeyValueMachine.of(config.settings()));
+    overrides.forEach(builder::set);
+    HostLabels.of(config).forEach(builder::label);
+    RunningHost server = new RunningHost(config, builder.start());
+    try {
+      server.ports.listen(ServerSettings.RESP_LISTEN, "resp", server.resp::start);
+      return server;
+    } catch (RuntimeException e) {
+      server.close();
+      throw e;
+    }
+  }
+
+  /** For changes, and to see how the groups are. */
+  public Host host() {
+    return host;
+  }
+
+  @Override
+  public String readyLine() {
+    return ports.readyLine();
+  }
+
+  @Override
+  public Future<Void> stopped() {
+    return stopped;
+  }
+
+  @Override
+  public void close() {
+    resp.close();
+    host.close();
+  }
+}

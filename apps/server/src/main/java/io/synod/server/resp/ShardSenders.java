@@ -1,0 +1,106 @@
+package io.synod.server.resp;
+
+import io.synod.api.replication.ReadMode;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The {@link BatchSender}s of one connection, one for each shard that it has used. They work in
+ * rounds: all send their batches together, and the next ones are gathered when all are answered.
+ * Event loop only.
+ */
+final class ShardSenders {
+  /** About the memory of a sender. The first one counts as a part of the connection. */
+  private static final int SENDER_BYTES = 400;
+
+  private final RespConnection connection;
+  private final RespServer server;
+  private final SharedWrites writes;
+  private final Map<Integer, BatchSender> all = new HashMap<>();
+  /** Those with commands that are not answered. */
+  private final List<BatchSender> busy = new ArrayList<>();
+  /** Requests that arrive together go the same way, so that none overtakes a redirected one. */
+  private final Map<Integer, Keyspace.Route> routes = new HashMap<>();
+  private ReadMode mode = ReadMode.LINEARIZABLE;
+  private int inFlight;
+
+  ShardSenders(RespConnection connection, RespServer server, SharedWrites writes) {
+    this.connection = connection;
+    this.server = server;
+    this.writes = writes;
+  }
+
+  Keyspace.Route route(int shard) {
+    Keyspace.Route route = routes.get(shard);
+    if (route == null) {
+      route = server.keyspace().route(shard);
+      routes.put(shard, route);
+    }
+    return route;
+  }
+
+  /** The sender for a shard, which from now on uses that replica. */
+  BatchSender of(int shard, ServiceState service) {
+    BatchSender sender = all.get(shard);
+    if (sender == null) {
+      connection.hold(all.isEmpty() ? 0 : SENDER_BYTES);
+      sender = new BatchSender(connection, writes, server.config(), server.memory());
+      all.put(shard, sender);
+    }
+    sender.use(service);
+    return sender;
+  }
+
+  /** Whether one more command may join the next round; otherwise it must wait. */
+  boolean accepts(BatchSender sender, long bytes, boolean changes) {
+    if (inFlight > 0) {
+      inFlight = (int) busy.stream().filter(BatchSender::isSending).count();
+    }
+    return inFlight == 0 && sender.accepts(bytes, changes);
+  }
+
+  void add(BatchSender sender, byte[] command, boolean changes, PendingReply reply) {
+    if (sender.isIdle() && !busy.contains(sender)) {
+      busy.add(sender);
+    }
+    sender.add(command, changes, reply);
+  }
+
+  boolean isIdle() {
+    busy.removeIf(BatchSender::isIdle);
+    return busy.isEmpty();
+  }
+
+  /** Sets how the following reads without a log entry are answered. */
+  void readMode(ReadMode chosen) {
+    mode = chosen;
+  }
+
+  /** Sends what was gathered. */
+  void send() {
+    routes.clear();
+    busy.removeIf(BatchSender::isIdle);
+    busy.forEach(sender -> sender.send(mode));
+    inFlight = busy.size();
+  }
+
+  /** The first unanswered request is late. */
+  void timeOut(PendingReply late, String detail) {
+    busy.forEach(sender -> sender.timeOut(late, detail));
+    late.outcomeUnknown(detail);
+  }
+
+  /** Drops the commands that were not sent yet. */
+  void drop() {
+    busy.forEach(BatchSender::drop);
+  }
+
+  /** The connection is closed. */
+  void close() {
+    busy.forEach(BatchSender::close);
+    connection.hold(-SENDER_BYTES * Math.max(0L, all.size() - 1));
+    all.clear();
+  }
+}

@@ -1,0 +1,141 @@
+package io.synod.server.resp;
+
+import io.netty.buffer.ByteBuf;
+import io.synod.api.host.Host;
+import io.synod.api.transport.PeerAddress;
+import io.synod.server.shards.ShardKeeper;
+import io.synod.server.shards.ShardMap;
+import io.synod.server.shards.Shards;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+/**
+ * The shards of a host. It serves each one of which it has a working copy, and redirects the
+ * requests for the others. That is decided before a request goes to a replica, so a redirected
+ * request has had no effect.
+ */
+final class ShardedKeyspace implements Keyspace {
+  /** Enough for a replica that is just starting; and hosts that all lack it redirect slowly. */
+  private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
+
+  private final Host host;
+  private final Shards shards;
+  private final ShardKeeper keeper;
+  private final ShardMap map;
+  private final List<LocalShard> locals;
+
+  ShardedKeyspace(Host host, Shards shards, ShardKeeper keeper) {
+    this.host = host;
+    this.shards = shards;
+    this.keeper = keeper;
+    this.map = new ShardMap(host);
+    this.locals = IntStream.range(0, shards.count())
+        .mapToObj(shard -> new LocalShard(host, Shards.name(shard))).toList();
+  }
+
+  Host host() {
+    return host;
+  }
+
+  Shards shards() {
+    return shards;
+  }
+
+  @Override
+  public int slot(Command command, RespParser parser, ByteBuf in) {
+    return KeySlots.of(command, parser, in);
+  }
+
+  @Override
+  public int shard(int slot) {
+    return shards.of(slot);
+  }
+
+  private Optional<List<ShardMap.Server>> servers(int shard) {
+    return keeper.isAgreed() ? map.servers(shard) : Optional.empty();
+  }
+
+  private int position(List<ShardMap.Server> servers) {
+    return servers.stream().map(ShardMap.Server::host).toList().indexOf(host.name());
+  }
+
+  /** The host that clients are told to use. */
+  Optional<ShardMap.Server> announced(int shard) {
+    return servers(shard).flatMap(servers -> servers.stream().findFirst());
+  }
+
+  /** The shards for which this host is announced. Commands without a key concern these. */
+  List<Integer> own() {
+    return IntStream.range(0, shards.count()).boxed().filter(shard -> announced(shard)
+        .filter(server -> server.host().equals(host.name())).isPresent()).toList();
+  }
+
+  /** Whether this host knows all shards, and so knows which are its own. */
+  boolean isComplete() {
+    return IntStream.range(0, shards.count()).allMatch(shard -> servers(shard).isPresent());
+  }
+
+  @Override
+  public Route route(int shard) {
+    Optional<List<ShardMap.Server>> known = servers(shard);
+    List<ShardMap.Server> servers = known.orElse(List.of());
+    if (servers.isEmpty()) {
+      String why = known.isPresent() ? "no host with a copy of " + Shards.name(shard) + " is up"
+          : Shards.name(shard) + " does not exist yet" + keeper.problem();
+      return new Refused(slot -> "CLUSTERDOWN Hash slot not served: " + why, PATIENCE_NANOS);
+    }
+    int own = position(servers);
+    if (own < 0 || own > 0 && servers.get(own).leaving()) {
+      return moved(servers.get(0), 0);
+    }
+    LocalShard local = locals.get(shard);
+    return local.serving().<Route>map(Here::new).orElseGet(() -> servers.size() > 1
+        ? moved(servers.get((own + 1) % servers.size()), PATIENCE_NANOS)
+        : new Refused(slot -> "TRYAGAIN nothing was done: the copy of " + Shards.name(shard)
+            + " at " + host.name() + " is not ready" + local.problem(), PATIENCE_NANOS));
+  }
+
+  private static Route moved(ShardMap.Server server, long patienceNanos) {
+    return new Refused(slot -> "MOVED " + slot + " " + endpoint(server.redis()), patienceNanos);
+  }
+
+  /** Redis writes no brackets around an IPv6 address. */
+  static String hostOf(PeerAddress address) {
+    return address.host().replace("[", "").replace("]", "");
+  }
+
+  static String endpoint(PeerAddress address) {
+    return hostOf(address) + ":" + address.port();
+  }
+
+  @Override
+  public void update() {
+    for (int shard = 0; shard < shards.count(); shard++) {
+      if (position(servers(shard).orElse(List.of())) >= 0) {
+        locals.get(shard).update();
+      }
+    }
+  }
+
+  /** Each shard has its own log. */
+  @Override
+  public CompletionStage<Long> applied() {
+    return CompletableFuture.completedFuture(0L);
+  }
+
+  @Override
+  public CompletionStage<Info> info() {
+    return CompletableFuture.completedFuture(new Info(host.name().toString(), "", String.join(
+        "\r\n", "master_repl_offset:0", "", "# Cluster", "cluster_enabled:1",
+        "synod_shards:" + shards.count(), "synod_own_shards:" + own().size(), "")));
+  }
+
+  @Override
+  public Optional<ShardedKeyspace> cluster() {
+    return Optional.of(this);
+  }
+}

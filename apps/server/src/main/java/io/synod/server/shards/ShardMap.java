@@ -1,0 +1,70 @@
+package io.synod.server.shards;
+
+import io.synod.api.host.GroupInfo;
+import io.synod.api.host.Host;
+import io.synod.api.host.HostInfo;
+import io.synod.api.model.NodeId;
+import io.synod.api.transport.PeerAddress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Where Redis clients should go for each shard, as far as one host knows. Thread-safe. */
+public final class ShardMap {
+  private final Host host;
+  private volatile Ports ports = new Ports(List.of(), Map.of());
+
+  /** The Redis ports of those of these hosts that are up. */
+  private record Ports(List<HostInfo> hosts, Map<NodeId, PeerAddress> live) {}
+
+  /**
+   * A host that is up and has a copy of a shard.
+   *
+   * @param leaving whether the copy is about to be removed
+   */
+  public record Server(NodeId host, PeerAddress redis, boolean leaving) {}
+
+  public ShardMap(Host host) {
+    this.host = host;
+  }
+
+  /** The best first, which is the one to announce. Empty if the shard does not exist. */
+  public Optional<List<Server>> servers(int shard) {
+    Map<NodeId, PeerAddress> live = livePorts();
+    return host.group(Shards.name(shard)).map(group -> bestFirst(group).stream()
+        .filter(live::containsKey)
+        .map(name -> new Server(name, live.get(name), !group.hosts().contains(name))).toList());
+  }
+
+  /**
+   * During a move the copies that stay come first: a new one may lack the state, and one that
+   * leaves will not learn the outcome of its last commands.
+   */
+  static List<NodeId> bestFirst(GroupInfo group) {
+    List<NodeId> wanted = group.hosts();
+    int staying = !group.moving() ? wanted.size()
+        : group.leaving().isEmpty() ? 1 : Math.max(0, wanted.size() - group.leaving().size());
+    List<NodeId> order = new ArrayList<>(wanted.subList(0, staying));
+    if (order.remove(group.preferredLeader())) {
+      order.add(0, group.preferredLeader());
+    }
+    order.addAll(group.leaving());
+    order.addAll(wanted);
+    return order.stream().distinct().toList();
+  }
+
+  private Map<NodeId, PeerAddress> livePorts() {
+    List<HostInfo> hosts = host.hosts();
+    Ports known = ports;
+    if (known.hosts() != hosts) { // a host keeps its list until something changes
+      Map<NodeId, PeerAddress> live = new HashMap<>();
+      hosts.stream().filter(HostInfo::live)
+          .forEach(one -> HostLabels.redis(one).ifPresent(port -> live.put(one.name(), port)));
+      known = new Ports(hosts, live);
+      ports = known;
+    }
+    return known.live();
+  }
+}
