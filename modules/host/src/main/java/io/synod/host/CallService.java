@@ -74,9 +74,12 @@ final class CallService {
   void reported(LocalReplica replica) {
     ReplicaReport report = replica.lastReport();
     if (report.hasLeader() || !report.problem().isEmpty()) {
+      // On a busy machine a first step may be so slow that it counts as stuck.
+      HostMessage.Answer.Status failure = replica.running().filter(loop -> loop.isStuck())
+          .isPresent() ? HostMessage.Answer.Status.UNKNOWN : HostMessage.Answer.Status.REFUSED;
       Optional.ofNullable(awaiting.remove(replica.copy().number())).orElse(Map.of())
           .forEach((host, call) -> network.accept(host, report.hasLeader() ? done(call, new byte[0])
-              : Calls.answer(call, HostMessage.Answer.Status.REFUSED,
+              : Calls.answer(call, failure,
                   "its copy at " + context.self() + " says: " + report.problem())));
     }
   }
