@@ -9,6 +9,7 @@ import io.synod.server.command.OptionValues;
 import io.synod.tools.bench.disk.DiskCommand;
 import io.synod.tools.bench.failover.FailoverBench;
 import io.synod.tools.bench.failover.FailoverReport;
+import io.synod.tools.bench.groups.GroupsCommand;
 import io.synod.tools.bench.move.ReconfigurableSynod;
 import io.synod.tools.bench.move.ReconfigurableSystem;
 import io.synod.tools.bench.move.ReconfigurationBench;
@@ -45,7 +46,8 @@ import picocli.CommandLine.Spec;
  * {@code synod bench}. Runs on the command line's thread and blocks it until the measurement ends.
  */
 @Command(name = "bench", mixinStandardHelpOptions = true, sortOptions = false,
-    subcommands = {ScalingCommand.class, WitnessCommand.class, DiskCommand.class},
+    subcommands = {
+      ScalingCommand.class, WitnessCommand.class, DiskCommand.class, GroupsCommand.class},
     description = {
       "Measures throughput and latency of a cluster in this process.",
       "The nodes use loopback TCP and default settings. A fixed number of commands is outstanding"
@@ -66,6 +68,7 @@ import picocli.CommandLine.Spec;
       "         synod bench --move --seconds 10 --rounds 5",
       "         synod bench --peers --rounds 5",
       "         synod bench disk",
+      "         synod bench groups",
       "         synod bench scaling",
       "         synod bench witness"})
 public final class BenchCommand implements Tool {

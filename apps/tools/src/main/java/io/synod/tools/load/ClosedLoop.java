@@ -142,6 +142,11 @@ public final class ClosedLoop {
     ended.await(1, TimeUnit.MINUTES);
   }
 
+  /** The failures since the beginning, also those outside a measurement. */
+  public long failed() {
+    return failed.sum();
+  }
+
   private static void await(long mostMillis, CompletableFuture<?> until)
       throws InterruptedException {
     try {

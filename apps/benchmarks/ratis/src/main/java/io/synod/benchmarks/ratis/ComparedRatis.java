@@ -53,7 +53,7 @@ final class ComparedRatis implements ComparedSystem {
       system.machines.add(machine);
       system.servers.add(RatisServer.start(
           peers.get(i), addresses.get(i).listen().port(), group, setup.directory(), machine,
-          settings(setup), tls(wiring.keys(i))));
+          settings(setup.durable()), tls(wiring.keys(i))));
     }
     system.client = RaftClient.newBuilder().setProperties(new RaftProperties())
         .setParameters(tls(wiring.clientKeys())).setRaftGroup(group).build();
@@ -71,9 +71,9 @@ final class ComparedRatis implements ComparedSystem {
     return parameters;
   }
 
-  private static RaftProperties settings(Setup setup) {
+  static RaftProperties settings(boolean durable) {
     RaftProperties properties = new RaftProperties();
-    RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, !setup.durable());
+    RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, !durable);
     // By default a follower forces each message of the leader before it writes the next one.
     RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
     // By default each new commit index is another log entry.

@@ -124,13 +124,17 @@ public final class Comparison {
   }
 
   /** All systems get the same flags; memory and garbage collector are the JVM's defaults. */
-  private List<String> command(String system, List<Load> loads, Path files) {
-    List<String> command = new ArrayList<>(List.of(
+  public static List<String> java() {
+    return List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-Dorg.slf4j.simpleLogger.defaultLogLevel=error",
         "-XX:+IgnoreUnrecognizedVMOptions", "--sun-misc-unsafe-memory-access=allow",
         "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
-        "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED"));
+        "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED");
+  }
+
+  private List<String> command(String system, List<Load> loads, Path files) {
+    List<String> command = new ArrayList<>(java());
     keys.forEach((key, value) -> command.add("-D" + key + "=" + value));
     command.addAll(List.of("-cp", classPaths.get(system), OneSystem.class.getName(), system,
         "" + setup.nodes(), "" + seconds, files.toString(), "" + setup.durable(),

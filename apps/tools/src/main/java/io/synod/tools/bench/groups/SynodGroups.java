@@ -1,0 +1,41 @@
+package io.synod.tools.bench.groups;
+
+import io.synod.api.host.GroupInfo;
+import io.synod.api.host.GroupSpec;
+import io.synod.api.node.Node;
+import io.synod.api.replication.Outcome;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/** This build among the compared systems. */
+final class SynodGroups implements ManyGroups {
+  private Hosts hosts;
+  private List<Node> leaders = List.of();
+
+  @Override
+  public String name() {
+    return PartProcess.SYNOD;
+  }
+
+  @Override
+  public void start(Path directory) throws Exception {
+    hosts = Hosts.start(SERVERS, directory);
+  }
+
+  @Override
+  public void grow(int groups) throws Exception {
+    leaders =
+        hosts.replicas(hosts.create(GroupSpec.named("g"), groups), GroupInfo::preferredLeader);
+  }
+
+  @Override
+  public CompletionStage<Outcome> submit(int group, byte[] command) {
+    return leaders.get(group).submit(command);
+  }
+
+  @Override
+  public long applied() {
+    return hosts.applied();
+  }
+}
