@@ -9,7 +9,10 @@ public sealed interface HostChange {
   /** As {@link Host#create}. */
   record Create(GroupSpec group) implements HostChange {}
 
-  /** Deletes a group and all its data, for good. A host that is down does so when it returns. */
+  /**
+   * Deletes a group and all its data, for good. The change completes when the hosts that answer
+   * have stopped their copies. A host that is down or cut off does so when it returns.
+   */
   record Delete(String group) implements HostChange {}
 
   /**

@@ -44,7 +44,9 @@ public sealed interface HostMessage extends Message {
       /** Asks how the receiver's replicas are. */
       REPORT,
       /** Is answered when a certain replica of the receiver knows a leader. */
-      AWAIT
+      AWAIT,
+      /** Asks whether the receiver no longer has a certain replica. */
+      GONE
     }
 
     @Override

@@ -32,6 +32,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -66,8 +67,8 @@ class GroupClientsTest {
 
   /** Its time-out is longer than the test waits. */
   private SynodClientBuilder at(int host) {
-    HostInfo info = await().atMost(PATIENCE)
-        .until(() -> hosts.host(host).hosts(), all -> all.size() >= host).get(host - 1);
+    HostInfo info = await().atMost(PATIENCE).until(() -> hosts.host(host).hosts().stream()
+        .filter(each -> each.name().equals(name(host))).findAny(), Optional::isPresent).get();
     return SynodClient.builder("synod").node(info.address().toString()).settings(PATIENT);
   }
 
@@ -87,18 +88,21 @@ class GroupClientsTest {
 
   @Test
   void aNameLeadsToTheGroupThatHasItNow() throws Exception {
-    hosts.start(1, 2, 3);
-    SynodClient client = open(at(1));
+    hosts.start(1, 2, 3, 4); // h4 has no replica of the master, so it hears of changes late
+    SynodClient client = open(at(4));
     SynodClient group = client.group("g");
     assertRejected(group.submit(NOTHING), "no group is named g");
     assertRejected(client.submit(NOTHING), "is a host of many groups");
-    for (int host : List.of(2, 3, 1)) {
-      join(hosts.host(host).create(GroupSpec.named("g").on(List.of(name(host)))));
+    await().atMost(PATIENCE).until(() -> hosts.host(3).hosts().stream().filter(HostInfo::live)
+        .count() == 4);
+    for (int host : List.of(2, 4, 1)) {
+      join(hosts.host(3).create(GroupSpec.named("g").on(List.of(name(host)))));
       assertThat(count(join(group.submit(NOTHING)))).isOne();
       assertThat(count(join(group.submit(NOTHING)))).isEqualTo(2);
       assertThat(join(group.readLog(Position.START, 1_000))).isInstanceOfSatisfying(
           LogOutcome.Commands.class, page -> assertThat(page.commands()).hasSize(2));
-      join(hosts.host(host).change(new HostChange.Delete("g")));
+      join(hosts.host(3).change(new HostChange.Delete("g")));
+      assertThat(hosts.host(host).group("g")).isEmpty();
       assertThat(join(group.read(NOTHING))).isInstanceOf(ReadOutcome.Failed.class)
           .asString().contains("is deleted");
     }

@@ -125,7 +125,26 @@ public final class Administration {
 
   /** Any change but the creation of a group. */
   public void change(HostChange change, Request<Void> request) {
-    begin(request, job -> job.current(() -> job.order(order(change), () -> job.done(null))));
+    begin(request, job -> job.current(() -> {
+      List<Copy> deleted = change instanceof HostChange.Delete delete
+          ? group(delete.group()).layout().all() : List.of();
+      job.order(order(change), () -> awaitEnd(job, deleted));
+    }));
+  }
+
+  /** Until its hosts hear of it, a deleted group would acknowledge commands that are then lost. */
+  private void awaitEnd(Job<Void> job, List<Copy> copies) {
+    List<Copy> live =
+        copies.stream().filter(copy -> hosts.get().live().contains(copy.host())).toList();
+    if (live.isEmpty()) {
+      job.done(null);
+      return;
+    }
+    Copy first = live.get(0);
+    calls.repeat(then -> calls.host(
+            first.host(), HostMessage.Call.Kind.GONE, Wire.number(first.number()), then),
+        () -> job.hasTime() && hosts.get().live().contains(first.host()),
+        answer -> awaitEnd(job, live.subList(1, live.size())));
   }
 
   /** Deletes that generation, and never a later one of the same name. */

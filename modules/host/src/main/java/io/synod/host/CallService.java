@@ -40,6 +40,8 @@ final class CallService {
     switch (call.kind()) {
       case REPORT -> network.accept(from, done(call.number(), report()));
       case AWAIT -> await(from, call);
+      case GONE -> network.accept(from, named(call).isEmpty() ? done(call.number(), new byte[0])
+          : unknown(call.number(), context.self() + " still has it"));
       default -> toMaster(from, call);
     }
   }
@@ -55,9 +57,12 @@ final class CallService {
     }, out));
   }
 
+  private Optional<LocalReplica> named(HostMessage.Call call) {
+    return Calls.decoded(call.bytes(), DataInputStream::readLong).flatMap(replicas::numbered);
+  }
+
   private void await(NodeId from, HostMessage.Call call) {
-    Optional<LocalReplica> replica =
-        Calls.decoded(call.bytes(), DataInputStream::readLong).flatMap(replicas::numbered);
+    Optional<LocalReplica> replica = named(call);
     if (replica.isEmpty()) {
       network.accept(from, unknown(call.number(), context.self() + " does not have it"));
       return;
