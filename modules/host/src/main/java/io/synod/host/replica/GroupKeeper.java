@@ -33,6 +33,8 @@ import java.util.stream.Stream;
  */
 final class GroupKeeper {
   private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
+  /** If the preferred replica cannot lead, the group must still serve most of the time. */
+  private static final long TRANSFER_AGAIN_NANOS = Duration.ofSeconds(10).toNanos();
   /** The master hears of a complete era a moment after the group. */
   private static final long SETTLE_AGAIN_NANOS = Duration.ofMillis(200).toNanos();
   /** A change is refused while that of an earlier leader or target ends. */
@@ -46,6 +48,7 @@ final class GroupKeeper {
   private GroupEntry entry;
   private boolean waiting;
   private long nextTry;
+  private long nextTransfer;
   /** The target of a change that runs. */
   private Optional<List<Long>> changingTo = Optional.empty();
   /** What was decided when the members were first seen to be those of this era. */
@@ -58,6 +61,7 @@ final class GroupKeeper {
     this.host = host;
     this.entry = entry;
     this.nextTry = now();
+    this.nextTransfer = now();
   }
 
   void assign(GroupEntry newer) {
@@ -89,14 +93,14 @@ final class GroupKeeper {
       confirmAndChange();
     } else if (entry.layout().moving()) {
       settleIfCopied();
-    } else {
+    } else if (now() - nextTransfer >= 0) {
       InstanceId decided = layers.broadcast().decided();
       InstanceId recent = decided.plus(-Math.min(MAX_LAG, decided.minus(InstanceId.NONE)));
       successor().filter(reachable).filter(layers.election().candidates()::contains)
           .filter(id -> has(id, recent))
           .ifPresent(id -> {
             core.succession().prefer(id);
-            nextTry = now() + 10 * RETRY_NANOS; // if it cannot lead, the group must still serve
+            nextTransfer = now() + TRANSFER_AGAIN_NANOS;
           });
     }
   }
