@@ -197,16 +197,16 @@ final class Phase2 {
     }
   }
 
-  /** Whether one of these nodes is an acceptor that takes part in this ballot. */
-  boolean asksAnyOf(Set<NodeId> nodes) {
-    return !nodes.isEmpty() && !Collections.disjoint(nodes, acceptors.keySet());
+  /** Whether a suspected acceptor takes part in this ballot. */
+  boolean asksSuspected() {
+    return !suspected.isEmpty() && !Collections.disjoint(suspected, acceptors.keySet());
   }
 
-  /** Whether a request is open that no acceptors but these can complete. */
-  boolean waitsFor(Set<NodeId> nodes) {
+  /** Whether a request is open that cannot complete without a suspected acceptor. */
+  boolean waitsForSuspected() {
     return (!settled || opens && !activated || chosenUpTo.before(last()) || confirming())
-        && !hasReserve
-        && !quorums.isWriteQuorum(acceptorsWhere(stream -> !nodes.contains(stream.acceptor())));
+        && !hasReserve && !quorums.isWriteQuorum(
+            acceptorsWhere(stream -> !suspected.contains(stream.acceptor())));
   }
 
   /** An acceptor does not answer: asks for a ballot with those in reserve, if there are any. */

@@ -132,6 +132,7 @@ public final class QuorumRegister implements RoundBasedRegister {
 
   private void also(Configuration configuration) {
     reading.also(configuration, quorums.apply(configuration));
+    callReserveIf(needsAuxiliaries(configuration));
     reading.leave(reserve(configuration));
     if (callsReserve) {
       reading.callReserve(); // also that of the configurations before
@@ -140,9 +141,12 @@ public final class QuorumRegister implements RoundBasedRegister {
 
   /** The auxiliaries, as long as all other acceptors answer. */
   private Set<NodeId> reserve(Configuration configuration) {
-    callReserveIf(!configuration.auxiliaries().isEmpty()
-        && !Collections.disjoint(configuration.acceptors(), suspected));
     return callsReserve ? new TreeSet<>() : configuration.auxiliaries();
+  }
+
+  private boolean needsAuxiliaries(Configuration configuration) {
+    return !configuration.auxiliaries().isEmpty()
+        && !Collections.disjoint(configuration.acceptors(), suspected);
   }
 
   @Override
@@ -168,6 +172,7 @@ public final class QuorumRegister implements RoundBasedRegister {
       callReserveIf(before.toldSilent());
       callsReserve &= before.isOf(phase1c.era());
     }
+    callReserveIf(needsAuxiliaries(phase1c.configuration()));
     Set<NodeId> reserve = reserve(phase1c.configuration());
     List<NodeId> acceptors = new ArrayList<>(phase1c.configuration().acceptors());
     acceptors.removeAll(reserve);
@@ -221,15 +226,15 @@ public final class QuorumRegister implements RoundBasedRegister {
     if (reading != null && reading.awaitsAnyOf(peers)) {
       callReserveIf(reading.callReserve());
       reading.ask();
-    } else if (writing != null && writing.asksAnyOf(peers)) {
+    } else if (writing != null && writing.asksSuspected()) {
       writing.onSilent();
     }
   }
 
   @Override
   public boolean isHeldUp() {
-    return writing != null && writing.asksAnyOf(suspected)
-        && (reserveBytes > LIGHT_BYTES || writing.waitsFor(suspected));
+    return writing != null && writing.asksSuspected()
+        && (reserveBytes > LIGHT_BYTES || writing.waitsForSuspected());
   }
 
   @Override
@@ -350,7 +355,7 @@ public final class QuorumRegister implements RoundBasedRegister {
   private void leaveReserve(Phase2 phase) {
     if (callsReserve && phase == writing
         && context.clock().nanos() - calledNanos >= RESERVE_NANOS && phase.mainAcceptorsKeepUp()
-        && !phase.asksAnyOf(suspected)
+        && !phase.asksSuspected()
         && (reserveBytes > LIGHT_BYTES || phase.unchosenBytes() < LinkWatch.LARGE_BYTES)) {
       callsReserve = false;
       phase.requestNextBallot();
