@@ -49,6 +49,8 @@ final class OmegaElection implements WeakLeaderElection {
   private long unconfirmedNanos;
   /** How long this process has been leading while it heard too few others to be elected. */
   private long weak;
+  /** How much longer this process leaves the leadership to a rival that it does not hear. */
+  private long yielding;
 
   OmegaElection(
       NodeContext context, OmegaTimeouts timeouts, Function<Configuration, LeaderSupport> support) {
@@ -252,6 +254,8 @@ final class OmegaElection implements WeakLeaderElection {
     assumed = null;
     if (options.keepsLeader()) {
       self.atLeastEpoch(self.epoch() + 1);
+      // A higher epoch ends no duel with a rival behind a broken link.
+      yielding = peers.suspectsAllRivals() ? timeouts.yieldLimit() : 0;
     }
     update(true);
   }
@@ -274,10 +278,19 @@ final class OmegaElection implements WeakLeaderElection {
     weak = isLeader() && !peers.hearsQuorum() ? weak + counted : 0;
     if (options.keepsLeader()) {
       raiseEpochIfUnconfirmed(counted);
+      yieldFor(counted);
     }
     ticks++;
     update(now - announcedNanos >= timeouts.heartbeat() - timeouts.tick() / 2);
     scheduleTick();
+  }
+
+  /** A rival that is heard again keeps the leadership by its rank. */
+  private void yieldFor(long counted) {
+    if (yielding > 0) {
+      yielding = peers.candidates().isEmpty() ? Math.max(0, yielding - counted) : 0;
+      keepLeaderBefore(self);
+    }
   }
 
   private void raiseEpochIfUnconfirmed(long counted) {
@@ -300,20 +313,35 @@ final class OmegaElection implements WeakLeaderElection {
     suspected = peers.suspected();
     settled = settled || waited >= timeouts.timeout()
         || peers.hearsMost() && peers.hearsQuorum();
-    boolean isCandidate = eligible && self.mayLead() && settled && hearsEnough();
+    boolean willing = eligible && yielding == 0;
+    boolean isCandidate = willing && self.mayLead() && settled && hearsEnough();
     boolean sameCandidacy = isCandidate == self.candidate();
     self.candidate(isCandidate);
     Peer before = trusted;
     trusted = settled ? peers.lowestCandidate() : null;
     if (trusted == null && options.onlyConnected()) {
-      trusted = peers.lastingLeader(eligible && isLeader());
+      trusted = peers.lastingLeader(willing && isLeader());
     }
     // a node that is not a member hears too few others to report a leader
     self.report(trusted == null || !peers.has(self) ? null : trusted.id());
     if (announce || trusted != before || !sameCandidacy) {
       toOthers(alive());
     }
-    changeLeader(confirmed());
+    Peer confirmed = confirmed();
+    if (confirmed != self || !isOnlyCutOff()) {
+      changeLeader(confirmed);
+    }
+  }
+
+  /**
+   * Whether the others still follow the leader that this process suspects. It may need no support
+   * to take over, but waits until that leader has had time to go on without it.
+   */
+  private boolean isOnlyCutOff() {
+    Peer inPlace = leader.map(peers::find).orElse(null);
+    return options.keepsLeader() && inPlace != null && inPlace.isSuspected()
+        && inPlace.silence() < timeouts.max() && peers.hasFollower(inPlace)
+        && !peers.hasFollower(self);
   }
 
   /**

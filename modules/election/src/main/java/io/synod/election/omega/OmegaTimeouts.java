@@ -65,6 +65,11 @@ record OmegaTimeouts(long heartbeat, long timeout, long max, long decay, OmegaOp
     return heartbeat / TICKS_PER_HEARTBEAT;
   }
 
+  /** How long a deposed leader leaves the leadership to a rival that it does not hear. */
+  long yieldLimit() {
+    return Math.min(max, 2 * timeout);
+  }
+
   /** How long a process trusts itself without being confirmed before it raises its epoch. */
   long unconfirmedLimit() {
     return 2 * timeout;

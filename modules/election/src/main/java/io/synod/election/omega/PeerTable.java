@@ -177,6 +177,16 @@ final class PeerTable {
     return ids(those(peer -> peer != self && peer.candidate()));
   }
 
+  /** Whether a process that may lead is suspected, and no other one stands for election. */
+  boolean suspectsAllRivals() {
+    return !those(Peer::isSuspected).isEmpty() && candidates().isEmpty();
+  }
+
+  /** Whether another process than this one reports that it trusts {@code leader}. */
+  boolean hasFollower(Peer leader) {
+    return !those(peer -> peer != self && leader.id().equals(peer.report())).isEmpty();
+  }
+
   /** The candidate with the lowest (epoch, id), or null. */
   Peer lowestCandidate() {
     Peer lowest = null;

@@ -7,14 +7,14 @@ import java.time.Duration;
  * it has a long one, so they tell how much silence is still normal.
  */
 final class Pauses {
-  /** The peer has failed, as far as the default time-outs are concerned. */
-  private static final long FAILURE_NANOS = Duration.ofSeconds(1).toNanos();
+  /** Longer pauses count as this one, which is enough to leave all to the default time-outs. */
+  private static final long MAX_NANOS = Duration.ofSeconds(1).toNanos();
   /** A process that has just started loads and compiles its code. */
   private static final long START_NANOS = Duration.ofSeconds(2).toNanos();
   private static final long MEMORY_NANOS = Duration.ofMinutes(5).toNanos();
 
+  private final long startedAt;
   private long heardAt;
-  private long startedAt;
   private long longest;
   private long longestAt;
 
@@ -25,14 +25,12 @@ final class Pauses {
   }
 
   void heard(long now) {
-    long pause = now - heardAt;
+    long pause = Math.min(now - heardAt, MAX_NANOS);
     heardAt = now;
-    if (pause >= FAILURE_NANOS) {
-      startedAt = now;
-    } else if (now - longestAt >= MEMORY_NANOS) {
+    if (now - longestAt >= MEMORY_NANOS) {
       longest = Math.max(pause, longest / 2);
       longestAt = now;
-    } else if (pause > longest && now - startedAt >= START_NANOS) {
+    } else if (pause >= longest && now - startedAt >= START_NANOS) {
       longest = pause;
       longestAt = now;
     }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.api.membership.Change;
 import io.synod.api.message.Message;
 import io.synod.api.message.RegisterMessage.Accept;
+import io.synod.api.message.RegisterMessage.StartBallot;
+import io.synod.api.model.Ballot;
 import io.synod.api.model.ConsensusMode;
 import io.synod.api.model.Era;
 import io.synod.api.model.InstanceId;
@@ -19,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -37,9 +40,20 @@ class FailoverTest {
 
   private int valuesToN3;
 
-  private void run(Variant variant, int clients, boolean refusing, Consumer<Story> plot) {
+  /** What a run has needed after the start of the cluster. */
+  private record Changes(int elections, int eras) {}
+
+  private Changes run(Variant variant, int clients, boolean refusing, Consumer<Story> plot) {
     boolean two = variant.name().equals(VERTICAL) || variant.name().equals(Variants.WITNESS);
+    return run(Simulation.of(variant).nodes(two ? 2 : 3), clients, refusing, plot);
+  }
+
+  private Changes run(Simulation cluster, int clients, boolean refusing, Consumer<Story> plot) {
+    Set<Ballot> leaderships = new TreeSet<>();
+    Set<Era> eras = new TreeSet<>();
+    Set<Ballot> atStart = new TreeSet<>();
     Story story = new Story(told -> {
+      told.at(2, () -> atStart.addAll(leaderships));
       told.links.refusing(refusing);
       plot.accept(told);
     });
@@ -48,14 +62,19 @@ class FailoverTest {
       public void sent(NodeRun from, NodeId to, Message message) {
         if (message instanceof Accept && to.equals(NodeId.of("n3"))) {
           valuesToN3++;
+        } else if (message instanceof StartBallot start) {
+          Ballot ballot = start.phase1c().ballot();
+          leaderships.add(new Ballot(ballot.n(), ballot.proposer(), 0));
+          eras.add(start.phase1c().era());
         }
       }
     };
-    SimulationReport report = Simulation.of(variant).nodes(two ? 2 : 3).seconds(9)
+    SimulationReport report = cluster.seconds(9)
         .faults(Set.of()).load(clients, clients == 0 ? NEVER_MILLIS : 40)
         .observe(requests).script(story, false).run();
     assertThat(report.firstViolation()).as(report.toString()).isEmpty();
     assertThat(story.open).as("events that did not happen").isZero();
+    return new Changes(leaderships.size() - atStart.size(), eras.size() - 1);
   }
 
   private static int leader(Story story) {
@@ -134,6 +153,18 @@ class FailoverTest {
     }));
   }
 
+  @Test
+  void anAcceptorThatHasStoodStillForSecondsKeepsItsVoteOverAShorterPause() {
+    Changes changes = run(VARIANTS.named(VERTICAL), 0, false, story -> story.at(2.5, () -> {
+      int leader = leader(story);
+      SimulatedNode slow = story.node(other(leader));
+      slow.pause(1_500 * EventSimulator.MILLI);
+      story.at(7, () -> slow.pause(850 * EventSimulator.MILLI));
+      pauses(story, leader, 7.001, 0, 1);
+    }));
+    assertThat(changes.eras()).as("one suspension and one return").isEqualTo(2);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {MULTI, CHEAP, VERTICAL})
   void aNewLeaderWaitsForAReadLeaseAndNoLonger(String variant) {
@@ -155,6 +186,39 @@ class FailoverTest {
       IntStream.range(1, 100).forEach(step ->
           story.at(3 + step * 0.05, () -> assertThat(story.node(leader).leading()).isTrue()));
     }));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"vertical-paxos, 3, true", "vertical-paxos, 3, false", "cheap-paxos, 5, true"})
+  void oneBrokenLinkDeposesNoLeaderThatAThirdMainAcceptorHears(
+      String variant, int nodes, boolean refusing) {
+    Changes changes = run(Simulation.of(VARIANTS.named(variant)).nodes(nodes), 1, refusing,
+        story -> story.at(3, () -> {
+          int leader = leader(story);
+          story.links.cutBoth(leader - 1, other(leader) - 1);
+          pauses(story, leader, 6.001, 0, 0.1);
+          story.at(7, story.links::heal);
+        }));
+    assertThat(changes.elections()).isZero();
+  }
+
+  /** The first flap looks like a failure. A leader that the master refuses tries again at once. */
+  @ParameterizedTest
+  @CsvSource({"multi-paxos, 0, 0", "cheap-paxos, 1, 0", "vertical-paxos, 2, 2"})
+  void aFlappingLinkCostsAtMostOneFailoverWithOrWithoutHints(
+      String name, int elections, int eras) {
+    Consumer<Story> flapping = story -> IntStream.range(0, 6).forEach(flap -> {
+      story.at(3 + 0.8 * flap, () -> story.links.cutBoth(0, 1));
+      story.at(3.45 + 0.8 * flap, story.links::heal);
+    });
+    Variant variant = VARIANTS.named(name);
+    Variant patient = variant.with(ChangeSettings.CHEAP_FAILURE_TIMEOUT, Duration.ofSeconds(1))
+        .with(ChangeSettings.MASTER_FAILURE_TIMEOUT, Duration.ofSeconds(1));
+
+    Changes without = run(patient, 3, false, flapping);
+    Changes with = run(variant, 3, true, flapping);
+    assertThat(List.of(without.elections(), with.elections())).allMatch(n -> n <= elections);
+    assertThat(with.eras() - without.eras()).isEqualTo(eras);
   }
 
   @ParameterizedTest
