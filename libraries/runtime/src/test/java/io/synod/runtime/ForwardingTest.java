@@ -17,6 +17,8 @@ import io.synod.api.plugin.Slot;
 import io.synod.api.reconfig.ForwardingConfigurationSource;
 import io.synod.api.register.ForwardingAcceptor;
 import io.synod.api.register.ForwardingRegister;
+import io.synod.api.replication.ForwardingStateMachine;
+import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.ForwardingJournal;
 import io.synod.api.storage.ForwardingSnapshotStore;
 import io.synod.api.storage.ForwardingStorage;
@@ -61,6 +63,16 @@ class ForwardingTest {
   void aStorageForwardsAllButItsJournal() throws Exception {
     assertThat(notForwarded(Storage.class, inner -> new ForwardingStorage((Storage) inner, null)))
         .containsExactly("journal");
+  }
+
+  @Test
+  void aStateMachineForwardsAllMethods() throws Exception {
+    assertThat(notForwarded(StateMachine.class, inner -> new ForwardingStateMachine() {
+      @Override
+      protected StateMachine inner() {
+        return (StateMachine) inner;
+      }
+    })).isEmpty();
   }
 
   @Test

@@ -2,19 +2,19 @@ package io.synod.typed.rocksdb;
 
 import io.synod.api.model.Release;
 import io.synod.api.replication.DiskStateMachine;
+import io.synod.api.replication.ForwardingStateMachine;
 import io.synod.api.replication.LogicalState;
+import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.typed.StoredTables;
 import io.synod.typed.Table;
 import io.synod.typed.TypedStateMachine;
 import io.synod.typed.Types;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * A {@link TypedStateMachine} whose {@linkplain Table tables} are in RocksDB, in the directory of
@@ -25,7 +25,7 @@ import java.util.OptionalLong;
  *
  * @param <S> the state
  */
-public final class RocksStateMachine<S> implements DiskStateMachine {
+public final class RocksStateMachine<S> extends ForwardingStateMachine implements DiskStateMachine {
   /** Of keys and values in the tables. No table has this key. */
   private static final byte[] FORMAT_KEY = {-1};
   private static final byte FORMAT = 1;
@@ -61,6 +61,11 @@ public final class RocksStateMachine<S> implements DiskStateMachine {
       store.close();
       throw e;
     }
+  }
+
+  @Override
+  protected StateMachine inner() {
+    return typed;
   }
 
   private RocksStore store() {
@@ -121,47 +126,7 @@ public final class RocksStateMachine<S> implements DiskStateMachine {
   }
 
   @Override
-  public boolean isForMembers(byte[] command) {
-    return typed.isForMembers(command);
-  }
-
-  @Override
-  public byte[] admit(byte[] command) {
-    return typed.admit(command);
-  }
-
-  @Override
-  public Optional<byte[]> note(Cluster cluster) {
-    return typed.note(cluster);
-  }
-
-  @Override
-  public void applyNote(ByteBuffer note) {
-    typed.applyNote(note);
-  }
-
-  @Override
-  public byte[] query(ByteBuffer query) {
-    return typed.query(query);
-  }
-
-  @Override
   public byte[] query(Context context, ByteBuffer query) {
     return typed.query(context, query);
-  }
-
-  @Override
-  public OptionalLong nextDeadlineMillis(long timeMillis) {
-    return typed.nextDeadlineMillis(timeMillis);
-  }
-
-  @Override
-  public SnapshotContent snapshot() {
-    return typed.snapshot();
-  }
-
-  @Override
-  public void restore(InputStream snapshot) throws IOException {
-    typed.restore(snapshot);
   }
 }

@@ -1,64 +1,33 @@
 package io.synod.runtime.node.monitor;
 
 import io.synod.api.replication.CommandRejectedException;
-import io.synod.api.replication.LogicalState;
+import io.synod.api.replication.ForwardingStateMachine;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
 import java.io.FilterOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.util.Optional;
-import java.util.OptionalLong;
 
 /** The state machine of a node that is observed. */
-public record MeasuredMachine(StateMachine machine, Measurements measurements)
-    implements StateMachine {
+public final class MeasuredMachine extends ForwardingStateMachine {
+  private final StateMachine machine;
+  private final Measurements measurements;
+
+  public MeasuredMachine(StateMachine machine, Measurements measurements) {
+    this.machine = machine;
+    this.measurements = measurements;
+  }
+
+  @Override
+  protected StateMachine inner() {
+    return machine;
+  }
+
   @Override
   public byte[] apply(Context context, ByteBuffer command) throws CommandRejectedException {
     measurements.applying(context.instance());
     return machine.apply(context, command);
-  }
-
-  @Override
-  public void endOfBatch(Context context) {
-    machine.endOfBatch(context);
-  }
-
-  @Override
-  public boolean isForMembers(byte[] command) {
-    return machine.isForMembers(command);
-  }
-
-  @Override
-  public byte[] admit(byte[] command) {
-    return machine.admit(command);
-  }
-
-  @Override
-  public Optional<byte[]> note(Cluster cluster) {
-    return machine.note(cluster);
-  }
-
-  @Override
-  public void applyNote(ByteBuffer note) {
-    machine.applyNote(note);
-  }
-
-  @Override
-  public byte[] query(ByteBuffer query) {
-    return machine.query(query);
-  }
-
-  @Override
-  public byte[] query(Context context, ByteBuffer query) {
-    return machine.query(context, query);
-  }
-
-  @Override
-  public OptionalLong nextDeadlineMillis(long timeMillis) {
-    return machine.nextDeadlineMillis(timeMillis);
   }
 
   @Override
@@ -77,16 +46,6 @@ public record MeasuredMachine(StateMachine machine, Measurements measurements)
         content.release();
       }
     };
-  }
-
-  @Override
-  public Optional<LogicalState> logicalState(Context context) {
-    return machine.logicalState(context);
-  }
-
-  @Override
-  public void restore(InputStream snapshot) throws IOException {
-    machine.restore(snapshot);
   }
 
   /** Reports after each megabyte. */

@@ -1,0 +1,81 @@
+package io.synod.api.replication;
+
+import io.synod.api.storage.SnapshotContent;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Forwards all calls of {@link StateMachine} to another one, also those that later releases add.
+ * A decorator extends it and overrides some of them. That of a {@link DiskStateMachine} must
+ * implement this interface, too.
+ */
+public abstract class ForwardingStateMachine implements StateMachine {
+  /** For decorators. */
+  protected ForwardingStateMachine() {}
+
+  /** Receives the calls. */
+  protected abstract StateMachine inner();
+
+  @Override
+  public byte[] apply(Context context, ByteBuffer command) {
+    return inner().apply(context, command);
+  }
+
+  @Override
+  public void endOfBatch(Context context) {
+    inner().endOfBatch(context);
+  }
+
+  @Override
+  public boolean isForMembers(byte[] command) {
+    return inner().isForMembers(command);
+  }
+
+  @Override
+  public byte[] admit(byte[] command) {
+    return inner().admit(command);
+  }
+
+  @Override
+  public Optional<byte[]> note(Cluster cluster) {
+    return inner().note(cluster);
+  }
+
+  @Override
+  public void applyNote(ByteBuffer note) {
+    inner().applyNote(note);
+  }
+
+  @Override
+  public byte[] query(ByteBuffer query) {
+    return inner().query(query);
+  }
+
+  @Override
+  public byte[] query(Context context, ByteBuffer query) {
+    return inner().query(context, query);
+  }
+
+  @Override
+  public OptionalLong nextDeadlineMillis(long timeMillis) {
+    return inner().nextDeadlineMillis(timeMillis);
+  }
+
+  @Override
+  public SnapshotContent snapshot() {
+    return inner().snapshot();
+  }
+
+  @Override
+  public Optional<LogicalState> logicalState(Context context) {
+    return inner().logicalState(context);
+  }
+
+  @Override
+  public void restore(InputStream snapshot) throws IOException {
+    inner().restore(snapshot);
+  }
+}
