@@ -12,7 +12,6 @@ import java.util.Queue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.BiPredicate;
-import org.rocksdb.RocksDB;
 
 /**
  * The data of a {@link DiskStateMachine} in RocksDB. Changes collect in the heap until the end of a
@@ -44,7 +43,7 @@ public final class RocksStore implements SortedBytes.Store {
 
   /** Unpacks the native library ahead. If that fails, the first opening says why. */
   public static void warmUp() {
-    RocksDB.loadLibrary();
+    NativeLibrary.load();
   }
 
   /** See {@link DiskStateMachine#isImmutable}. */

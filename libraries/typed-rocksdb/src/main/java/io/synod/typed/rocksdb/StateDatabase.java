@@ -63,7 +63,7 @@ final class StateDatabase implements SortedBytes {
   StateDatabase(Path directory) throws IOException {
     this.directory = directory;
     try {
-      RocksDB.loadLibrary();
+      NativeLibrary.load();
       withoutLog = own(new WriteOptions().setDisableWAL(true));
       batch = own(new WriteBatch());
       rocks = own(RocksDB.open(options(), directory.toString()));

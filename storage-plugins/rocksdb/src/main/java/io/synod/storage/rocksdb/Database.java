@@ -99,7 +99,7 @@ final class Database {
 
   private static void load() throws StorageException {
     try {
-      RocksDB.loadLibrary();
+      NativeLibrary.load();
     } catch (RuntimeException | LinkageError e) {
       throw new StorageException("the library of RocksDB cannot be loaded on this system ("
           + e.getMessage() + "): choose synod.storage = file, or let the JVM run code from "
