@@ -2,6 +2,7 @@ package io.synod.typed;
 
 /**
  * What a command or query may know besides the state. For a command it is equal at all replicas.
+ * A {@link Positioned} command also gets its position in the log.
  *
  * @param number 1 for the first command that took effect, and one more for each later one. Use it
  *     for ids and fencing tokens, or as the seed of random numbers. For a query it is the number of

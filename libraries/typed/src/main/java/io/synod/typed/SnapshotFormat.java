@@ -45,13 +45,18 @@ final class SnapshotFormat {
         throw new IllegalArgumentException(out.where() + " is nested too deeply, or contains"
             + " itself: refer to other records by a key", e);
       }
-      if (out.version() > state.version()) {
-        throw new IllegalStateException("the state contains something that version "
-            + out.version() + " of the application has added, but version " + state.version()
-            + " is active: commands must check Context.version() before they use it");
-      }
+      requireActive(out.version(), state);
       return new Encoded(out.toBytes(), out.beyondContent());
     });
+  }
+
+  /** A release that supports only the active version must be able to read the snapshot. */
+  static void requireActive(int needed, ReplicatedState state) {
+    if (needed > state.version()) {
+      throw new IllegalStateException("the state contains something that version " + needed
+          + " of the application has added, but version " + state.version()
+          + " is active: commands must check Context.version() before they use it");
+    }
   }
 
   /** In format 1 the version is only the highest one that the content needs. */

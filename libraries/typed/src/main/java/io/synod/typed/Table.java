@@ -12,9 +12,10 @@ import java.util.function.BinaryOperator;
  *
  * <p>Only commands and queries may call it, and only commands may change it. A command sees its own
  * changes; if it is rejected, they are undone. A table stores copies, so a changed value must be
- * put again. Nothing is null. An I/O error stops the replica, also if the command catches it.
+ * put again. Nothing is null. An I/O error stops the replica, also if it is caught.
  *
  * <p>A field that was a {@code Map} or {@code SortedMap} may become a table, and keeps its entries.
+ * A table on disk cannot become a map again.
  *
  * @param <K> {@code String}, {@code Long}, {@code Integer}, {@code Short}, {@code Byte},
  *     {@code Character}, {@code Boolean}, {@code UUID}, {@code Instant}, {@code Duration} or an

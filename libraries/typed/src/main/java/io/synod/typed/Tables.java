@@ -31,6 +31,8 @@ final class Tables {
   private final boolean onDisk;
   private final Overlay ofCommand;
   private boolean inCommand;
+  /** The highest version of the application that an entry has needed since the last restore. */
+  private int version = 1;
 
   /** Gives the tables of a state their places, and moves entries from a snapshot there. */
   Tables(Types<?> types, Object state, Optional<SortedBytes.Store> disk) {
@@ -46,17 +48,39 @@ final class Tables {
         places.add(place);
         ((Table<?, ?>) RecordField.of(fields[i], codecs).held(state)).moveTo(place)
             .forEach((key, value) -> store.put(place.key(key), place.encode(value)));
+      } else {
+        requireNoEntries(i, fields[i]);
       }
     }
   }
 
+  /** A map has the layout of a table, but a snapshot with files would leave it empty. */
+  private void requireNoEntries(int number, RecordComponent field) {
+    store.scan(first(number), first(number + 1), (key, value) -> {
+      throw new IllegalStateException(types.state().getSimpleName() + "." + field.getName()
+          + " is a table in the snapshot, whose entries this release would lose: make it a Table");
+    });
+  }
+
+  private static byte[] first(int table) {
+    return new byte[] {(byte) table};
+  }
+
+  int version() {
+    return version;
+  }
+
   /** Runs a command. Its changes reach the store only if it returns. */
   <T> T change(Supplier<T> command) {
+    int versionBefore = version;
     inCommand = true;
     try {
       T result = command.get();
       ofCommand.drain(0, store::put);
       return result;
+    } catch (RuntimeException e) {
+      version = versionBefore;
+      throw e;
     } finally {
       inCommand = false;
       ofCommand.discard();
@@ -81,13 +105,17 @@ final class Tables {
   final class Place {
     private final int number;
     private final String name;
+    private final int since;
     private final KeyCodec keys;
+    private final ValueCodec keysAsValues;
     private final ValueCodec values;
 
     Place(int number, RecordComponent field, ValueCodecs codecs) {
       this.number = number;
       this.name = TypeLayout.name(field, field.getName());
+      this.since = RecordSerializer.since(field);
       this.keys = KeyCodec.of(ValueCodecs.argument(field.getGenericType(), 0));
+      this.keysAsValues = codecs.of(ValueCodecs.argument(field.getGenericType(), 0));
       this.values = codecs.of(ValueCodecs.argument(field.getGenericType(), 1));
     }
 
@@ -109,6 +137,18 @@ final class Tables {
         throw new IllegalStateException("only a command may change the table " + name);
       }
       ofCommand.put(key(key), value == null ? null : encode(value));
+      if (value != null && version < types.version()) {
+        version = Math.max(version, versionOf(key));
+      }
+    }
+
+    private int versionOf(Object key) {
+      return types.use(codec -> {
+        Encoder out = new Encoder(codec.forState());
+        out.uses(since);
+        keysAsValues.write(out, key);
+        return out.version();
+      });
     }
 
     Map<Object, Object> scan(Optional<?> from, Optional<?> to, int limit) {
@@ -124,11 +164,11 @@ final class Tables {
     }
 
     private byte[] first() {
-      return new byte[] {(byte) number};
+      return Tables.first(number);
     }
 
     private byte[] end() {
-      return new byte[] {(byte) (number + 1)};
+      return Tables.first(number + 1);
     }
 
     private byte[] key(Object key) {
@@ -142,11 +182,17 @@ final class Tables {
     private byte[] encode(Object value) {
       return types.use(codec -> {
         try {
-          return write(new SnapshotEncoder(codec.forState(), 1), AS_IN_SNAPSHOT, value);
+          return encode(new SnapshotEncoder(codec.forState(), 1), AS_IN_SNAPSHOT, value);
         } catch (IllegalArgumentException e) {
-          return write(new Encoder(codec.forState()), AS_IN_COMMAND, value);
+          return encode(new Encoder(codec.forState()), AS_IN_COMMAND, value);
         }
       });
+    }
+
+    private byte[] encode(Encoder out, byte form, Object value) {
+      byte[] bytes = write(out, form, value);
+      version = Math.max(version, out.version());
+      return bytes;
     }
 
     private byte[] write(Encoder out, byte form, Object value) {

@@ -2,6 +2,7 @@ package io.synod.typed;
 
 import com.esotericsoftware.kryo.kryo5.KryoException;
 import com.esotericsoftware.kryo.kryo5.io.Input;
+import io.synod.api.log.Position;
 import io.synod.api.model.NodeId;
 import io.synod.api.replication.CommandRejectedException;
 import io.synod.api.replication.LogicalState;
@@ -96,11 +97,17 @@ public final class TypedStateMachine<S> implements StateMachine {
       throw new CommandRejectedException("the command was not applied: it is of no command type");
     }
     ReplicatedState next = now.applied(context.tokenFloor());
-    Object result = tables.change(() -> Corrected.apply(
-        command(decoded), state(), next.context(context.timeMillis()), context.logFormat()));
+    Object result = tables.change(() -> apply(command(decoded), next, context));
     now = next;
     emit(command(decoded), result, context);
     return result(decoded, result);
+  }
+
+  private <R> R apply(Command<S, R> command, ReplicatedState next, Context log) {
+    var context = next.context(log.timeMillis());
+    return command instanceof Positioned<S, R> positioned
+        ? positioned.apply(state(), context, new Position("", log.instance(), log.index(), 0))
+        : Corrected.apply(command, state(), context, log.logFormat());
   }
 
   @SuppressWarnings("unchecked") // the command has returned this result
@@ -251,6 +258,9 @@ public final class TypedStateMachine<S> implements StateMachine {
   /** Writes format 1, which release a8a64b76 reads, as long as that loses nothing. */
   @Override
   public SnapshotContent snapshot() {
+    if (disk.isPresent()) { // tables in the heap are checked while they are encoded
+      SnapshotFormat.requireActive(tables.version(), now);
+    }
     SnapshotFormat.Encoded whole = snapshots.encode(now, agreement);
     if (besideOlderSynod && agreement.isEmpty() && whole.beyondContent().isPresent()) {
       throw new IllegalStateException(whole.beyondContent().get() + ", which a snapshot can keep"

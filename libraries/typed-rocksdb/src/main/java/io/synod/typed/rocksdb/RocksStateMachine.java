@@ -21,7 +21,8 @@ import java.util.Optional;
  * the node. The other fields of the state stay in the heap. It imports a snapshot of a
  * {@code TypedStateMachine}, for which the heap must hold that state once more.
  *
- * <p>Outside the heap it needs up to 200 MB, and about one percent of the size of the tables.
+ * <p>Outside the heap it needs up to 200 MB, about one percent of the size of the tables, and
+ * two bytes for each entry.
  *
  * @param <S> the state
  */
@@ -127,6 +128,10 @@ public final class RocksStateMachine<S> extends ForwardingStateMachine implement
 
   @Override
   public byte[] query(Context context, ByteBuffer query) {
-    return typed.query(context, query);
+    try {
+      return typed.query(context, query);
+    } finally {
+      store().requireSound();
+    }
   }
 }

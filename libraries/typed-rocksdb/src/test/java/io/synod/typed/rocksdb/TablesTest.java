@@ -15,7 +15,9 @@ import io.synod.api.storage.SnapshotContent;
 import io.synod.typed.Command;
 import io.synod.typed.Context;
 import io.synod.typed.Layout;
+import io.synod.typed.Positioned;
 import io.synod.typed.Query;
+import io.synod.typed.Since;
 import io.synod.typed.Table;
 import io.synod.typed.TypedClient;
 import io.synod.typed.TypedStateMachine;
@@ -41,6 +43,8 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -94,12 +98,51 @@ class TablesTest {
     }
   }
 
+  enum Colour { RED, @Since(2) BLUE }
+
+  record Paints(Table<Colour, Colour> mixed, @Since(2) Table<Colour, Colour> later) {}
+
+  record Mix(int what, boolean rejected) implements Command<Paints, Void> {
+    @Override
+    public Void apply(Paints paints, Context context) {
+      (what == 0 ? paints.later : paints.mixed)
+          .put(what == 1 ? Colour.BLUE : Colour.RED, what == 2 ? Colour.BLUE : Colour.RED);
+      if (rejected) {
+        throw new CommandRejectedException("rejected");
+      }
+      return null;
+    }
+  }
+
+  record Lenient(Key key) implements Query<State, Long> {
+    @Override
+    public Long answer(State state, Context context) {
+      try {
+        return state.rows.getOrDefault(key, 0L);
+      } catch (UncheckedIOException e) {
+        return 0L;
+      }
+    }
+  }
+
+  record Where() implements Positioned<State, String> {
+    @Override
+    public String apply(State state, Context context, Position position) {
+      return position.toString();
+    }
+  }
+
   record Nested(List<Table<String, Long>> tables) {}
 
   record Floating(Table<Double, Long> table) {}
 
   private record At(InstanceId instance, long timeMillis, List<byte[]> events)
       implements StateMachine.Context {
+    @Override
+    public int index() {
+      return 7;
+    }
+
     @Override
     public void emit(byte[] event) {
       events.add(event);
@@ -108,7 +151,7 @@ class TablesTest {
 
   private static final Types<State> PARTS = Types.of(1, State.class).add(2, Key.class);
   private static final Types<State> TYPES =
-      PARTS.add(3, Put.class).add(4, Rows.class).add(5, Forgiving.class);
+      PARTS.addAll(3, List.of(Put.class, Rows.class, Forgiving.class, Lenient.class, Where.class));
   private static final State EMPTY = new State(Table.empty(), Table.empty());
   private static final Key KEY = new Key("k", 1, new UUID(1, 2));
 
@@ -180,7 +223,48 @@ class TablesTest {
   }
 
   @Test
-  void aCommandThatCatchesAnIoErrorStillStopsTheReplica() throws IOException {
+  void aTableOnDiskCannotBecomeAnEmptyMap() throws IOException {
+    client(disk).submit(new Put(KEY, 1));
+    Path target = Files.createDirectory(directory.resolve("snapshot"));
+    disk.snapshotFiles(target).finish();
+    var withMaps = new RocksStateMachine<>(
+        Types.of(1, Before.class).add(2, Key.class), new Before(Map.of(), new TreeMap<>()));
+    assertThatThrownBy(() -> withMaps.open(target)).hasMessageContaining("Before.rows is a table");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2})
+  void noSnapshotHasATableKeyOrValueOfAVersionThatIsNotActive(int what) throws IOException {
+    Types<Paints> types =
+        Types.of(1, Paints.class).add(2, Colour.class).add(3, Mix.class).version(2);
+    Paints empty = new Paints(Table.empty(), Table.empty());
+    var onDisk = new RocksStateMachine<>(types, empty);
+    onDisk.open(Files.createDirectory(directory.resolve("paints")));
+    try {
+      for (StateMachine machine : List.of(new TypedStateMachine<>(types, empty), onDisk)) {
+        assertThatThrownBy(() -> machine.apply(
+            context, ByteBuffer.wrap(types.encode(new Mix(what, true))))).hasMessage("rejected");
+        machine.apply(context, ByteBuffer.wrap(types.encode(new Mix(3, false))));
+        machine.snapshot();
+        machine.apply(context, ByteBuffer.wrap(types.encode(new Mix(what, false))));
+        assertThatThrownBy(machine::snapshot).hasMessageContaining("version 1 is active");
+      }
+    } finally {
+      onDisk.close();
+    }
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void theNativeLibraryLeavesNoFileThatAKilledProcessWouldKeep() throws IOException {
+    assertThat(Files.readAllLines(Path.of("/proc/self/maps")))
+        .filteredOn(line -> line.contains("librocksdbjni")).isNotEmpty()
+        .allMatch(line -> line.endsWith("(deleted)"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void codeThatCatchesAnIoErrorStillStopsTheReplica(boolean inQuery) throws IOException {
     client(disk).submit(new Put(KEY, 1));
     Path target = Files.createDirectory(directory.resolve("snapshot"));
     disk.snapshotFiles(target).finish();
@@ -188,7 +272,8 @@ class TablesTest {
     try (DirectoryStream<Path> files = Files.newDirectoryStream(target, "*.sst")) {
       Files.write(files.iterator().next(), new byte[16], StandardOpenOption.WRITE);
     }
-    assertThatThrownBy(() -> client(disk).submit(new Forgiving(KEY)))
+    assertThatThrownBy(inQuery ? () -> client(disk).query(new Lenient(KEY))
+        : () -> client(disk).submit(new Forgiving(KEY)))
         .isInstanceOf(UncheckedIOException.class).hasMessageContaining("checksum");
   }
 
@@ -211,6 +296,11 @@ class TablesTest {
     var applied = new AppliedCommand(Position.START, 1, TYPES.encode(put), context.events);
     assertThat(TYPES.command(applied)).contains(put);
     assertThat(TYPES.events(applied)).containsExactly(KEY);
+  }
+
+  @Test
+  void aCommandCanKnowItsPosition() {
+    assertThat(client(disk).submit(new Where())).isEqualTo("1:7:0@");
   }
 
   @Test
