@@ -104,6 +104,7 @@ final class CommandRunner {
     if (logFormat > 1) {
       store.countChanges();
     }
+    store.scanAs(Scans.inLog(logFormat, current));
     int max = current.resultBytes();
     store.limitValues(logFormat == OldLog.FORMAT
         ? OldLog.MAX_VALUE_BYTES : max - Math.min(AROUND_VALUE, max / 2));
@@ -119,6 +120,7 @@ final class CommandRunner {
     for (CommandArguments reader : readers) {
       reader.logFormat(Integer.MAX_VALUE); // a query concerns this replica only
     }
+    store.scanAs(store.entries().scansOfQueries());
     return run(query, false);
   }
 
@@ -249,6 +251,7 @@ final class CommandRunner {
       case ONCE -> runOnce(depth, writing, out);
       case UNCHANGED -> runIfUnchanged(depth, writing, out);
       case DIGEST -> {
+        store.scans().require(store.entryBytes(), operation, "'synod verify'");
         store.work(bytes()); // it reads everything
         out.bulk(String.format("%016x", Digest.of(store, once)));
       }

@@ -43,8 +43,14 @@ final class DiskEntries implements Entries {
   private long lastValue;
   /** Between commands each long value has one key. This is the difference to that. */
   private Map<Place, Integer> moreKeys = new HashMap<>();
-  /** No deadline is earlier. It saves a search for each command, and over deleted keys. */
-  private long earliest;
+  /**
+   * No stored deadline sorts before this one. It saves a search for each command, and over deleted
+   * keys, of which millions may have had the same deadline.
+   */
+  private byte[] earliest = deadline(0, NOTHING);
+  /** So many keys have a deadline before that time. Each is counted only once. */
+  private long counted;
+  private long countedBefore;
   private Optional<Next> next = Optional.empty();
 
   /** No deadline lies between the two times. The second one is a deadline, unless in doubt. */
@@ -112,7 +118,9 @@ final class DiskEntries implements Entries {
     generation = newGeneration;
     shardSizes = newSizes;
     size = Arrays.stream(newSizes).asLongStream().sum();
-    earliest = 0;
+    earliest = deadline(0, NOTHING);
+    counted = 0;
+    countedBefore = 0;
     next = Optional.empty();
   }
 
@@ -209,8 +217,12 @@ final class DiskEntries implements Entries {
   }
 
   private void setDeadline(long at, ByteArrayKey key, byte[] present) {
-    store.put(deadline(at, key.content()), present);
-    earliest = Math.min(earliest, at);
+    byte[] stored = deadline(at, key.content());
+    store.put(stored, present);
+    earliest = Arrays.compareUnsigned(stored, earliest) < 0 ? stored : earliest;
+    if (at < countedBefore) {
+      counted += present == null ? -1 : 1;
+    }
     next = next.map(known ->
         at <= known.after || at > known.at ? known : new Next(known.after, at, present == null));
   }
@@ -221,42 +233,52 @@ final class DiskEntries implements Entries {
   }
 
   @Override
+  public Scans scansOfQueries() {
+    return Scans.LIMITED;
+  }
+
+  @Override
   public List<ByteArrayKey> expired(long now, int max) {
-    if (earliest > now) {
+    if (timeOf(earliest) > now) {
       return List.of();
     }
     List<ByteArrayKey> keys = new ArrayList<>();
     earliest = deadlineFrom(earliest);
-    forEachReached(now, stored ->
+    forEachReached(earliest, now, stored ->
         keys.add(new ByteArrayKey(from(PREFIX + Long.BYTES, stored))) && keys.size() < max);
     return keys;
   }
 
   @Override
   public long countExpired(long now) {
-    long[] count = {0};
-    forEachReached(now, stored -> ++count[0] > 0);
-    return count[0];
+    forEachReached(timeOf(earliest) < countedBefore ? deadline(countedBefore, NOTHING) : earliest,
+        now, stored -> ++counted > 0);
+    countedBefore = now + 1;
+    return counted;
   }
 
-  private void forEachReached(long now, Predicate<byte[]> more) {
-    store.scan(deadline(earliest, NOTHING), deadline(now + 1, NOTHING),
-        (stored, empty) -> more.test(stored));
+  private void forEachReached(byte[] from, long now, Predicate<byte[]> more) {
+    store.scan(from, deadline(now + 1, NOTHING), (stored, empty) -> more.test(stored));
   }
 
   @Override
   public long deadlineAfter(long time) {
     Optional<Next> bound = next.filter(known -> known.after <= time && time < known.at);
     if (bound.map(Next::inDoubt).orElse(true)) {
-      next = Optional.of(new Next(time, deadlineFrom(bound.map(Next::at).orElse(time + 1)), false));
+      byte[] found = deadlineFrom(deadline(bound.map(Next::at).orElse(time + 1), NOTHING));
+      next = Optional.of(new Next(time, timeOf(found), false));
     }
     return next.orElseThrow().at;
   }
 
-  private long deadlineFrom(long time) {
-    long[] found = {KeyValueStore.NEVER};
-    store.scan(deadline(time, NOTHING), deadline(KeyValueStore.NEVER, NOTHING), (stored, empty) -> {
-      found[0] = ByteBuffer.wrap(stored).getLong(PREFIX);
+  private static long timeOf(byte[] storedDeadline) {
+    return ByteBuffer.wrap(storedDeadline).getLong(PREFIX);
+  }
+
+  private byte[] deadlineFrom(byte[] from) {
+    byte[][] found = {deadline(KeyValueStore.NEVER, NOTHING)};
+    store.scan(from, found[0], (stored, empty) -> {
+      found[0] = stored;
       return false;
     });
     return found[0];
@@ -269,6 +291,11 @@ final class DiskEntries implements Entries {
 
   @Override
   public void forEachIn(int shard, BiConsumer<ByteArrayKey, Entry> then) {
+    forEachSortedIn(shard, then);
+  }
+
+  @Override
+  public void forEachSortedIn(int shard, BiConsumer<ByteArrayKey, Entry> then) {
     if (shardSizes[shard] > 0) {
       scan(values, generation, shard, 1, then);
     }

@@ -40,15 +40,22 @@ interface Entries {
 
   long size();
 
+  /** The rules for queries, which concern only this replica. */
+  Scans scansOfQueries();
+
   /** At most {@code max} keys whose deadlines are reached, by deadline and then by key. */
   List<ByteArrayKey> expired(long now, int max);
 
+  /** The time never goes back between calls. */
   long countExpired(long now);
 
   /** The first deadline after that time, or {@link KeyValueStore#NEVER}. */
   long deadlineAfter(long time);
 
   void forEachIn(int shard, BiConsumer<ByteArrayKey, Entry> then);
+
+  /** As {@link #forEachIn}, in the order of the keys. */
+  void forEachSortedIn(int shard, BiConsumer<ByteArrayKey, Entry> then);
 
   void forEach(BiConsumer<ByteArrayKey, Entry> then);
 

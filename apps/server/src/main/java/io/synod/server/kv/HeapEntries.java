@@ -1,6 +1,7 @@
 package io.synod.server.kv;
 
 import java.util.List;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -43,6 +44,11 @@ final class HeapEntries implements Entries {
   }
 
   @Override
+  public Scans scansOfQueries() {
+    return Scans.FREE;
+  }
+
+  @Override
   public List<ByteArrayKey> expired(long now, int max) {
     return deadlines.isEmpty() || deadlines.first().at > now ? List.of()
         : reached(now).limit(max).map(Deadline::key).toList();
@@ -71,6 +77,13 @@ final class HeapEntries implements Entries {
   @Override
   public void forEachIn(int shard, BiConsumer<ByteArrayKey, Entry> then) {
     entries.forEachIn(shard, then);
+  }
+
+  @Override
+  public void forEachSortedIn(int shard, BiConsumer<ByteArrayKey, Entry> then) {
+    TreeMap<ByteArrayKey, Entry> sorted = new TreeMap<>();
+    entries.forEachIn(shard, sorted::put);
+    sorted.forEach(then);
   }
 
   @Override

@@ -155,6 +155,7 @@ final class KeyCommands {
   static void keys(KeyValueStore store, CommandArguments arguments, Replies out) throws KvError {
     Listing listing = new Listing(store, new Glob(arguments.bytes(0)), out);
     for (int shard = 0; shard < Entries.SHARDS; shard++) {
+      store.scans().require(Math.max(store.leastKeyBytes(), listing.bytes), Operation.KEYS, "SCAN");
       listing.add(shard);
     }
     listing.write(out);
@@ -182,7 +183,7 @@ final class KeyCommands {
     Listing listing = new Listing(store, glob, out);
     int shards = Entries.SHARDS;
     int next = (int) Math.min(cursor, shards);
-    while (next < shards && listing.seen < count) {
+    while (next < shards && listing.seen < count && store.scans().allows(listing.bytes)) {
       listing.add(next++);
     }
     out.array(2);
@@ -217,6 +218,7 @@ final class KeyCommands {
     private final Replies found;
     private int matches;
     private long seen;
+    private long bytes;
     private long counted;
 
     Listing(KeyValueStore store, Glob glob, Replies out) {
@@ -226,8 +228,12 @@ final class KeyCommands {
     }
 
     void add(int shard) throws KvError {
-      store.entries().forEachIn(shard, this::addIfWanted);
-      long work = 1 + seen * ENTRY_WORK + glob.steps();
+      if (store.scans() == Scans.FREE) {
+        store.entries().forEachIn(shard, this::addIfWanted);
+      } else {
+        store.entries().forEachSortedIn(shard, this::addIfWanted);
+      }
+      long work = 1 + (store.scans() == Scans.LIMITED ? bytes : seen * ENTRY_WORK) + glob.steps();
       store.work(work - counted);
       counted = work;
       if (glob.isExhausted()) {
@@ -237,6 +243,7 @@ final class KeyCommands {
 
     private void addIfWanted(ByteArrayKey key, Entry entry) {
       seen++;
+      bytes += KeyValueStore.bytes(key);
       if (entry.deadline() > store.now() && glob.matches(key.content())) {
         found.bulk(key.content());
         matches++;

@@ -34,6 +34,7 @@ final class KeyValueStore {
   private long entryBytes;
   private long maxValue = Integer.MAX_VALUE;
   private long work;
+  private Scans scans = Scans.FREE;
   /** Null until the log format has WATCH. */
   private ChangeCounts changes;
 
@@ -94,13 +95,32 @@ final class KeyValueStore {
     return entryBytes + leases.bytes();
   }
 
+  /** What a key counts without its value. */
+  static long bytes(ByteArrayKey key) {
+    return ENTRY_BYTES + (long) key.content().length;
+  }
+
   private static long bytes(ByteArrayKey key, Entry entry) {
-    return entry == null ? 0 : ENTRY_BYTES + (long) key.content().length + entry.length();
+    return entry == null ? 0 : bytes(key) + entry.length();
   }
 
   /** From now on, longer values are rejected. */
   void limitValues(long max) {
     maxValue = max;
+  }
+
+  /** Sets the rules for the next command or query. */
+  void scanAs(Scans rules) {
+    scans = rules;
+  }
+
+  Scans scans() {
+    return scans;
+  }
+
+  /** The least that all keys count without their values. */
+  long leastKeyBytes() {
+    return entries.size() * ENTRY_BYTES;
   }
 
   /** Rejects a value of this length if it is above the limit. */

@@ -146,7 +146,8 @@ final class RespSession {
       answer(Reply.error(refusal.get()));
       return true;
     }
-    if (!sender.accepts(size, writes)) {
+    // Behind a write, KEYS would go through the log, and keep all replicas busy.
+    if (!sender.accepts(size, writes) || operation == Operation.KEYS && !sender.isIdle()) {
       return false;
     }
     sender.add(encode(operation, parser, in, 0), writes, slot(writes));
