@@ -179,7 +179,7 @@ final class ClientCore {
         connection.waitLonger();
       }
       moveOn(leave.get(), now);
-    } else if (answer instanceof ClientMessage.Pong && reads.wantsLog() && owed.isEmpty()) {
+    } else if (answer instanceof ClientMessage.Pong && reads.wantsOnlyLog() && owed.isEmpty()) {
       moveOn("it runs an earlier release, whose log cannot be read", now);
     } else if (answer instanceof ClientMessage.Stalled stalled) {
       failures.add(nodes.current(), stalled.reason(), now);

@@ -54,8 +54,9 @@ final class ReadTable {
     }
   }
 
-  boolean wantsLog() {
-    return reads.values().stream().anyMatch(PendingLogRead.class::isInstance);
+  /** Whether there are reads, and all are of the log. */
+  boolean wantsOnlyLog() {
+    return !isEmpty() && reads.values().stream().allMatch(PendingLogRead.class::isInstance);
   }
 
   void answered(ClientMessage.QueryResult result, long now) {
