@@ -9,12 +9,19 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.synod.api.log.LogOutcome;
 import io.synod.api.log.Position;
+import io.synod.api.membership.Change;
+import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.model.InstanceId;
+import io.synod.api.model.Role;
+import io.synod.api.plugin.Settings;
 import io.synod.client.SynodClient;
 import io.synod.examples.disk.Inventory;
 import io.synod.examples.disk.Mirror;
+import io.synod.testkit.decorator.ForwardingMachine;
 import io.synod.testkit.servers.PostgresServer;
 import io.synod.tools.cluster.ServerProcess;
+import io.synod.transport.netty.NettySettings;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -25,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,8 +73,65 @@ class FollowingTest {
           IntStream.range(0, 100).mapToObj(i -> new Inventory.Restock("item " + i, 1)).toList());
       Position end = Position.parse(stored);
       assertThat(List.of(new Position("other", end.instance(), end.index(), end.digest()),
-          new Position(end.cluster(), end.instance(), end.index(), end.digest() + 1)))
+          new Position(end.cluster(), end.instance(), end.index(), end.digest() + 1),
+          new Position(end.cluster(), end.instance().plus(1_000), end.index(), end.digest())))
           .allMatch(foreign -> join(client.readLog(foreign, 1)) instanceof LogOutcome.Refused);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"multi-paxos", "cheap-paxos", "vertical-paxos", "disk-paxos"})
+  void aClientFollowsThroughARestartAndBeginsAtANewMember(String variant) throws Exception {
+    try (Warehouses all = new Warehouses(directory, "synod.variant=" + variant)) {
+      all.start();
+      all.restock(0, 50);
+      all.snapshot(0);
+      all.restock(0, 20);
+      all.nodes.kill(0);
+      all.nodes.start(0);
+      all.nodes.start(3);
+      await().atMost(PATIENCE).until(() -> join(all.nodes.node(0).membership().change(
+          new Change.Add(all.nodes.seat(3).as(Role.LEARNER)), line -> {})),
+          ChangeOutcome.Active.class::isInstance);
+      all.restock(3, 10);
+      for (int node = 0; node < 4; node++) {
+        try (SynodClient client = client(all, node)) {
+          assertThat(follow(client, 80)).isEqualTo(all.stock);
+        }
+      }
+    }
+  }
+
+  private static Map<String, Long> follow(SynodClient client, int commands) {
+    List<Object> seen = new ArrayList<>();
+    for (Position after = Position.START; seen.size() < commands; ) {
+      var page = (LogOutcome.Commands) join(client.readLog(after, 500));
+      page.commands().forEach(applied -> Inventory.TYPES.command(applied).ifPresent(seen::add));
+      after = page.next();
+    }
+    return seen.stream().collect(Collectors.groupingBy(
+        command -> ((Inventory.Restock) command).item(), Collectors.counting()));
+  }
+
+  @Test
+  void aClientIsToldWhichLimitTheEventsOfACommandExceed() throws Exception {
+    try (Warehouses all = new Warehouses(directory);
+        SynodClient client = SynodClient.builder(Warehouses.NAME)
+            .settings(Settings.DEFAULTS.with(NettySettings.MAX_FRAME, 2L << 20))
+            .node("" + all.nodes.addresses().get(0)).build()) {
+      all.machines = () -> new ForwardingMachine(Warehouses.inHeap()) {
+        @Override
+        public byte[] apply(Context context, ByteBuffer command) {
+          context.emit(new byte[3 << 20]);
+          return super.apply(context, command);
+        }
+      };
+      all.start();
+      all.restock(0, 1);
+      assertThat(join(client.readLog(Position.START, 1 << 20))).isInstanceOfSatisfying(
+          LogOutcome.Refused.class, refused -> assertThat(refused.detail()).contains("max-frame"));
+      assertThat(((LogOutcome.Commands) join(all.nodes.node(0).readLog(Position.START, 1)))
+          .commands().get(0).events().get(0)).hasSize(3 << 20);
     }
   }
 

@@ -286,9 +286,16 @@ public final class Replica implements ReplicatedStateMachine {
   /** From now on, notes the applied values there. Returns what answers the reads of that log. */
   public LogFeed feed(AppliedLog log) {
     applier.onApplied(log::applied);
-    feed = Optional.of(new LogFeed(
-        context, log, () -> read(ReadMode.LINEARIZABLE, InstanceId.NONE, null, unused -> {})));
+    feed = Optional.of(new LogFeed(context, log, broadcast::leading, this::catchUp));
     return feed.get();
+  }
+
+  private void catchUp(Runnable then) {
+    read(ReadMode.LINEARIZABLE, InstanceId.NONE, null, outcome -> {
+      if (outcome instanceof ReadOutcome.Answer) {
+        then.run();
+      }
+    });
   }
 
   @Override

@@ -9,8 +9,8 @@ import io.synod.api.model.Value;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Collection;
-import java.util.Iterator;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
@@ -26,7 +26,7 @@ public final class AppliedLog {
   private final LongSupplier memory;
   /** Of the values that are delivered and not applied yet. */
   private final ArrayDeque<LogPoint> digests = new ArrayDeque<>();
-  private final ArrayDeque<AppliedValue> recent = new ArrayDeque<>();
+  private final TreeMap<InstanceId, AppliedValue> recent = new TreeMap<>();
   private long recentBytes;
   private long newEventBytes;
   private LogPoint last = new LogPoint(InstanceId.NONE, 0);
@@ -53,9 +53,9 @@ public final class AppliedLog {
     newEventBytes += applied.eventBytes();
     // The newest value does not count, so that a large one does not drive out all others at once.
     for (long limit = memory.getAsLong(); recentBytes > limit; ) {
-      recentBytes -= recent.remove().size();
+      recentBytes -= recent.pollFirstEntry().getValue().size();
     }
-    recent.add(applied);
+    recent.put(applied.instance(), applied);
     recentBytes += applied.size();
   }
 
@@ -87,13 +87,8 @@ public final class AppliedLog {
     return last.instance().plus(1L - recent.size());
   }
 
-  /** The values in memory from that instance on. Most consumers want the last few. */
+  /** The values in memory from that instance on. A view. */
   Collection<AppliedValue> recentFrom(InstanceId from) {
-    ArrayDeque<AppliedValue> found = new ArrayDeque<>();
-    Iterator<AppliedValue> backwards = recent.descendingIterator();
-    for (long left = last.instance().minus(from); left >= 0; left--) {
-      found.addFirst(backwards.next());
-    }
-    return found;
+    return recent.tailMap(from).values();
   }
 }

@@ -9,6 +9,8 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.replication.ReplicatedStateMachine.LogReader;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * Answers reads of the log. Consumers must not delay the cluster: all together get one read of the
@@ -16,6 +18,8 @@ import java.util.ArrayDeque;
  */
 public final class LogFeed {
   private static final int MAX_BYTES = 1 << 20;
+  /** Sending even an empty answer takes about as long as collecting so many bytes. */
+  private static final int BYTES_PER_ANSWER = 16 << 10;
   private static final int MAX_WAITING = 1_024;
   /** Less than half of the time after which a client leaves a node. */
   private static final long WAIT_NANOS = Duration.ofMillis(400).toNanos();
@@ -31,18 +35,23 @@ public final class LogFeed {
   private final NodeContext context;
   private final AppliedLog log;
   private final ArrayDeque<Read> waiting = new ArrayDeque<>();
-  private final Runnable hurry;
+  private final BooleanSupplier leads;
+  private final Consumer<Runnable> catchUp;
   private long hurriedNanos;
-  private InstanceId hurriedAt = InstanceId.NONE;
   private boolean readsDisk;
   private long budget;
 
-  /** {@code hurry} makes the leader tell its decisions at once for a second. */
-  public LogFeed(NodeContext context, AppliedLog log, Runnable hurry) {
-    this.hurry = hurry;
-    this.hurriedNanos = context.clock().nanos() - HURRY_NANOS;
+  /**
+   * {@code catchUp} is a linearizable read: it calls back, if it can, when all that any replica had
+   * applied before is applied here. It also makes the leader tell decisions at once for a second.
+   */
+  public LogFeed(
+      NodeContext context, AppliedLog log, BooleanSupplier leads, Consumer<Runnable> catchUp) {
     this.context = context;
     this.log = log;
+    this.leads = leads;
+    this.catchUp = catchUp;
+    this.hurriedNanos = context.clock().nanos() - HURRY_NANOS;
   }
 
   public void read(String cluster, Position after, int maxBytes, LogReader then) {
@@ -53,20 +62,27 @@ public final class LogFeed {
       then.accept(new LogOutcome.Unavailable(
           MAX_WAITING + " reads of the log wait at " + context.self()));
     } else {
-      waiting.add(new Read(cluster, after, Math.max(1, Math.min(maxBytes, MAX_BYTES)),
+      enqueue(new Read(cluster, after, Math.max(1, Math.min(maxBytes, MAX_BYTES)),
           context.clock().nanos(), then));
-      hurryIfBusy();
     }
   }
 
-  /** A consumer of an idle log causes no message. */
-  private void hurryIfBusy() {
-    long now = context.clock().nanos();
-    if (now - hurriedNanos >= HURRY_NANOS && hurriedAt.before(log.last().instance())) {
-      hurriedNanos = now;
-      hurriedAt = log.last().instance();
-      hurry.run();
+  private void enqueue(Read read) {
+    waiting.add(read);
+    if (isAhead(read)) {
+      catchUp.accept(() -> {
+        if (isAhead(read) && waiting.remove(read)) {
+          read.then().accept(read.page().ofOtherHistory());
+        }
+      });
+    } else if (read.began() - hurriedNanos >= HURRY_NANOS && !leads.getAsBoolean()) {
+      hurriedNanos = read.began();
+      catchUp.accept(() -> {});
     }
+  }
+
+  private boolean isAhead(Read read) {
+    return log.last().instance().before(read.after().instance());
   }
 
   /** A snapshot has replaced the state. */
@@ -95,17 +111,21 @@ public final class LogFeed {
   /** Returns false if the read must wait. */
   private boolean serve(Read read, boolean late) {
     LogPoint end = log.last();
-    boolean behind = end.instance().before(read.after().instance());
-    if (behind || !read.then().hasRoom()) {
-      return late && answer(read, new LogOutcome.Unavailable(behind
-          ? context.self() + " has applied the log only up to instance " + end.instance()
-          : "earlier answers of " + context.self() + " have not been received yet"));
+    if (isAhead(read)) {
+      return late && answer(read, new LogOutcome.Unavailable(
+          context.self() + " has applied the log only up to instance " + end.instance()));
     }
     InstanceId from = read.after().firstUnread();
     if (end.instance().before(from)) {
       return late && answer(read, read.page().atEnd(end));
+    } else if (!read.then().hasRoom()) {
+      return late && answer(read, new LogOutcome.Unavailable(
+          "earlier answers of " + context.self() + " have not been received yet"));
     } else if (!from.before(log.firstRecent())) {
-      return answer(read, read.page().of(log.recentFrom(from)));
+      LogPage page = read.page();
+      LogOutcome outcome = page.of(log.recentFrom(from));
+      budget -= page.searchedBytes();
+      return answer(read, outcome);
     }
     LogArchive archive = log.archive();
     if (archive.has(from)) {
@@ -130,9 +150,7 @@ public final class LogFeed {
   }
 
   private boolean answer(Read read, LogOutcome outcome) {
-    if (outcome instanceof LogOutcome.Commands page) {
-      page.commands().forEach(command -> budget -= command.size());
-    }
+    budget -= BYTES_PER_ANSWER;
     read.then().accept(outcome);
     return true;
   }

@@ -21,6 +21,7 @@ final class LogPage {
   private long room;
   private Position next;
   private int nextEvent;
+  private long searchedBytes;
 
   LogPage(String cluster, Position after, int maxBytes) {
     this.cluster = cluster;
@@ -37,6 +38,7 @@ final class LogPage {
     }
     for (AppliedValue applied : values) {
       nextEvent = 0;
+      searchedBytes += applied.size();
       if (!applied.commands().isEmpty()) {
         Batch.forEach(applied.value(), (index, entry) -> add(applied, index, entry));
       }
@@ -46,6 +48,11 @@ final class LogPage {
       next = position(applied.point(), Position.END);
     }
     return new LogOutcome.Commands(commands, next);
+  }
+
+  /** The work for the answer. Even for one command, its whole value is searched. */
+  long searchedBytes() {
+    return searchedBytes;
   }
 
   /** The answer if the position is the end of the log. */
@@ -58,9 +65,9 @@ final class LogPage {
     return after.cluster().isEmpty() || LogDigests.match(after.digest(), digest);
   }
 
-  private LogOutcome ofOtherHistory() {
-    return new LogOutcome.Refused("the log had other commands up to the position " + after
-        + ": the cluster was created again since. Begin again with a query or a backup");
+  LogOutcome ofOtherHistory() {
+    return new LogOutcome.Refused("the position " + after + " is not in the log of this cluster,"
+        + " which may have been created again since. Begin again with a query or a backup");
   }
 
   private void add(AppliedValue applied, int index, ByteBuffer entry) {
