@@ -35,7 +35,7 @@ public interface Snapshots {
     return 0;
   }
 
-  /** What is left of a copy that was interrupted, also by a restart. */
+  /** The files of the copy that is running, or that was interrupted, also by a restart. */
   default Optional<UnfinishedCopy> unfinishedCopy() {
     return Optional.empty();
   }
@@ -136,8 +136,11 @@ public interface Snapshots {
     then.accept(hash);
   }
 
-  /** Files of that peer, with so many bytes, that the next copy uses or deletes. */
-  record UnfinishedCopy(NodeId source, long bytes) {}
+  /**
+   * So many bytes of that peer's snapshot are here, also as files of this node's own snapshot. The
+   * next copy uses or deletes them.
+   */
+  record UnfinishedCopy(NodeId source, InstanceId last, long bytes) {}
 
   /** Receives the result of writing a snapshot; one of its methods is called, once. */
   interface Writing {

@@ -52,7 +52,7 @@ final class IncomingFiles {
       inherited.add(file);
     }
     long all = bytes;
-    unfinished = source.map(peer -> new Snapshots.UnfinishedCopy(peer, all));
+    unfinished = source.map(peer -> new Snapshots.UnfinishedCopy(peer, wanted, all));
   }
 
   Optional<Snapshots.UnfinishedCopy> unfinished() {
@@ -112,13 +112,17 @@ final class IncomingFiles {
         partial(file), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
       out.write(bytes, at, count);
     }
-    unfinished =
-        unfinished.map(copy -> new Snapshots.UnfinishedCopy(copy.source(), copy.bytes() + count));
+    grown(count);
     if (before + count == file.length()) {
       finish(file);
     } else if ((before + count) / FORCE_BYTES > before / FORCE_BYTES) {
       volume.force(partial(file));
     }
+  }
+
+  private void grown(long bytes) {
+    unfinished = unfinished.map(
+        copy -> new Snapshots.UnfinishedCopy(copy.source(), wanted, copy.bytes() + bytes));
   }
 
   private void finish(SnapshotFile file) throws IOException {
@@ -128,6 +132,7 @@ final class IncomingFiles {
       return;
     }
     volume.delete(partial(file));
+    grown(-file.length());
     if (!inherited.remove(partial(file))) {
       throw new DamagedCopyException("the file " + file.name() + " has a wrong checksum");
     }

@@ -12,6 +12,7 @@ import io.synod.api.message.Message;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
+import io.synod.api.storage.SnapshotInfo;
 import io.synod.retransmission.Retransmission;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -59,8 +60,8 @@ final class CatchUpClient {
   private int triesAtSource;
   /** Doubles with each copy that it ends, because the links to all peers may be slow. */
   private long chunkTimeoutNanos = CHUNK_TIMEOUT_NANOS;
-  /** The last snapshot for which the disk had no space. */
-  private InstanceId noRoomFor = InstanceId.NONE;
+  /** The last snapshot of each peer for which the disk had no space. */
+  private final Map<NodeId, InstanceId> noRoomFor = new TreeMap<>();
 
   /** The state of the next chunk of a snapshot. */
   private enum Chunk { REQUESTED, LATE, WRITING }
@@ -260,23 +261,40 @@ final class CatchUpClient {
       chunkTimeoutNanos = Math.min(CHUNK_TIMEOUT_MAX_NANOS, 2 * chunkTimeoutNanos);
     }
     cancelCopy(); // the new copy may need its disk space
-    Optional<String> refusalReason = snapshots.refusalReason(offer.length()
-        - snapshots.unfinishedCopy().map(Snapshots.UnfinishedCopy::bytes).orElse(0L));
-    if (refusalReason.isPresent()) {
-      if (!offer.last().equals(noRoomFor)) {
-        noRoomFor = offer.last();
-        context.log().warn("this node is behind and needs the snapshot of " + from + " ("
-            + offer.length() + " bytes): " + refusalReason.get());
-      }
+    triesAtSource = 0;
+    long present = filesOf(from, offer.last()).orElseGet(this::mostReusableBytes);
+    if (lacksRoom(from, offer.last(), offer.length() - present)) {
       return; // the timer will ask again
     }
-    triesAtSource = 0;
     receiving = new Receiving(from, offer, new ChunkFlow(offer.length(), snapshots.readAheadBytes(),
         context.settings().get(BroadcastSettings.COPY_RATE), context.clock().nanos()));
     snapshots.beginReceive(from, offer.last(), offer.length());
     context.log().info("copying the snapshot up to instance " + offer.last() + " ("
         + offer.length() + " bytes) from " + from);
     fetch();
+  }
+
+  /** How many bytes of that snapshot are here; empty until its list of files has arrived. */
+  private Optional<Long> filesOf(NodeId source, InstanceId last) {
+    return snapshots.unfinishedCopy()
+        .filter(copy -> copy.source().equals(source) && copy.last().equals(last))
+        .map(Snapshots.UnfinishedCopy::bytes);
+  }
+
+  /** The immutable files of this node's snapshot, and what an earlier copy has left. */
+  private long mostReusableBytes() {
+    return snapshots.newest().map(SnapshotInfo::length).orElse(0L) - snapshots.rewrittenBytes()
+        + snapshots.unfinishedCopy().map(Snapshots.UnfinishedCopy::bytes).orElse(0L);
+  }
+
+  private boolean lacksRoom(NodeId source, InstanceId last, long missing) {
+    long bytes = Math.max(0, missing);
+    Optional<String> refusalReason = snapshots.refusalReason(bytes);
+    if (refusalReason.isPresent() && !last.equals(noRoomFor.put(source, last))) {
+      context.log().warn("this node is behind and needs the snapshot of " + source + " (" + bytes
+          + " bytes): " + refusalReason.get());
+    }
+    return refusalReason.isPresent();
   }
 
   private void fetch() {
@@ -320,11 +338,14 @@ final class CatchUpClient {
     }
     now.flow.written(bytes, reached, context.clock().nanos());
     resend.answered();
-    if (reached < now.length) {
+    if (reached >= now.length) {
+      snapshots.commitReceived(ok -> onCommitted(now, ok));
+    } else if (filesOf(now.source, now.last).map(present -> now.length - Math.max(present, reached))
+        .filter(missing -> lacksRoom(now.source, now.last, missing)).isPresent()) {
+      cancelCopy(); // its files stay, and the timer will ask again
+    } else {
       fetch();
       now.flow.next().ifPresent(early -> write(now, early));
-    } else {
-      snapshots.commitReceived(ok -> onCommitted(now, ok));
     }
   }
 

@@ -8,6 +8,7 @@ import static io.synod.testkit.fake.LayerHarness.N3;
 import static io.synod.testkit.fake.LayerHarness.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.api.effect.Snapshots.UnfinishedCopy;
 import io.synod.api.message.BroadcastMessage;
 import io.synod.api.message.BroadcastMessage.Decisions;
 import io.synod.api.message.BroadcastMessage.FetchSnapshotChunk;
@@ -339,5 +340,35 @@ class CatchUpClientTest {
     snapshots.written();
     assertThat(installed).containsExactly(at(9));
     assertThat(harness.takeSent()).containsExactly(asks(N2, 10));
+  }
+
+  @Test
+  void filesThatTheNodeHasNeedNoSpace() {
+    snapshots.haveFiles(200);
+    snapshots.free(50);
+    fetching();
+    snapshots.unfinished(new UnfinishedCopy(N2, at(9), 200));
+    chunk(N2, 9, 0, 10);
+    snapshots.written();
+    assertThat(harness.takeSent()).containsExactly(fetches(N2, 9, 10));
+  }
+
+  @Test
+  void aCopyWhoseFilesDoNotFitWaitsAtItsSourceUntilThereIsSpace() {
+    snapshots.haveFiles(200);
+    fetching();
+    snapshots.free(50);
+    snapshots.unfinished(new UnfinishedCopy(N2, at(9), 0));
+    chunk(N2, 9, 0, 10);
+    snapshots.written();
+    for (int i = 0; i < 10; i++) {
+      harness.advance(400);
+      assertThat(harness.takeSent()).containsOnly(asks(N2, 1));
+      catchUp.onOffer(N2, new SnapshotOffer(MINE, at(9), 250));
+    }
+    assertThat(harness.notes()).filteredOn(note -> note.contains("no space")).hasSize(1);
+    snapshots.free(250);
+    catchUp.onOffer(N2, new SnapshotOffer(MINE, at(9), 250));
+    assertThat(harness.takeSent()).containsExactly(fetches(N2, 9, 0));
   }
 }

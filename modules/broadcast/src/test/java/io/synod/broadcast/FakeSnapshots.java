@@ -18,6 +18,9 @@ public final class FakeSnapshots implements Snapshots {
   private Runnable pending;
   private Set<InstanceId> kept = Set.of();
   private long logDiskSpace = Long.MAX_VALUE;
+  private long freeBytes = Long.MAX_VALUE;
+  private long immutableBytes;
+  private Optional<UnfinishedCopy> unfinished = Optional.empty();
   private int begun;
   private boolean committed;
   private boolean damaged;
@@ -34,6 +37,35 @@ public final class FakeSnapshots implements Snapshots {
 
   void fillDisk() {
     logDiskSpace = 0;
+  }
+
+  void free(long bytes) {
+    freeBytes = bytes;
+  }
+
+  /** Its own snapshot consists of immutable files. */
+  void haveFiles(int bytes) {
+    have(1, new byte[bytes]);
+    immutableBytes = bytes;
+  }
+
+  void unfinished(UnfinishedCopy copy) {
+    unfinished = Optional.of(copy);
+  }
+
+  @Override
+  public Optional<UnfinishedCopy> unfinishedCopy() {
+    return unfinished;
+  }
+
+  @Override
+  public long rewrittenBytes() {
+    return content.length - immutableBytes;
+  }
+
+  @Override
+  public Optional<String> refusalReason(long bytes) {
+    return Optional.of("no space").filter(why -> bytes > freeBytes);
   }
 
   Set<InstanceId> kept() {
