@@ -3,6 +3,7 @@ package io.synod.testkit.simulator;
 import com.google.inject.Injector;
 import com.google.inject.Module;
 import io.synod.api.plugin.Plugin;
+import io.synod.api.replication.DiskStateMachine;
 import io.synod.api.replication.StateMachine;
 import io.synod.node.variant.VariantResolver;
 import io.synod.node.variant.VariantText;
@@ -196,6 +197,11 @@ public final class SimulatedCluster<M extends StateMachine> {
     if (commands == null) {
       throw new IllegalStateException("the commands of clients are missing: call"
           + " .commands(random -> ...)");
+    }
+    if (machine.get() instanceof DiskStateMachine) {
+      throw new IllegalArgumentException("the simulator has no directory for a DiskStateMachine:"
+          + " test it with DiskStateMachineContract and 'synod torture --machine'. For typed"
+          + " tables, simulate a TypedStateMachine with the same state");
     }
     Application application =
         new Application(machine, model, commands, queries, state, null);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.synod.api.replication.CommandRejectedException;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
+import io.synod.testkit.simulator.machine.MachineWithFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -208,5 +209,12 @@ class SimulatedClusterTest {
         .isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> cluster(Account::new).variant("autumn").check())
         .hasMessageContaining("autumn");
+  }
+
+  @Test
+  void aMachineThatNeedsADirectoryIsRefused() {
+    assertThatThrownBy(cluster(() -> new MachineWithFiles(null, () -> false))::check)
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining("test it with DiskStateMachineContract");
   }
 }

@@ -26,7 +26,7 @@ public final class MachineServer {
     Path trace = Files.createTempFile(file.getParent(), config.node() + "-", MachineTrace.SUFFIX);
     ServerMetrics metrics = new ServerMetrics();
     Node node = Synod.node().configuration(config)
-        .stateMachine(new MachineTrace(load(args[1]).create(), trace))
+        .stateMachine(MachineTrace.of(load(args[1]).create(), trace))
         .observer(metrics.observer()).start();
     new AdminServer(node, metrics, config.settings())
         .start(PeerAddress.parse(config.get(ServerSettings.ADMIN_LISTEN)));

@@ -2,7 +2,9 @@ package io.synod.tools.torture.machine;
 
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.CommandRejectedException;
+import io.synod.api.replication.DiskStateMachine;
 import io.synod.api.replication.StateMachine;
+import io.synod.testkit.decorator.ForwardingDiskMachine;
 import io.synod.testkit.decorator.ForwardingMachine;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -57,6 +59,18 @@ public final class MachineTrace extends ForwardingMachine {
       return rejected == other.rejected && Arrays.equals(command, other.command)
           && Arrays.equals(result, other.result);
     }
+  }
+
+  /** Traces the machine. The result works in a directory if the machine does. */
+  static StateMachine of(StateMachine machine, Path file) throws IOException {
+    MachineTrace trace = new MachineTrace(machine, file);
+    return !(machine instanceof DiskStateMachine onDisk) ? trace
+        : new ForwardingDiskMachine(onDisk) {
+          @Override
+          public byte[] apply(Context context, ByteBuffer command) {
+            return trace.apply(context, command);
+          }
+        };
   }
 
   MachineTrace(StateMachine machine, Path file) throws IOException {

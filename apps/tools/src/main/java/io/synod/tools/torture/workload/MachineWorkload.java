@@ -2,9 +2,11 @@ package io.synod.tools.torture.workload;
 
 import io.synod.api.model.InstanceId;
 import io.synod.api.plugin.Settings;
+import io.synod.api.replication.DiskStateMachine;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
+import io.synod.api.replication.StateMachine;
 import io.synod.api.transport.PeerAddress;
 import io.synod.client.ClientSettings;
 import io.synod.client.SynodClient;
@@ -163,6 +165,15 @@ public final class MachineWorkload implements Workload {
       }
     }
     calls.removeIf(this::mayBeStale);
-    return new MachineCheck(log, calls).run(machine.create());
+    StateMachine model = machine.create();
+    if (!(model instanceof DiskStateMachine onDisk)) {
+      return new MachineCheck(log, calls).run(model);
+    }
+    onDisk.open(Files.createTempDirectory(cluster.directory, "model"));
+    try {
+      return new MachineCheck(log, calls).run(onDisk);
+    } finally {
+      onDisk.close();
+    }
   }
 }
