@@ -30,7 +30,12 @@ public record FilePool(Volume volume, Path root) {
     volume.created(directory());
   }
 
-  Path of(SnapshotFile file) {
+  /** For links that are needed only as long as a process runs. Each start empties it. */
+  public Path reading() {
+    return root.resolve("reading");
+  }
+
+  public Path of(SnapshotFile file) {
     return directory().resolve(file.hash());
   }
 
@@ -73,7 +78,12 @@ public record FilePool(Volume volume, Path root) {
     if (!Files.exists(of(file))) {
       throw damaged(file, "is missing");
     }
-    long length = Files.size(of(file));
+    checkLength(file, of(file));
+  }
+
+  /** The same for another link of that file. */
+  void checkLength(SnapshotFile file, Path link) throws IOException {
+    long length = Files.size(link);
     if (length != file.length()) {
       throw damaged(file, "has " + length + " bytes instead of " + file.length());
     }

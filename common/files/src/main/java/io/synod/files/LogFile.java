@@ -15,6 +15,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -59,23 +60,27 @@ final class LogFile {
     return Optional.of(new LogFile(path, first, last, Files.size(path)));
   }
 
-  /** Cuts off what follows that instance. Does nothing if the file lacks it, or ends with it. */
-  void endAt(long instance, Volume volume) throws IOException {
-    if (instance < first || instance >= last) {
-      return;
-    }
+  /**
+   * Checks the records up to that instance, and returns where they end. Empty if the file is open
+   * and ends before, as after the snapshot of a peer.
+   */
+  OptionalLong endOf(long instance) throws IOException {
     long end = Integer.BYTES;
     try (DataInputStream in = open()) {
-      try {
-        requireVersion(in);
-        for (long i = first; i <= instance; i++) {
-          passed(i, end);
-          end += LogRecords.FRAME + LogRecords.next(in, size - end).length;
+      requireVersion(in);
+      for (long i = first; i <= instance; i++) {
+        if (end == size && isOpen()) {
+          return OptionalLong.empty();
         }
-      } catch (IOException e) {
-        return; // as after a snapshot of a peer
+        passed(i, end);
+        end += LogRecords.FRAME + LogRecords.next(in, size - end).length;
       }
     }
+    return OptionalLong.of(end);
+  }
+
+  /** Cuts off what follows that instance, which ends at this offset. */
+  void cut(long instance, long end, Volume volume) throws IOException {
     moveTo(String.format(OPEN, first), volume);
     try (FileChannel file = FileChannel.open(path, StandardOpenOption.WRITE)) {
       file.truncate(end);

@@ -3,14 +3,19 @@ package io.synod.files;
 import io.synod.api.effect.AppliedValue;
 import io.synod.api.effect.EventLog;
 import io.synod.api.model.InstanceId;
+import java.io.EOFException;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -25,6 +30,7 @@ public final class LogFiles {
 
   private static final long FILE_BYTES = 16L << 20;
   private static final int LEAST_FILES = 8;
+  private static final String ELSEWHERE = "; consumers get these commands from other replicas";
 
   private final Volume volume;
   private final Path directory;
@@ -50,17 +56,80 @@ public final class LogFiles {
     this.forced = last;
     List<Path> found = new ArrayList<>(Volume.list(directory));
     Collections.reverse(found);
+    boolean unbroken = true;
     for (Path path : found) {
-      Optional<LogFile> file = LogFile.found(path);
-      if (file.isPresent() && files.isEmpty()) {
-        file.get().endAt(last, volume);
+      Optional<LogFile> file = LogFile.found(path).filter(named -> named.first() <= last);
+      if (file.isPresent() && unbroken) {
+        unbroken = prepend(file.get());
       }
-      if (file.isPresent() && file.get().last() == first() - 1) {
-        add(file.get());
-      } else {
+      if (file.isEmpty() || !unbroken) {
         volume.delete(path);
       }
     }
+  }
+
+  /** Takes the next older file at the start, or says why the log does not reach further back. */
+  private boolean prepend(LogFile file) throws IOException {
+    if (files.isEmpty() && file.last() > last) {
+      OptionalLong end;
+      try {
+        end = file.endOf(last);
+      } catch (IOException e) {
+        reportDamage(file, e);
+        return false;
+      }
+      if (end.isPresent()) {
+        file.cut(last, end.getAsLong(), volume);
+      }
+    }
+    if (file.last() == first() - 1) {
+      add(file);
+      return true;
+    } else if (files.isEmpty()) {
+      log.info("the log files end before the snapshot as of instance " + last + ", as after a copy"
+          + " from a peer. The node deletes them" + ELSEWHERE);
+    } else {
+      log.warn("the log file with instance " + (first() - 1) + " is missing in " + directory
+          + ". The node deletes the older ones" + ELSEWHERE);
+    }
+    return false;
+  }
+
+  private void reportDamage(LogFile file, IOException cause) throws IOException {
+    if (cause.getClass() == FileSystemException.class || cause instanceof AccessDeniedException) {
+      throw cause; // it could not be opened, which says nothing about its content
+    }
+    log.warn("the log file " + damage(file.path(), cause) + ". The node deletes it and the older"
+        + " ones" + ELSEWHERE + ". Check the disk");
+  }
+
+  private static String damage(Path file, IOException cause) {
+    return file + " is damaged ("
+        + (cause instanceof EOFException ? "it ends too early" : cause.getMessage()) + ")";
+  }
+
+  /**
+   * Reads all that was forced in a store with that snapshot, and says what is wrong with each
+   * damaged file. Changes nothing; the node may be running.
+   */
+  public static Map<Path, String> check(Path store, InstanceId snapshot) throws IOException {
+    Map<Path, String> damaged = new TreeMap<>();
+    Path directory = store.resolve(NAME);
+    for (Path path : Files.isDirectory(directory) ? Volume.list(directory) : List.<Path>of()) {
+      try {
+        Optional<LogFile> file =
+            LogFile.found(path).filter(named -> named.first() <= snapshot.number());
+        if (file.isPresent()) {
+          file.get().endOf(Math.min(file.get().last(), snapshot.number()));
+        }
+      } catch (NoSuchFileException e) {
+        // the node has renamed or deleted it
+      } catch (IOException e) {
+        damaged.put(path, damage(path, e) + ". It is only a log file, and the state is not"
+            + " affected: stop the node, delete this file, and start the node again");
+      }
+    }
+    return damaged;
   }
 
   long first() {
@@ -131,11 +200,7 @@ public final class LogFiles {
     try {
       return file.read(from, maxBytes);
     } catch (IOException e) {
-      if (e.getClass() == FileSystemException.class) {
-        throw e; // it could not be opened, which says nothing about its content
-      }
-      log.warn("the log file " + file.path() + " is damaged (" + e + "). The node deletes it and"
-          + " the older ones; consumers get these commands from other replicas. Check the disk");
+      reportDamage(file, e);
       deleteWhile(older -> older.first() <= file.first());
       return List.of();
     }

@@ -39,6 +39,16 @@ class LogFilesTest {
     return log;
   }
 
+  private static void damage(Path file) throws IOException {
+    byte[] bytes = Files.readAllBytes(file);
+    bytes[VALUE / 2]++;
+    Files.write(file, bytes);
+  }
+
+  private Path file(int index) throws IOException {
+    return Volume.list(store.resolve(LogFiles.NAME)).get(index);
+  }
+
   @Test
   void aStartKeepsExactlyTheValuesUpToTheSnapshot() throws IOException {
     LogFiles before = append(open(0), 1, 12);
@@ -50,6 +60,7 @@ class LogFilesTest {
     }
     assertThat(log.read(13, 1)).isEmpty();
     assertThat(log.read(1, VALUE * 5 / 2)).hasSize(2);
+    assertThat(warnings).isEmpty();
   }
 
   @Test
@@ -78,12 +89,44 @@ class LogFilesTest {
   @Test
   void aDamagedFileShortensTheLog() throws IOException {
     LogFiles log = append(open(0), 1, 15);
-    Path second = Volume.list(store.resolve(LogFiles.NAME)).get(1);
-    byte[] bytes = Files.readAllBytes(second);
-    bytes[VALUE / 2]++;
-    Files.write(second, bytes);
+    Path second = file(1);
+    damage(second);
     assertThat(log.read(6, 1)).isEmpty();
     assertThat(log.first()).isEqualTo(11);
     assertThat(warnings).singleElement().asString().contains(second + " is damaged");
+  }
+
+  @Test
+  void aStartNamesADamagedOpenFile() throws IOException {
+    append(open(0), 1, 12);
+    Path open = file(2);
+    damage(open);
+    assertThat(open(12).first()).isEqualTo(13);
+    assertThat(warnings).singleElement().asString().contains(open + " is damaged");
+  }
+
+  @Test
+  void aStartReportsAMissingFile() throws IOException {
+    append(open(0), 1, 17);
+    Files.delete(file(2));
+    assertThat(open(17).first()).isEqualTo(16);
+    assertThat(warnings).singleElement().asString().contains("with instance 15 is missing");
+  }
+
+  @Test
+  void filesThatEndBeforeThePeersSnapshotAreNoDamage() throws IOException {
+    append(open(0), 1, 12);
+    assertThat(LogFiles.check(store, InstanceId.of(20))).isEmpty();
+    assertThat(open(20).first()).isEqualTo(21);
+    assertThat(warnings).singleElement().asString().contains("as after a copy");
+  }
+
+  @Test
+  void aCheckFindsDamageInWhatTheSnapshotHasForced() throws IOException {
+    append(open(0), 1, 12);
+    damage(file(0));
+    damage(file(2));
+    assertThat(LogFiles.check(store, InstanceId.of(12))).containsOnlyKeys(file(0), file(2));
+    assertThat(LogFiles.check(store, InstanceId.of(10))).containsOnlyKeys(file(0));
   }
 }

@@ -5,6 +5,7 @@ import io.synod.api.storage.Journal;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
 import io.synod.files.FilePool;
+import io.synod.files.LogFiles;
 import io.synod.files.Manifest;
 import io.synod.files.SnapshotFile;
 import java.io.BufferedInputStream;
@@ -298,6 +299,7 @@ public final class JournalInspector {
         reader.verify();
         if (snapshot.getKey().equals(found.lastKey())) {
           stateFiles(reader, path);
+          logFiles(InstanceId.of(snapshot.getKey()));
         }
         snapshots++;
       } catch (StorageException e) {
@@ -311,13 +313,36 @@ public final class JournalInspector {
 
   private void stateFiles(SnapshotReader reader, Path snapshot) throws StorageException {
     FilePool pool = FilePool.in(files.directory(), disk::forceDirectory);
+    Manifest manifest;
     try {
-      for (SnapshotFile file : Manifest.take(new BufferedInputStream(reader.stream())).files()) {
+      manifest = Manifest.take(new BufferedInputStream(reader.stream()));
+    } catch (IOException e) {
+      throw unreadable(snapshot, e);
+    }
+    for (SnapshotFile file : manifest.files()) {
+      try {
         pool.check(file);
+      } catch (IOException e) {
+        if (Files.exists(snapshot)) { // otherwise a running node has deleted both
+          damaged(unreadable(pool.of(file), e), pool.of(file));
+        }
+      }
+    }
+  }
+
+  private void logFiles(InstanceId snapshot) throws StorageException {
+    try {
+      for (var file : LogFiles.check(files.directory(), snapshot).entrySet()) {
+        damaged(file.getKey(), 0, file.getValue());
       }
     } catch (IOException e) {
-      throw e instanceof StorageException known ? known : FileErrorMessages.unreadable(snapshot, e);
+      throw unreadable(files.directory().resolve(LogFiles.NAME), e);
     }
+  }
+
+  private static StorageException unreadable(Path path, IOException cause) {
+    return cause instanceof StorageException known
+        ? known : FileErrorMessages.unreadable(path, cause);
   }
 
   private void damaged(StorageException cause, Path path) throws StorageException {

@@ -31,6 +31,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -68,12 +69,17 @@ final class SnapshotsWithFiles implements Snapshots {
     store = new StoreWithFiles(new ImageStore(disk, crashPoint), pool);
     work = new WorkingDirectory(machine, pool);
     newest = store.newest();
+    // A crash can leave files that end before a peer's snapshot, so a start may report those.
+    AtomicBoolean opened = new AtomicBoolean();
     EventLog nothingIsDamaged = line -> {
-      throw new IllegalStateException(line);
+      if (opened.get()) {
+        throw new IllegalStateException(line);
+      }
     };
     archive = new QueuedArchive(new LogFiles(volume, disk.files().root(), saved(),
             1L << 10 + random.nextInt(8), () -> false, nothingIsDamaged),
         (bytes, task) -> inBackground(0, () -> task.run().run()));
+    opened.set(true);
     if (newest.isEmpty()) {
       work.open(Manifest.NONE);
     }
