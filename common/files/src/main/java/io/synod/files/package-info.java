@@ -6,7 +6,7 @@
  * synod-state/work       the state machine works here; emptied at each start
  * synod-state/staging    the files of the snapshot that is being taken
  * synod-state/incoming   the files that a peer has sent so far
- * synod-state/reading    links for backups that are being read
+ * synod-state/reading    links for backups and for {@code members force}
  * synod-state/files      the files of all snapshots, named by their hashes
  * synod-log              the applied log
  * </pre>

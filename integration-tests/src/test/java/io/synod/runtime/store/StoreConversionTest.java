@@ -211,6 +211,17 @@ class StoreConversionTest {
   }
 
   @Test
+  void theStateOnDiskStaysInPlaceIfAStorageDoesNotNameItsFiles() throws IOException {
+    Path state = Files.createDirectory(directory.resolve("synod-state"));
+    Path log = Files.createDirectory(directory.resolve("synod-log"));
+
+    new StoreConversion(other(storage -> storage), FILE, directory).run();
+
+    assertThat(state).isDirectory();
+    assertThat(log).isDirectory();
+  }
+
+  @Test
   void aFullDiskLeavesTheStoreAsItWas() throws IOException {
     Stores full = other(storage -> replacing(storage, "snapshots", () -> {
       throw new UncheckedIOException(new IOException("No space left on device"));

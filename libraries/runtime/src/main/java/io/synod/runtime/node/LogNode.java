@@ -208,6 +208,7 @@ final class LogNode implements NodeKind<Node> {
     } catch (StoreRefusedException e) {
       throw new StorageException(e.getMessage(), e);
     }
+    environment.started(storage());
     LOG.info("[{}] listens on {}, store {}{}", config.node(), transport().listening(),
         storage().identity().incarnation(), storage().fresh() ? " (new)" : "");
   }

@@ -3,7 +3,6 @@ package io.synod.runtime.store;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.storage.StorageException;
 import io.synod.files.FilePool;
-import io.synod.files.LogFiles;
 import io.synod.files.Volume;
 import io.synod.security.SafeLog;
 import io.synod.storage.file.DirectoryLock;
@@ -56,7 +55,6 @@ public final class ScratchCopy implements AutoCloseable {
     // Reading the locked file would release the lock.
     List<Path> entries = FileTrees.list(original).stream()
         .filter(entry -> StoreOwners.mayBelongTo(storage, entry.getFileName().toString()))
-        .filter(entry -> !entry.endsWith(FilePool.NAME) && !entry.endsWith(LogFiles.NAME))
         .filter(entry -> lock.isEmpty() || !entry.equals(lockFile)).toList();
     long bytes = 0;
     for (Path entry : entries) {
@@ -107,7 +105,8 @@ public final class ScratchCopy implements AutoCloseable {
   private Path placeFor(long bytes) throws IOException {
     List<Path> places = new ArrayList<>();
     if (Files.isDirectory(stateFiles(original))) {
-      places.add(original.resolve(FilePool.NAME)); // links need the same file system
+      // Links need the same file system. If this process is killed, the node deletes them.
+      places.add(FilePool.in(original, new OsVolume()).reading());
     }
     places.add(Path.of(System.getProperty("java.io.tmpdir")));
     Optional.ofNullable(original.toRealPath().getParent()).ifPresent(places::add);

@@ -3,6 +3,8 @@ package io.synod.runtime.store;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StoreIdentity;
+import io.synod.files.FilePool;
+import io.synod.files.LogFiles;
 import io.synod.storage.file.IdentityFile;
 import io.synod.storage.file.VolumeEntries;
 import java.io.IOException;
@@ -41,10 +43,14 @@ public record StoreOwners(List<Plugins.StoragePlugin> storages) {
     }
   }
 
-  /** Whether the entry of this name in the directory of a store may be a part of the store. */
+  /**
+   * Whether the entry of this name in the directory of a store may be a part of the store. The
+   * state on disk and the log files are the same for all storages.
+   */
   public static boolean mayBelongTo(Plugins.StoragePlugin storage, String name) {
     return storage.ownFiles().map(own -> own.test(name))
-        .orElse(!VolumeEntries.contains(name) && !name.equals(Staging.REPLACED));
+        .orElse(!VolumeEntries.contains(name)
+            && !List.of(Staging.REPLACED, FilePool.NAME, LogFiles.NAME).contains(name));
   }
 
   /**

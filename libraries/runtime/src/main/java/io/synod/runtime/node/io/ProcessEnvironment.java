@@ -116,6 +116,13 @@ public final class ProcessEnvironment implements NodeEnvironment {
     return snapshots;
   }
 
+  /** The state is restored. A start with the wrong state machine fails before, and costs no log. */
+  public void started(Storage storage) throws StorageException {
+    if (keepBytes == 0 && storage.filesDirectory().isPresent()) {
+      ArchiveThread.deleteFiles(storage.filesDirectory().get(), eventLog());
+    }
+  }
+
   @Override
   public CompareAndSetRegister master(NodeConfig config) {
     if (config.get(MasterSettings.SERVERS).isEmpty()) {

@@ -11,6 +11,7 @@ import io.synod.runtime.node.loop.LoopTask;
 import io.synod.runtime.node.monitor.DiskSpace;
 import io.synod.runtime.store.OsVolume;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -47,24 +48,33 @@ public final class ArchiveThread implements QueuedArchive.Worker {
     trimLater();
   }
 
-  /** Empty if the node keeps no log files; those of earlier runs are then deleted. */
+  /** Empty if the node keeps no log files. */
   public static Optional<ArchiveThread> open(String name, Storage storage, long keepBytes,
       DiskSpace space, EventLog log, Consumer<LoopTask> poster) throws StorageException {
-    if (storage.filesDirectory().isEmpty()) {
+    if (keepBytes == 0 || storage.filesDirectory().isEmpty()) {
       return Optional.empty();
     }
     Path store = storage.filesDirectory().get();
     InstanceId snapshot =
         storage.snapshots().newest().map(SnapshotInfo::last).orElse(InstanceId.NONE);
     try {
-      if (keepBytes == 0) {
-        new OsVolume().delete(store.resolve(LogFiles.NAME));
-        return Optional.empty();
-      }
       return Optional.of(new ArchiveThread(name, store,
           new LogFiles(new OsVolume(), store, snapshot, keepBytes, space::isShort, log), poster));
     } catch (IOException e) {
       throw failure(store, e);
+    }
+  }
+
+  /** For a node that keeps no log files: deletes those of earlier runs. */
+  public static void deleteFiles(Path store, EventLog log) throws StorageException {
+    Path directory = store.resolve(LogFiles.NAME);
+    if (Files.exists(directory)) {
+      log.info("deleting " + directory + ", because synod.log.keep-bytes is 0");
+      try {
+        new OsVolume().delete(directory);
+      } catch (IOException e) {
+        throw failure(store, e);
+      }
     }
   }
 
