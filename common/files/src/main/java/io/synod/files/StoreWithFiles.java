@@ -40,7 +40,7 @@ public final class StoreWithFiles extends ForwardingSnapshotStore {
     try {
       pool.create();
       incoming = new IncomingFiles(pool);
-      reading = pool.volume().emptied(pool.root().resolve("reading"));
+      reading = pool.volume().emptied(pool.reading());
       Optional<InstanceId> newest = inner.newest().map(SnapshotInfo::last);
       if (newest.isPresent()) {
         int length = Manifest.lengthIn(start(newest.get(), Manifest.HEAD));
@@ -75,6 +75,17 @@ public final class StoreWithFiles extends ForwardingSnapshotStore {
   public List<SnapshotFile> newestFiles() {
     return Optional.ofNullable(manifests.lastEntry()).map(Map.Entry::getValue)
         .orElse(Manifest.NONE).files();
+  }
+
+  /** Reads all files of the newest snapshot, and fails if one is damaged. */
+  public void verify() throws StorageException {
+    try {
+      for (SnapshotFile file : newestFiles()) {
+        pool.check(file);
+      }
+    } catch (IOException e) {
+      throw failure(e);
+    }
   }
 
   /** Any thread. */

@@ -9,10 +9,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 
 /** Opens and closes a {@link DiskStateMachine}, and takes its files for snapshots. */
@@ -22,8 +25,10 @@ public final class WorkingDirectory {
   private final Volume volume;
   private final Path work;
   private final Path staging;
-  /** Changes with each opening; null while the machine is closed. Guarded by this. */
-  private Object opening;
+  /** Keeps the machine from being closed while it finishes the files of a snapshot. */
+  private final ReentrantLock finishing = new ReentrantLock();
+  /** Changes with each opening; null while the machine is closed. */
+  private volatile Object opening;
   /** The files that may still be in the directory, by name, so that they are hashed only once. */
   private volatile Map<String, SnapshotFile> known = Map.of();
 
@@ -51,7 +56,7 @@ public final class WorkingDirectory {
   }
 
   /** What the directory had may be ahead of the journal, so it is never used again. */
-  public synchronized void open(Manifest manifest) throws IOException {
+  public void open(Manifest manifest) throws IOException {
     close();
     try {
       volume.emptied(work);
@@ -84,7 +89,7 @@ public final class WorkingDirectory {
   }
 
   /** On the loop, in the same step as the stream of the snapshot. One at a time. */
-  public synchronized Staging stage() throws IOException {
+  public Staging stage() throws IOException {
     Object begunIn = opening;
     DiskStateMachine.Remainder rest = Objects.requireNonNull(
         machine.snapshotFiles(volume.emptied(staging)), "snapshotFiles() returned null");
@@ -100,12 +105,16 @@ public final class WorkingDirectory {
     };
   }
 
-  private synchronized void finish(Object begunIn, DiskStateMachine.Remainder rest)
-      throws IOException {
-    if (opening != begunIn) {
-      throw new IOException("the state was closed or replaced meanwhile");
+  private void finish(Object begunIn, DiskStateMachine.Remainder rest) throws IOException {
+    finishing.lock();
+    try {
+      if (opening != begunIn) {
+        throw new IOException("the state was closed or replaced meanwhile");
+      }
+      rest.finish();
+    } finally {
+      finishing.unlock();
     }
-    rest.finish();
   }
 
   /** Names repeat, so a known hash counts only for the very file that it was made of. */
@@ -118,7 +127,7 @@ public final class WorkingDirectory {
       throw new IOException(name + " is a link to a file that may change: copy it, or let"
           + " isImmutable() say that it never changes");
     } else if (before != null && volume.isSameFile(file, pool.of(before))) {
-      pool.checkLength(before);
+      pool.checkLength(before, file); // the snapshot of a peer may empty the pool at any time
       return before;
     }
     try {
@@ -142,10 +151,29 @@ public final class WorkingDirectory {
   }
 
   /** Waits until the machine has finished the files of a snapshot. May be repeated. */
-  public synchronized void close() throws IOException {
-    if (opening != null) {
-      opening = null;
-      machine.close();
+  public void close() throws IOException {
+    finishing.lock();
+    closeAndUnlock();
+  }
+
+  /** The same, but leaves the machine open and returns false if that takes too long. */
+  public boolean close(Duration patience) throws IOException, InterruptedException {
+    boolean idle =
+        finishing.tryLock() || finishing.tryLock(patience.toNanos(), TimeUnit.NANOSECONDS);
+    if (idle) {
+      closeAndUnlock();
+    }
+    return idle;
+  }
+
+  private void closeAndUnlock() throws IOException {
+    try {
+      if (opening != null) {
+        opening = null;
+        machine.close();
+      }
+    } finally {
+      finishing.unlock();
     }
   }
 }

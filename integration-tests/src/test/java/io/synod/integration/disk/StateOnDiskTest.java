@@ -11,6 +11,7 @@ import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.model.Role;
 import io.synod.api.node.Node;
 import io.synod.examples.disk.Warehouse;
+import io.synod.files.LogFiles;
 import io.synod.files.Volume;
 import io.synod.runtime.NodeBuilder;
 import io.synod.runtime.Synod;
@@ -52,6 +53,20 @@ class StateOnDiskTest {
         .set("synod.members", "n1@" + NodeAddresses.free(1).get(0).listen());
   }
 
+  private NewClusterFounder survivor(Warehouses all, int node, String storage) throws IOException {
+    Map<String, String> keys =
+        all.nodes.keys(node, Map.of("synod.cluster", Warehouses.NAME, "synod.storage", storage));
+    Path file = Files.write(directory.resolve("survivor.properties"),
+        keys.entrySet().stream().map(Object::toString).toList());
+    return NewClusterFounder.open(
+        ConfigurationLoader.required(file, Map.of()), Warehouse.machine());
+  }
+
+  private static Path largestFile(Path store) throws IOException {
+    return Collections.max(Volume.list(store.resolve("synod-state/files")),
+        Comparator.comparing(path -> path.toFile().length()));
+  }
+
   @ParameterizedTest
   @CsvSource({"multi-paxos, file", "multi-paxos, rocksdb", "paxos, file", "cheap-paxos, rocksdb",
       "vertical-paxos, file", "disk-paxos, file", "shared-storage, file", "crash-stop, file"})
@@ -89,12 +104,7 @@ class StateOnDiskTest {
       all.snapshot(0);
       all.restock(0, ITEMS);
       all.nodes.close();
-      Map<String, String> keys =
-          all.nodes.keys(0, Map.of("synod.cluster", Warehouses.NAME, "synod.storage", storage));
-      Path file = Files.write(directory.resolve("n1.properties"),
-          keys.entrySet().stream().map(Object::toString).toList());
-      try (NewClusterFounder founder = NewClusterFounder.open(
-          ConfigurationLoader.required(file, Map.of()), Warehouse.machine())) {
+      try (NewClusterFounder founder = survivor(all, 0, storage)) {
         founder.found("forced", directory.resolve("forced"));
       }
       try (Node node = alone("forced").set("synod.storage", storage).start()) {
@@ -139,6 +149,7 @@ class StateOnDiskTest {
       all.nodes.stop(0);
       all.machines = Warehouses::inHeap;
       assertThatThrownBy(() -> all.nodes.start(0)).hasMessageContaining("is of a state on disk");
+      assertThat(all.nodes.data(0).resolve(LogFiles.NAME)).isNotEmptyDirectory();
     }
   }
 
@@ -150,10 +161,11 @@ class StateOnDiskTest {
       all.restock(2, 10 * ITEMS);
       all.snapshot(2);
       all.nodes.kill(2);
-      Path file = Collections.max(Volume.list(all.nodes.data(2).resolve("synod-state/files")),
-          Comparator.comparing(path -> path.toFile().length()));
+      Path file = largestFile(all.nodes.data(2));
       Files.write(file, new byte[8],
           shorter ? StandardOpenOption.TRUNCATE_EXISTING : StandardOpenOption.WRITE);
+      assertThatThrownBy(() -> survivor(all, 2, "file").close()).as("members force")
+          .hasMessageContaining("is damaged: " + file);
       assertThatThrownBy(() -> {
         all.nodes.start(2);
         join(all.nodes.node(2).stopped());

@@ -82,7 +82,7 @@ public final class NewClusterFounder implements AutoCloseable {
       throw new StorageException("there is no store in " + config.data());
     }
     ScratchCopy copy = ScratchCopy.of(storage, config.data());
-    ReadOnlyEnvironment environment = new ReadOnlyEnvironment(machine, StatePlace::of);
+    ReadOnlyEnvironment environment = new ReadOnlyEnvironment(machine, NewClusterFounder::verified);
     AssembledNode assembled = null;
     try {
       assembled = NodeAssembly.of(NewStore.at(config, copy.directory())).compose(environment);
@@ -97,6 +97,14 @@ public final class NewClusterFounder implements AutoCloseable {
       close(copy, environment, assembled);
       throw e;
     }
+  }
+
+  /** The new cluster will have no other copy of these files. */
+  private static StatePlace verified(StateMachine machine, Storage storage)
+      throws StorageException {
+    StatePlace place = StatePlace.of(machine, storage);
+    place.verify();
+    return place;
   }
 
   private void recover(long position, ByteBuffer bytes) throws StorageException {

@@ -7,13 +7,14 @@ import io.synod.security.SafeLog;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Checks the hashes of the newest snapshot's files, soon after the start and then once a day. The
- * start itself checks only lengths, so that its time does not grow with the state.
+ * Checks the hashes of the newest snapshot's files: soon after the start, once a day, and when
+ * asked. The start itself checks only lengths, so that its time does not grow with the state.
  */
 final class FileCheck {
   private static final SafeLog LOG = SafeLog.of(FileCheck.class);
@@ -25,6 +26,7 @@ final class FileCheck {
   private final FilePool pool;
   private final Supplier<List<SnapshotFile>> newest;
   private final CountDownLatch closed = new CountDownLatch(1);
+  private final Semaphore asked = new Semaphore(0);
 
   FileCheck(FilePool pool, Supplier<List<SnapshotFile>> newest) {
     this.pool = pool;
@@ -34,7 +36,7 @@ final class FileCheck {
   void start(String name, Consumer<StorageException> damaged) {
     Thread thread = new Thread(() -> {
       try {
-        for (long pause = FIRST_NANOS; rests(pause); pause = LATER_NANOS) {
+        for (long pause = FIRST_NANOS; isDueAfter(pause); pause = LATER_NANOS) {
           checkAll();
         }
       } catch (StorageException e) {
@@ -45,6 +47,18 @@ final class FileCheck {
     }, name + "-file-check");
     thread.setDaemon(true);
     thread.start();
+  }
+
+  /** Any thread. */
+  void soon() {
+    asked.release();
+  }
+
+  private boolean isDueAfter(long nanos) throws InterruptedException {
+    if (asked.tryAcquire(nanos, TimeUnit.NANOSECONDS)) {
+      asked.drainPermits();
+    }
+    return closed.getCount() > 0;
   }
 
   private boolean rests(long nanos) throws InterruptedException {
@@ -58,7 +72,7 @@ final class FileCheck {
         pool.check(file);
       } catch (IOException e) {
         if (newest.get().contains(file)) { // otherwise a later snapshot has deleted it
-          report(e);
+          report(file, e);
         }
       }
       if (!rests(REST * (System.nanoTime() - began))) {
@@ -67,14 +81,15 @@ final class FileCheck {
     }
   }
 
-  private void report(IOException failure) throws StorageException {
+  private void report(SnapshotFile file, IOException failure) throws StorageException {
     if (failure instanceof StorageException damage) {
       throw damage;
     }
-    LOG.warn("a file in {} could not be checked: check the disk", pool.directory(), failure);
+    LOG.warn("{} could not be checked: check the disk", pool.of(file), failure);
   }
 
   void close() {
     closed.countDown();
+    asked.release();
   }
 }

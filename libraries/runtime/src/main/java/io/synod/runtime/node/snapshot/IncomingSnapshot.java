@@ -41,8 +41,8 @@ final class IncomingSnapshot {
   }
 
   private void giveUp(DamagedCopyException why) {
-    LOG.warn("the snapshot of {} is not used: {}. If this repeats, restart {}, which then checks"
-        + " its files", source, why.getMessage(), source);
+    LOG.warn("the snapshot of {} is not used: {}. If this repeats, see the log of {}", source,
+        why.getMessage(), source);
     close();
   }
 

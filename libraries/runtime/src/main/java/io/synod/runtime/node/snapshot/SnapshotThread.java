@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
@@ -63,6 +64,7 @@ public final class SnapshotThread implements Snapshots {
   /** Loop thread only. */
   private Optional<SnapshotInfo> newest = Optional.empty();
   private long rewrittenBytes;
+  private InstanceId lastSent = InstanceId.NONE;
   /** Loop thread only; null if none was written yet. */
   private SnapshotWriter writing;
   /** Background thread only: the snapshot that is being received. */
@@ -155,13 +157,7 @@ public final class SnapshotThread implements Snapshots {
 
   @Override
   public void write(InstanceId last, SnapshotContent content, Writing then) {
-    StatePlace.Begun files;
-    try {
-      files = place.begin();
-    } catch (Throwable e) { // user code may throw anything
-      poster.accept(() -> then.failed(UserCode.threw("snapshotFiles()", e), e));
-      return;
-    }
+    StatePlace.Begun files = beginFiles();
     CountDownLatch forced = new CountDownLatch(logFiles.isPresent() ? 1 : 0);
     logFiles.ifPresent(log -> log.archive().force(forced::countDown));
     thread.execute(() -> {
@@ -176,6 +172,17 @@ public final class SnapshotThread implements Snapshots {
     writing.start();
   }
 
+  /** Leaves a failure to the writer, which names its cause and deletes the files. */
+  private StatePlace.Begun beginFiles() {
+    try {
+      return place.begin();
+    } catch (Throwable e) { // user code may throw anything
+      return () -> {
+        throw e;
+      };
+    }
+  }
+
   @Override
   public void hash(SnapshotContent content, Consumer<String> then, Consumer<Throwable> failed) {
     hashes.hash(content, then, failed);
@@ -183,6 +190,12 @@ public final class SnapshotThread implements Snapshots {
 
   @Override
   public void readChunk(InstanceId last, long offset, int maxBytes, Consumer<byte[]> then) {
+    if (offset == 0) {
+      if (last.equals(lastSent)) { // a peer begins again if a file has arrived damaged
+        place.suspectDamage();
+      }
+      lastSent = last;
+    }
     submit(() -> {
       ByteBuffer into = ByteBuffer.allocate(maxBytes);
       int length = store.read(last, offset, into);
@@ -326,16 +339,23 @@ public final class SnapshotThread implements Snapshots {
     });
     thread.shutdown();
     try {
-      place.close();
-    } catch (IOException | RuntimeException e) {
-      LOG.warn("{}: {}", name, UserCode.threw("close() of the state machine", e), e);
-    }
-    try {
+      closeMachine();
       boolean idle = logFiles.isEmpty() || logFiles.get().close();
       return thread.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS) && idle;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;
+    }
+  }
+
+  private void closeMachine() throws InterruptedException {
+    try {
+      if (!place.close(Duration.ofSeconds(CLOSE_SECONDS))) {
+        LOG.warn("{}: the state machine is not closed, because finish() of its snapshot does not"
+            + " return. End this process before you start the node again", name);
+      }
+    } catch (IOException | RuntimeException | Error e) {
+      LOG.warn("{}: {}", name, UserCode.threw("close() of the state machine", e), e);
     }
   }
 
@@ -369,7 +389,12 @@ public final class SnapshotThread implements Snapshots {
       return () -> {
         throw e;
       };
-    } catch (IOException | RuntimeException | Error e) {
+    } catch (IOException e) {
+      return () -> {
+        throw new StorageException("a snapshot failed (" + e + "): free some space or repair the"
+            + " disk, and start the node again", e);
+      };
+    } catch (RuntimeException | Error e) {
       return () -> {
         throw new StorageException("a snapshot failed: " + e, e);
       };

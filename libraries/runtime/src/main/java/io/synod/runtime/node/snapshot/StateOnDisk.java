@@ -15,6 +15,7 @@ import io.synod.files.WorkingDirectory;
 import io.synod.runtime.store.OsVolume;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -47,6 +48,16 @@ final class StateOnDisk implements StatePlace {
       work.open(Manifest.NONE);
     }
     check.start(threadName, damaged);
+  }
+
+  @Override
+  public void verify() throws StorageException {
+    store.verify();
+  }
+
+  @Override
+  public void suspectDamage() {
+    check.soon();
   }
 
   @Override
@@ -99,8 +110,8 @@ final class StateOnDisk implements StatePlace {
   }
 
   @Override
-  public void close() throws IOException {
+  public boolean close(Duration patience) throws IOException, InterruptedException {
     check.close();
-    work.close();
+    return work.close(patience);
   }
 }

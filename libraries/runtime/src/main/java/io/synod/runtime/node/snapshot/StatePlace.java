@@ -11,6 +11,7 @@ import io.synod.api.storage.StorageException;
 import io.synod.files.SnapshotCopy;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -39,6 +40,12 @@ public interface StatePlace {
 
   /** Before the first other call of the machine. {@code damaged} may be called at any time. */
   default void start(String threadName, Consumer<StorageException> damaged) throws IOException {}
+
+  /** Reads all files of the newest snapshot, and fails if one is damaged. */
+  default void verify() throws StorageException {}
+
+  /** The same in the background, soon. Any thread. */
+  default void suspectDamage() {}
 
   /** The store has the snapshot that its journal needs: leftovers may go. Store's thread. */
   default void tidy() throws StorageException {}
@@ -80,5 +87,8 @@ public interface StatePlace {
     return 0;
   }
 
-  default void close() throws IOException {}
+  /** Returns false if code of the user still writes files after that time. */
+  default boolean close(Duration patience) throws IOException, InterruptedException {
+    return true;
+  }
 }

@@ -8,6 +8,7 @@ import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Settings;
+import io.synod.api.storage.SnapshotInfo;
 import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.Storage;
 import io.synod.callbacks.Watchdog;
@@ -15,8 +16,11 @@ import io.synod.runtime.node.loop.LoopTask;
 import io.synod.runtime.node.monitor.DiskSpace;
 import io.synod.storage.memory.MemoryStoragePlugin;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** A snapshot of a peer replaces its own one only when it has been restored. */
@@ -119,5 +123,66 @@ class SnapshotThreadTest {
       assertThat(snapshots.close()).isTrue();
     }
     assertThat(store.openNewest().read()).isEqualTo(1);
+  }
+
+  @Test
+  void whatAFailedSnapshotHasWrittenIsDeleted() throws Exception {
+    SnapshotStore store = storeWithASnapshot();
+    List<String> calls = new CopyOnWriteArrayList<>();
+    StatePlace place = new StatePlace() {
+      @Override
+      public SnapshotStore store() {
+        return store;
+      }
+
+      @Override
+      public Begun begin() {
+        throw new IllegalStateException("half done");
+      }
+
+      @Override
+      public void ended() {
+        calls.add("deleted");
+      }
+    };
+    try (Watchdog watchdog = new Watchdog("watch")) {
+      SnapshotThread snapshots = new SnapshotThread(
+          "n1", place, Optional.empty(), DiskSpace.unlimited(N1), watchdog, loop::add);
+      snapshots.write(RECEIVED, out -> {}, new Snapshots.Writing() {
+        @Override
+        public void written(SnapshotInfo info) {}
+
+        @Override
+        public void failed(String why, Throwable cause) {
+          calls.add(why);
+        }
+      });
+      loop.take().run();
+      assertThat(snapshots.close()).isTrue();
+    }
+    assertThat(String.join("; ", calls)).matches("deleted; snapshotFiles.*half done.*");
+  }
+
+  @Test
+  void aSourceChecksItsFilesWhenACopyBeginsAgain() throws Exception {
+    SnapshotStore store = storeWithASnapshot();
+    AtomicInteger checks = new AtomicInteger();
+    SnapshotThread snapshots = new SnapshotThread("n1", new StatePlace() {
+      @Override
+      public SnapshotStore store() {
+        return store;
+      }
+
+      @Override
+      public void suspectDamage() {
+        checks.incrementAndGet();
+      }
+    }, Optional.empty(), DiskSpace.unlimited(N1), null, loop::add);
+    snapshots.readChunk(OWN, 0, 1, bytes -> {});
+    snapshots.readChunk(OWN, 1, 1, bytes -> {});
+    assertThat(checks).hasValue(0);
+    snapshots.readChunk(OWN, 0, 1, bytes -> {});
+    assertThat(checks).hasValue(1);
+    assertThat(snapshots.close()).isTrue();
   }
 }
