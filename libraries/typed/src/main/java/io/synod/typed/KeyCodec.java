@@ -89,15 +89,16 @@ record KeyCodec(
   }
 
   private static void writeText(ByteArrayOutputStream out, String text) {
+    ByteBuffer bytes = ByteBuffer.allocate(3 * text.length() + 1); // each write to out takes a lock
     for (int i = 0; i < text.length(); i++) {
       char unit = text.charAt(i);
-      out.write(Math.min(unit + 1, WIDE));
+      bytes.put((byte) Math.min(unit + 1, WIDE));
       if (unit + 1 >= WIDE) {
-        out.write(unit >> Byte.SIZE);
-        out.write(unit);
+        bytes.putChar(unit);
       }
     }
-    out.write(0);
+    bytes.put((byte) 0);
+    out.write(bytes.array(), 0, bytes.position());
   }
 
   private static String readText(ByteBuffer in) {
