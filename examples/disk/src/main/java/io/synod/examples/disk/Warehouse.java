@@ -81,6 +81,7 @@ public final class Warehouse {
   private static InputStream answer(Node node, String[] words) {
     var shop = new TypedClient<>(Inventory.TYPES, node::submit, node::read);
     return switch (words[0]) {
+      case "open" -> line("the warehouse is open");
       case "restock" -> line(shop.submit(new Restock(words[1], Integer.parseInt(words[2]))));
       case "stock" -> line(shop.query(new Stock(words[1])) + " free");
       case "fill" -> line(fill(shop, Integer.parseInt(words[1])));
