@@ -208,7 +208,8 @@ final class RespSession {
       answer(Reply.error(refusal.get()));
       return true;
     }
-    if (!senders.accepts(sender, size, writes)) {
+    // Behind a write, KEYS would go through the log, and keep all replicas busy.
+    if (!senders.accepts(sender, size, writes) || operation == Operation.KEYS && !sender.isIdle()) {
       return false;
     }
     senders.add(sender, encode(operation, parser, in, 0), writes, slot(writes));

@@ -239,6 +239,7 @@ final class LogNode implements NodeKind<Node> {
     } catch (StoreRefusedException e) {
       throw new StorageException(e.getMessage(), e);
     }
+    environment.started(storage());
     if (!threads.shared()) {
       LOG.info("[{}] listens on {}, store {}{}", config.node(), transport().listening(),
           storage().identity().incarnation(), storage().fresh() ? " (new)" : "");

@@ -2,30 +2,31 @@ package io.synod.typed.rocksdb;
 
 import io.synod.api.model.Release;
 import io.synod.api.replication.DiskStateMachine;
+import io.synod.api.replication.ForwardingStateMachine;
 import io.synod.api.replication.LogicalState;
+import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.typed.StoredTables;
 import io.synod.typed.Table;
 import io.synod.typed.TypedStateMachine;
 import io.synod.typed.Types;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * A {@link TypedStateMachine} whose {@linkplain Table tables} are in RocksDB, in the directory of
  * the node. The other fields of the state stay in the heap. It imports a snapshot of a
  * {@code TypedStateMachine}, for which the heap must hold that state once more.
  *
- * <p>Outside the heap it needs up to 200 MB, and about one percent of the size of the tables.
+ * <p>Outside the heap it needs up to 200 MB, about one percent of the size of the tables, and
+ * two bytes for each entry.
  *
  * @param <S> the state
  */
-public final class RocksStateMachine<S> implements DiskStateMachine {
+public final class RocksStateMachine<S> extends ForwardingStateMachine implements DiskStateMachine {
   /** Of keys and values in the tables. No table has this key. */
   private static final byte[] FORMAT_KEY = {-1};
   private static final byte FORMAT = 1;
@@ -61,6 +62,11 @@ public final class RocksStateMachine<S> implements DiskStateMachine {
       store.close();
       throw e;
     }
+  }
+
+  @Override
+  protected StateMachine inner() {
+    return typed;
   }
 
   private RocksStore store() {
@@ -121,47 +127,11 @@ public final class RocksStateMachine<S> implements DiskStateMachine {
   }
 
   @Override
-  public boolean isForMembers(byte[] command) {
-    return typed.isForMembers(command);
-  }
-
-  @Override
-  public byte[] admit(byte[] command) {
-    return typed.admit(command);
-  }
-
-  @Override
-  public Optional<byte[]> note(Cluster cluster) {
-    return typed.note(cluster);
-  }
-
-  @Override
-  public void applyNote(ByteBuffer note) {
-    typed.applyNote(note);
-  }
-
-  @Override
-  public byte[] query(ByteBuffer query) {
-    return typed.query(query);
-  }
-
-  @Override
   public byte[] query(Context context, ByteBuffer query) {
-    return typed.query(context, query);
-  }
-
-  @Override
-  public OptionalLong nextDeadlineMillis(long timeMillis) {
-    return typed.nextDeadlineMillis(timeMillis);
-  }
-
-  @Override
-  public SnapshotContent snapshot() {
-    return typed.snapshot();
-  }
-
-  @Override
-  public void restore(InputStream snapshot) throws IOException {
-    typed.restore(snapshot);
+    try {
+      return typed.query(context, query);
+    } finally {
+      store().requireSound();
+    }
   }
 }
