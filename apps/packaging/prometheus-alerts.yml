@@ -27,6 +27,25 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has a warning: see /status"
+      # Every host reports on all groups. With min and max, one host that is cut off raises no alert.
+      - alert: SynodGroupsUnavailable
+        expr: min by (job) (synod_groups{health="unavailable"}) > 0
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} groups cannot execute commands: see 'synod groups list'"
+      - alert: SynodGroupsDegraded
+        expr: min by (job) (synod_groups{health="degraded"}) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} groups lack a copy: see 'synod groups list'"
+      - alert: SynodNoMaster
+        expr: max by (job) (synod_master_available) == 0
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: "the master of the hosts is unavailable: no group is changed or repaired"
       - alert: SynodLeaderChanges
         expr: sum by (instance) (increase(synod_leader_changes_total{reason!="first"}[15m])) > 3
         labels: {severity: warning}

@@ -24,6 +24,8 @@ import io.synod.server.command.StorageCommand;
 import io.synod.server.command.VariantsCommand;
 import io.synod.server.command.VerifyCommand;
 import io.synod.server.diskserver.DiskServerCommand;
+import io.synod.server.hosts.GroupsCommand;
+import io.synod.server.hosts.HostsCommand;
 import io.synod.server.keys.KeysCommand;
 import io.synod.server.members.LeaderCommand;
 import io.synod.server.members.LimitsCommand;
@@ -47,6 +49,7 @@ import picocli.CommandLine.Spec;
       ServerCommand.class, DiskServerCommand.class, CheckConfigCommand.class,
       ConfigCommand.class, VariantsCommand.class, ExplainCommand.class, StatusCommand.class,
       MembersCommand.class, LeaderCommand.class, LimitsCommand.class,
+      HostsCommand.class, GroupsCommand.class,
       SnapshotCommand.class, VerifyCommand.class, BackupCommand.class, RestoreCommand.class,
       KeysCommand.class, LogCommand.class, StorageCommand.class,
       AutoComplete.GenerateCompletion.class},

@@ -9,6 +9,7 @@ import io.synod.api.node.NodeResources;
 import io.synod.api.node.NodeStatus;
 import io.synod.api.storage.SnapshotInfo;
 import io.synod.quorum.FailureCases;
+import io.synod.server.http.AdminRequest;
 import io.synod.server.http.AdminResponse;
 import io.synod.server.http.HttpRoutes;
 import java.util.ArrayList;
@@ -32,6 +33,8 @@ import java.util.stream.Collectors;
  */
 final class AdminApi {
   private static final long STATUS_SECONDS = 5;
+  private static final String NO_HOST = "this is a single node, not a host of groups: use 'synod"
+      + " status' and 'synod members'";
 
   private final Node node;
   private final Supplier<Optional<String>> portProblem;
@@ -53,28 +56,40 @@ final class AdminApi {
     for (AdminRoute route : AdminRoute.values()) {
       serve(route, routes);
     }
+    for (HostRoute route : HostRoute.values()) {
+      routes.absent(route.path(), NO_HOST);
+    }
     return routes;
+  }
+
+  /** A request for one group must not act on a whole node. */
+  private static AdminRequest withoutGroup(AdminRequest request) {
+    if (request.optional(HostApi.GROUP).isPresent()) {
+      throw new IllegalArgumentException("this is a single node, which has no groups: leave out"
+          + " the group");
+    }
+    return request;
   }
 
   /** An expression, so that a route without an answer does not compile. */
   private HttpRoutes serve(AdminRoute route, HttpRoutes routes) {
-    Function<HttpRoutes.Route, HttpRoutes> with = answer -> switch (route.form()) {
-      case GET -> routes.get(route.path(), answer);
-      case POST -> routes.post(route.path(), answer);
-      case POST_WITH_BODY -> routes.postWithBody(route.path(), answer);
-    };
+    Function<HttpRoutes.Route, HttpRoutes> with = answer ->
+        route.form().add(routes, route.path(), request -> answer.apply(withoutGroup(request)));
     return switch (route) {
       case DASHBOARD -> routes.files(
           AdminApi.class, "dashboard.html", "dashboard.css", "dashboard.js", "page.js");
       case EVENTS -> routes; // every port sends its events itself
-      case STATUS -> with.apply(request -> status().thenCombine(soon(node.membership().status()),
-          (own, known) -> AdminResponse.ok(describe(own, known))));
+      case STATUS ->
+          with.apply(request -> describe(node, portProblem).thenApply(AdminResponse::ok));
       case METRICS -> with.apply(request -> soon(metrics.page()));
       case LIVE -> with.apply(request -> live());
       case READY -> with.apply(request -> ready());
-      case SNAPSHOT -> with.apply(request -> snapshot());
+      case SNAPSHOT -> with.apply(request -> snapshot(node));
       case VERIFY -> with.apply(request -> VerifyApi.verify(node));
-      case BACKUP -> routes.stream(route.path(), node::backup);
+      case BACKUP -> routes.stream(route.path(), request -> {
+        withoutGroup(request);
+        return node.backup();
+      });
       case MEMBERS -> with.apply(members::list);
       case CHANGE_MEMBERS -> with.apply(members::change);
       case CANCEL_CHANGE -> with.apply(members::cancel);
@@ -92,11 +107,15 @@ final class AdminApi {
 
   /** Limits the time for answers that the node's loop gives without other nodes. */
   static <T> CompletionStage<T> soon(CompletionStage<T> answer) {
-    return answer.toCompletableFuture().copy().orTimeout(STATUS_SECONDS, TimeUnit.SECONDS)
+    return within(STATUS_SECONDS, "node", answer);
+  }
+
+  static <T> CompletionStage<T> within(long seconds, String asked, CompletionStage<T> answer) {
+    return answer.toCompletableFuture().copy().orTimeout(seconds, TimeUnit.SECONDS)
         .exceptionally(failure -> {
           throw AdminResponse.cause(failure) instanceof TimeoutException
               ? new IllegalStateException(
-                  "the node's loop did not answer within " + STATUS_SECONDS + " s", failure)
+                  "the " + asked + "'s loop did not answer within " + seconds + " s", failure)
               : new CompletionException(failure);
         });
   }
@@ -115,7 +134,7 @@ final class AdminApi {
         .orElse(AdminResponse.ok(Map.of("ready", true))));
   }
 
-  private CompletionStage<AdminResponse> snapshot() {
+  static CompletionStage<AdminResponse> snapshot(Node node) {
     long start = System.nanoTime();
     CompletableFuture<SnapshotInfo> taken = node.snapshot().toCompletableFuture();
     return taken.handle((info, failure) -> {
@@ -133,11 +152,19 @@ final class AdminApi {
 
   /** What the dashboard shows, as the answers to {@code /status} and {@code /members} show it. */
   CompletionStage<ClusterView> view() {
-    return status().thenCombine(soon(node.membership().status()), (own, known) ->
-        new ClusterView(own, known, describe(own, known), MembersJson.status(own, known)));
+    return status().thenCombine(soon(node.membership().status()), (own, known) -> new ClusterView(
+        own, known, describe(node, own, known, portProblem), MembersJson.status(own, known)));
   }
 
-  private Map<String, Object> describe(NodeStatus status, MembershipStatus membership) {
+  /** The answer to {@code /status}. */
+  static CompletionStage<Map<String, Object>> describe(
+      Node node, Supplier<Optional<String>> portProblem) {
+    return soon(node.status()).thenCombine(soon(node.membership().status()),
+        (own, known) -> describe(node, own, known, portProblem));
+  }
+
+  private static Map<String, Object> describe(Node node, NodeStatus status,
+      MembershipStatus membership, Supplier<Optional<String>> portProblem) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("node", status.node().name());
     fields.put("incarnation", status.incarnation().toString());

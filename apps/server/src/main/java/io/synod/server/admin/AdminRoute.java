@@ -2,6 +2,7 @@ package io.synod.server.admin;
 
 import io.synod.security.Role;
 import io.synod.server.http.AdminAccess;
+import io.synod.server.http.HttpRoutes;
 import java.util.Optional;
 
 /**
@@ -34,7 +35,21 @@ public enum AdminRoute {
   TRANSFER_LEADERSHIP(Form.POST, "/leader", "with `?to=n2`: makes that member the `leader`");
 
   /** The method of a request, and whether it has a body. */
-  enum Form { GET, POST, POST_WITH_BODY }
+  enum Form {
+    GET, POST, POST_WITH_BODY;
+
+    String method() {
+      return this == GET ? "GET" : "POST";
+    }
+
+    HttpRoutes add(HttpRoutes routes, String path, HttpRoutes.Route answer) {
+      return switch (this) {
+        case GET -> routes.get(path, answer);
+        case POST -> routes.post(path, answer);
+        case POST_WITH_BODY -> routes.postWithBody(path, answer);
+      };
+    }
+  }
 
   private final Form form;
   private final String path;
@@ -52,7 +67,7 @@ public enum AdminRoute {
 
   /** GET or POST. */
   public String method() {
-    return form == Form.GET ? "GET" : "POST";
+    return form.method();
   }
 
   /** The path, without a query. */

@@ -2,6 +2,7 @@ package io.synod.server.backup;
 
 import io.synod.runtime.node.BackupHeader;
 import io.synod.server.admin.client.AdminConnection;
+import io.synod.server.admin.client.GroupOption;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.IoErrors;
@@ -47,6 +48,9 @@ public final class BackupCommand implements Callable<Integer> {
   @Mixin
   private AdminConnection admin;
 
+  @Mixin
+  private GroupOption group;
+
   @Parameters(paramLabel = "FILE", description = "the file to write, which must not exist")
   private Path file;
 
@@ -75,7 +79,7 @@ public final class BackupCommand implements Callable<Integer> {
     FileChannel channel = create(part);
     try (channel; Progress progress = Progress.onTerminal(json)) {
       GZIPOutputStream gzip = new GZIPOutputStream(Channels.newOutputStream(channel), 64 << 10);
-      admin.client().download("/backup", new Counted(gzip, progress));
+      admin.client().download(group.path("/backup"), new Counted(gzip, progress));
       gzip.finish();
       channel.force(true);
     } catch (CommandFailedException e) { // the node has sent no data

@@ -8,12 +8,15 @@ import io.synod.runtime.Synod;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.server.ServerSettings;
+import io.synod.server.admin.HostAdminServer;
 import io.synod.server.kv.KeyValueMachine;
 import io.synod.server.resp.RespServer;
 import io.synod.server.shards.HostLabels;
 import io.synod.server.shards.ShardKeeper;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Future;
 
 /**
@@ -22,12 +25,14 @@ import java.util.concurrent.Future;
  */
 public final class RunningHost implements StartedServer {
   private final Host host;
+  private final ShardKeeper keeper;
   private final RespServer resp;
   private final ServerPorts ports;
   private final Future<Void> stopped;
+  private volatile Optional<HostAdminServer> admin = Optional.empty();
 
   private RunningHost(NodeConfig config, Host host) {
-    ShardKeeper keeper = new ShardKeeper(host, config.settings());
+    this.keeper = new ShardKeeper(host, config.settings());
     this.host = host;
     this.resp = new RespServer(host, keeper, config.settings());
     this.ports = new ServerPorts(config);
@@ -45,11 +50,18 @@ public final class RunningHost implements StartedServer {
     RunningHost server = new RunningHost(config, builder.start());
     try {
       server.ports.listen(ServerSettings.RESP_LISTEN, "resp", server.resp::start);
+      server.ports.listen(ServerSettings.ADMIN_LISTEN, "admin", address -> server.admin(config));
       return server;
     } catch (RuntimeException e) {
       server.close();
       throw e;
     }
+  }
+
+  private int admin(NodeConfig config) throws IOException {
+    admin = Optional.of(HostAdminServer.start(host, config, () -> keeper.isAgreed() ? resp.problem()
+        : Optional.of("this host serves no key until it knows the shards" + keeper.problem())));
+    return admin.get().address().orElseThrow().port();
   }
 
   /** For changes, and to see how the groups are. */
@@ -70,6 +82,7 @@ public final class RunningHost implements StartedServer {
   @Override
   public void close() {
     resp.close();
+    admin.ifPresent(HostAdminServer::close);
     host.close();
   }
 }

@@ -2,6 +2,7 @@ package io.synod.server.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.synod.server.admin.client.AdminConnection;
+import io.synod.server.admin.client.GroupOption;
 import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.Table;
 import java.time.Duration;
@@ -25,12 +26,15 @@ public final class SnapshotCommand implements Callable<Integer> {
   @Mixin
   private AdminConnection admin;
 
+  @Mixin
+  private GroupOption group;
+
   @Option(names = "--json", description = "prints one JSON object as the last line")
   private boolean json;
 
   @Override
   public Integer call() {
-    JsonNode taken = admin.client().postWhileAlive("/snapshot", TIMEOUT);
+    JsonNode taken = admin.client().postWhileAlive(group.path("/snapshot"), TIMEOUT);
     if (json) {
       spec.commandLine().getOut().println(taken);
     } else {

@@ -20,7 +20,8 @@ import picocli.CommandLine.Spec;
 
 /** {@code synod status}: shows the state of a node. */
 @Command(name = "status", sortOptions = false, mixinStandardHelpOptions = true,
-    description = "Shows a node's role, leader, ballot, era, log positions, disk use and queue.",
+    description = {"Shows a node's role, leader, ballot, era, log positions, disk use and queue.",
+      "At a host it shows how many hosts and groups work."},
     footer = {"", "Example: synod status --server 127.0.0.1:8371 --watch"})
 public final class StatusCommand implements Callable<Integer> {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -59,6 +60,10 @@ public final class StatusCommand implements Callable<Integer> {
     }
     fields.print(out);
     out.println();
+    if (status.has("host")) {
+      out.println("This is a host: see also 'synod hosts list' and 'synod groups list'.");
+      return;
+    }
     Table members = new Table("member", "role", "leader", "vote", "address");
     status.path("members").forEach(m -> members.row(m.path("id").asText(),
         m.path("role").asText(), m.path("leader").asBoolean() ? "leader" : "",

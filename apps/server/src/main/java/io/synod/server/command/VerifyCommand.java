@@ -2,6 +2,7 @@ package io.synod.server.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.synod.server.admin.client.AdminConnection;
+import io.synod.server.admin.client.GroupOption;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.JsonLine;
@@ -31,12 +32,15 @@ public final class VerifyCommand implements Callable<Integer> {
   @Mixin
   private AdminConnection admin;
 
+  @Mixin
+  private GroupOption group;
+
   @Option(names = "--json", description = "prints one JSON object as the last line")
   private boolean json;
 
   @Override
   public Integer call() {
-    JsonNode result = admin.client().postWhileAlive("/verify", TIMEOUT);
+    JsonNode result = admin.client().postWhileAlive(group.path("/verify"), TIMEOUT);
     PrintWriter out = spec.commandLine().getOut();
     if (json) {
       JsonLine line = new JsonLine();

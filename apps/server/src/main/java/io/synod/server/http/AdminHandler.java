@@ -1,5 +1,6 @@
 package io.synod.server.http;
 
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -46,6 +48,7 @@ final class AdminHandler extends SimpleChannelInboundHandler<HttpObject> {
   private final Duration stall;
   private final ByteArrayOutputStream body = new ByteArrayOutputStream();
   private HttpRequest head;
+  private Optional<UploadedBody> upload = Optional.empty();
   private boolean closing;
   private Future<?> deadline;
 
@@ -70,6 +73,7 @@ final class AdminHandler extends SimpleChannelInboundHandler<HttpObject> {
     if (deadline != null) {
       deadline.cancel(false);
     }
+    upload.ifPresent(body -> body.end(Optional.of("the connection has ended before the body")));
   }
 
   @Override
@@ -84,18 +88,50 @@ final class AdminHandler extends SimpleChannelInboundHandler<HttpObject> {
       begin(ctx, request);
     }
     if (!closing && object instanceof HttpContent content) {
-      take(ctx, content);
+      upload.ifPresentOrElse(body -> pass(ctx, content, body), () -> take(ctx, content));
     }
   }
 
   private void begin(ChannelHandlerContext ctx, HttpRequest request) {
     head = request;
-    if (HttpUtil.getContentLength(request, 0L) > LARGEST_BODY) {
+    Optional<Function<InputStream, CompletionStage<AdminResponse>>> taker =
+        routes.upload(new AdminRequest(request.method(), request.uri(), new byte[0]));
+    if (taker.isPresent()) {
+      guard.get().check().rejectedUpload(request).or(() -> denied(ctx)).ifPresentOrElse(
+          response -> refuse(ctx, response), () -> beginUpload(ctx, taker.get()));
+    } else if (HttpUtil.getContentLength(request, 0L) > LARGEST_BODY) {
       refuseBody(ctx);
+    } else {
+      guard.get().check().rejected(request).or(() -> denied(ctx))
+          .ifPresent(response -> refuse(ctx, response));
+    }
+  }
+
+  /** An early answer waits for the end of the body, because clients read none before. */
+  private void beginUpload(
+      ChannelHandlerContext ctx, Function<InputStream, CompletionStage<AdminResponse>> taker) {
+    deadline.cancel(false);
+    UploadedBody content = new UploadedBody(ctx.channel(), stall);
+    upload = Optional.of(content);
+    taker.apply(content).thenAccept(response -> {
+      content.close();
+      content.arrived().thenRunAsync(() -> answer(ctx, response), ctx.executor());
+    });
+  }
+
+  private void pass(ChannelHandlerContext ctx, HttpContent part, UploadedBody content) {
+    Optional<AdminResponse> denial =
+        part instanceof LastHttpContent ? denied(ctx) : Optional.empty();
+    if (denial.isPresent()) {
+      setDeadline(ctx);
+      refuse(ctx, denial.get());
       return;
     }
-    guard.get().check().rejected(request).or(() -> denied(ctx))
-        .ifPresent(response -> refuse(ctx, response));
+    content.add(ByteBufUtil.getBytes(part.content()));
+    if (part instanceof LastHttpContent) {
+      closing = true;
+      content.end(Optional.empty());
+    }
   }
 
   /** The answer if the client lacks the role for its request at this moment. */
@@ -135,7 +171,7 @@ final class AdminHandler extends SimpleChannelInboundHandler<HttpObject> {
         if (failure == null) {
           StreamSender.send(ctx, content, stall);
         } else {
-          answer(ctx, AdminResponse.failed(HttpResponseStatus.SERVICE_UNAVAILABLE, failure));
+          answer(ctx, HttpRoutes.failed(failure));
         }
       }));
       return;

@@ -56,12 +56,17 @@ public final class HttpPort implements AutoCloseable {
 
   /** A port at which the certificates of this node and of its members are administrators. */
   public HttpPort(HttpRoutes routes, Settings settings, Optional<Node> node) {
+    this(routes, settings, new PortSecurity(node, settings));
+  }
+
+  /** A port with that security, which it starts and closes. */
+  public HttpPort(HttpRoutes routes, Settings settings, PortSecurity security) {
     this.routes = routes;
     this.names = List.of(settings.get(ServerSettings.ADMIN_HOSTS).split(","));
     this.maxConnections = settings.get(ServerSettings.ADMIN_MAX_CONNECTIONS);
     this.stall = settings.get(ServerSettings.ADMIN_STALL_TIMEOUT);
     this.token = settings.get(ServerSettings.ADMIN_TOKEN);
-    this.security = new PortSecurity(node, settings);
+    this.security = security;
   }
 
   /** The events for the pages of this port. */

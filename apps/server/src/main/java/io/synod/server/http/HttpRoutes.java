@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -22,9 +23,15 @@ public final class HttpRoutes {
   /** Answers a request. An IllegalArgumentException means that the request is wrong. */
   public interface Route extends Function<AdminRequest, CompletionStage<AdminResponse>> {}
 
+  /** Answers a request whose body may have any length. Another thread must read the body. */
+  public interface Upload
+      extends BiFunction<AdminRequest, InputStream, CompletionStage<AdminResponse>> {}
+
   private final Map<String, Map<HttpMethod, Route>> routes = new LinkedHashMap<>();
-  private final Map<String, Supplier<CompletionStage<InputStream>>> streams =
+  private final Map<String, Function<AdminRequest, CompletionStage<InputStream>>> streams =
       new LinkedHashMap<>();
+  private final Map<String, Upload> uploads = new LinkedHashMap<>();
+  private final Map<String, String> absent = new LinkedHashMap<>();
   private final Set<String> takeBody = new HashSet<>();
 
   /** Answers GET. */
@@ -44,7 +51,8 @@ public final class HttpRoutes {
   }
 
   /** Answers POST without a body with a stream of any length. */
-  public HttpRoutes stream(String path, Supplier<CompletionStage<InputStream>> content) {
+  public HttpRoutes stream(
+      String path, Function<AdminRequest, CompletionStage<InputStream>> content) {
     streams.put(path, content);
     return post(path, request -> AdminResponse.refusal(
         HttpResponseStatus.BAD_REQUEST, path + " answers with a stream"));
@@ -53,7 +61,27 @@ public final class HttpRoutes {
   /** The stream to answer with, if the request asks for one. */
   Optional<CompletionStage<InputStream>> stream(AdminRequest request) {
     boolean asks = request.method().equals(HttpMethod.POST) && request.body().length == 0;
-    return Optional.ofNullable(asks ? streams.get(request.path()) : null).map(Supplier::get);
+    return Optional.ofNullable(asks ? streams.get(request.path()) : null)
+        .map(content -> CompletableFuture.completedFuture(request).thenCompose(content));
+  }
+
+  /** Answers POST with a body of bytes. */
+  public HttpRoutes upload(String path, Upload route) {
+    uploads.put(path, route);
+    return post(path, request -> route.apply(request, InputStream.nullInputStream()));
+  }
+
+  /** What takes the body of that request, if it is an upload. Its stage never fails. */
+  Optional<Function<InputStream, CompletionStage<AdminResponse>>> upload(AdminRequest head) {
+    Upload route = head.method().equals(HttpMethod.POST)
+        ? uploads.get(head.uri().split("[?]", 2)[0]) : null;
+    return Optional.ofNullable(route).map(found -> body -> answer(() -> found.apply(head, body)));
+  }
+
+  /** Says why this port lacks a path that other ports have, unless it does have it. */
+  public HttpRoutes absent(String path, String why) {
+    absent.put(path, why);
+    return this;
   }
 
   /** Serves resources beside a class under their names, and the first one also at {@code /}. */
@@ -76,23 +104,31 @@ public final class HttpRoutes {
 
   /** Answers a request. Never throws, and the stage never fails. */
   CompletionStage<AdminResponse> answer(AdminRequest request) {
+    return answer(() -> route(request));
+  }
+
+  private static CompletionStage<AdminResponse> answer(
+      Supplier<CompletionStage<AdminResponse>> route) {
     CompletionStage<AdminResponse> answer;
     try {
-      answer = route(request);
+      answer = route.get();
     } catch (RuntimeException e) {
       answer = CompletableFuture.failedFuture(e);
     }
-    return answer.exceptionally(failure -> AdminResponse.failed(
-        AdminResponse.cause(failure) instanceof IllegalArgumentException
-            ? HttpResponseStatus.BAD_REQUEST : HttpResponseStatus.SERVICE_UNAVAILABLE, failure));
+    return answer.exceptionally(HttpRoutes::failed);
+  }
+
+  static AdminResponse failed(Throwable failure) {
+    return AdminResponse.failed(AdminResponse.cause(failure) instanceof IllegalArgumentException
+        ? HttpResponseStatus.BAD_REQUEST : HttpResponseStatus.SERVICE_UNAVAILABLE, failure);
   }
 
   private CompletionStage<AdminResponse> route(AdminRequest request) {
     String path = request.path();
     Map<HttpMethod, Route> methods = routes.get(path);
     if (methods == null) {
-      return AdminResponse.refusal(HttpResponseStatus.NOT_FOUND,
-          "there is no " + path + "; known paths: " + String.join(", ", routes.keySet()));
+      return AdminResponse.refusal(HttpResponseStatus.NOT_FOUND, absent.getOrDefault(path,
+          "there is no " + path + "; known paths: " + String.join(", ", routes.keySet())));
     }
     Route route = methods.get(request.method());
     if (route == null) {

@@ -64,6 +64,15 @@ final class RequestCheck {
 
   /** The reason to reject a request; empty if it is allowed. */
   Optional<AdminResponse> rejected(HttpRequest request) {
+    return rejected(request, JSON);
+  }
+
+  /** The same for an upload. A page needs a permission for its type, as it does for JSON. */
+  Optional<AdminResponse> rejectedUpload(HttpRequest request) {
+    return rejected(request, "application/octet-stream");
+  }
+
+  private Optional<AdminResponse> rejected(HttpRequest request, String contentType) {
     if (!request.uri().startsWith("/")) {
       return rejected(HttpResponseStatus.BAD_REQUEST, "the request target must be a path");
     }
@@ -77,7 +86,7 @@ final class RequestCheck {
     if (isProbe(request.uri())) {
       return Optional.empty();
     }
-    return rejectedHost(request).or(() -> rejectedContent(request));
+    return rejectedHost(request).or(() -> rejectedContent(request, contentType));
   }
 
   /** Whether everybody may send a request to this target. */
@@ -115,14 +124,14 @@ final class RequestCheck {
     return Optional.empty();
   }
 
-  private static Optional<AdminResponse> rejectedContent(HttpRequest request) {
+  private static Optional<AdminResponse> rejectedContent(HttpRequest request, String expected) {
     String type = request.headers().get(HttpHeaderNames.CONTENT_TYPE, "");
     if (type.isEmpty() && !request.method().equals(HttpMethod.POST)
-        || type.split(";", 2)[0].strip().toLowerCase(Locale.ROOT).equals(JSON)) {
+        || type.split(";", 2)[0].strip().toLowerCase(Locale.ROOT).equals(expected)) {
       return Optional.empty();
     }
     return rejected(HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE,
-        "send the header Content-Type: " + JSON + ", also without a body");
+        "send the header Content-Type: " + expected + ", also without a body");
   }
 
   private static boolean isOwn(String origin, HostPort host) {

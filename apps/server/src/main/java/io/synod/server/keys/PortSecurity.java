@@ -2,6 +2,7 @@ package io.synod.server.keys;
 
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
+import io.synod.api.host.Host;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeStatus;
 import io.synod.api.plugin.Settings;
@@ -23,6 +24,7 @@ public final class PortSecurity implements AutoCloseable {
   private static final int FIRST_STATUS_SECONDS = 5;
 
   private final Optional<Node> node;
+  private final Optional<Host> host;
   private final Optional<Keys> keys;
   private final boolean mixed;
   private final Optional<Accounts> accounts;
@@ -30,8 +32,18 @@ public final class PortSecurity implements AutoCloseable {
 
   /** For a port of this node. Without a node, only the certificates of users give a role. */
   public PortSecurity(Optional<Node> node, Settings settings) {
+    this(node, Optional.empty(), settings);
+  }
+
+  /** For a port of this host, at which the hosts of its cluster count as members. */
+  public PortSecurity(Host host, Settings settings) {
+    this(Optional.empty(), Optional.of(host), settings);
+  }
+
+  private PortSecurity(Optional<Node> node, Optional<Host> host, Settings settings) {
     String id = settings.get(RuntimeSettings.NODE);
     this.node = node;
+    this.host = host;
     this.keys = id.isEmpty() ? Keys.of(settings) : Keys.ofNode(settings, id, Keys.Reports.NONE);
     this.mixed = SecuritySettings.isMixed(settings);
     this.accounts = Accounts.of(settings);
@@ -77,6 +89,10 @@ public final class PortSecurity implements AutoCloseable {
   }
 
   private boolean isMember(String id) {
+    if (host.isPresent()) {
+      return host.get().name().name().equals(id)
+          || host.get().hosts().stream().anyMatch(other -> other.name().name().equals(id));
+    }
     NodeStatus known = status;
     return known != null && (known.node().name().equals(id)
         || ClientCertificate.isMember(id, known.configuration()));

@@ -7,6 +7,7 @@ import io.synod.api.plugin.Setting;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.runtime.config.text.SettingText;
 import io.synod.server.admin.client.AdminConnection;
+import io.synod.server.admin.client.GroupOption;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.Sizes;
@@ -36,6 +37,9 @@ public final class LimitsCommand implements Callable<Integer> {
   @Mixin
   private AdminConnection admin;
 
+  @Mixin
+  private GroupOption group;
+
   @Option(names = "--json", scope = ScopeType.INHERIT,
       description = "prints one JSON object as the last line")
   private boolean json;
@@ -50,7 +54,7 @@ public final class LimitsCommand implements Callable<Integer> {
       description = "Shows the limits.",
       footer = {"", "Example: synod limits show --server 127.0.0.1:8371"})
   int show() {
-    return print(admin.client().get("/limits", SHOW));
+    return print(admin.client().get(group.path("/limits"), SHOW));
   }
 
   @Command(name = "set", sortOptions = false, mixinStandardHelpOptions = true,
@@ -77,7 +81,7 @@ public final class LimitsCommand implements Callable<Integer> {
       throw CommandFailedException.usage("give a limit to change; see synod limits set --help");
     }
     byte[] body = wanted.toString().getBytes(StandardCharsets.UTF_8);
-    return print(admin.client().post("/limits", body, CHANGE));
+    return print(admin.client().post(group.path("/limits"), body, CHANGE));
   }
 
   private static void put(ObjectNode wanted, String field, Setting<Long> setting, String given) {

@@ -75,20 +75,20 @@ public final class RespServer implements AutoCloseable {
 
   /** Serves this node, with the limits of {@link io.synod.server.ServerSettings}. */
   public RespServer(Node node, Settings settings) {
-    this(new WholeKeyspace(node), Optional.of(node), settings);
+    this(new WholeKeyspace(node), new PortSecurity(Optional.of(node), settings), settings);
   }
 
   /** Serves the shards of this host with the protocol of Redis Cluster. */
   public RespServer(Host host, ShardKeeper keeper, Settings settings) {
     this(new ShardedKeyspace(host, new Shards(settings.get(ServerSettings.KV_SHARDS)), keeper),
-        Optional.empty(), settings);
+        new PortSecurity(host, settings), settings);
   }
 
-  private RespServer(Keyspace keyspace, Optional<Node> node, Settings settings) {
+  private RespServer(Keyspace keyspace, PortSecurity security, Settings settings) {
     this.keyspace = keyspace;
     this.config = RespConfig.of(settings);
     this.memory = new PortMemory(config.maxMemory());
-    this.security = new PortSecurity(node, settings);
+    this.security = security;
     this.group = new MultiThreadIoEventLoopGroup(config.threads(),
         new DefaultThreadFactory("synod-resp", true), NioIoHandler.newFactory());
     for (EventExecutor loop : group) {

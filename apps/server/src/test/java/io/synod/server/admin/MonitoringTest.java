@@ -16,10 +16,12 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -65,9 +67,15 @@ class MonitoringTest {
     node.close();
   }
 
+  private Stream<String> ofAHost() throws IOException {
+    try (HostPort host = new HostPort(directory, Map.of())) {
+      return host.send("GET", "/metrics", "").body().lines();
+    }
+  }
+
   /** The names with their suffixes. */
-  private Set<String> exported() {
-    return page.body().lines().filter(line -> !line.startsWith("#"))
+  private Set<String> exported() throws IOException {
+    return Stream.concat(page.body().lines(), ofAHost()).filter(line -> !line.startsWith("#"))
         .map(line -> line.split("[{ ]")[0]).collect(Collectors.toCollection(TreeSet::new));
   }
 

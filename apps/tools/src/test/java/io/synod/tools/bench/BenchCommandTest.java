@@ -34,6 +34,17 @@ class BenchCommandTest {
   }
 
   @Test
+  void measuresIdleGroupsAndTheRestartOfTheirHost() throws IOException {
+    assertThat(bench("groups", "--only", "idle", "--groups", "3", "--seconds", "1", "--json",
+        "--directory", directory.toString())).as(err.toString()).isZero();
+    for (String result : List.of("idle, messages/s", "idle, threads",
+        "restart, s until all its replicas answer")) {
+      assertThat(json().path("results").path("3 groups: " + result).asDouble()).isPositive();
+    }
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
   void measuresDurableClustersWithTheFieldsOfTheContract() throws IOException {
     assertThat(bench("--seconds", "1", "--outstanding", "1,64", "--recovery", "--json",
         "--directory", directory.toString())).as(err.toString()).isZero();

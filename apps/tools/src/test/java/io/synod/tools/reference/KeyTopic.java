@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 enum KeyTopic {
   NODE("Node and cluster", "",
       "node cluster members listen data variant advertise-members"),
+  HOST("Hosts", "Only a [host](hosts.md) reads these keys.", "host"),
   SECURITY("Security", "See [security.md](security.md).", "keys security users"),
   REDIS("Redis port", "Only a server has this [port](redis.md).", "resp"),
   ADMIN("Admin port", "Only a server has this [port](http.md).", "admin"),

@@ -2,7 +2,9 @@ package io.synod.tools.reference;
 
 import io.synod.security.Role;
 import io.synod.server.admin.AdminRoute;
+import io.synod.server.admin.HostRoute;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The generated part of docs/http.md. */
@@ -10,9 +12,17 @@ final class RouteReference {
   private RouteReference() {}
 
   static Markdown markdown() {
-    return new Markdown().table(List.of("request", "role", "answer"),
-        Stream.of(AdminRoute.values()).map(route -> List.of(
-            Markdown.code(route.method() + " " + route.path()),
-            route.role().map(Role::label).orElse("none"), route.meaning())).toList());
+    return new Markdown()
+        .table(List.of("request", "role", "answer"), Stream.of(AdminRoute.values())
+            .map(route -> row(route.method(), route.path(), route.role(), route.meaning()))
+            .toList())
+        .table(List.of("request to a host", "role", "answer"), Stream.of(HostRoute.values())
+            .map(route -> row(route.method(), route.path(), route.role(), route.meaning()))
+            .toList());
+  }
+
+  private static List<String> row(String method, String path, Optional<Role> role, String answer) {
+    return List.of(
+        Markdown.code(method + " " + path), role.map(Role::label).orElse("none"), answer);
   }
 }

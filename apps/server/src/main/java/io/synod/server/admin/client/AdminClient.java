@@ -9,6 +9,7 @@ import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.IoErrors;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.Inet4Address;
@@ -30,6 +31,7 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /**
  * The command line's client for the admin port. All methods block unless they say otherwise. They
@@ -129,6 +131,12 @@ public final class AdminClient {
       Thread.currentThread().interrupt();
       throw CommandFailedException.failed("interrupted while waiting for " + server, e);
     }
+  }
+
+  /** Sends a POST request with these bytes. Fails early if the server is frozen. */
+  public JsonNode upload(String path, Supplier<InputStream> content) {
+    return whileAlive(send(request(path).header("Content-Type", "application/octet-stream")
+        .POST(HttpRequest.BodyPublishers.ofInputStream(content))), SILENCE);
   }
 
   /** Waits for an answer as long as the node says that it lives. */

@@ -1,0 +1,104 @@
+package io.synod.server.admin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.synod.api.host.GroupId;
+import io.synod.api.host.GroupSpec;
+import io.synod.api.host.HostChange;
+import io.synod.api.model.NodeId;
+import io.synod.node.variant.VariantText;
+import io.synod.server.http.JsonBody;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads the body of {@code POST /change} and {@code POST /plan}, as docs/http.md describes it. */
+public final class HostChangeRequest {
+  /** So many names fit into a body. */
+  public static final int MAX_GROUPS = 200;
+
+  private static final String EXAMPLE =
+      "{\"kind\":\"move\",\"group\":\"a\",\"from\":\"h1\",\"to\":\"h4\"}";
+
+  private HostChangeRequest() {}
+
+  /** Several for the creation of several groups. The exception names the wrong field. */
+  static List<HostChange> parse(byte[] body) {
+    if (!(JsonBody.read(body) instanceof ObjectNode fields)) {
+      throw new IllegalArgumentException("expected a JSON object as the body, such as " + EXAMPLE);
+    }
+    String kind = text(fields, "kind");
+    List<String> known = fieldsOf(kind);
+    fields.fieldNames().forEachRemaining(name -> {
+      if (!name.equals("kind") && !known.contains(name)) {
+        throw new IllegalArgumentException("unknown field '" + name + "'; a change of kind " + kind
+            + " has " + String.join(", ", known));
+      }
+    });
+    return switch (kind) {
+      case "create" -> creations(fields);
+      case "delete" -> List.of(new HostChange.Delete(GroupId.checkedName(text(fields, "group"))));
+      case "move" -> List.of(new HostChange.Move(GroupId.checkedName(text(fields, "group")),
+          NodeId.of(text(fields, "from")), NodeId.of(text(fields, "to"))));
+      case "drain" -> List.of(new HostChange.Drain(NodeId.of(text(fields, "host"))));
+      case "resume" -> List.of(new HostChange.Resume(NodeId.of(text(fields, "host"))));
+      default -> List.of(new HostChange.Remove(NodeId.of(text(fields, "host"))));
+    };
+  }
+
+  private static List<String> fieldsOf(String kind) {
+    return switch (kind) {
+      case "create" -> List.of("groups", "variant", "copies", "hosts", "passives");
+      case "delete" -> List.of("group");
+      case "move" -> List.of("group", "from", "to");
+      case "drain", "resume", "remove" -> List.of("host");
+      default -> throw new IllegalArgumentException(
+          "unknown kind '" + kind + "'; known: create, delete, move, drain, resume, remove");
+    };
+  }
+
+  private static List<HostChange> creations(ObjectNode fields) {
+    List<String> names = texts(fields, "groups");
+    List<NodeId> hosts = texts(fields, "hosts").stream().map(NodeId::of).toList();
+    List<String> passives = texts(fields, "passives");
+    JsonNode copies = fields.path("copies");
+    if (names.isEmpty() || names.size() > MAX_GROUPS) {
+      throw new IllegalArgumentException("expected 1 to " + MAX_GROUPS + " names in 'groups'");
+    } else if (names.size() > 1 && !passives.isEmpty()) {
+      throw new IllegalArgumentException("groups cannot share passive acceptors");
+    } else if (!copies.isMissingNode() && !copies.isInt()) {
+      throw new IllegalArgumentException("expected a whole number as 'copies'");
+    }
+    return names.stream().<HostChange>map(name -> new HostChange.Create(new GroupSpec(name,
+        fields.has("variant") ? variant(text(fields, "variant")) : GroupSpec.named(name).variant(),
+        copies.asInt(hosts.size()), hosts, passives))).toList();
+  }
+
+  /** A request must not make a host read a file of the caller's choice. */
+  static String variant(String name) {
+    if (VariantText.mayHavePath(name)) {
+      throw new IllegalArgumentException("expected the name of a variant, not a path; see 'synod"
+          + " variants'");
+    }
+    return name;
+  }
+
+  private static String text(ObjectNode fields, String name) {
+    return text(fields.path(name), "'" + name + "'");
+  }
+
+  private static String text(JsonNode value, String what) {
+    if (!value.isTextual()) {
+      throw new IllegalArgumentException("expected a text as " + what);
+    }
+    return value.textValue();
+  }
+
+  private static List<String> texts(ObjectNode fields, String name) {
+    if (fields.has(name) && !fields.path(name).isArray()) {
+      throw new IllegalArgumentException("expected a list as '" + name + "'");
+    }
+    List<String> texts = new ArrayList<>();
+    fields.path(name).forEach(each -> texts.add(text(each, "each of '" + name + "'")));
+    return texts;
+  }
+}

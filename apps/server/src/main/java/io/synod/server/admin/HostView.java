@@ -1,0 +1,167 @@
+package io.synod.server.admin;
+
+import io.synod.api.host.GroupInfo;
+import io.synod.api.host.GroupStatus;
+import io.synod.api.host.GroupStatus.Health;
+import io.synod.api.host.HostInfo;
+import io.synod.api.host.Overview;
+import io.synod.api.model.NodeId;
+import io.synod.runtime.node.monitor.CertificateWatch;
+import java.io.File;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The cluster as one host has seen it at one moment, and its fields in JSON. Immutable. */
+final class HostView {
+  private final NodeId self;
+  private final Overview overview;
+  private final Optional<String> portProblem;
+  private final long diskFree;
+  private final Optional<Instant> certificateEnd;
+  private final Optional<String> warning;
+  private final Map<NodeId, Integer> held = new HashMap<>();
+  private final Map<NodeId, Integer> leaving = new HashMap<>();
+  private final Map<NodeId, Integer> leading = new HashMap<>();
+
+  HostView(NodeId self, Overview overview, Optional<String> portProblem, File data,
+      CertificateWatch certificate) {
+    this.self = self;
+    this.overview = overview;
+    this.portProblem = portProblem;
+    this.diskFree = data.getUsableSpace();
+    this.certificateEnd = certificate.end();
+    this.warning = certificate.warning();
+    all().forEach(group -> {
+      places(group.info()).forEach(host -> held.merge(host, 1, Integer::sum));
+      group.info().leaving().forEach(host -> leaving.merge(host, 1, Integer::sum));
+    });
+    overview.groups().forEach(
+        group -> group.leader().ifPresent(host -> leading.merge(host, 1, Integer::sum)));
+  }
+
+  /** The hosts of all copies, also of those that are leaving. */
+  static Stream<NodeId> places(GroupInfo group) {
+    return Stream.concat(group.hosts().stream(), group.leaving().stream()).distinct();
+  }
+
+  /** With the group of the master. */
+  Stream<GroupStatus> all() {
+    return Stream.concat(overview.groups().stream(), overview.master().stream());
+  }
+
+  Overview overview() {
+    return overview;
+  }
+
+  Optional<String> problem() {
+    return overview.problems().isEmpty()
+        ? portProblem : Optional.of(String.join(". ", overview.problems()));
+  }
+
+  Optional<String> warning() {
+    return warning;
+  }
+
+  boolean hasMaster() {
+    return overview.master().filter(master -> master.health() != Health.UNAVAILABLE).isPresent();
+  }
+
+  long groups(Predicate<GroupStatus> which) {
+    return overview.groups().stream().filter(which).count();
+  }
+
+  long hosts(Predicate<HostInfo> which) {
+    return overview.hosts().stream().filter(which).count();
+  }
+
+  int ownCopies() {
+    return held.getOrDefault(self, 0);
+  }
+
+  int ownLeaders() {
+    return leading.getOrDefault(self, 0);
+  }
+
+  long diskFree() {
+    return diskFree;
+  }
+
+  Optional<Instant> certificateEnd() {
+    return certificateEnd;
+  }
+
+  Map<String, Object> status() {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("host", self.name());
+    fields.put("problem", problem().orElse(null));
+    fields.put("warning", warning.orElse(null));
+    fields.put("master", overview.master().map(master -> label(master.health())).orElse(null));
+    fields.put("hosts", overview.hosts().size());
+    fields.put("hostsDown", hosts(host -> !host.live()));
+    fields.put("groups", overview.groups().size());
+    for (Health health : Health.values()) {
+      fields.put(label(health), groups(group -> group.health() == health));
+    }
+    fields.put("moving", groups(group -> group.info().moving()));
+    fields.put("resting", groups(GroupStatus::resting));
+    fields.put("copies", ownCopies());
+    fields.put("leading", ownLeaders());
+    fields.put("diskFree", diskFree);
+    fields.put("certificateEnd", certificateEnd.map(Object::toString).orElse(null));
+    return fields;
+  }
+
+  Map<String, Object> hosts() {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("host", self.name());
+    fields.put("hosts", overview.hosts().stream().map(this::host).toList());
+    fields.put("master", overview.master().map(HostView::group).orElse(null));
+    return fields;
+  }
+
+  private Map<String, Object> host(HostInfo host) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("name", host.name().name());
+    fields.put("address", host.address().toString());
+    fields.put("zone", host.zone().isEmpty() ? null : host.zone());
+    fields.put("live", host.live());
+    fields.put("draining", host.draining());
+    fields.put("copies", held.getOrDefault(host.name(), 0));
+    fields.put("leaving", leaving.getOrDefault(host.name(), 0));
+    fields.put("leading", leading.getOrDefault(host.name(), 0));
+    fields.put("labels", host.labels());
+    return fields;
+  }
+
+  static Map<String, Object> group(GroupStatus group) {
+    GroupInfo info = group.info();
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("name", info.id().name());
+    fields.put("generation", info.id().generation());
+    fields.put("variant", info.variant());
+    fields.put("health", label(group.health()));
+    fields.put("hosts", names(info.hosts()));
+    fields.put("leaving", names(info.leaving()));
+    fields.put("leader", group.leader().map(NodeId::name).orElse(null));
+    fields.put("preferredLeader", info.preferredLeader().name());
+    fields.put("moving", info.moving());
+    fields.put("resting", group.resting());
+    fields.put("problems", group.problems());
+    return fields;
+  }
+
+  static String label(Health health) {
+    return health.name().toLowerCase(Locale.ROOT);
+  }
+
+  private static List<String> names(List<NodeId> hosts) {
+    return hosts.stream().map(NodeId::name).toList();
+  }
+}

@@ -1,0 +1,19 @@
+package io.synod.server.admin.client;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
+
+/** Lets a command for a node act on the replica of one group at a host. */
+public final class GroupOption {
+  @Option(names = "--group", paramLabel = "NAME", scope = ScopeType.INHERIT,
+      description = "at a host: the group, which must have a copy there")
+  private String group;
+
+  /** The request for that path. */
+  public String path(String path) {
+    return group == null ? path
+        : path + "?group=" + URLEncoder.encode(group, StandardCharsets.UTF_8);
+  }
+}

@@ -1,0 +1,69 @@
+package io.synod.server.hosts;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.synod.api.host.GroupSpec;
+import io.synod.server.cli.CommandFailedException;
+import io.synod.server.cli.ExitCodes;
+import io.synod.server.cli.IoErrors;
+import io.synod.server.cli.Progress;
+import io.synod.server.cli.Sizes;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code synod groups restore}. */
+@Command(name = "restore", sortOptions = false, mixinStandardHelpOptions = true,
+    description = {"Creates a group from the backup of a group or of a single node.",
+      "The group begins with one copy at the asked host, and gets the others in the background."},
+    footer = {"", "Example: synod groups restore --server 127.0.0.1:8371 orders monday.gz"})
+final class RestoreGroupCommand implements Callable<Integer> {
+  @Spec
+  private CommandSpec spec;
+
+  @Parameters(index = "0", paramLabel = "NAME", description = "the name of the new group")
+  private String name;
+
+  @Parameters(index = "1", paramLabel = "BACKUP",
+      description = "a file that 'synod backup' has written")
+  private Path backup;
+
+  @Mixin
+  private GroupShape shape;
+
+  @Override
+  public Integer call() {
+    HostConnection host = HostConnection.of(spec);
+    HostConnection.checked(() -> GroupSpec.named(name).copies(shape.copies(0)));
+    if (Files.isDirectory(backup)) {
+      throw CommandFailedException.usage("cannot read " + backup + ": it is a directory");
+    }
+    JsonNode created;
+    try (InputStream in = Files.newInputStream(backup); Progress progress = host.progress()) {
+      refuseEarly(host.plan(shape.creation(List.of(name), 0)));
+      progress.show("sending " + Sizes.text(Files.size(backup)));
+      created = host.client().upload(HostConnection.request(
+          "/restore", "group", name, "variant", shape.variant(), "copies", shape.copies(0)),
+          () -> in);
+    } catch (IOException e) {
+      throw CommandFailedException.usage("cannot read " + backup + ": " + IoErrors.reason(e), e);
+    }
+    host.print(created, name + " is restored; 'synod groups show " + name + "' shows its copies");
+    return ExitCodes.DONE;
+  }
+
+  /** Before a large file is sent in vain. */
+  private void refuseEarly(JsonNode plan) {
+    if (plan.path("moves").isEmpty()) {
+      throw CommandFailedException.failed(plan.path("refusals").path(0)
+          .asText("the group " + name + " exists: choose another name, or delete it"));
+    }
+  }
+}
