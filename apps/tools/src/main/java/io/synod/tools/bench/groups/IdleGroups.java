@@ -14,6 +14,7 @@ record IdleGroups(Results results, long millis) {
     int otherThreads = threads();
     try (Hosts hosts = Hosts.start(ManyGroups.SERVERS, directory)) {
       hosts.master();
+      Wait.pause(millis / 2); // what the start has needed becomes garbage
       long emptyHeap = heap();
       int before = 0;
       for (int size : sizes) {
@@ -23,10 +24,10 @@ record IdleGroups(Results results, long millis) {
         before = size;
         Hosts.submitToEach(hosts.replicas(groups, GroupInfo::preferredLeader));
         hosts.awaitRest();
-        results.put(size, "idle, KB of heap per replica",
-            (heap() - emptyHeap) / 1e3 / (ManyGroups.SERVERS * size));
         idle(hosts, size);
         results.put(size, "idle, threads", threads() - otherThreads);
+        results.put(size, "idle, KB of heap per replica",
+            (heap() - emptyHeap) / 1e3 / (ManyGroups.SERVERS * size));
         restart(hosts, groups);
       }
     }
