@@ -8,7 +8,7 @@ import io.synod.tools.torture.fault.Fault;
 import io.synod.tools.torture.fault.Fault.Loses;
 import io.synod.tools.torture.fault.Fault.Need;
 import io.synod.tools.torture.fault.Health;
-import io.synod.tools.torture.fault.MemberChanges;
+import io.synod.tools.torture.fault.Operator;
 import io.synod.tools.torture.fault.Repair;
 import io.synod.tools.torture.fault.Scene;
 import io.synod.tools.torture.report.HeapGrowth;
@@ -42,7 +42,7 @@ final class FaultRunner {
   private final Timeline timeline;
   private final LoadMeter meter;
   private final Health health;
-  private final MemberChanges changes;
+  private final Operator changes;
   private final Random random;
   private final HeapGrowth heap = new HeapGrowth();
   /** What the first server used when the service was healthy after its start. */
@@ -54,7 +54,7 @@ final class FaultRunner {
     this.timeline = timeline;
     this.meter = meter;
     this.health = new Health(scene.cluster, scene.workload, timeline);
-    this.changes = new MemberChanges(scene.cluster, timeline, plan);
+    this.changes = Operator.of(scene.cluster, timeline, plan);
     this.random = new Random(plan.seed());
   }
 

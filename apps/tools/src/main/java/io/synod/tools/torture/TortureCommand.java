@@ -3,6 +3,7 @@ package io.synod.tools.torture;
 import io.synod.runtime.config.CompositionProperties;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.Variant;
+import io.synod.server.ServerSettings;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.JsonLine;
@@ -82,6 +83,11 @@ public final class TortureCommand implements Tool {
       description = "members; one more server replaces them from time to time"
           + " (default: 2 for witness and vertical-paxos, otherwise 3)")
   private Integer nodes;
+
+  @Option(names = "--hosts", paramLabel = "N",
+      description = "tests 3 to 9 hosts with 8 shards of the variant (-D synod.kv.shards), while"
+          + " an operator moves copies and drains hosts")
+  private Integer hosts;
 
   @Option(names = "--minutes", paramLabel = "M", defaultValue = "0",
       description = "how long faults are injected, in total for all variants"
@@ -186,7 +192,7 @@ public final class TortureCommand implements Tool {
   private FaultChoice choose(TorturePlan plan, Optional<String> noDisks) {
     Subject subject = plan.subject();
     FaultChoice choice = FaultChoice.of(faults, subject, noDisks);
-    if (subject.keysOfVariant().isEmpty() || subject.witness().isPresent()) {
+    if (subject.keysOfVariant().isEmpty() || subject.witness().isPresent() || hosts != null) {
       return choice;
     }
     NodeConfig config = ConfigurationLoader.checked(
@@ -214,10 +220,31 @@ public final class TortureCommand implements Tool {
     if (witness != null && subjects.stream().allMatch(subject -> subject.witness().isEmpty())) {
       throw CommandFailedException.usage("--witness needs --variant " + Subject.WITNESS);
     }
-    return subjects;
+    if (hosts == null && keys.containsKey(ServerSettings.KV_SHARDS.key())) {
+      throw CommandFailedException.usage("-D " + ServerSettings.KV_SHARDS.key() + " needs --hosts");
+    }
+    return hosts == null ? subjects : asHosts(subjects);
+  }
+
+  /** Of all variants, those that are not possible are left out. */
+  private List<Subject> asHosts(List<Subject> subjects) {
+    range("--hosts", hosts, TortureCluster.FOUNDING_HOSTS, MAX_NODES);
+    if (nodes != null || machine != null || earlier != null) {
+      throw CommandFailedException.usage(
+          "--hosts: not possible with --nodes, --machine or --upgrade-from");
+    }
+    List<Subject> possible = subjects.stream().flatMap(one -> one.asHosts().stream()).toList();
+    if (possible.isEmpty() || possible.size() < subjects.size() && !variants.contains("all")) {
+      throw CommandFailedException.usage("--hosts needs variants that keep their votes on the"
+          + " disks of the hosts, such as multi-paxos or vertical-paxos");
+    }
+    return possible;
   }
 
   private int nodes(Subject subject) {
+    if (hosts != null) {
+      return hosts - 1;
+    }
     int wanted = nodes == null ? subject.leastNodes() : nodes;
     range("--nodes", wanted, subject.leastNodes(), MAX_NODES);
     return wanted;

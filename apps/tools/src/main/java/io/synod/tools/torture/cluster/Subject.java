@@ -4,8 +4,10 @@ import io.synod.api.plugin.Quorums;
 import io.synod.api.plugin.Slot;
 import io.synod.node.variant.VariantText;
 import io.synod.runtime.config.Variant;
+import io.synod.server.ServerSettings;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.command.OptionValues;
+import io.synod.server.shards.Shards;
 import io.synod.tools.cluster.ServerProcess;
 import io.synod.tools.cluster.WitnessName;
 import io.synod.tools.torture.machine.MachineServer;
@@ -30,6 +32,7 @@ public record Subject(
   public static final String WITNESS = "witness";
   private static final String ALL = "all";
   private static final int USUAL_NODES = 3;
+  private static final int USUAL_SHARDS = 8;
 
   /** The variants with these names, each with these keys; {@code kind} is that of a witness. */
   public static List<Subject> named(
@@ -67,6 +70,25 @@ public record Subject(
   private static Map<String, String> with(Map<String, String> keys, Map<String, String> more) {
     return Stream.of(keys, more).flatMap(map -> map.entrySet().stream())
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (a, b) -> b));
+  }
+
+  /** The same as hosts; empty if this can only be tested with single nodes. */
+  public Optional<Subject> asHosts() {
+    boolean possible = machine.isEmpty() && witness.isEmpty() && variant.passive().isEmpty()
+        && !forgets();
+    return Optional.of(new Subject(variant,
+        with(Map.of(ServerSettings.KV_SHARDS.key(), "" + USUAL_SHARDS), keys), machine, witness))
+        .filter(hosts -> possible);
+  }
+
+  /** Present if the servers are hosts. Then the variant is that of their shards. */
+  public Optional<Shards> shards() {
+    String key = ServerSettings.KV_SHARDS.key();
+    try {
+      return Optional.ofNullable(keys.get(key)).map(Integer::valueOf).map(Shards::new);
+    } catch (IllegalArgumentException e) {
+      throw CommandFailedException.usage(key + ": expected a number from 1 to " + Shards.MAX, e);
+    }
   }
 
   /** A human-readable name. */

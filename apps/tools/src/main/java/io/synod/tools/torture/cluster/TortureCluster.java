@@ -3,6 +3,7 @@ package io.synod.tools.torture.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.synod.api.membership.Seat;
 import io.synod.api.model.Role;
+import io.synod.runtime.config.Variant;
 import io.synod.server.admin.client.AdminClient;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.command.ClusterLayout;
@@ -28,13 +29,14 @@ import java.util.stream.IntStream;
 
 /**
  * The servers of a fault test, with their disks, network and helpers: first the initial members,
- * then one that is no member at first.
+ * then one that is no member at first. Of hosts, the first three found the master.
  */
 public final class TortureCluster extends ProcessCluster {
   public static final String NAME = "torture";
   public static final int SEGMENT_BYTES = 256 << 10;
   /** How many commands may wait at a node. */
   public static final int MAX_WAITING = 50;
+  public static final int FOUNDING_HOSTS = 3;
   private static final Duration STATUS = Duration.ofSeconds(2);
 
   private final TorturePlan plan;
@@ -42,6 +44,7 @@ public final class TortureCluster extends ProcessCluster {
   private final ClusterLayout layout;
   private final List<NodeDisk> disks = new ArrayList<>();
   private final Optional<MasterGroup> masters;
+  private final Optional<TorturedShards> shards;
   private final Helper helper;
   private final AcceptorPlaces acceptors;
   private final List<AdminClient> admins = new ArrayList<>();
@@ -52,15 +55,17 @@ public final class TortureCluster extends ProcessCluster {
   public TortureCluster(TorturePlan plan, Network network, Path directory, boolean realDisks)
       throws IOException, InterruptedException {
     super(directory, IntStream.rangeClosed(0, plan.nodes()).mapToObj(network::addresses).toList(),
-        plan.nodes());
+        plan.subject().shards().isPresent() ? FOUNDING_HOSTS : plan.nodes());
     this.plan = plan;
     this.network = network;
-    this.layout = new ClusterLayout(plan.subject().variant(), plan.nodes());
+    this.shards = plan.subject().shards().map(count -> new TorturedShards(this, count));
+    this.layout = new ClusterLayout(shards.isEmpty() ? plan.subject().variant()
+        : Variant.named(Variant.DEFAULT).orElseThrow(), plan.nodes());
     for (int i = 0; i < size(); i++) {
       disks.add(new NodeDisk(directory, id(i), realDisks));
       admins.add(AdminClient.of(addresses(i).admin().toString()));
     }
-    masters = plan.subject().needsMaster() ? Optional.of(MasterGroup.start(
+    masters = plan.subject().needsMaster() && shards.isEmpty() ? Optional.of(MasterGroup.start(
         directory.resolve("masters"), new SynodStarter())) : Optional.empty();
     Optional<String> witness = plan.subject().witness();
     helper = masters.isPresent() ? Helper.master(masters.get(), network.host())
@@ -85,6 +90,16 @@ public final class TortureCluster extends ProcessCluster {
   @Override
   public Path data(int node) {
     return disk(node).data();
+  }
+
+  /** Present if the servers are hosts. */
+  public Optional<TorturedShards> shards() {
+    return shards;
+  }
+
+  /** A key for each shard that begins with this text; without shards, only the text. */
+  public List<String> keysOfAllShards(String start) {
+    return shards.map(all -> all.keys(start)).orElse(List.of(start));
   }
 
   /** The places of the passive acceptors, if the variant has some. */
@@ -135,10 +150,16 @@ public final class TortureCluster extends ProcessCluster {
     if (replaced.contains(node)) {
       keys.put("synod.storage.new-incarnation", "true");
     }
-    keys.putAll(plan.subject().keysOfVariant());
+    if (shards.isPresent()) {
+      keys.putAll(Map.of("synod.kv.shard-variant", plan.subject().variant().name(),
+          "synod.host.address", addresses(node).member().toString(),
+          "synod.host.journal-bytes", "1M"));
+    } else {
+      keys.putAll(plan.subject().keysOfVariant());
+    }
     keys.putAll(helper.keys());
     keys.putAll(plan.subject().keys());
-    keys.put("synod.variant", plan.subject().variant().base());
+    keys.put("synod.variant", shards.isEmpty() ? plan.subject().variant().base() : Variant.DEFAULT);
     keys.put("synod.cluster", NAME);
     Path file = Files.write(directory.resolve(id(node) + ".properties"),
         serverKeys(node, keys).entrySet().stream().map(Object::toString).sorted().toList());
@@ -194,8 +215,19 @@ public final class TortureCluster extends ProcessCluster {
     return admins.get(node);
   }
 
-  /** The status that knows the newest era, so that a node that was removed does not count. */
+  /** Whether a server leads, and which members it knows; empty if it does not answer soon. */
+  public Optional<JsonNode> status(int node) {
+    return shards.isPresent() ? shards.get().status(node) : get(node, "/status");
+  }
+
+  /**
+   * The status that knows the newest era, so that a node that was removed does not count. Hosts
+   * have none.
+   */
   public Optional<JsonNode> newestStatus() {
+    if (shards.isPresent()) {
+      return Optional.empty();
+    }
     return IntStream.range(0, size()).mapToObj(i -> get(i, "/status")).flatMap(Optional::stream)
         .max(Comparator.comparingLong(status -> status.path("era").asLong()));
   }

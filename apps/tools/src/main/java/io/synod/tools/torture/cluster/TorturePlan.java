@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * What a run does.
  *
- * @param nodes how many members the cluster has
+ * @param nodes how many members the cluster has; it has one server more
  * @param clients how many clients send requests
  * @param time how long faults are injected; longer if not each was injected yet
  * @param timeLimit how long the service may need after a fault; afterwards this is a finding

@@ -79,6 +79,9 @@ public record FaultChoice(List<Fault> survivable, List<Fault> exceeding, List<St
       return Optional.of("the nodes have no disk");
     } else if (subject.forgets() && fault.loses() == Loses.ALL_NODES) {
       return Optional.of("without disks, no node would remember anything");
+    } else if (subject.shards().isPresent()
+        && (fault.need() == Fault.Need.MASTER || fault.need() == Fault.Need.FAILOVER)) {
+      return Optional.of("it is for single nodes, not for hosts");
     }
     return switch (fault.need()) {
       case NOTHING, FILES -> Optional.empty();

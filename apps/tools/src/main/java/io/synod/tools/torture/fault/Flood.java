@@ -19,12 +19,13 @@ import org.HdrHistogram.Recorder;
  * once, also if the requests were rejected.
  */
 final class Flood implements AutoCloseable {
+  static final String KEY = "flood";
   private static final int TOGETHER = 20;
   private static final int TIMEOUT_MILLIS = 10_000;
   private static final int PAUSE_MILLIS = 100;
   private static final double P99 = 99;
   private static final byte[] REQUESTS =
-      "*3\r\n$3\r\nSET\r\n$5\r\nflood\r\n$4\r\nmuch\r\n".repeat(TOGETHER)
+      ("*3\r\n$3\r\nSET\r\n$5\r\n" + KEY + "\r\n$4\r\nmuch\r\n").repeat(TOGETHER)
           .getBytes(StandardCharsets.US_ASCII);
 
   private final CountDownLatch end = new CountDownLatch(1);

@@ -54,6 +54,9 @@ public final class Health {
         return Optional.of(TortureCluster.id(i) + " does not run: " + cluster.lastWords(i));
       }
     }
+    if (cluster.shards().isPresent()) {
+      return new HostHealth(cluster, cluster.shards().get(), workload).problem();
+    }
     JsonNode newest = cluster.newestStatus().orElse(null);
     if (newest == null) {
       return Optional.of("no node answers at its admin port");

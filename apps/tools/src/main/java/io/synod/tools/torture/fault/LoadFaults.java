@@ -3,6 +3,7 @@ package io.synod.tools.torture.fault;
 import io.synod.api.transport.PeerAddress;
 import io.synod.testkit.cluster.Wait;
 import io.synod.tools.torture.cluster.TortureCluster;
+import io.synod.tools.torture.cluster.TorturedShards;
 import io.synod.tools.torture.fault.Fault.Loses;
 import io.synod.tools.torture.fault.Fault.Need;
 import java.time.Duration;
@@ -27,7 +28,7 @@ final class LoadFaults {
 
   private static void overload(Scene scene) throws InterruptedException {
     List<PeerAddress> nodes =
-        scene.replicas().stream().map(node -> scene.cluster.redisAddresses().get(node)).toList();
+        flooded(scene).stream().map(node -> scene.cluster.redisAddresses().get(node)).toList();
     Flood.Answers usual = answers(nodes, CLIENTS);
     Flood.Answers overload = answers(nodes, CLIENTS * TIMES);
     scene.say(String.format(Locale.ROOT, "%,d requests took effect; of ten times as many clients"
@@ -40,6 +41,13 @@ final class LoadFaults {
       scene.slow("overloaded nodes needed " + overload.p99Millis() + " ms for an answer");
     }
     awaitRecovery(scene);
+  }
+
+  /** Of hosts, those with a copy of the shard that gets the requests. */
+  private static List<Integer> flooded(Scene scene) {
+    return scene.cluster.shards().flatMap(shards -> shards.groups().stream()
+        .filter(group -> group.path("name").asText().equals(shards.groupOf(Flood.KEY)))
+        .findFirst()).map(TorturedShards::hosts).orElseGet(scene::replicas);
   }
 
   private static Flood.Answers answers(List<PeerAddress> nodes, int clients)

@@ -7,39 +7,27 @@ import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.api.plugin.Slot;
 import io.synod.server.admin.ChangeRequest;
-import io.synod.server.cli.CommandFailedException;
 import io.synod.tools.torture.cluster.TortureCluster;
 import io.synod.tools.torture.cluster.TorturePlan;
 import io.synod.tools.torture.report.Timeline;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-/**
- * An operator who changes the leader, the members, the quorums and the consensus mode in turn while
- * faults occur. Changes may be refused or time out, but must not harm the service.
- */
-public final class MemberChanges {
-  private static final Duration TIMEOUT = Duration.ofSeconds(40);
+/** An operator who changes the leader, the members, the quorums and the consensus mode in turn. */
+final class MemberChanges extends Operator {
   private static final String MAJORITY = "majority";
 
   private enum Kind { LEADER, REPLACE, QUORUM, MODE, ADD }
 
-  private final TortureCluster cluster;
-  private final Timeline timeline;
-  private final Random random;
   private final String mode;
   private final List<Kind> kinds;
   private int next;
 
-  public MemberChanges(TortureCluster cluster, Timeline timeline, TorturePlan plan) {
-    this.cluster = cluster;
-    this.timeline = timeline;
-    this.random = new Random(plan.seed());
+  MemberChanges(TortureCluster cluster, Timeline timeline, TorturePlan plan) {
+    super(cluster, timeline, plan);
     this.mode = plan.subject().setting(Slot.CONSENSUS);
     this.kinds = new ArrayList<>(List.of(Kind.values()));
     if (!plan.subject().setting(Slot.QUORUM).equals(MAJORITY)) {
@@ -47,7 +35,7 @@ public final class MemberChanges {
     }
   }
 
-  /** Requests the next kind of change, and does not block; completes when its outcome is known. */
+  @Override
   public CompletableFuture<Void> begin() {
     return cluster.newestStatus().map(this::begin)
         .orElseGet(() -> CompletableFuture.completedFuture(null));
@@ -67,10 +55,6 @@ public final class MemberChanges {
     Change change = change(kind, status, free);
     return request(at, "/members", new ChangeRequest(Optional.empty(), change).toJson(),
         change.text());
-  }
-
-  private int any(List<Integer> nodes) {
-    return nodes.get(random.nextInt(nodes.size()));
   }
 
   private Optional<Integer> free(List<Integer> members) {
@@ -97,18 +81,5 @@ public final class MemberChanges {
     List<Integer> nodes = members.stream()
         .filter(member -> cluster.seat(member).role() != Role.AUXILIARY).toList();
     return NodeId.of(TortureCluster.id(nodes.get(random.nextInt(nodes.size()))));
-  }
-
-  private CompletableFuture<Void> request(int at, String path, byte[] body, String what) {
-    return CompletableFuture.runAsync(() -> {
-      String outcome;
-      try {
-        cluster.admin(at).post(path, body, TIMEOUT);
-        outcome = "done";
-      } catch (CommandFailedException e) {
-        outcome = e.getMessage();
-      }
-      timeline.say("  change at " + TortureCluster.id(at) + ": " + what + ": " + outcome);
-    });
   }
 }

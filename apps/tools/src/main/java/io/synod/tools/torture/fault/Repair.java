@@ -28,18 +28,36 @@ public final class Repair {
     scene.cluster.empty(node, true);
     scene.cluster.start(node);
     scene.awaitStart(node);
-    // If it has ended, the check of the service reports why.
-    if (scene.cluster.isAlive(node) && scene.members().contains(node)) {
+    // If it has ended, the check of the service reports why. The master repairs a host.
+    if (scene.cluster.shards().isEmpty() && scene.cluster.isAlive(node)
+        && scene.members().contains(node)) {
       voteAgain(node);
     }
   }
 
   /** Replaces each member by itself that does not vote. */
   public void letAllVote() throws InterruptedException {
+    if (scene.cluster.shards().isPresent()) {
+      scene.damaged().ifPresent(this::replaceCopies);
+      return;
+    }
     for (int member : scene.members()) {
       Optional<JsonNode> status = scene.cluster.get(member, "/status");
       if (status.isPresent() && !status.get().path("speaking").asBoolean()) {
         voteAgain(member);
+      }
+    }
+  }
+
+  /** Damaged files of one group stop only its copy, which is then made again. */
+  private void replaceCopies(int host) {
+    String id = TortureCluster.id(host);
+    for (JsonNode group : scene.cluster.shards().orElseThrow().groups()) {
+      String problems = group.path("problems").toString();
+      if (!group.path("moving").asBoolean() && problems.contains("the copy at " + id + ":")) {
+        scene.say("replacing the copy of " + group.path("name").asText() + " at " + id + " "
+            + problems + ": " + Operator.outcome(
+                scene.cluster, host, HostChanges.PATH, HostChanges.move(group, host, host)));
       }
     }
   }

@@ -38,6 +38,7 @@ public final class Scene {
   private final RecoveryTimeout timeLimit;
   private final boolean failsOver;
   private final StringBuilder details = new StringBuilder();
+  private Optional<Integer> damaged = Optional.empty();
 
   public Scene(TortureCluster cluster, Network network, NodeWatch watch, Timeline timeline,
       TorturePlan plan, Workload workload) {
@@ -113,6 +114,7 @@ public final class Scene {
    */
   boolean killToDamage(int victim) throws IOException, InterruptedException {
     cluster.kill(List.of(victim));
+    damaged = Optional.of(victim);
     if (!failsOver
         || refusal(replica -> replica != victim, timeLimit(FAILOVER_SECONDS)).isEmpty()) {
       return true;
@@ -120,6 +122,11 @@ public final class Scene {
     say(TortureCluster.id(victim) + " keeps its files: it may have the only copy of some writes");
     start(List.of(victim));
     return false;
+  }
+
+  /** The last node that was killed to damage its files. */
+  Optional<Integer> damaged() {
+    return damaged;
   }
 
   /** Asks these replicas until one accepts a command; otherwise returns the last refusal. */
@@ -137,7 +144,7 @@ public final class Scene {
     return refusal;
   }
 
-  /** The members; all nodes if none answers. */
+  /** The members; all nodes if none answers, or if they are hosts. */
   public List<Integer> members() {
     return cluster.newestStatus().map(TortureCluster::members).orElse(all());
   }
@@ -174,13 +181,13 @@ public final class Scene {
     return others;
   }
 
-  /** Lets clients write about this many bytes. Some of the requests may fail. */
+  /** Lets clients write about this many bytes to each shard. Some of the requests may fail. */
   void write(int bytes) {
     String value = "x".repeat(VALUE_BYTES);
     try (Session session = new RedisSession(
         cluster.redisAddresses(), random.nextInt(cluster.size()), "linearizable", ANSWER_MILLIS)) {
       for (int i = 0; i < bytes / VALUE_BYTES; i++) {
-        session.call("SET", "large", value);
+        cluster.keysOfAllShards("large").forEach(key -> session.call("SET", key, value));
       }
     }
   }

@@ -40,7 +40,7 @@ public final class NodeWatch implements AutoCloseable {
     for (int i = 0; i < cluster.size(); i++) {
       int node = i;
       threads.scheduleWithFixedDelay(
-          () -> latest.set(node, cluster.get(node, "/status").orElse(null)),
+          () -> latest.set(node, cluster.status(node).orElse(null)),
           0, ASK_MILLIS, TimeUnit.MILLISECONDS);
     }
     threads.scheduleAtFixedRate(this::second, 1, 1, TimeUnit.SECONDS);

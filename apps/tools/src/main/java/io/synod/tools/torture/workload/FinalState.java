@@ -1,10 +1,13 @@
 package io.synod.tools.torture.workload;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.transport.PeerAddress;
+import io.synod.server.cli.CommandFailedException;
 import io.synod.testkit.cluster.Wait;
 import io.synod.testkit.linearizability.Operation;
 import io.synod.tools.torture.cluster.TortureCluster;
+import io.synod.tools.torture.cluster.TorturedShards;
 import io.synod.tools.torture.workload.KeyRing.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads what the cluster has at the end. */
@@ -24,21 +28,25 @@ final class FinalState {
 
   private final List<PeerAddress> nodes;
   private final Duration timeLimit;
+  private final Optional<TorturedShards> shards;
 
   /** The addresses of the nodes for the Java client. */
   FinalState(List<PeerAddress> nodes, Duration timeLimit) {
+    this(nodes, timeLimit, Optional.empty());
+  }
+
+  FinalState(List<PeerAddress> nodes, Duration timeLimit, Optional<TorturedShards> shards) {
+    this.shards = shards;
     this.nodes = nodes;
     this.timeLimit = timeLimit;
   }
 
   /** One more read of every key that clients have used; empty if the cluster does not answer. */
   Optional<List<Operation>> read(List<Operation> history) {
-    List<String> keys = history.stream().map(Operation::key).distinct().sorted().toList();
     List<Operation> reads = new ArrayList<>();
     try (Session session =
-        new JavaSession(TortureCluster.NAME, nodes, ReadMode.LINEARIZABLE, timeLimit)) {
-      for (int i = 0; i < keys.size(); i += KEYS_PER_READ) {
-        List<String> some = keys.subList(i, Math.min(keys.size(), i + KEYS_PER_READ));
+        new JavaSession(TortureCluster.NAME, nodes, ReadMode.LINEARIZABLE, timeLimit, shards)) {
+      for (List<String> some : portions(history)) {
         long invoked = System.nanoTime();
         Answer answer = session.call(
             Stream.concat(Stream.of("MGET"), some.stream()).toArray(String[]::new));
@@ -53,6 +61,41 @@ final class FinalState {
       }
     }
     return Optional.of(reads);
+  }
+
+  /** The keys of one portion are in one shard. */
+  private List<List<String>> portions(List<Operation> history) {
+    List<List<String>> portions = new ArrayList<>();
+    history.stream().map(Operation::key).distinct().sorted()
+        .collect(Collectors.groupingBy(key -> shards.map(all -> all.groupOf(key)).orElse("")))
+        .values().forEach(keys -> {
+          for (int i = 0; i < keys.size(); i += KEYS_PER_READ) {
+            portions.add(keys.subList(i, Math.min(keys.size(), i + KEYS_PER_READ)));
+          }
+        });
+    return portions;
+  }
+
+  /** Lets each shard compare its copies; returns what is wrong after some tries. */
+  List<String> differences(TortureCluster hosts) throws InterruptedException {
+    return Wait.until(timeLimit, PAUSE_MILLIS, () -> {
+      List<JsonNode> groups = shards.orElseThrow().groups();
+      return groups.size() <= shards.get().count() ? List.of("no host lists all shards at the end")
+          : groups.stream().limit(groups.size() - 1L) // the last is the master
+              .flatMap(group -> difference(hosts, group).stream()).toList();
+    }, List::isEmpty);
+  }
+
+  private static Optional<String> difference(TortureCluster hosts, JsonNode group) {
+    String name = group.path("name").asText();
+    try {
+      JsonNode result = hosts.admin(TorturedShards.preferredLeader(group))
+          .post("/verify?group=" + name, new byte[0], ANSWER);
+      return result.path("verdict").asText().equals("equal") ? Optional.empty()
+          : Optional.of("the replicas of " + name + ": " + result.path("summary").asText());
+    } catch (CommandFailedException e) {
+      return Optional.of("the replicas of " + name + " cannot be compared: " + e.getMessage());
+    }
   }
 
   private static Object value(String key, Object reply) {

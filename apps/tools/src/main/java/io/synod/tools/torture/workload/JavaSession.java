@@ -10,10 +10,12 @@ import io.synod.client.ClientSettings;
 import io.synod.client.SynodClient;
 import io.synod.server.kv.KvCodec;
 import io.synod.server.kv.Operation;
+import io.synod.tools.torture.cluster.TorturedShards;
 import java.io.ByteArrayInputStream;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.PushConsumerChainImpl;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -23,8 +25,16 @@ import redis.clients.jedis.util.RedisInputStream;
 final class JavaSession implements Session {
   private final SynodClient client;
   private final ReadMode readMode;
+  private final Optional<TorturedShards> shards;
 
   JavaSession(String cluster, List<PeerAddress> nodes, ReadMode readMode, Duration timeLimit) {
+    this(cluster, nodes, readMode, timeLimit, Optional.empty());
+  }
+
+  /** With shards, a request goes to the group of its first key. */
+  JavaSession(String cluster, List<PeerAddress> nodes, ReadMode readMode, Duration timeLimit,
+      Optional<TorturedShards> shards) {
+    this.shards = shards;
     this.client = SynodClient.builder(cluster).nodes(nodes)
         .settings(Settings.DEFAULTS.with(ClientSettings.REQUEST_TIMEOUT, timeLimit)
             .with(ClientSettings.LEARN_MEMBERS, false)) // a test chooses the nodes that it asks
@@ -36,15 +46,19 @@ final class JavaSession implements Session {
   public Answer call(String... command) {
     byte[] encoded = encode(command);
     if (Operation.valueOf(command[0]).kind() != Operation.Kind.WRITE) {
-      return read(encoded);
+      return read(clientFor(command), encoded);
     }
-    return submit(encoded);
+    return submit(clientFor(command), encoded);
   }
 
   @Override
   public Answer transaction(List<String[]> commands) {
-    return submit(KvCodec.encode(Operation.MULTI,
+    return submit(clientFor(commands.get(0)), KvCodec.encode(Operation.MULTI,
         commands.stream().map(JavaSession::encode).toArray(byte[][]::new)));
+  }
+
+  private SynodClient clientFor(String... command) {
+    return shards.map(all -> client.group(all.groupOf(command[1]))).orElse(client);
   }
 
   private static byte[] encode(String... command) {
@@ -52,15 +66,15 @@ final class JavaSession implements Session {
         Arrays.copyOfRange(command, 1, command.length));
   }
 
-  private Answer read(byte[] query) {
+  private Answer read(SynodClient target, byte[] query) {
     ReadOutcome outcome =
-        client.read(readMode, InstanceId.NONE, query).toCompletableFuture().join();
+        target.read(readMode, InstanceId.NONE, query).toCompletableFuture().join();
     return outcome instanceof ReadOutcome.Answer answer
         ? answer(answer.result()) : new Answer.Rejected(outcome.toString());
   }
 
-  private Answer submit(byte[] command) {
-    Outcome outcome = client.submit(command).toCompletableFuture().join();
+  private Answer submit(SynodClient target, byte[] command) {
+    Outcome outcome = target.submit(command).toCompletableFuture().join();
     if (outcome instanceof Outcome.Applied applied) {
       return answer(applied.result());
     } else if (outcome instanceof Outcome.Rejected rejected) {

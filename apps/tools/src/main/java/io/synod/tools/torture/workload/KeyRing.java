@@ -49,6 +49,8 @@ final class KeyRing {
   }
 
   private static String name(Kind kind, int number) {
-    return kind.name().toLowerCase(java.util.Locale.ROOT) + "-" + number;
+    // The accounts of one key are used together, so they need the same hash tag.
+    return kind.name().toLowerCase(java.util.Locale.ROOT) + "-"
+        + (kind == Kind.ACCOUNTS ? "{" + number + "}" : number);
   }
 }

@@ -62,8 +62,12 @@ public final class KeyValueWorkload implements Workload {
     return client % 2 == 0
         ? new RedisSession(
             cluster.redisAddresses(), client / KINDS + client % KINDS, mode.name(), ANSWER_MILLIS)
-        : new JavaSession(
-            TortureCluster.NAME, cluster.addresses(), mode, Duration.ofMillis(ANSWER_MILLIS));
+        : javaSession(mode, Duration.ofMillis(ANSWER_MILLIS));
+  }
+
+  private Session javaSession(ReadMode mode, Duration timeLimit) {
+    return new JavaSession(
+        TortureCluster.NAME, cluster.addresses(), mode, timeLimit, cluster.shards());
   }
 
   private static ReadMode readMode(int client) {
@@ -83,18 +87,20 @@ public final class KeyValueWorkload implements Workload {
 
   @Override
   public Optional<String> refusal(int node) {
-    try (Session session = new RedisSession(
-        List.of(cluster.addresses(node).redis()), 0, "linearizable", ANSWER_MILLIS)) {
-      Answer answer = session.call("SET", "health", TortureCluster.id(node));
-      return answer instanceof Answer.Done ? Optional.empty() : Optional.of(answer.toString());
+    try (Session session =
+        new RedisSession(cluster.redisAddresses(), node, "linearizable", ANSWER_MILLIS)) {
+      return cluster.keysOfAllShards("health").stream()
+          .map(key -> Map.entry(key, session.call("SET", key, TortureCluster.id(node))))
+          .filter(call -> !(call.getValue() instanceof Answer.Done)).findFirst()
+          .map(call -> cluster.shards().map(all -> all.groupOf(call.getKey()) + ": ").orElse("")
+              + call.getValue());
     }
   }
 
   /** The value does not stay, because it would be in all later snapshots. */
   @Override
   public Optional<Answer> writeLarge(int bytes, Duration timeLimit) {
-    try (Session session = new JavaSession(
-        TortureCluster.NAME, cluster.addresses(), ReadMode.LINEARIZABLE, timeLimit)) {
+    try (Session session = javaSession(ReadMode.LINEARIZABLE, timeLimit)) {
       return Optional.of(session.transaction(List.of(
           new String[] {"SET", "large", "x".repeat(bytes)}, new String[] {"DEL", "large"})));
     }
@@ -104,12 +110,16 @@ public final class KeyValueWorkload implements Workload {
   @Override
   public List<String> compare(List<Integer> members) throws InterruptedException {
     before = history.operations();
-    FinalState state = new FinalState(cluster.addresses(), plan.timeLimit().time());
+    FinalState state =
+        new FinalState(cluster.addresses(), plan.timeLimit().time(), cluster.shards());
     Optional<List<Operation>> reads = state.read(before);
     if (reads.isEmpty()) {
       return List.of("the cluster does not answer at the end");
     }
     end = reads.get();
+    if (cluster.shards().isPresent()) {
+      return state.differences(cluster);
+    }
     Map<String, String> digests = state.digests(members);
     return digests.values().stream().distinct().count() == 1 ? List.of()
         : List.of("the replicas differ: " + digests);
@@ -122,7 +132,8 @@ public final class KeyValueWorkload implements Workload {
     all.removeIf(this::mayBeStale);
     all.addAll(end);
     if (more) {
-      new FinalState(cluster.addresses(), SHORT).read(before).ifPresent(all::addAll);
+      new FinalState(cluster.addresses(), SHORT, cluster.shards()).read(before)
+          .ifPresent(all::addAll);
     }
     HistoryFile.write(cluster.directory.resolve("history.jsonl"), all);
     HistoryCheck check = HistoryCheck.of(before, history.rejected(), end, all);

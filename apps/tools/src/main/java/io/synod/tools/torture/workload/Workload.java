@@ -11,7 +11,7 @@ public interface Workload {
   /** A client that sends requests until {@code end} is counted down. Runs on its own thread. */
   Runnable client(int number, CountDownLatch end);
 
-  /** Sends one command to a node; returns what is wrong if the node does not accept it. */
+  /** Sends a command for each shard to a node; returns what is wrong if one is not accepted. */
   Optional<String> refusal(int node);
 
   /** Sends one command of about this size, and waits for it; empty if the service has none. */
