@@ -1,16 +1,14 @@
 package io.synod.tools.demo;
 
-import io.synod.api.model.InstanceId;
-import io.synod.api.node.Node;
-import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.testkit.cluster.Wait;
-import io.synod.tools.cluster.LocalCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -31,30 +29,27 @@ record AcknowledgedWritesCheck(long lost, long duplicated, boolean agree, List<S
   private static final Duration LITTLE_TIMEOUT = Duration.ofSeconds(1);
   private static final long PAUSE_MILLIS = 50;
 
-  /**
-   * Reads the state of each replica after it has applied everything acknowledged. Commands with an
-   * unknown outcome may still reach one replica before another, so different states are read again
-   * for some time.
-   */
-  static AcknowledgedWritesCheck of(LocalCluster cluster, List<Integer> replicas,
-      ClientStatistics statistics)
-      throws InterruptedException {
-    return Wait.until(statistics.indeterminateCount() == 0 ? LITTLE_TIMEOUT : TIMEOUT, PAUSE_MILLIS,
-        () -> once(cluster, replicas, statistics), AcknowledgedWritesCheck::agree);
+  /** Reads the state of each replica, by name, after it has applied everything acknowledged. */
+  interface States {
+    Map<String, Optional<byte[]>> read(ClientStatistics statistics) throws InterruptedException;
   }
 
-  private static AcknowledgedWritesCheck once(LocalCluster cluster, List<Integer> replicas,
-      ClientStatistics statistics)
+  /**
+   * Commands with an unknown outcome may still reach one replica before another, so different
+   * states are read again for some time.
+   */
+  static AcknowledgedWritesCheck of(States replicas, ClientStatistics statistics)
+      throws InterruptedException {
+    return Wait.until(statistics.indeterminateCount() == 0 ? LITTLE_TIMEOUT : TIMEOUT, PAUSE_MILLIS,
+        () -> once(replicas, statistics), AcknowledgedWritesCheck::agree);
+  }
+
+  private static AcknowledgedWritesCheck once(States replicas, ClientStatistics statistics)
       throws InterruptedException {
     List<String> silent = new ArrayList<>();
     List<byte[]> states = new ArrayList<>();
-    for (int i : replicas) {
-      Optional<byte[]> state = state(cluster.node(i), statistics.newest());
-      state.ifPresent(states::add);
-      if (state.isEmpty()) {
-        silent.add(LocalCluster.id(i));
-      }
-    }
+    replicas.read(statistics)
+        .forEach((name, state) -> state.ifPresentOrElse(states::add, () -> silent.add(name)));
     boolean agree = silent.isEmpty()
         && states.stream().allMatch(state -> Arrays.equals(state, states.get(0)));
     return compare(states, silent, agree, statistics);
@@ -82,14 +77,10 @@ record AcknowledgedWritesCheck(long lost, long duplicated, boolean agree, List<S
     return missing;
   }
 
-  private static Optional<byte[]> state(Node node, InstanceId atLeast)
-      throws InterruptedException {
-    if (node == null) {
-      return Optional.empty();
-    }
+  /** The answer to a read of the whole state; empty if there is none in time. */
+  static Optional<byte[]> state(CompletionStage<ReadOutcome> read) throws InterruptedException {
     try {
-      ReadOutcome outcome = node.read(ReadMode.STALE, atLeast, LedgerMachine.readAll())
-          .toCompletableFuture().get(10, TimeUnit.SECONDS);
+      ReadOutcome outcome = read.toCompletableFuture().get(10, TimeUnit.SECONDS);
       return outcome instanceof ReadOutcome.Answer answer
           ? Optional.of(answer.result()) : Optional.empty();
     } catch (ExecutionException | TimeoutException e) {

@@ -23,8 +23,10 @@ record CheckedRun(DemoPlan plan, ClientStatistics statistics, AcknowledgedWrites
       DemoPlan plan, ClientStatistics statistics, AcknowledgedWritesCheck check, double seconds) {
     List<Operation> history = new ArrayList<>(statistics.history());
     long now = System.nanoTime();
-    for (int i = 0; i < DemoLoad.RECORDED_COUNTERS && check.state() != null; i++) {
-      history.add(Operation.read(-1, RecordedClient.key(i), check.state().value(i), now, now));
+    for (int i = 0; i < plan.ledgers() * DemoLoad.COUNTERS && check.state() != null; i++) {
+      if (i % DemoLoad.COUNTERS < DemoLoad.RECORDED_COUNTERS) {
+        history.add(Operation.read(-1, RecordedClient.key(i), check.state().value(i), now, now));
+      }
     }
     Verdict verdict = new LinearizabilityChecker(ValueModel.counter()).check(history);
     return new CheckedRun(plan, statistics, check, history, verdict, seconds);
@@ -46,16 +48,18 @@ record CheckedRun(DemoPlan plan, ClientStatistics statistics, AcknowledgedWrites
         + " have");
     table.row("duplicated", whole(check.duplicated()), "increments that took effect twice");
     table.row("linearizable", DemoOutcome.word(verdict), history.size()
-        + " operations: everything on " + DemoLoad.RECORDED_COUNTERS + " counters of their own, by "
-        + DemoLoad.recorded(plan.clients()) + " clients");
+        + " operations: everything on " + plan.ledgers() * DemoLoad.RECORDED_COUNTERS
+        + " counters of their own, by " + DemoLoad.recorded(plan.clients()) + " clients");
     table.row("replicas agree", check.agree() ? "yes" : "NO", check.silent().isEmpty()
-        ? "state of all " + plan.nodes() + " members compared"
+        ? "state of all " + (plan.groups() > 0 ? "copies" : plan.nodes() + " members") + " compared"
         : "no state from " + String.join(", ", check.silent()));
     table.row("unknown outcome", whole(statistics.indeterminateCount()),
         "increments that may have taken effect: this is allowed");
     table.row("refused", whole(statistics.refusedCount()), "requests that did not take effect");
-    table.row("failover ms", statistics.failoverMillis(),
-        "from the kill to the first answer to an increment submitted after it");
+    if (plan.groups() == 0) {
+      table.row("failover ms", statistics.failoverMillis(),
+          "from the kill to the first answer to an increment submitted after it");
+    }
   }
 
   void addSpeed(Table table) {

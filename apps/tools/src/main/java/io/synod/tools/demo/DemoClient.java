@@ -3,6 +3,7 @@ package io.synod.tools.demo;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.client.SynodClient;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -15,19 +16,20 @@ abstract class DemoClient {
   private static final long PAUSE_MILLIS = 5;
 
   final int number;
-  final SynodClient client;
   final Random random;
   final ClientStatistics statistics;
+  /** One for each group. The counters of all groups are numbered through. */
+  private final List<SynodClient> groups;
   private final ScheduledExecutorService thread;
   private int nextId;
   private int outstanding;
   private boolean ending;
   private Runnable ended;
 
-  DemoClient(int number, SynodClient client, ClientStatistics statistics,
+  DemoClient(int number, List<SynodClient> groups, ClientStatistics statistics,
       ScheduledExecutorService thread) {
     this.number = number;
-    this.client = client;
+    this.groups = groups;
     this.statistics = statistics;
     this.thread = thread;
     this.random = new Random(number);
@@ -67,10 +69,20 @@ abstract class DemoClient {
     }
   }
 
+  /** The counter with this number in a random group. */
+  final int inAnyGroup(int counter) {
+    return random.nextInt(groups.size()) * DemoLoad.COUNTERS + counter;
+  }
+
+  private SynodClient groupOf(int counter) {
+    return groups.get(counter / DemoLoad.COUNTERS);
+  }
+
   final void increment(int counter) {
     int id = nextId++;
     long invoked = System.nanoTime();
-    client.submit(LedgerMachine.increment(counter, number, id)).thenAccept(outcome -> {
+    byte[] command = LedgerMachine.increment(counter % DemoLoad.COUNTERS, number, id);
+    groupOf(counter).submit(command).thenAccept(outcome -> {
       outstanding--;
       if (outcome instanceof Outcome.Applied applied) {
         statistics.acknowledged(number, id, applied.instance(), invoked);
@@ -86,7 +98,8 @@ abstract class DemoClient {
 
   final void read(int counter) {
     long invoked = System.nanoTime();
-    client.read(LedgerMachine.readCounter(counter)).thenAccept(outcome -> {
+    byte[] query = LedgerMachine.readCounter(counter % DemoLoad.COUNTERS);
+    groupOf(counter).read(query).thenAccept(outcome -> {
       outstanding--;
       boolean answered = outcome instanceof ReadOutcome.Answer;
       if (outcome instanceof ReadOutcome.Answer answer) {

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /** {@code synod demo}. Runs on the command line's thread and blocks it until the demo ends. */
@@ -38,6 +39,8 @@ import picocli.CommandLine.Spec;
       "and restarted, then all of them; every history is checked for linearizability.",
       "With --variant cheap-paxos --witness s3 there are two nodes and a bucket: the leader is",
       "killed and restarted, and the requests to the bucket are counted.",
+      "With --groups, five hosts run that many groups with two copies each. One host is killed",
+      "and its copies are made again; then another is drained.",
       ""},
     footer = {
       "",
@@ -49,6 +52,8 @@ import picocli.CommandLine.Spec;
       "With --witness or --variant abd no member is replaced: reconfigurationMillis is null, and",
       "worstStallMillis is measured while the killed node is away. Under abd, acknowledged counts",
       "the writes; failoverMillis, lost and duplicated are null.",
+      "With --groups, replacementMillis and drainMillis last until all copies have left those two",
+      "hosts, slowestMillis is the longest wait for an answer, and failoverMillis is null.",
       "Exit code 0: nothing lost, nothing duplicated, linearizable, replicas agree, member",
       "replaced; 1: otherwise.",
       "",
@@ -58,6 +63,9 @@ public final class DemoCommand implements Tool {
   private static final int MAX_CLIENTS = 1_024;
   private static final int MAX_SECONDS = 3_600;
   private static final int LEAST_SECONDS = 3;
+  private static final int MAX_GROUPS = 1_000;
+  /** Each copy has a bit for every increment of all groups. */
+  private static final int MAX_SECONDS_WITH_GROUPS = 60;
 
   @Option(names = "--variant", paramLabel = "NAME", defaultValue = "multi-paxos",
       description = OptionValues.VARIANT_HELP + " (default: ${DEFAULT-VALUE})")
@@ -66,6 +74,10 @@ public final class DemoCommand implements Tool {
   @Option(names = "--nodes", paramLabel = "N", defaultValue = "3",
       description = "number of nodes, 1 to 9 (default: ${DEFAULT-VALUE})")
   private int nodes;
+
+  @Option(names = "--groups", paramLabel = "N",
+      description = "runs hosts with 1 to 1000 groups, of vertical-paxos unless --variant is given")
+  private Integer groups;
 
   @Option(names = "--seconds", paramLabel = "S", defaultValue = "10",
       description = "how long clients run, at least 3 (default: ${DEFAULT-VALUE})")
@@ -113,15 +125,15 @@ public final class DemoCommand implements Tool {
     range("--nodes", nodes, 1, MAX_NODES);
     range("--seconds", seconds, LEAST_SECONDS, MAX_SECONDS);
     range("--clients", clients, 1, MAX_CLIENTS);
-    Variant chosen = OptionValues.variant(variant);
+    Variant chosen = groups == null ? OptionValues.variant(variant) : variantOfGroups();
     OptionValues.checkPlugin("--storage", Slot.STORAGE, storage);
     OptionValues.checkPlugin("--transport", Slot.TRANSPORT, transport);
     checkWitness(chosen);
     NodeLogs.errorsOnly();
     Path directory = directory();
-    DemoPlan plan =
-        new DemoPlan(chosen, witness == null ? nodes : WitnessDemo.NODES,
-            seconds, clients, storage, transport, directory, witness);
+    int size = groups != null ? HostsDemo.HOSTS : witness == null ? nodes : WitnessDemo.NODES;
+    DemoPlan plan = new DemoPlan(chosen, size, seconds, clients, storage, transport, directory,
+        witness, groups == null ? 0 : groups);
     DemoOutcome report;
     try (Progress progress = Progress.onTerminal(false)) {
       PrintWriter lines = json ? spec.commandLine().getErr() : spec.commandLine().getOut();
@@ -138,6 +150,8 @@ public final class DemoCommand implements Tool {
       throws InterruptedException {
     if (witness != null) {
       return new WitnessDemo(plan, say, progress).run();
+    } else if (groups != null) {
+      return new HostsDemo(plan, say, progress).run();
     }
     return plan.variant().keepsRegisters() ? new AbdDemo(plan, say, progress).run()
         : new DemoRun(plan, starter, say, progress).run();
@@ -168,6 +182,23 @@ public final class DemoCommand implements Tool {
     if (json) {
       report.json().print(out);
     }
+  }
+
+  private Variant variantOfGroups() {
+    range("--groups", groups, 1, MAX_GROUPS);
+    range("--seconds", seconds, LEAST_SECONDS, MAX_SECONDS_WITH_GROUPS);
+    ParseResult given = spec.commandLine().getParseResult();
+    if (given.hasMatchedOption("--nodes") || witness != null) {
+      throw CommandFailedException.usage("--groups: not possible with --nodes or --witness");
+    }
+    Variant chosen =
+        OptionValues.variant(given.hasMatchedOption("--variant") ? variant : "vertical-paxos");
+    if (chosen.keepsRegisters() || chosen.passive().isPresent()
+        || chosen.defaults().get(Slot.QUORUM.key()).equals("cheap")) {
+      throw CommandFailedException.usage("--groups needs a variant whose members all have the"
+          + " state, such as vertical-paxos or multi-paxos");
+    }
+    return chosen;
   }
 
   private void checkWitness(Variant chosen) {

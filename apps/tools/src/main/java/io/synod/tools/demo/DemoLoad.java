@@ -15,6 +15,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** All clients of the demo: some record their history, the others only create load. */
 final class DemoLoad implements AutoCloseable {
@@ -34,16 +35,20 @@ final class DemoLoad implements AutoCloseable {
   private final List<DemoClient> clients = new ArrayList<>();
   private final ClientStatistics statistics;
 
-  DemoLoad(String cluster, String transport, List<PeerAddress> nodes, int count) {
+  DemoLoad(DemoPlan plan, List<PeerAddress> nodes) {
+    int count = plan.clients();
     this.statistics = new ClientStatistics(count);
-    this.transport = ClientTransports.open(transport, cluster, Settings.DEFAULTS);
+    this.transport =
+        ClientTransports.open(plan.clientTransport(), DemoPlan.CLUSTER, Settings.DEFAULTS);
     for (int i = 0; i < count; i++) {
-      SynodClient connection = SynodClient.builder(cluster).nodes(nodes)
+      SynodClient connection = SynodClient.builder(DemoPlan.CLUSTER).nodes(nodes)
           .transport(this.transport).executor(thread).build();
       connections.add(connection);
+      List<SynodClient> groups = plan.groups() == 0 ? List.of(connection) : IntStream
+          .range(0, plan.groups()).mapToObj(DemoPlan::group).map(connection::group).toList();
       clients.add(i < recorded(count)
-          ? new RecordedClient(i, connection, statistics, thread, RECORDED_COUNTERS)
-          : new LoadClient(i, connection, statistics, thread, RECORDED_COUNTERS, LOAD_COUNTERS));
+          ? new RecordedClient(i, groups, statistics, thread, RECORDED_COUNTERS)
+          : new LoadClient(i, groups, statistics, thread, RECORDED_COUNTERS, LOAD_COUNTERS));
     }
   }
 

@@ -6,11 +6,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The options of the demo; null where the variant decides. */
+/** The options of the demo; null where the variant decides, and 0 groups for single nodes. */
 record DemoPlan(
     Variant variant, int nodes, int seconds, int clients, String storage, String transport,
-    Path directory, String witness) {
+    Path directory, String witness, int groups) {
   static final String CLUSTER = "demo";
+
+  static String group(int number) {
+    return "group-" + number;
+  }
+
+  /** How many sets of counters there are. */
+  int ledgers() {
+    return Math.max(1, groups);
+  }
 
   Map<String, String> keys() {
     Map<String, String> keys = new LinkedHashMap<>();

@@ -23,6 +23,17 @@ final class IdSet {
     return true;
   }
 
+  /** Adds all numbers of {@code other}; returns how many of them this set already had. */
+  int addAll(IdSet other) {
+    int added = other.missingIn(this);
+    words = Arrays.copyOf(words, Math.max(words.length, other.words.length));
+    for (int i = 0; i < other.words.length; i++) {
+      words[i] |= other.words[i];
+    }
+    size += added;
+    return other.size - added;
+  }
+
   int size() {
     return size;
   }

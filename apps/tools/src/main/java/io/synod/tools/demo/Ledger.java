@@ -1,6 +1,7 @@
 package io.synod.tools.demo;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /**
  * The state that the demo replicates: counters, and the ids of the increments of each client that
@@ -24,6 +25,21 @@ final class Ledger {
     this.counters = counters;
     this.applied = applied;
     this.duplicates = duplicates;
+  }
+
+  /** The counters of all these, one after the other. An id in two of them is a duplicate. */
+  static Ledger joined(List<Ledger> parts) {
+    int each = parts.get(0).counters.length;
+    Ledger all = new Ledger(each * parts.size(), parts.get(0).applied.length);
+    for (int i = 0; i < parts.size(); i++) {
+      Ledger part = parts.get(i);
+      System.arraycopy(part.counters, 0, all.counters, i * each, each);
+      all.duplicates += part.duplicates;
+      for (int client = 0; client < all.applied.length; client++) {
+        all.duplicates += all.applied[client].addAll(part.applied[client]);
+      }
+    }
+    return all;
   }
 
   /** Applies an increment and returns the counter's new value. */

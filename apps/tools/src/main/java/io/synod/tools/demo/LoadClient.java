@@ -2,6 +2,7 @@ package io.synod.tools.demo;
 
 import io.synod.api.replication.Outcome;
 import io.synod.client.SynodClient;
+import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 
 /**
@@ -14,17 +15,16 @@ final class LoadClient extends DemoClient {
   private final int firstCounter;
   private final int counters;
 
-  LoadClient(
-      int number, SynodClient client, ClientStatistics statistics, ScheduledExecutorService thread,
-      int firstCounter, int counters) {
-    super(number, client, statistics, thread);
+  LoadClient(int number, List<SynodClient> groups, ClientStatistics statistics,
+      ScheduledExecutorService thread, int firstCounter, int counters) {
+    super(number, groups, statistics, thread);
     this.firstCounter = firstCounter;
     this.counters = counters;
   }
 
   @Override
   void next() {
-    int counter = firstCounter + random.nextInt(counters);
+    int counter = inAnyGroup(firstCounter + random.nextInt(counters));
     if (random.nextInt(READ_EVERY) == 0) {
       read(counter);
     } else {

@@ -3,6 +3,7 @@ package io.synod.tools.demo;
 import io.synod.api.replication.Outcome;
 import io.synod.client.SynodClient;
 import io.synod.testkit.linearizability.Operation;
+import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 
 /**
@@ -15,10 +16,9 @@ final class RecordedClient extends DemoClient {
 
   private final int counters;
 
-  RecordedClient(
-      int number, SynodClient client, ClientStatistics statistics, ScheduledExecutorService thread,
-      int counters) {
-    super(number, client, statistics, thread);
+  RecordedClient(int number, List<SynodClient> groups, ClientStatistics statistics,
+      ScheduledExecutorService thread, int counters) {
+    super(number, groups, statistics, thread);
     this.counters = counters;
   }
 
@@ -28,7 +28,7 @@ final class RecordedClient extends DemoClient {
 
   @Override
   void next() {
-    int counter = random.nextInt(counters);
+    int counter = inAnyGroup(random.nextInt(counters));
     if (random.nextBoolean()) {
       read(counter);
     } else {

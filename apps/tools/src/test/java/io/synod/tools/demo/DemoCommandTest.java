@@ -88,6 +88,15 @@ class DemoCommandTest {
     assertThat(json().get("linearizable").asBoolean()).isFalse();
   }
 
+  @Tag("slow")
+  @Test
+  void groupsOnHostsSurviveAKillAndADrain() throws IOException {
+    assertThat(demo(GOOD, "--groups", "10")).as(err.toString()).isZero();
+    assertThat(json().get("variant").asText()).isEqualTo("vertical-paxos");
+    assertThat(json().get("acknowledged").asLong()).isPositive();
+    assertThat(json().get("drainMillis").isIntegralNumber()).isTrue();
+  }
+
   @Test
   void wrongUsageNamesTheOption() {
     assertThat(demo(GOOD, "--nodes", "0")).isNotZero();

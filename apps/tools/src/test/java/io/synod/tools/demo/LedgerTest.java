@@ -8,9 +8,24 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Random;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LedgerTest {
+  @Test
+  void anIncrementThatTookEffectInTwoGroupsIsADuplicate() {
+    Ledger first = new Ledger(2, 1);
+    Ledger second = new Ledger(2, 1);
+    first.increment(1, 0, 7);
+    second.increment(0, 0, 5_000);
+    Ledger good = Ledger.joined(List.of(first, second));
+    assertThat(List.of(good.value(1), good.value(2), good.effects(), good.duplicates()))
+        .containsExactly(1L, 1L, 2L, 0L);
+
+    second.increment(1, 0, 7);
+    assertThat(Ledger.joined(List.of(first, second)).duplicates()).isOne();
+  }
+
   private final Ledger ledger = new Ledger(2, 3);
   private final ClientStatistics statistics = new ClientStatistics(3);
 
