@@ -236,7 +236,7 @@ public final class FakeNode implements Node {
 
   @Override
   public void addListener(NodeListener listener) {
-    throw new UnsupportedOperationException("no server listens");
+    listener.configurationChanged(Era.ZERO, configuration);
   }
 
   @Override

@@ -43,6 +43,15 @@ class OperatorPagesTest extends PageTest {
   }
 
   @Test
+  void hostsWithShardsServeRedisClusterClients() {
+    List<String> commands = Section.SHARDS.commands();
+    shell.run(commands.subList(0, 3));
+    shell.runUntil("redis-cli -p 6361 cluster info", "cluster_state:ok");
+    shell.run(commands.subList(3, commands.size()));
+    shell.runUntil("redis-cli -c -p 6364 get greeting", "hello");
+  }
+
+  @Test
   void aClusterWithTlsAndPasswordsReplacesAMember() {
     assertThat(shell.run(Section.SECURE_CLUSTER.commands()))
         .contains("synod_log_decided", "n2 may be switched off now");

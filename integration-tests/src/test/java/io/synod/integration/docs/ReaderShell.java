@@ -30,7 +30,8 @@ import java.util.stream.Stream;
  * free one. Closing the shell ends the servers.
  */
 final class ReaderShell implements AutoCloseable {
-  private static final Pattern PORT = Pattern.compile("\\b([678]37[1-6]|808[1-3]|7401|5000)\\b");
+  private static final Pattern PORT =
+      Pattern.compile("\\b([678]3[67][1-6]|808[1-3]|7401|5000)\\b");
   private static final Pattern PASSWORD = Pattern.compile("the password of \\w+ is (\\S+)");
   private static final Pattern REFUSED = Pattern.compile(
       "(?m)^(ERR|NOAUTH|WRONGPASS|TIMEOUT|UNAVAILABLE|Could not connect|Error:).*");
@@ -62,7 +63,7 @@ final class ReaderShell implements AutoCloseable {
   }
 
   private void prepare(Path directory) throws IOException {
-    for (String example : List.of("examples/cluster", "examples/geo")) {
+    for (String example : List.of("examples/cluster", "examples/geo", "examples/hosts")) {
       Path copy = Files.createDirectories(directory.resolve(example));
       try (Stream<Path> files = Files.list(Examples.root().resolve(example))) {
         for (Path file : files.toList()) {

@@ -56,6 +56,7 @@ class ToolPagesTest extends PageTest {
   void faultTestsHaveNoFinding() {
     shell.run(Section.FAULTS.commands("torture$", "$0" + ONE_FAULT, "--minutes 5", "",
         "all --minutes 60", "cheap-paxos" + ONE_FAULT));
+    shell.run(Section.FAULTS_IN_HOSTS.commands("multi-paxos,", "", " --minutes 20", ONE_FAULT));
     shell.run(Section.FAULTS_IN_OWN_MACHINE.commands(
         "com.example.TestedRaffle", TestedTickets.class.getName() + ONE_FAULT));
     shell.run(Section.FAULTS_IN_UPGRADE.commands(

@@ -39,7 +39,7 @@ final class KeylessCommands {
     } else if (!senders.isIdle()) {
       return false;
     } else if (!keyspace.isComplete()) {
-      session.answer(Reply.error("CLUSTERDOWN not all shards exist yet"));
+      session.answer(Reply.error("CLUSTERDOWN not all shards exist"));
       return true;
     } else if (operation == Operation.SCAN) {
       return scan(Words.of(parser, in));

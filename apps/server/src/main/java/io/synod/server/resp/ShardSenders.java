@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The {@link BatchSender}s of one connection, one for each shard that it has used. They work in
+ * The {@link BatchSender}s of one connection, one for each shard that it uses. They work in
  * rounds: all send their batches together, and the next ones are gathered when all are answered.
  * Event loop only.
  */
 final class ShardSenders {
-  /** About the memory of a sender. The first one counts as a part of the connection. */
-  private static final int SENDER_BYTES = 400;
+  /** A connection that keeps more would need much memory while it is idle. */
+  private static final int KEPT_SENDERS = 32;
 
   private final RespConnection connection;
   private final RespServer server;
@@ -45,7 +45,6 @@ final class ShardSenders {
   BatchSender of(int shard, ServiceState service) {
     BatchSender sender = all.get(shard);
     if (sender == null) {
-      connection.hold(all.isEmpty() ? 0 : SENDER_BYTES);
       sender = new BatchSender(connection, writes, server.config(), server.memory());
       all.put(shard, sender);
     }
@@ -84,6 +83,9 @@ final class ShardSenders {
     busy.removeIf(BatchSender::isIdle);
     busy.forEach(sender -> sender.send(mode));
     inFlight = busy.size();
+    if (inFlight == 0 && all.size() > KEPT_SENDERS) {
+      all.clear();
+    }
   }
 
   /** The first unanswered request is late. */
@@ -100,7 +102,5 @@ final class ShardSenders {
   /** The connection is closed. */
   void close() {
     busy.forEach(BatchSender::close);
-    connection.hold(-SENDER_BYTES * Math.max(0L, all.size() - 1));
-    all.clear();
   }
 }

@@ -21,6 +21,8 @@ import java.util.stream.IntStream;
 final class ShardedKeyspace implements Keyspace {
   /** Enough for a replica that is just starting; and hosts that all lack it redirect slowly. */
   private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
+  /** The first requests to a new cluster wait for its shards. */
+  private static final long START_NANOS = TimeUnit.SECONDS.toNanos(4);
 
   private final Host host;
   private final Shards shards;
@@ -85,8 +87,9 @@ final class ShardedKeyspace implements Keyspace {
     List<ShardMap.Server> servers = known.orElse(List.of());
     if (servers.isEmpty()) {
       String why = known.isPresent() ? "no host with a copy of " + Shards.name(shard) + " is up"
-          : Shards.name(shard) + " does not exist yet" + keeper.problem();
-      return new Refused(slot -> "CLUSTERDOWN Hash slot not served: " + why, PATIENCE_NANOS);
+          : Shards.name(shard) + " does not exist" + keeper.problem();
+      return new Refused(slot -> "CLUSTERDOWN Hash slot not served: " + why,
+          keeper.isCreating() ? START_NANOS : PATIENCE_NANOS);
     }
     int own = position(servers);
     if (own < 0 || own > 0 && servers.get(own).leaving()) {

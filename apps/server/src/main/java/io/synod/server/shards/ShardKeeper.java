@@ -17,9 +17,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * Makes sure that this host has the cluster's number of shards, and creates those that are missing,
- * also after an operator has deleted one. The last shard is created first, so its name tells the
- * number. Works in the background until the host stops. Thread-safe.
+ * Makes sure that this host has the cluster's number of shards, and creates those that are missing
+ * at its start. The last shard is created first, so its name tells the number. One that is deleted
+ * later stays away, so that an operator can restore it. Works in the background. Thread-safe.
  */
 public final class ShardKeeper {
   private static final SafeLog LOG = SafeLog.of(ShardKeeper.class);
@@ -31,6 +31,7 @@ public final class ShardKeeper {
   private final int count;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private volatile boolean agreed;
+  private volatile boolean creating = true;
   private volatile String problem = "";
 
   /** This host must not go on. */
@@ -66,6 +67,11 @@ public final class ShardKeeper {
     return agreed;
   }
 
+  /** Whether missing shards can be expected soon. */
+  public boolean isCreating() {
+    return creating;
+  }
+
   /** Why shards cannot be created, to be appended to a sentence; empty if nothing is known. */
   public String problem() {
     return problem.isEmpty() ? "" : ": " + problem;
@@ -78,8 +84,10 @@ public final class ShardKeeper {
     CompletableFuture.completedFuture(null).thenCompose(any -> agree())
         .thenCompose(any -> create(IntStream.range(0, count))).whenComplete((done, failure) -> {
           report(failure instanceof CompletionException ? failure.getCause() : failure);
-          CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
-              .execute(this::check);
+          if (failure != null) {
+            CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
+                .execute(this::check);
+          }
         });
   }
 
@@ -94,6 +102,7 @@ public final class ShardKeeper {
       LOG.warn("[{}] the shards are not complete yet; this host tries again: {}", host.name(), now);
     }
     problem = now;
+    creating = false;
   }
 
   /** After a restart this needs no master. */
@@ -125,7 +134,8 @@ public final class ShardKeeper {
     if (existing != count) {
       throw new RefusedException(KEY + " = " + count + ", but this cluster has " + existing
           + " shards, up to " + Shards.name(existing - 1) + ". The number is fixed for the life of"
-          + " a cluster: set " + KEY + " = " + existing);
+          + " a cluster: set " + KEY + " = " + existing + (existing > count ? "" : ". If "
+          + Shards.name(count - 1) + " was deleted, restore or create it at a running host"));
     }
     agreed = true;
   }

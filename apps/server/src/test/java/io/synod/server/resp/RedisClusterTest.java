@@ -14,6 +14,7 @@ import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.RedisClusterClient;
 import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
 import io.lettuce.core.protocol.ProtocolVersion;
+import io.synod.api.host.GroupSpec;
 import io.synod.api.host.HostChange;
 import io.synod.api.model.NodeId;
 import io.synod.server.shards.Shards;
@@ -229,15 +230,17 @@ class RedisClusterTest {
 
   @Test
   @Order(Order.DEFAULT + 1)
-  void aDeletedShardReturnsEmpty() throws Exception {
-    int last = SHARDS.count() - 1;
-    long generation = hosts.shard(last).id().generation();
-    at(last).ask("SET", tag(last), "old");
-    hosts.host(0).change(new HostChange.Delete(Shards.name(last))).toCompletableFuture().get();
-    await(() -> hosts.host(0).group(Shards.name(last))
-        .filter(group -> group.id().generation() > generation).isPresent());
-    RespFixture.Raw client = at(last);
-    await(() -> client.ask("GET", tag(last)).equals("$-1"));
+  void aDeletedShardIsDownUntilItIsCreatedAgain() throws Exception {
+    RespFixture.Raw client = at(0);
+    client.ask("SET", tag(0), "old");
+    hosts.host(0).change(new HostChange.Delete(Shards.name(0))).toCompletableFuture().get();
+    await(() -> client.ask("GET", tag(0)).startsWith("-CLUSTERDOWN Hash slot not served: shard-0"));
+    assertThat(client.ask("DBSIZE")).startsWith("-CLUSTERDOWN");
+    assertThat(client.ask("CLUSTER", "INFO")).contains("cluster_state:fail");
+    hosts.host(0).create(GroupSpec.named(Shards.name(0)).variant("vertical-paxos"))
+        .toCompletableFuture().get();
+    RespFixture.Raw again = at(0);
+    await(() -> again.ask("GET", tag(0)).equals("$-1"));
   }
 
   @Test
