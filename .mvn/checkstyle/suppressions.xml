@@ -9,6 +9,9 @@
   <!-- The command line's job is to print. -->
   <suppress id="SystemOut" files="[/\\](server|tools)[/\\]src[/\\]"/>
 
+  <!-- A process of a benchmark, which prints its result for the command line. -->
+  <suppress id="SystemOut" files="[/\\]DiskNode\.java"/>
+
   <!-- An example shows its result to the person who runs it. -->
   <suppress id="SystemOut" files="[/\\]examples[/\\]"/>
 

@@ -16,9 +16,6 @@ import io.synod.tools.bench.disk.SmallWrites;
 import io.synod.tools.cluster.NodeLogs;
 import io.synod.tools.load.ClosedLoop;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
@@ -56,17 +53,12 @@ public final class DiskNode extends StateMachineAdapter implements StateMachine.
       ClosedLoop.Stretch measured = writes.begin(command -> JraftSystem.submit(node, command))
           .measure(TimeUnit.SECONDS.toMillis(Long.parseLong(args[2])));
       if (measured.failed() == 0) {
-        printer(System.out).println(JraftWrites.RESULT + measured.throughput());
+        System.out.println(JraftWrites.RESULT + measured.throughput());
       } else {
-        printer(System.err)
-            .println(measured.failed() + " writes have failed, as after a change of leader");
+        System.err.println(measured.failed() + " writes have failed, as after a change of leader");
       }
     }
     Runtime.getRuntime().halt(0);
-  }
-
-  private static PrintWriter printer(PrintStream stream) {
-    return new PrintWriter(stream, true, StandardCharsets.UTF_8);
   }
 
   @Override
