@@ -9,6 +9,7 @@
   const SETTLE_MILLIS = 120;
   const MANY_HOSTS = 15;
   const GRID_HEIGHT = 260;
+  const MAX_RINGS = 50;
   /** By the letters of /grid, the worst first. */
   const STATES = {
     u: {name: 'unavailable', kind: 'bad'}, d: {name: 'degraded', kind: 'warn'},
@@ -51,7 +52,7 @@
       return ['bad', 'This host is not ready', status.problem];
     } else if (status.unavailable > 0) {
       return ['bad', count(status.unavailable, 'group is', 'groups are') + ' unavailable',
-        down + 'Too few of their copies run. The table says which ones are missing.'];
+        down + 'A group is unavailable if too few of its copies run. The table names them.'];
     } else if (status.master === 'unavailable') {
       return ['bad', 'The master is unavailable',
         down + 'Healthy groups go on, but nothing can be changed or repaired. Start its hosts.'];
@@ -129,6 +130,13 @@
       pen.globalAlpha = letter in STATES ? 0.15 : 1;
       pen.fillRect(i % columns * size, Math.floor(i / columns) * size, side, side);
     });
+    // A few tiny red squares would be overlooked.
+    const worst = [...cells.matchAll(/U/g)].map(match => match.index);
+    pen.globalAlpha = 1;
+    pen.strokeStyle = colours.u;
+    pen.lineWidth = 2;
+    (size > 10 || worst.length > MAX_RINGS ? [] : worst).forEach(i =>
+      pen.strokeRect(i % columns * size - 5, Math.floor(i / columns) * size - 5, side + 10, side + 10));
   };
 
   const stateOf = group => STATES[group.health !== 'healthy' ? group.health[0]
