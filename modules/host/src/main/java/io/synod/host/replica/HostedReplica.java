@@ -12,11 +12,9 @@ import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.reconfig.CompareAndSetRegister;
 import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.host.directory.GroupEntry;
-import io.synod.host.directory.Order;
 import io.synod.node.Activity;
 import io.synod.node.NodeCore;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -70,16 +68,9 @@ public final class HostedReplica implements MessageHandler {
     return timers;
   }
 
-  /** The register of that group at the master. A refusal is silence for the node. */
+  /** The register of that group at the master. */
   public CompareAndSetRegister register(GroupId group) {
-    return (expected, update, then) -> host.ask(
-        Arrays.equals(expected, update) ? HostMessage.Call.Kind.QUERY
-            : HostMessage.Call.Kind.COMMAND,
-        new Order.Swap(group, expected, update), answer -> {
-          if (answer.status() == HostMessage.Answer.Status.DONE) {
-            then.accept(answer.bytes());
-          }
-        });
+    return new GroupRegister(host, group);
   }
 
   /** For {@code PeerNetwork}. A host answers for its replicas, if only that they are missing. */

@@ -12,6 +12,8 @@ import java.util.List;
  * their process, which they tolerate at any time; the clock goes on, so leases end as always.
  */
 final class PacedTimers implements Timers {
+  /** From here on, the next command of a busy group usually makes the timer needless. */
+  private static final long EXACT_NANOS = Duration.ofMillis(2).toNanos();
   private static final long LONG_NANOS = Duration.ofMillis(50).toNanos();
 
   /** The least time between two runs of the longer timers. */
@@ -52,7 +54,8 @@ final class PacedTimers implements Timers {
   @Override
   public Timer after(long delayNanos, Runnable task) {
     if (delayNanos < LONG_NANOS) {
-      return timers.after(delayNanos, task);
+      boolean mayWait = pace == Pace.STEADY && delayNanos >= EXACT_NANOS;
+      return timers.after(mayWait ? LONG_NANOS : delayNanos, task);
     }
     Paced timer = new Paced(clock.nanos() + Math.min(delayNanos, Long.MAX_VALUE / 2), task);
     pending.add(timer);
