@@ -63,6 +63,7 @@ public final class FakeNode implements Node {
   private volatile NodeResources resources = new NodeResources() {};
   private volatile boolean readsRefused;
   private volatile boolean leaderless;
+  private volatile boolean cutOff;
   private volatile int logFormat = 2;
   private volatile Membership membership = new FakeMembership();
   private volatile Configuration configuration = new Configuration(
@@ -192,6 +193,12 @@ public final class FakeNode implements Node {
     return minima;
   }
 
+  /** From now on it knows no leader, and says that the other nodes may go on. */
+  public void cutOff() {
+    leaderless = true;
+    cutOff = true;
+  }
+
   @Override
   public CompletionStage<NodeStatus> status() {
     NodeId self = NodeId.of("n1");
@@ -200,7 +207,7 @@ public final class FakeNode implements Node {
         leaderless ? Optional.empty() : Optional.of(self), !leaderless, true, Ballot.BOTTOM,
         Era.ZERO, configuration, at, at, at.number(), InstanceId.FIRST, InstanceId.NONE,
         Optional.empty(), 0, leaderless ? Optional.of("no leader is known") : Optional.empty(),
-        false, Optional.empty(), logFormat));
+        cutOff, Optional.empty(), logFormat));
   }
 
   @Override

@@ -42,7 +42,7 @@ final class LocalShard {
     if (known == null || !known.serves()) {
       find();
     }
-    if (known != null && (used || !known.serves()
+    if (known != null && (used || !known.serves() || known.isLagging()
         || !known.supports(Operation.LOCKSCRIPT.logFormat()))) {
       used = false;
       known.update();

@@ -17,6 +17,7 @@ final class ServiceState {
 
   private final Node node;
   private volatile boolean known;
+  private volatile boolean lagging;
   private volatile String noData;
   private volatile String problem = "";
   private volatile int logFormat = 1;
@@ -38,6 +39,7 @@ final class ServiceState {
         noData = reason(status);
         problem = status.problem().map(text -> ": " + text).orElse("");
         logFormat = status.logFormat();
+        lagging = status.localProblem() && status.problem().isPresent();
         known = true;
         if (!led && status.leader().isPresent()) {
           ledSince = System.nanoTime();
@@ -91,6 +93,11 @@ final class ServiceState {
   /** Whether the node has answered, and {@link #hasData}. */
   boolean serves() {
     return known && hasData();
+  }
+
+  /** Whether the node has a problem of its own, so that others may serve better. */
+  boolean isLagging() {
+    return lagging;
   }
 
   /** The error for commands on data, if there is one. */

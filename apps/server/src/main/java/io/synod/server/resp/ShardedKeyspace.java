@@ -96,10 +96,13 @@ final class ShardedKeyspace implements Keyspace {
       return moved(servers.get(0), 0);
     }
     LocalShard local = locals.get(shard);
-    return local.serving().<Route>map(Here::new).orElseGet(() -> servers.size() > 1
-        ? moved(servers.get((own + 1) % servers.size()), PATIENCE_NANOS)
-        : new Refused(slot -> "TRYAGAIN nothing was done: the copy of " + Shards.name(shard)
-            + " at " + host.name() + " is not ready" + local.problem(), PATIENCE_NANOS));
+    Optional<ServiceState> replica = local.serving();
+    if (servers.size() > 1 && replica.map(ServiceState::isLagging).orElse(true)) {
+      return moved(servers.get((own + 1) % servers.size()), PATIENCE_NANOS);
+    }
+    return replica.<Route>map(Here::new).orElseGet(() -> new Refused(
+        slot -> "TRYAGAIN nothing was done: the copy of " + Shards.name(shard) + " at "
+            + host.name() + " is not ready" + local.problem(), PATIENCE_NANOS));
   }
 
   private static Route moved(ShardMap.Server server, long patienceNanos) {

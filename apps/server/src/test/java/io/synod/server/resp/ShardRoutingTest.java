@@ -103,6 +103,14 @@ class ShardRoutingTest {
   }
 
   @Test
+  void aCopyWithAProblemOfItsOwnRedirectsIfThereIsAnother() throws IOException {
+    nodes.get(0).cutOff();
+    Awaitility.await().until(() -> client.ask("GET", FIRST).equals("-MOVED 5061 h2:6379"));
+    otherIsUp = false;
+    assertThat(client.ask("GET", FIRST)).isEqualTo("$-1");
+  }
+
+  @Test
   void withoutALiveCopyTheSlotIsNotServed() throws IOException {
     wanted = List.of(H2);
     otherIsUp = false;
