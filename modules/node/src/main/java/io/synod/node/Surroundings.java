@@ -30,6 +30,11 @@ public record Surroundings(
         Optional.empty(), new TreeMap<>(), limits -> Optional.empty(), concerns -> {});
   }
 
+  public Surroundings with(PeerNetwork other) {
+    return new Surroundings(
+        other, space, passives, settings, equalAtFounders, refusedLimits, concerns);
+  }
+
   public Surroundings with(PassiveAcceptors other) {
     return new Surroundings(
         network, space, other, settings, equalAtFounders, refusedLimits, concerns);

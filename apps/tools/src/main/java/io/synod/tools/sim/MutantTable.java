@@ -5,7 +5,6 @@ import io.synod.server.cli.JsonLine;
 import io.synod.server.cli.Progress;
 import io.synod.server.cli.Table;
 import io.synod.testkit.mutation.Mutant;
-import io.synod.testkit.mutation.Mutants;
 import io.synod.testkit.simulator.Simulation;
 import io.synod.testkit.simulator.SimulationReport;
 import java.io.PrintWriter;
@@ -22,20 +21,23 @@ import java.util.function.Function;
 
 /** Lists all sabotages, and measures how many seeds the oracles need to find each. */
 final class MutantTable {
+  private final List<Mutant> all;
   private final Function<Mutant, Simulation> simulations;
   private final SeedRange range;
   private final boolean json;
 
-  MutantTable(Function<Mutant, Simulation> simulations, SeedRange range, boolean json) {
+  MutantTable(
+      List<Mutant> all, Function<Mutant, Simulation> simulations, SeedRange range, boolean json) {
+    this.all = all;
     this.simulations = simulations;
     this.range = range;
     this.json = json;
   }
 
   /** Prints names, meanings and rules. */
-  static int list(PrintWriter out, boolean json) {
+  static int list(List<Mutant> all, PrintWriter out, boolean json) {
     if (json) {
-      new JsonLine().put("sabotages", Mutants.all().stream().map(each -> {
+      new JsonLine().put("sabotages", all.stream().map(each -> {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("name", each.name());
         fields.put("meaning", each.meaning());
@@ -45,7 +47,7 @@ final class MutantTable {
       }).toList()).print(out);
     } else {
       Table table = new Table("name", "what nodes do wrong", "rule broken");
-      Mutants.all().forEach(each -> table.row(each.name(), each.meaning(), each.rule()));
+      all.forEach(each -> table.row(each.name(), each.meaning(), each.rule()));
       table.print(out);
     }
     out.flush();
@@ -60,7 +62,7 @@ final class MutantTable {
     ExecutorService pool = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
     try (Progress progress = Progress.onTerminal(json)) {
       List<Future<Optional<SimulationReport>>> hunts = new ArrayList<>();
-      Mutants.all().forEach(each -> hunts.add(pool.submit(() -> first(each))));
+      all.forEach(each -> hunts.add(pool.submit(() -> first(each))));
       List<Optional<SimulationReport>> found = new ArrayList<>();
       for (Future<Optional<SimulationReport>> hunt : hunts) {
         found.add(hunt.get());
@@ -87,7 +89,6 @@ final class MutantTable {
   }
 
   private void print(PrintWriter out, List<Optional<SimulationReport>> found) {
-    List<Mutant> all = Mutants.all();
     Table table = new Table("name", "what nodes do wrong", "rule broken", "variant", "seeds",
         "property");
     long missed = 0;

@@ -10,8 +10,10 @@ import io.synod.server.cli.Progress;
 import io.synod.server.cli.Tool;
 import io.synod.server.command.ConfigurationLoader;
 import io.synod.server.command.OptionValues;
+import io.synod.testkit.mutation.HostMutants;
 import io.synod.testkit.mutation.Mutant;
 import io.synod.testkit.mutation.Mutants;
+import io.synod.testkit.simulator.Alteration;
 import io.synod.testkit.simulator.ClusterSizes;
 import io.synod.testkit.simulator.Scenario;
 import io.synod.testkit.simulator.Simulation;
@@ -72,6 +74,9 @@ public final class SimCommand implements Tool {
   @Mixin
   private ScenarioOptions scenario;
 
+  @Mixin
+  private HostsOptions hosts;
+
   @Option(names = "--shrink-runs", paramLabel = "N", defaultValue = "300",
       description = "how many runs may be used to find a smaller failing run; 0: do not search"
           + " (default: 300)")
@@ -106,13 +111,16 @@ public final class SimCommand implements Tool {
 
   @Override
   public Integer call() throws InterruptedException {
+    List<Mutant> mutants = hosts.given() ? HostMutants.all() : Mutants.all();
     if ("list".equals(sabotage)) {
-      return MutantTable.list(spec.commandLine().getOut(), json);
+      return MutantTable.list(mutants, spec.commandLine().getOut(), json);
     }
     diagram.check();
     SeedRange range = range();
     if ("all".equals(sabotage)) {
-      return new MutantTable(this::broken, range, json).hunt(spec.commandLine().getOut());
+      return new MutantTable(mutants, this::broken, range, json).hunt(spec.commandLine().getOut());
+    } else if (hosts.wantsGrowth()) {
+      return growth(range);
     }
     List<Simulation> simulations = simulations();
     ConfigurationLoader.warn(configuration.warnings(), spec.commandLine().getErr());
@@ -141,6 +149,15 @@ public final class SimCommand implements Tool {
     }
   }
 
+  private int growth(SeedRange range) {
+    try {
+      hosts.printGrowth(givenVariant(), range.first(), json);
+      return ExitCodes.DONE;
+    } catch (IllegalArgumentException e) {
+      throw CommandFailedException.usage(e.getMessage(), e);
+    }
+  }
+
   private SeedRange range() {
     if (seed != null && seeds != null) {
       throw CommandFailedException.usage("give either --seed or --seeds, not both");
@@ -158,7 +175,10 @@ public final class SimCommand implements Tool {
   private List<Simulation> simulations() {
     try {
       if (sabotage != null) {
-        return List.of(broken(OptionValues.parse("--sabotage", sabotage, Mutants::named)));
+        return List.of(broken(OptionValues.parse(
+            "--sabotage", sabotage, hosts.given() ? HostMutants::named : Mutants::named)));
+      } else if (hosts.given()) {
+        return List.of(hosts.simulation(givenVariant(), scenario.scenario(), Alteration.NONE));
       }
       Optional<String> given = givenVariant();
       if (configuration.isFile() && given.isEmpty()) {
@@ -228,6 +248,9 @@ public final class SimCommand implements Tool {
 
   /** A run of the given variant or, by default, of the variant in which this sabotage is found. */
   private Simulation broken(Mutant rule) {
+    if (hosts.given()) {
+      return hosts.simulation(givenVariant(), scenario.scenario(), rule.alteration());
+    }
     Simulation honest = simulation(new Variants(), givenVariant().orElse(rule.variant()));
     return honest.reconfigure(reconfigure || changeVariant || rule.reconfigures())
         .sabotage(rule.alteration());
@@ -235,7 +258,7 @@ public final class SimCommand implements Tool {
 
   /** The options that a replay needs besides the scenario, each after a space. */
   private String replayOptions() {
-    return configuration.replay()
+    return configuration.replay() + hosts.replay()
         + (election == null ? "" : " --election " + election)
         + (reconfigure ? " --reconfigure" : "") + (changeVariant ? " --change-variant" : "")
         + (stateOnDisk ? " --state-on-disk" : "")
@@ -272,8 +295,8 @@ public final class SimCommand implements Tool {
       InterruptHandler interruptHandler) {
     PrintWriter out = spec.commandLine().getOut();
     FinishedRun failing = campaignTotals.firstFailing();
-    FailureReport story = failing == null ? null : FailureReport.of(
-        failing, interruptHandler.requested() ? 0 : shrinkRuns, replayOptions(), progress);
+    FailureReport story = failing == null ? null : FailureReport.of(failing,
+        interruptHandler.requested() || hosts.given() ? 0 : shrinkRuns, replayOptions(), progress);
     progress.close();
     if (story != null) {
       story.print(out);
@@ -281,7 +304,7 @@ public final class SimCommand implements Tool {
     out.flush();
     Path drawn = null;
     try {
-      drawn = draw(campaignTotals, story);
+      drawn = hosts.given() ? null : draw(campaignTotals, story);
     } finally { // the totals are printed even if nothing can be drawn
       printTotals(campaignTotals, story, drawn);
     }

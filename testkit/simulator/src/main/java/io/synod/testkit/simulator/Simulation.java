@@ -3,6 +3,7 @@ package io.synod.testkit.simulator;
 import io.synod.api.transport.MessageCodec;
 import io.synod.election.lease.LeaseElectionPlugin;
 import io.synod.testkit.oracle.Observer;
+import io.synod.testkit.simulator.host.HostRun;
 import io.synod.testkit.simulator.machine.Application;
 import io.synod.testkit.simulator.node.DiskParts;
 import io.synod.testkit.simulator.node.SimulatedReplica;
@@ -60,7 +61,11 @@ public final class Simulation {
     });
   }
 
-  private Simulation with(Consumer<SimulationOptions> change) {
+  SimulationOptions options() {
+    return options;
+  }
+
+  Simulation with(Consumer<SimulationOptions> change) {
     return new Simulation(options.with(change));
   }
 
@@ -229,6 +234,9 @@ public final class Simulation {
   public SimulationReport run() {
     ClusterSizes.require(options.variant, options.nodes);
     try {
+      if (options.hosts.isPresent()) {
+        return new HostRun(options, options.hosts.get()).run();
+      }
       return VariantTraits.of(options.variant).sharesMemory()
           ? new AbdSimulationRun(options).run() : new SimulationRun(options).run();
     } catch (RuntimeException | Error e) {

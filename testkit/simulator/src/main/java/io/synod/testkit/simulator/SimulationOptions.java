@@ -3,6 +3,7 @@ package io.synod.testkit.simulator;
 import io.synod.api.transport.MessageCodec;
 import io.synod.codec.KryoCodec;
 import io.synod.testkit.oracle.Observer;
+import io.synod.testkit.simulator.host.HostOptions;
 import io.synod.testkit.simulator.machine.Application;
 import io.synod.testkit.simulator.machine.KeyValueHistory;
 import io.synod.testkit.simulator.node.DiskParts;
@@ -46,6 +47,7 @@ public final class SimulationOptions implements Cloneable {
   Consumer<TraceEvent> trace;
   RunScript script;
   boolean restarts = true;
+  Optional<HostOptions> hosts = Optional.empty();
 
   SimulationOptions(Variant variant) {
     this.variant = variant;

@@ -84,6 +84,25 @@ final class JournalImage {
     settledEnd = 0;
   }
 
+  /** The position of the first record. */
+  long oldest() {
+    return oldest;
+  }
+
+  long bytes() {
+    return frames.stream().mapToLong(frame -> frame.bytes.length).sum();
+  }
+
+  /** The record at that position. */
+  ByteBuffer read(long position) throws CorruptionFoundException {
+    ByteBuffer content = position < oldest || position >= oldest + frames.size()
+        ? null : content(frames.get((int) (position - oldest)));
+    if (content == null) {
+      throw new CorruptionFoundException("record " + position + " is missing, or is not whole");
+    }
+    return content;
+  }
+
   int size() {
     return frames.size();
   }

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  * If the disk refuses a write, a {@link StorageException} ends the turn and the node stops, like a
  * real one.
  */
-public final class SimulatedDisk {
+public final class SimulatedDisk implements RecordDisk {
   private final EventSimulator simulator;
   private final SeededRandom random;
   private final SeededRandom snapshots;
@@ -85,6 +85,7 @@ public final class SimulatedDisk {
   }
 
   /** Appends a record to the cache and returns its position. */
+  @Override
   public long append(ByteBuffer record, boolean checkpoint) {
     take(record.remaining());
     journal.append(++appended, durable, checkpoint, record);
@@ -112,6 +113,7 @@ public final class SimulatedDisk {
   /**
    * Forces all records appended so far; the listener is told each time the durable position rises.
    */
+  @Override
   public void sync(ForceListener listener) {
     if (running != null) {
       return; // the listener asks again when this one ends
@@ -147,9 +149,24 @@ public final class SimulatedDisk {
   }
 
   /** Deletes everything before the last checkpoint, as soon as the checkpoint is forced. */
+  @Override
   public void dropBeforeCheckpoint() {
-    dropBefore = journal.lastCheckpoint();
+    dropBefore(journal.lastCheckpoint());
+  }
+
+  /** The same for the checkpoint at that position. */
+  void dropBefore(long position) {
+    dropBefore = position;
     drop();
+  }
+
+  JournalImage journal() {
+    return journal;
+  }
+
+  /** The size of the journal. */
+  public long journalBytes() {
+    return journal.bytes();
   }
 
   private void drop() {
@@ -223,6 +240,7 @@ public final class SimulatedDisk {
     return durable;
   }
 
+  @Override
   public long appended() {
     return appended;
   }

@@ -1,17 +1,16 @@
 package io.synod.testkit.simulator.node;
 
-import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.oracle.ViolationReporter;
 import io.synod.testkit.simulator.machine.MachineFailure;
 import io.synod.testkit.simulator.world.EventSimulator;
 
 /** Turns an exception of the code under test into a violation: of one of its own invariants. */
-final class Failures {
+public final class Failures {
   private static final int FRAMES = 12;
 
   private Failures() {}
 
-  static void report(EventSimulator simulator, ViolationReporter reporter, NodeRun run,
+  public static void report(EventSimulator simulator, ViolationReporter reporter, Object run,
       Throwable broken) {
     if (broken instanceof MachineFailure machine) {
       reporter.violated("StateMachine",

@@ -13,6 +13,7 @@ import io.synod.node.DurabilityRule;
 import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.oracle.Observer;
 import io.synod.testkit.simulator.FaultKind;
+import io.synod.testkit.simulator.disk.RecordDisk;
 import io.synod.testkit.simulator.disk.SimulatedDisk;
 import io.synod.testkit.simulator.world.CrashSignal;
 import java.util.ArrayDeque;
@@ -27,7 +28,7 @@ import java.util.Optional;
  */
 public final class SimulatedEffects implements Effects, DurabilityRule.Output {
   private final NodeRun run;
-  private final SimulatedDisk disk;
+  private final RecordDisk disk;
   private final MessageCodec codec;
   private final Observer observer;
   private final Outlet outlet;
@@ -46,7 +47,7 @@ public final class SimulatedEffects implements Effects, DurabilityRule.Output {
   private record Forcing(long position, DurabilityRule.Sync sync) {}
 
   /** Where messages to others leave, and who hears of the disk. */
-  interface Outlet extends SimulatedDisk.ForceListener {
+  public interface Outlet extends SimulatedDisk.ForceListener {
     /** One message leaves for the network. */
     void leave(NodeId to, Message message);
 
@@ -56,8 +57,8 @@ public final class SimulatedEffects implements Effects, DurabilityRule.Output {
     }
   }
 
-  SimulatedEffects(
-      NodeRun run, SimulatedDisk disk, MessageCodec codec, Observer observer, Outlet outlet) {
+  public SimulatedEffects(
+      NodeRun run, RecordDisk disk, MessageCodec codec, Observer observer, Outlet outlet) {
     this.run = run;
     this.disk = disk;
     this.codec = codec;
@@ -117,7 +118,7 @@ public final class SimulatedEffects implements Effects, DurabilityRule.Output {
   }
 
   /** Ends a turn of {@code node}, and as many more as its messages to itself need. */
-  void endTurn(MessageHandler node) throws StorageException {
+  public void endTurn(MessageHandler node) throws StorageException {
     do {
       rule.endTurn(new MessageHandler() {
         @Override
@@ -189,7 +190,7 @@ public final class SimulatedEffects implements Effects, DurabilityRule.Output {
    * All records up to {@code position} are on disk: what was prepared leaves. Returns true if the
    * event loop must call {@link #release}.
    */
-  boolean onDisk(long position) {
+  public boolean onDisk(long position) {
     while (!unforced.isEmpty() && unforced.peek().position <= position) {
       observer.forced(run, unforced.poll().record);
     }
@@ -207,7 +208,7 @@ public final class SimulatedEffects implements Effects, DurabilityRule.Output {
   }
 
   /** Lets everything leave that waited for the disk. */
-  void release() {
+  public void release() {
     while (!releasable.isEmpty()) {
       releasable.poll().release();
     }

@@ -51,7 +51,7 @@ import java.util.Optional;
  * until there are none, and the end of the turn; then a force is requested and messages are sent. A
  * busy or paused node processes all events that have arrived meanwhile in one turn afterwards.
  */
-public final class SimulatedNode implements SimulatedEffects.Outlet {
+public final class SimulatedNode implements SimulatedEffects.Outlet, Endpoint {
   /** More than a snapshot or a copy takes. */
   private static final int FILE_STEPS = 60;
 
@@ -108,10 +108,12 @@ public final class SimulatedNode implements SimulatedEffects.Outlet {
     onDisk = Optional.of(parts);
   }
 
+  @Override
   public int index() {
     return index;
   }
 
+  @Override
   public NodeId id() {
     return id;
   }
@@ -149,6 +151,7 @@ public final class SimulatedNode implements SimulatedEffects.Outlet {
     return disk;
   }
 
+  @Override
   public int starts() {
     return starts;
   }
@@ -171,6 +174,7 @@ public final class SimulatedNode implements SimulatedEffects.Outlet {
     return process;
   }
 
+  @Override
   public ReplicatedStateMachine machine() {
     return process.machine();
   }
@@ -388,6 +392,7 @@ public final class SimulatedNode implements SimulatedEffects.Outlet {
   }
 
   /** Runs {@code event} as a turn, at once or as soon as the node is free. */
+  @Override
   public void event(Runnable event) {
     if (process == null) {
       return;

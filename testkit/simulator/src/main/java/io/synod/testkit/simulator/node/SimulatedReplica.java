@@ -16,6 +16,7 @@ import io.synod.election.omega.OmegaPlugin;
 import io.synod.node.LayerPlugins.LayerInputs;
 import io.synod.node.NodeCore;
 import io.synod.node.Surroundings;
+import io.synod.node.peers.PeerNetwork;
 import io.synod.node.settings.NodeSettings;
 import io.synod.reconfig.change.ReconfigurationClient;
 import io.synod.reconfig.log.LogReconfigPlugin;
@@ -61,17 +62,32 @@ public final class SimulatedReplica implements NodeProcess {
       @Override
       public NodeProcess create(NodeInputs world) {
         AlteredParts parts = AlteredParts.of(variant, world, alteration).observed();
-        NodeInputs inputs = parts.world();
-        ProtocolStack layers = VariantTraits.of(parts.variant()).layers().create(parts.context(),
-            new LayerInputs(variant.register().stable(), inputs.master(), inputs.machine(),
-                inputs.snapshots()));
-        NodeCore core = new NodeCore(layers, Surroundings.none()
-            .with(settingsOf(variant, parts.context().settings()))
-            .with(PassiveProxies.compose(inputs.passives(), parts.context(),
-                context -> new LogReconfigPlugin().create(context))));
-        return parts.finished(new SimulatedReplica(core, layers));
+        return parts.finished(of(variant, parts, PeerNetwork.BY_ID));
       }
     };
+  }
+
+  /** The node inside the wrappers of these parts. A replica in a host has no passive acceptors. */
+  public static SimulatedReplica of(Variant variant, AlteredParts parts, PeerNetwork network) {
+    NodeInputs inputs = parts.world();
+    ProtocolStack layers = VariantTraits.of(parts.variant()).layers().create(parts.context(),
+        new LayerInputs(variant.register().stable(), inputs.master(), inputs.machine(),
+            inputs.snapshots()));
+    Surroundings around =
+        Surroundings.none().with(network).with(settingsOf(variant, parts.context().settings()));
+    if (inputs.passives() != null) {
+      around = around.with(PassiveProxies.compose(inputs.passives(), parts.context(),
+          context -> new LogReconfigPlugin().create(context)));
+    }
+    return new SimulatedReplica(new NodeCore(layers, around), layers);
+  }
+
+  public NodeCore core() {
+    return core;
+  }
+
+  public ProtocolStack layers() {
+    return layers;
   }
 
   private static NodeSettings settingsOf(Variant variant, Settings settings) {

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
  * The snapshots of one run of a node on its simulated disk. Their content is written when the
  * background work ends, after the state has changed, so that an inconsistent view is detected.
  */
-final class SimulatedSnapshots implements Snapshots {
+public final class SimulatedSnapshots implements Snapshots {
   private final SimulatedDisk disk;
   private final Later later;
   private final Runnable crashPoint;
@@ -31,12 +31,12 @@ final class SimulatedSnapshots implements Snapshots {
   private InstanceId receivingLast = InstanceId.NONE;
 
   /** Runs a task as a turn of this run after a delay. */
-  interface Later {
+  public interface Later {
     void run(long delay, Runnable turn);
   }
 
   /** {@code crashPoint} is called immediately before and after a snapshot becomes the newest. */
-  SimulatedSnapshots(SimulatedDisk disk, Later later, Runnable crashPoint, long logMemory) {
+  public SimulatedSnapshots(SimulatedDisk disk, Later later, Runnable crashPoint, long logMemory) {
     this.logMemory = logMemory;
     this.disk = disk;
     this.later = later;

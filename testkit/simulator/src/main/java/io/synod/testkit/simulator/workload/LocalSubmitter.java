@@ -4,7 +4,7 @@ import io.synod.api.replication.Outcome;
 import io.synod.testkit.oracle.Command;
 import io.synod.testkit.oracle.Observer;
 import io.synod.testkit.simulator.machine.CheckedStateMachine;
-import io.synod.testkit.simulator.node.SimulatedNode;
+import io.synod.testkit.simulator.node.Endpoint;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
 import java.util.stream.IntStream;
@@ -17,7 +17,7 @@ public final class LocalSubmitter {
   private final Workload workload;
   private final EventSimulator simulator;
   private final Observer observer;
-  private final SimulatedNode node;
+  private final Endpoint node;
   private final SeededRandom random;
   private final SeededRandom requests;
   private int run;
@@ -27,7 +27,7 @@ public final class LocalSubmitter {
   private long unknown;
   private boolean stopping;
 
-  LocalSubmitter(Workload workload, EventSimulator simulator, SimulatedNode node) {
+  LocalSubmitter(Workload workload, EventSimulator simulator, Endpoint node) {
     this.workload = workload;
     this.simulator = simulator;
     this.observer = workload.observer();
@@ -62,7 +62,9 @@ public final class LocalSubmitter {
     if (stopping) {
       return;
     }
-    submitNow();
+    if (!workload.isIdle()) {
+      submitNow();
+    }
     simulator.after(random.exponential(4 * workload.thinkNanos()), this::act);
   }
 

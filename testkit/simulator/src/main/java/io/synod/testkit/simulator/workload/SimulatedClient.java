@@ -8,7 +8,7 @@ import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.testkit.oracle.Command;
 import io.synod.testkit.oracle.Observer;
 import io.synod.testkit.simulator.machine.CheckedStateMachine;
-import io.synod.testkit.simulator.node.SimulatedNode;
+import io.synod.testkit.simulator.node.Endpoint;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
 import java.util.ArrayDeque;
@@ -30,7 +30,7 @@ final class SimulatedClient {
   private final Workload workload;
   private final EventSimulator simulator;
   private final Observer observer;
-  private final List<SimulatedNode> nodes;
+  private final List<? extends Endpoint> nodes;
   private final SeededRandom random;
   private final SeededRandom requests;
   private final long id;
@@ -48,14 +48,14 @@ final class SimulatedClient {
   private long openReads;
   private boolean stopping;
 
-  SimulatedClient(Workload workload, EventSimulator simulator, List<SimulatedNode> nodes,
+  SimulatedClient(Workload workload, EventSimulator simulator, List<? extends Endpoint> nodes,
       int number) {
     this.workload = workload;
     this.simulator = simulator;
     this.observer = workload.observer();
     this.nodes = nodes;
-    this.random = simulator.stream("client " + number);
-    this.requests = simulator.stream("requests of client " + number);
+    this.random = simulator.stream(workload.name() + "client " + number);
+    this.requests = simulator.stream(workload.name() + "requests of client " + number);
     this.id = number;
     this.nonce = (id + 1) << 20;
     this.lastArrival = new long[nodes.size()];
@@ -97,7 +97,7 @@ final class SimulatedClient {
     if (stopping) {
       return;
     }
-    if (session >= 0 && unanswered.size() < workload.window()) {
+    if (!workload.isIdle() && session >= 0 && unanswered.size() < workload.window()) {
       if (random.chance(workload.reads())) {
         read();
       } else {
@@ -304,7 +304,7 @@ final class SimulatedClient {
 
   /** A connection keeps the order; requests over different connections may overtake each other. */
   private void toNode(int node, Consumer<ReplicatedStateMachine> call) {
-    SimulatedNode there = nodes.get(node);
+    Endpoint there = nodes.get(node);
     long arrival = simulator.now() + random.exponential(NETWORK);
     lastArrival[node] = Math.max(arrival, lastArrival[node]);
     simulator.after(

@@ -3,7 +3,7 @@ package io.synod.testkit.simulator.workload;
 import io.synod.api.replication.ReadMode;
 import io.synod.testkit.oracle.Observer;
 import io.synod.testkit.simulator.machine.Application;
-import io.synod.testkit.simulator.node.SimulatedNode;
+import io.synod.testkit.simulator.node.Endpoint;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
 import java.util.ArrayList;
@@ -11,6 +11,7 @@ import java.util.List;
 
 /** The clients of a run and their common state. */
 public final class Workload {
+  private final String name;
   private final Observer observer;
   private final List<SimulatedClient> clients = new ArrayList<>();
   private final List<LocalSubmitter> submitters = new ArrayList<>();
@@ -21,20 +22,28 @@ public final class Workload {
   private final boolean clocksHold;
   private long commands;
   private long reads;
+  private boolean idle;
 
-  public Workload(EventSimulator simulator, Observer observer, List<SimulatedNode> nodes,
+  public Workload(EventSimulator simulator, Observer observer, List<? extends Endpoint> nodes,
       Application application, Load load) {
+    this(simulator, observer, nodes, application, load, "");
+  }
+
+  /** {@code name} gives it other random numbers than the other workloads of the run. */
+  public Workload(EventSimulator simulator, Observer observer, List<? extends Endpoint> nodes,
+      Application application, Load load, String name) {
+    this.name = name;
     this.observer = observer;
     this.repeats = load.repeats();
     this.clocksHold = load.clocksHold();
-    SeededRandom random = simulator.stream("workload");
+    SeededRandom random = simulator.stream(name + "workload");
     this.thinkNanos = load.thinkNanos() / 2 + random.nextLong(load.thinkNanos());
     this.application = application;
     this.history = new HistoryRecorder(simulator, application.history());
     for (int i = 0; i < load.clients(); i++) {
       clients.add(new SimulatedClient(this, simulator, nodes, i));
     }
-    for (SimulatedNode node : nodes) {
+    for (Endpoint node : nodes) {
       submitters.add(new LocalSubmitter(this, simulator, node));
     }
   }
@@ -49,6 +58,15 @@ public final class Workload {
   public void start() {
     clients.forEach(SimulatedClient::start);
     submitters.forEach(LocalSubmitter::start);
+  }
+
+  /** While it is idle, nobody begins a request. */
+  public void idle(boolean is) {
+    idle = is;
+  }
+
+  boolean isIdle() {
+    return idle;
   }
 
   /** Makes the program at that node submit one more command now. */
@@ -99,6 +117,10 @@ public final class Workload {
   /** Whether reads in that mode must be linearizable. */
   boolean judges(ReadMode mode) {
     return clocksHold || mode != ReadMode.LEASE;
+  }
+
+  String name() {
+    return name;
   }
 
   Observer observer() {

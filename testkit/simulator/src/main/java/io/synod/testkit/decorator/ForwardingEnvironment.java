@@ -1,0 +1,55 @@
+package io.synod.testkit.decorator;
+
+import io.synod.api.host.HostInfo;
+import io.synod.api.message.HostMessage;
+import io.synod.api.model.NodeId;
+import io.synod.api.transport.PeerAddress;
+import io.synod.host.HostContext;
+import io.synod.host.ReplicaPlan;
+import io.synod.host.directory.GroupEntry;
+import java.util.List;
+import java.util.Map;
+
+/** Forwards all calls to the environment of a host. */
+public abstract class ForwardingEnvironment implements HostContext.Environment {
+  protected final HostContext.Environment inner;
+
+  protected ForwardingEnvironment(HostContext.Environment inner) {
+    this.inner = inner;
+  }
+
+  @Override
+  public void send(NodeId host, HostMessage message) {
+    inner.send(host, message);
+  }
+
+  @Override
+  public void reach(Map<NodeId, PeerAddress> hosts) {
+    inner.reach(hosts);
+  }
+
+  @Override
+  public void post(Runnable task) {
+    inner.post(task);
+  }
+
+  @Override
+  public HostContext.Running start(ReplicaPlan plan) {
+    return inner.start(plan);
+  }
+
+  @Override
+  public void erase(long number, Runnable then) {
+    inner.erase(number, then);
+  }
+
+  @Override
+  public void changed(GroupEntry group) {
+    inner.changed(group);
+  }
+
+  @Override
+  public void changed(List<HostInfo> hosts) {
+    inner.changed(hosts);
+  }
+}

@@ -1,0 +1,144 @@
+package io.synod.testkit.simulator.host;
+
+import io.synod.api.host.GroupId;
+import io.synod.api.host.GroupSpec;
+import io.synod.api.host.HostChange;
+import io.synod.api.model.NodeId;
+import io.synod.host.Administration;
+import io.synod.host.Request;
+import io.synod.host.directory.GroupEntry;
+import io.synod.host.directory.HostEntry;
+import io.synod.host.directory.Shape;
+import io.synod.testkit.simulator.Variant;
+import io.synod.testkit.simulator.workload.Workload;
+import io.synod.testkit.simulator.world.EventSimulator;
+import io.synod.testkit.simulator.world.SeededRandom;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
+
+/** Creates, deletes and moves groups, drains and adds hosts, and lets clients come and go. */
+final class HostOperator {
+  private static final long BETWEEN_CHANGES = 2 * EventSimulator.SECOND;
+  private static final long BUSY = 2 * EventSimulator.SECOND;
+  private static final long IDLE = 8 * EventSimulator.SECOND;
+
+  /** The first group is always busy and the second one rarely. They share journals to the end. */
+  private static final int LASTING = 2;
+
+  private final HostWorld world;
+  private final SeededRandom random;
+  private boolean finished;
+
+  HostOperator(HostWorld world) {
+    this.world = world;
+    this.random = world.simulator.stream("operator");
+  }
+
+  private static String name(int group) {
+    return "g" + (group + 1);
+  }
+
+  /** Asks for each group, through any host. */
+  void createAll() {
+    IntStream.range(0, world.options.groups()).forEach(this::create);
+  }
+
+  /** Goes on with changes for that time. */
+  void start(long nanos) {
+    world.onGroup(group -> group.workload().ifPresent(clients -> {
+      clients.start();
+      if (finished) {
+        clients.finish();
+      } else if (!group.id().name().equals(name(0))) {
+        alternate(clients, random.nextBoolean());
+      }
+    }));
+    world.simulator.after(random.nextLong(nanos), world.hosts.get(world.options.hosts())::start);
+    createAll();
+    changeLater();
+  }
+
+  /** Each client sends its last requests. */
+  void finish() {
+    finished = true;
+    world.groups.values().forEach(group -> group.workload().ifPresent(Workload::finish));
+  }
+
+  private void alternate(Workload clients, boolean idle) {
+    clients.idle(idle);
+    world.simulator.after(random.exponential(idle ? IDLE : BUSY), () -> alternate(clients, !idle));
+  }
+
+  private void changeLater() {
+    world.simulator.after(random.exponential(BETWEEN_CHANGES), () -> {
+      if (!finished) {
+        change(random.nextInt(world.options.groups()));
+        changeLater();
+      }
+    });
+  }
+
+  private void change(int group) {
+    Optional<GroupEntry> entry = world.master.entries().group(name(group));
+    int kind = random.nextInt(8);
+    if (entry.isEmpty() || kind == 0) {
+      create(group);
+    } else if (kind <= 2 && group >= LASTING) {
+      ask(new HostChange.Delete(name(group)));
+      world.simulator.after(random.exponential(EventSimulator.SECOND), () -> create(group));
+    } else if (kind <= 6) {
+      move(kind < 6 ? entry.get() : world.master.entries().group(GroupEntry.MASTER.name()).get());
+    } else {
+      ask(world.master.entries().hosts().stream()
+          .filter(host -> host.duty() == HostEntry.Duty.DRAINING).findFirst()
+          .<HostChange>map(host -> new HostChange.Resume(host.name()))
+          .orElseGet(() -> new HostChange.Drain(any(world.hosts).name())));
+    }
+  }
+
+  private void move(GroupEntry group) {
+    NodeId from = any(group.layout().hosts());
+    NodeId to = any(world.hosts.stream().map(SimulatedHost::name)
+        .filter(host -> host.equals(from) || !group.layout().hosts().contains(host)).toList());
+    ask(new HostChange.Move(group.id().name(), from, to));
+  }
+
+  private void create(int group) {
+    List<Variant> variants = world.options.variants();
+    Shape shape = GroupShapes.shape(variants.get(group % variants.size()));
+    Administration.NewGroup wanted = new Administration.NewGroup(
+        GroupSpec.named(name(group)).variant(shape.variant()).copies(shape.roles().size()),
+        hosts -> shape, random.nextLong(), false);
+    this.<GroupId>ask("create " + name(group), (host, then) -> host.create(wanted, then));
+  }
+
+  void ask(HostChange change) {
+    this.<Void>ask(change.toString(), (host, then) -> host.change(change, then));
+  }
+
+  private <T> void ask(String what, BiConsumer<Administration, Request<T>> request) {
+    List<RunningHost> running = world.running();
+    if (running.isEmpty()) {
+      return;
+    }
+    RunningHost host = any(running);
+    world.log(() -> "the operator asks " + host.name() + ": " + what);
+    host.ask(core -> request.accept(core.administration(), new Request<>() {
+      @Override
+      public void done(T result) {
+        world.log(() -> what + " is done");
+      }
+
+      @Override
+      public void failed(RuntimeException why) {
+        world.log(() -> what + " has failed: " + why.getMessage());
+      }
+    }));
+  }
+
+  private <T> T any(List<T> list) {
+    return list.get(random.nextInt(list.size()));
+  }
+}

@@ -1,0 +1,51 @@
+package io.synod.testkit.simulator.host;
+
+import io.synod.testkit.simulator.Alteration;
+import io.synod.testkit.simulator.Variant;
+import io.synod.testkit.simulator.VariantTraits;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * What a run of hosts has besides the options of every run.
+ *
+ * @param hosts at the start; one more joins during the run
+ * @param variants the groups take them in turn
+ * @param alteration of each replica, and as a {@link HostAlteration} of each host
+ * @param log gets a line for each fault, each request of the operator, and what hosts log
+ */
+public record HostOptions(
+    int hosts, int groups, List<Variant> variants, Alteration alteration,
+    Optional<Consumer<String>> log) {
+  /** The variants of the groups, unless others are given. */
+  public static final String USUAL_VARIANTS = "multi-paxos,vertical-paxos,cheap-paxos,paxos";
+
+  public static final int USUAL_GROUPS = 4;
+  private static final int LEAST_HOSTS = 3;
+  private static final int MAX_HOSTS = 100;
+  private static final int MAX_GROUPS = 1_000;
+
+  /** Refuses what cannot be simulated with an IllegalArgumentException. */
+  public HostOptions {
+    variants = List.copyOf(variants);
+    if (hosts < LEAST_HOSTS || hosts > MAX_HOSTS || groups < 1 || groups > MAX_GROUPS) {
+      throw new IllegalArgumentException("a simulation has " + LEAST_HOSTS + " to " + MAX_HOSTS
+          + " hosts and 1 to " + MAX_GROUPS + " groups, not " + hosts + " and " + groups);
+    }
+    for (Variant variant : variants) {
+      VariantTraits traits = VariantTraits.of(variant);
+      if (traits.hasPassive() || traits.sharesMemory() || !variant.register().stable()
+          || variant.election().fixedLeader(variant.settings()).isPresent()) {
+        throw new IllegalArgumentException("simulated hosts cannot run " + variant.name()
+            + ": their groups need a log, an election, and processes with disks as acceptors");
+      }
+    }
+  }
+
+  /** The names of the variants, as for {@code --variant}. */
+  String name() {
+    return variants.stream().map(Variant::name).collect(Collectors.joining(","));
+  }
+}

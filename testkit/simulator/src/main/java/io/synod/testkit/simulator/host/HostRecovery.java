@@ -1,0 +1,130 @@
+package io.synod.testkit.simulator.host;
+
+import io.synod.api.host.HostChange;
+import io.synod.api.message.HostMessage;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.NodeId;
+import io.synod.host.directory.Copy;
+import io.synod.host.directory.Entries;
+import io.synod.host.directory.GroupEntry;
+import io.synod.host.directory.Placer;
+import io.synod.testkit.simulator.world.EventSimulator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The end of a run. All faults have ended. Every group must serve, catch up and rest, and placement
+ * must come to rest, long before a resting replica reports its log again.
+ */
+final class HostRecovery {
+  private static final long MAX = 120 * EventSimulator.SECOND;
+  private static final long LOOK = EventSimulator.SECOND;
+
+  /** Longer than a replica that is awake stays silent. */
+  private static final long QUIET = 2 * EventSimulator.SECOND;
+
+  private final HostWorld world;
+  private final HostOperator operator;
+  private long lastBusy;
+  private HostMessage last;
+
+  HostRecovery(HostWorld world, HostOperator operator) {
+    this.world = world;
+    this.operator = operator;
+    world.tap((from, to, message) -> {
+      if (!(message instanceof HostMessage.Heartbeat)) {
+        lastBusy = world.simulator.now();
+        last = message;
+      }
+    });
+  }
+
+  /** Runs until all is well, which returns true, or until the first violation or loss of data. */
+  boolean run() {
+    long deadline = world.simulator.now() + MAX;
+    while (!world.hasEnded()) {
+      world.groups.values().stream().filter(group -> group.entry().isPresent() && group.isDoomed())
+          .forEach(group -> operator.ask(new HostChange.Delete(group.id().name())));
+      world.runFor(LOOK);
+      boolean quiet = world.simulator.now() - lastBusy >= QUIET;
+      boolean late = world.simulator.now() >= deadline;
+      Optional<String> problem = quiet || late ? problem() : Optional.empty();
+      if (quiet && problem.isEmpty()) {
+        return !world.hasEnded();
+      } else if (late) {
+        world.findings.violated(problem.isPresent() ? "Liveness" : "GroupsRest",
+            "all faults ended " + MAX / EventSimulator.SECOND + " s ago",
+            problem.orElseGet(() -> "hosts still send more than heartbeats, such as " + last));
+      }
+    }
+    return false;
+  }
+
+  private Optional<String> problem() {
+    Entries entries = world.master.entries();
+    Set<NodeId> live = new TreeSet<>(world.running().stream().map(RunningHost::name).toList());
+    for (SimulatedHost host : world.hosts) {
+      if (live.contains(host.name()) && entries.host(host.name())
+          .filter(known -> known.profile().store() == host.disk().store()).isEmpty()) {
+        return Optional.of(host.name() + " has not joined the master");
+      }
+    }
+    return world.groups.values().stream().flatMap(group -> problem(group).stream()).findFirst()
+        .or(() -> Placer.next(entries, new Placer.Absences(live, Set.of(), Set.of())).stream()
+            .findFirst().map(order -> "the master has not ordered " + order))
+        .or(() -> world.running().stream().flatMap(this::leftOver).findFirst());
+  }
+
+  private Stream<String> leftOver(RunningHost host) {
+    return host.disk().replicas().values().stream()
+        .filter(stored -> stored.group().entry().stream()
+            .flatMap(entry -> entry.layout().all().stream()).map(Copy::id)
+            .noneMatch(stored.id()::equals))
+        .filter(stored -> stored.snapshots().snapshot() != null || stored.journal().isForced())
+        .map(stored -> host.name() + " still has " + stored.id() + ", which is retired");
+  }
+
+  private Optional<String> problem(SimulatedGroup group) {
+    return group.entry().flatMap(entry -> problem(group, entry)).map(problem -> "the group "
+        + group.id() + " " + problem + "; it has " + group.entry().orElseThrow().layout()
+        + ", the members " + group.eras().active().members() + ", and the replicas "
+        + replicas(group).stream().map(RunningReplica::state).toList());
+  }
+
+  private Optional<String> problem(SimulatedGroup group, GroupEntry entry) {
+    List<RunningReplica> replicas = replicas(group);
+    Configuration members = group.eras().active();
+    if (entry.layout().moving() || group.eras().isPending()) {
+      return Optional.of("still moves");
+    } else if (replicas.size() < entry.layout().copies().size()) {
+      return Optional.of("has a replica that does not run");
+    } else if (group.workload().filter(clients -> !clients.satisfied()).isPresent()) {
+      return Optional.of("does not answer: " + group.workload().get().waiting());
+    } else if (learners(group).stream().map(replica -> replica.state().applied()).distinct()
+        .count() > 1) {
+      return Optional.of("has not caught up");
+    } else if (!group.observer().settled()) {
+      return Optional.of("has no common leader");
+    }
+    return replicas.stream().filter(replica -> !members.acceptors().contains(replica.run().node())
+        || !replica.process().orElseThrow().votes()).findFirst()
+        .map(replica -> "has no vote of " + replica.run());
+  }
+
+  /** Those that run. */
+  private List<RunningReplica> replicas(SimulatedGroup group) {
+    return group.entry().stream().flatMap(entry -> entry.layout().all().stream())
+        .flatMap(copy -> world.host(copy.host()).running()
+            .flatMap(host -> host.replica(copy.number())).stream())
+        .filter(replica -> replica.process().isPresent()).toList();
+  }
+
+  /** The replicas that have the log. */
+  List<RunningReplica> learners(SimulatedGroup group) {
+    return replicas(group).stream()
+        .filter(replica -> !group.eras().active().isAuxiliary(replica.run().node())).toList();
+  }
+}

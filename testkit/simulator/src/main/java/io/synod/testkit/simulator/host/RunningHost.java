@@ -1,0 +1,256 @@
+package io.synod.testkit.simulator.host;
+
+import io.synod.api.message.HostMessage;
+import io.synod.api.message.Message;
+import io.synod.api.model.NodeId;
+import io.synod.api.storage.StorageException;
+import io.synod.api.transport.PeerAddress;
+import io.synod.host.HostContext;
+import io.synod.host.HostCore;
+import io.synod.host.HostStoppedException;
+import io.synod.host.ReplicaPlan;
+import io.synod.host.directory.HostEntry;
+import io.synod.node.store.StoreRefusedException;
+import io.synod.testkit.simulator.FaultKind;
+import io.synod.testkit.simulator.node.Failures;
+import io.synod.testkit.simulator.world.CrashSignal;
+import io.synod.testkit.simulator.world.EventSimulator;
+import io.synod.testkit.simulator.world.SimulatedClock;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/** One start of a host: what {@code HostProcess} is in the runtime. */
+final class RunningHost implements HostContext.Environment {
+  private static final int CAPACITY = 10_000;
+
+  /** A host that has found an old copy stops within this time, also with a slow disk. */
+  private static final long STOPPING = 15 * EventSimulator.SECOND;
+
+  private final HostWorld world;
+  private final SimulatedHost host;
+  private final SimulatedLoop loop;
+  private final SortedMap<Long, RunningReplica> replicas = new TreeMap<>();
+  private Set<NodeId> reached = Set.of();
+  private Optional<Arrived> arriving = Optional.empty();
+  private int stepsToCrash = -1;
+  private int stepsInHousekeeping = -1;
+  private long afterCreation = -1;
+
+  /** Both are null before {@link #boot}. */
+  private HostStorage storage;
+
+  private HostCore core;
+
+  /** A message of a replica at that host. */
+  record Arrived(NodeId host, HostMessage.Envelope envelope) {}
+
+  /** Code of the host. */
+  interface Task {
+    void run() throws StorageException;
+  }
+
+  RunningHost(HostWorld world, SimulatedHost host) {
+    this.world = world;
+    this.host = host;
+    this.loop = new SimulatedLoop(world.simulator, world.pace, tasks -> guarded(tasks::run));
+  }
+
+  void boot(RandomGenerator random) {
+    guarded(() -> {
+      long store = disk().store();
+      storage = new HostStorage(world, this, disk());
+      HostEntry.Profile profile = new HostEntry.Profile(
+          name(), store, HostWorld.address(name()), host.zone(), CAPACITY, new TreeMap<>());
+      core = new HostCore(
+          new HostContext(profile, host.founders(), storage.own(), clock(), loop.timers(clock()),
+              random, line -> world.log(() -> name() + ": " + line), world.settings,
+              world.alteration.environment(this, store)),
+          world.master::watched);
+      core.recover();
+      core.start();
+    });
+  }
+
+  void guarded(Task task) {
+    guarded(name(), task);
+  }
+
+  /** Runs code of this start, unless it is over. The host stops if that fails. */
+  void guarded(Object who, Task task) {
+    if (!loop.runs()) {
+      return;
+    }
+    try {
+      task.run();
+    } catch (CrashSignal planned) {
+      host.crash();
+    } catch (StorageException | HostStoppedException refusal) {
+      host.refusesToRun(refusal.getMessage());
+    } catch (RuntimeException | Error broken) {
+      Failures.report(world.simulator, world.findings, who, broken);
+      host.crash();
+    }
+  }
+
+  static void unchecked(Task task) {
+    try {
+      task.run();
+    } catch (StorageException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  void forceFailed() {
+    if (loop.runs()) {
+      host.crash();
+    }
+  }
+
+  /** A replica has stopped by itself, which only an old copy permits. */
+  void refused(RunningReplica replica, StoreRefusedException why) {
+    world.log(() -> replica + " stops: " + why.getMessage());
+    if (!why.isOldCopy() || !host.isSpoiled()) {
+      world.findings.violated("StopsOnlyForCause", "the directory of " + name() + " is no old copy",
+          replica + " has stopped: " + why.getMessage());
+    }
+    world.simulator.after(STOPPING, () -> {
+      if (loop.runs()) {
+        world.findings.violated("OldHostStops", replica + " has found that it is an old copy",
+            name() + ", whose replicas share one journal, still runs");
+      }
+    });
+  }
+
+  /** Plans a crash so many operations on the disk from now. */
+  void crashAfter(int steps) {
+    stepsToCrash = steps;
+    stepsInHousekeeping = -1;
+  }
+
+  /** The same, but counts from the next collection or removal on. */
+  void crashInHousekeeping(int steps) {
+    stepsInHousekeeping = steps;
+  }
+
+  /** Plans a crash so long after it next creates a replica. */
+  void crashAfterCreation(long nanos) {
+    afterCreation = nanos;
+  }
+
+  void heal() {
+    crashAfter(-1);
+    afterCreation = -1;
+  }
+
+  void housekeeping() {
+    if (stepsInHousekeeping >= 0) {
+      crashAfter(stepsInHousekeeping);
+    }
+  }
+
+  void crashPoint() {
+    if (stepsToCrash >= 0 && stepsToCrash-- == 0) {
+      throw new CrashSignal(FaultKind.CRASH_AT_EFFECT);
+    }
+  }
+
+  void crash() {
+    loop.end();
+    replicas.values().forEach(RunningReplica::crash);
+  }
+
+  void arrived(NodeId from, Message message) {
+    loop.post(() -> {
+      if (message instanceof HostMessage.Envelope envelope) {
+        arriving = Optional.of(new Arrived(from, envelope));
+      }
+      core.onMessage(from, message);
+      arriving = Optional.empty();
+    });
+  }
+
+  Optional<Arrived> arriving() {
+    return arriving;
+  }
+
+  /** Runs a task on the loop of the host. */
+  void ask(Consumer<HostCore> task) {
+    loop.post(() -> task.accept(core));
+  }
+
+  @Override
+  public void send(NodeId to, HostMessage message) {
+    if (reached.contains(to)) {
+      world.send(host, to, message);
+    }
+  }
+
+  @Override
+  public void reach(Map<NodeId, PeerAddress> hosts) {
+    reached = hosts.keySet();
+  }
+
+  @Override
+  public void post(Runnable task) {
+    loop.post(task);
+  }
+
+  @Override
+  public HostContext.Running start(ReplicaPlan plan) {
+    host.starts(plan);
+    if (plan.fresh() && afterCreation >= 0) {
+      world.simulator.after(afterCreation, () -> guarded(host::crash));
+    }
+    RunningReplica replica = new RunningReplica(world, this, plan);
+    replicas.put(plan.copy().number(), replica);
+    return replica;
+  }
+
+  @Override
+  public void erase(long number, Runnable then) {
+    replica(number).ifPresent(running -> world.findings.violated("StoppedBeforeRemoval",
+        running + " still runs", name() + " removes its records"));
+    Optional.ofNullable(disk().replicas().get(number)).ifPresent(stored -> {
+      world.log(() -> name() + " removes " + stored.id());
+      stored.group().removes(stored.id());
+    });
+    storage.erase(number, then);
+  }
+
+  /** Empty unless it runs. */
+  Optional<RunningReplica> replica(long number) {
+    return Optional.ofNullable(replicas.get(number)).filter(replica -> replica.loop().runs());
+  }
+
+  /** Those that run. */
+  List<RunningReplica> replicas() {
+    return replicas.values().stream().filter(replica -> replica.loop().runs()).toList();
+  }
+
+  SimulatedLoop loop() {
+    return loop;
+  }
+
+  NodeId name() {
+    return host.name();
+  }
+
+  HostDisk disk() {
+    return host.disk();
+  }
+
+  HostStorage storage() {
+    return storage;
+  }
+
+  SimulatedClock clock() {
+    return host.clock();
+  }
+}

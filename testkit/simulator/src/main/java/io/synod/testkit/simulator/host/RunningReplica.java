@@ -1,0 +1,241 @@
+package io.synod.testkit.simulator.host;
+
+import io.synod.api.effect.Snapshots;
+import io.synod.api.message.Message;
+import io.synod.api.message.StoreCheckMessage;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.NodeContext;
+import io.synod.api.reconfig.CompareAndSetRegister;
+import io.synod.api.storage.DurableRecord;
+import io.synod.api.storage.StorageException;
+import io.synod.api.transport.MessageCodec;
+import io.synod.host.HostContext;
+import io.synod.host.ReplicaPlan;
+import io.synod.host.directory.Copy;
+import io.synod.host.replica.HostedReplica;
+import io.synod.node.peers.PeerNetwork;
+import io.synod.node.store.StoreRefusedException;
+import io.synod.testkit.oracle.NodeRun;
+import io.synod.testkit.oracle.ReplicaState;
+import io.synod.testkit.simulator.AlteredParts;
+import io.synod.testkit.simulator.NodeInputs;
+import io.synod.testkit.simulator.NodeProcess;
+import io.synod.testkit.simulator.machine.CheckedStateMachine;
+import io.synod.testkit.simulator.node.SimulatedEffects;
+import io.synod.testkit.simulator.node.SimulatedReplica;
+import io.synod.testkit.simulator.node.SimulatedSnapshots;
+import io.synod.testkit.simulator.world.EventSimulator;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** One start of a replica: what {@code HostedNode} is in the runtime. */
+final class RunningReplica implements HostContext.Running, SimulatedEffects.Outlet {
+  private static final long STUCK = 2 * EventSimulator.SECOND;
+
+  private final HostWorld world;
+  private final RunningHost host;
+  private final ReplicaPlan plan;
+  private final SimulatedGroup group;
+  private final HostDisk.Stored stored;
+  private final NodeRun run;
+  private final SimulatedLoop loop;
+  private final HostedReplica replica;
+  private final Optional<CheckedStateMachine> machine;
+
+  private final Map<Long, NodeId> peers = new HashMap<>();
+  private Optional<RestartWatch> restart = Optional.empty();
+
+  /** These are null until its first turn. */
+  private ReplicaRecords records;
+
+  private SimulatedEffects effects;
+  private NodeProcess process;
+
+  RunningReplica(HostWorld world, RunningHost host, ReplicaPlan plan) {
+    this.world = world;
+    this.host = host;
+    this.plan = plan;
+    this.group = world.group(plan.group());
+    this.stored = host.disk().of(group, plan.copy());
+    this.run = group.nextRun(plan);
+    this.loop = new SimulatedLoop(world.simulator, world.pace, this::turn);
+    this.replica = new HostedReplica(plan.link(), host.clock(), loop.timers(host.clock()));
+    this.machine = plan.master().isPresent() ? Optional.empty() : Optional.of(group.machine(run));
+    group.observer().started(run);
+    loop.post(() -> RunningHost.unchecked(this::boot));
+  }
+
+  private void boot() throws StorageException {
+    records = new ReplicaRecords(host.storage().view(plan.copy().number(), stored.journal()));
+    effects = new SimulatedEffects(run, records, world.codec, group.observer(), this);
+    AlteredParts parts = AlteredParts.of(group.variant(), inputs(),
+        sound -> world.alteration.replica(world.options.alteration().apply(sound), plan))
+        .observed();
+    SimulatedReplica node =
+        SimulatedReplica.of(group.variant(), parts, world.alteration.peers(new PeerNetwork() {
+          @Override
+          public boolean willAnswer(NodeId id) {
+            boolean will = replica.willAnswer(id);
+            restart.filter(watch -> !will).ifPresent(watch -> watch.excuse(id));
+            return will;
+          }
+        }));
+    process = parts.finished(node);
+    records.replay(this::recover);
+    process.start(plan.fresh());
+    if (!plan.fresh()) {
+      restart = Optional.of(
+          new RestartWatch(group, run, node.layers().configurations().activeConfiguration().ids()));
+    }
+    replica.started(node.core(), node.layers(), plan.group());
+  }
+
+  private NodeInputs inputs() {
+    EventSimulator simulator = world.simulator;
+    NodeContext context = new NodeContext(run.node(), run.incarnation(),
+        world.shapes.initial(plan), effects, host.clock(), replica.timers(),
+        simulator.stream("replica " + run), line -> world.log(() -> this + ": " + line),
+        group.variant().settings());
+    Snapshots snapshots = new SimulatedSnapshots(stored.snapshots(),
+        (delay, turn) -> simulator.after(delay, () -> loop.post(turn)), host::crashPoint,
+        Long.MAX_VALUE);
+    CompareAndSetRegister master = plan.group().shape().mastered()
+        ? group.watched(replica.register(plan.group().id())) : CompareAndSetRegister.NONE;
+    return new NodeInputs(run, context, snapshots, plan.master().orElseGet(machine::orElseThrow),
+        group.observer(), master, null);
+  }
+
+  private void recover(ByteBuffer bytes) {
+    try {
+      DurableRecord record = world.codec.decodeRecord(bytes);
+      group.observer().recovered(run, record);
+      process.recover(record);
+    } catch (MessageCodec.MalformedException e) {
+      throw new IllegalStateException("the codec does not read the record that it wrote", e);
+    }
+  }
+
+  private void turn(Runnable tasks) {
+    host.guarded(this, () -> {
+      try {
+        replica.beginTurn();
+        tasks.run();
+        if (loop.runs()) {
+          effects.endTurn(replica);
+          restart.ifPresent(watch -> watch.endOfTurn(process, replica::willAnswer));
+        }
+      } catch (StoreRefusedException refused) {
+        end(Optional.of(refused));
+        host.refused(this, refused);
+      }
+    });
+  }
+
+  @Override
+  public void leave(NodeId to, Message message) {
+    replica.address(to, message).ifPresent(out -> {
+      if (out.host().equals(host.name())) { // it does not pass the network
+        host.replica(out.to()).ifPresent(peer -> peer.received(run.node(), message));
+      }
+      plan.link().send(List.of(out));
+    });
+  }
+
+  @Override
+  public void durable(long position) {
+    if (loop.runs() && effects.onDisk(position)) {
+      loop.post(effects::release);
+    }
+  }
+
+  @Override
+  public void failed() {
+    host.forceFailed();
+  }
+
+  /** The host passes a task for the message that it is just handling, if any. */
+  @Override
+  public boolean offer(Consumer<HostedReplica> task, long bytes) {
+    host.arriving().ifPresent(arrived -> loop.post(() -> received(
+        peers.computeIfAbsent(arrived.envelope().from(), from -> Copy.id(from, arrived.host())),
+        arrived.envelope().message())));
+    post(task);
+    return true;
+  }
+
+  private void received(NodeId from, Message message) {
+    group.observer().received(run, from, message);
+    if (message instanceof StoreCheckMessage.Mark) {
+      restart.ifPresent(watch -> watch.excuse(from));
+    }
+  }
+
+  @Override
+  public void post(Consumer<HostedReplica> task) {
+    loop.post(() -> task.accept(replica));
+  }
+
+  @Override
+  public boolean isStuck() {
+    return loop.pausedFor() >= STUCK;
+  }
+
+  @Override
+  public void stop() {
+    loop.post(() -> end(Optional.empty()));
+  }
+
+  private void end(Optional<Throwable> failure) {
+    crash();
+    records.close();
+    plan.link().ended(failure);
+  }
+
+  void crash() {
+    if (loop.runs()) {
+      loop.end();
+      group.observer().stopped(run);
+    }
+  }
+
+  boolean hosts(HostedReplica other) {
+    return replica == other;
+  }
+
+  SimulatedLoop loop() {
+    return loop;
+  }
+
+  SimulatedGroup group() {
+    return group;
+  }
+
+  NodeRun run() {
+    return run;
+  }
+
+  /** Empty before its first turn, and after its end. */
+  Optional<NodeProcess> process() {
+    return Optional.ofNullable(process).filter(any -> loop.runs());
+  }
+
+  /** Empty in a replica of the master. */
+  Optional<CheckedStateMachine> machine() {
+    return machine;
+  }
+
+  ReplicaState state() {
+    return new ReplicaState(run, process.applied(),
+        machine.map(CheckedStateMachine::count).orElse(0L),
+        machine.map(CheckedStateMachine::digest).orElse(0L));
+  }
+
+  @Override
+  public String toString() {
+    return plan.group().id().name() + " " + run;
+  }
+}

@@ -1,0 +1,210 @@
+package io.synod.testkit.simulator.host;
+
+import io.synod.api.host.GroupId;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.NodeId;
+import io.synod.api.reconfig.CompareAndSetRegister;
+import io.synod.host.ReplicaPlan;
+import io.synod.host.directory.Copy;
+import io.synod.host.directory.GroupEntry;
+import io.synod.reconfig.master.MasterState;
+import io.synod.testkit.oracle.Exemption;
+import io.synod.testkit.oracle.MachineObserver;
+import io.synod.testkit.oracle.MachineObservers;
+import io.synod.testkit.oracle.NodeRun;
+import io.synod.testkit.oracle.Observer;
+import io.synod.testkit.oracle.Observers;
+import io.synod.testkit.oracle.Oracles;
+import io.synod.testkit.oracle.ViolationReporter;
+import io.synod.testkit.oracle.ballot.OldCopyRejected;
+import io.synod.testkit.oracle.history.BallotHistory;
+import io.synod.testkit.oracle.history.PossibleConfigurations;
+import io.synod.testkit.simulator.Variant;
+import io.synod.testkit.simulator.VariantTraits;
+import io.synod.testkit.simulator.machine.CheckedStateMachine;
+import io.synod.testkit.simulator.workload.FirstApplications;
+import io.synod.testkit.simulator.workload.Workload;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+
+/**
+ * One life of a group, with its clients and the oracles of a cluster. All replicas with this id
+ * report to the same oracles, wherever and whenever they run, so a second history is a violation.
+ */
+final class SimulatedGroup implements ViolationReporter {
+  private final HostWorld world;
+  private final GroupEntry first;
+  private final Variant variant;
+  private final BallotHistory ledger;
+  private final PossibleConfigurations eras;
+  private final OldCopyRejected copies;
+  private final FirstApplications firsts;
+  private final Observer observer;
+  private final MachineObserver machines;
+  private final Optional<Workload> workload;
+  private final Map<NodeId, Integer> starts = new TreeMap<>();
+  private final Set<List<Object>> created = new HashSet<>();
+
+  /** The replicas that have lost votes. */
+  private final Set<NodeId> lost = new TreeSet<>();
+
+  private Optional<MasterState> register = Optional.empty();
+
+  SimulatedGroup(HostWorld world, GroupEntry first) {
+    this.world = world;
+    this.first = first;
+    this.variant = world.shapes.variant(first.shape());
+    Configuration initial = world.shapes.initial(first);
+    this.ledger = new BallotHistory(variant::quorums);
+    this.eras = new PossibleConfigurations(initial);
+    this.copies = new OldCopyRejected(this, world.findings::loseData);
+    this.firsts = new FirstApplications(world.simulator);
+    List<Observer> all = new ArrayList<>(List.of(firsts, copies, eras));
+    all.addAll(Oracles.all(this, ledger, variant.quorums(initial)));
+    this.observer = new Observers(all);
+    this.machines = MachineObservers.oracles(this, world.application.model());
+    List<GroupEndpoint> endpoints = IntStream.range(0, first.shape().roles().size())
+        .mapToObj(i -> new GroupEndpoint(world, this, i)).toList();
+    this.workload = first.isMaster() ? Optional.empty() : world.load.map(load ->
+        new Workload(world.simulator, observer, endpoints, world.application, load, id() + " "));
+  }
+
+  @Override
+  public void violated(String property, String one, String other) {
+    world.findings.violated(property, "in the group " + id() + ", " + one, other);
+  }
+
+  @Override
+  public void exempted(Exemption exemption) {
+    world.findings.exempted(exemption);
+  }
+
+  /** A replica that is created again has lost its votes, and must not pass for the first one. */
+  NodeRun nextRun(ReplicaPlan plan) {
+    NodeId id = plan.copy().id();
+    if (plan.fresh() && !created.add(List.of(id, plan.incarnation()))) {
+      violated("OneHistory", id + " had the store " + plan.incarnation(),
+          "it is created again, empty, under the same name and number");
+    }
+    return new NodeRun(id, plan.incarnation(), starts.merge(id, 1, Integer::sum), true);
+  }
+
+  CheckedStateMachine machine(NodeRun run) {
+    return new CheckedStateMachine(run, observer, world.application, machines);
+  }
+
+  /** An era that a replica asks for may be made after its crash. */
+  CompareAndSetRegister watched(CompareAndSetRegister inner) {
+    return (expected, update, then) -> {
+      if (!Arrays.equals(expected, update)) {
+        eras.masterAsked(MasterState.decode(update));
+      }
+      inner.compareAndSet(expected, update, then);
+    };
+  }
+
+  /** The register of this group at the master has this value now. */
+  void registered(MasterState now) {
+    register.filter(before -> now.highest().before(before.highest())
+        || now.eras().latestDecided().compareTo(before.eras().latestDecided()) < 0)
+        .ifPresent(before -> violated("MasterForgetsNothing", "the master had the ballot "
+            + before.highest() + " and the era " + before.eras().latestDecided(),
+            "it has " + now.highest() + " and " + now.eras().latestDecided()));
+    if (!register.equals(Optional.of(now))) {
+      register = Optional.of(now);
+      observer.master(now);
+    }
+  }
+
+  /** The next leader reads each era from the complete one on, so their copies must stay. */
+  void checkRegister(GroupEntry entry) {
+    List<NodeId> kept = entry.layout().all().stream().map(Copy::id).toList();
+    register.ifPresent(state -> state.eras().configurations().forEach((era, members) -> {
+      if (!entry.isDeleted() && !kept.containsAll(members.ids())) {
+        violated("NamedCopyKept", "era " + era + " at the master names " + members.ids(),
+            "the directory has only " + kept);
+      }
+    }));
+  }
+
+  /** A host begins to remove that replica. */
+  void removes(NodeId id) {
+    if (entry().isPresent() && !lost.contains(id) && eras.active().ids().contains(id)) {
+      violated("NeededCopyKept", id + " is a member of the active era " + eras.activeEra(),
+          "its host removes it");
+    }
+  }
+
+  /** Whether the group goes on, with all it has acknowledged, without those of these replicas. */
+  boolean toleratesLossOf(Collection<HostDisk.Stored> replicas) {
+    Set<NodeId> failed = new TreeSet<>(lost);
+    replicas.stream().filter(stored -> stored.group() == this).map(HostDisk.Stored::id)
+        .forEach(failed::add);
+    return !first.isMaster() && entry().isEmpty() || isDoomed()
+        || eras.isFounded() && eras.without(failed).stream().allMatch(each -> VariantTraits
+            .of(variant).tolerance(each).tolerates(each, variant.quorums(each), failed));
+  }
+
+  void lost(NodeId id) {
+    lost.add(id);
+  }
+
+  /** A new group needs all its hosts once; otherwise its operator must delete it. */
+  boolean isDoomed() {
+    return !first.isMaster() && ledger.ballots() == 0 && first.founders().stream().anyMatch(copy ->
+        lost.contains(copy.id()) || world.host(copy.host()).disk().store() != copy.store());
+  }
+
+  /** Checks the clients' history, and the final state of these replicas. */
+  void ended(List<RunningReplica> replicas) {
+    replicas.forEach(replica -> replica.machine().ifPresent(CheckedStateMachine::compareState));
+    machines.ended();
+    workload.ifPresent(clients -> clients.history().check(this, firsts));
+    if (!replicas.isEmpty()) {
+      observer.ended(replicas.stream().map(RunningReplica::state).toList());
+    }
+  }
+
+  /** As the master has it; empty if it is deleted. */
+  Optional<GroupEntry> entry() {
+    return world.master.entries().group(id().name()).filter(entry -> entry.id().equals(id()));
+  }
+
+  GroupId id() {
+    return first.id();
+  }
+
+  Variant variant() {
+    return variant;
+  }
+
+  Observer observer() {
+    return observer;
+  }
+
+  OldCopyRejected copies() {
+    return copies;
+  }
+
+  PossibleConfigurations eras() {
+    return eras;
+  }
+
+  int elections() {
+    return ledger.ballots();
+  }
+
+  /** Empty for the master. */
+  Optional<Workload> workload() {
+    return workload;
+  }
+}
