@@ -4,12 +4,14 @@ import io.synod.api.message.HostMessage;
 import io.synod.host.directory.HostEntry;
 import io.synod.host.directory.Order;
 import io.synod.host.directory.Wire;
+import java.io.DataInputStream;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Tells the master of each start of this host, and of its later marks. Replicas of Vertical Paxos
@@ -41,14 +43,21 @@ final class Registration {
     HostRecords.Mark last = records.mark();
     HostRecords.Mark mark = last.token() != 0 ? last
         : new HostRecords.Mark(last.number(), context.random().nextLong() | 1);
+    records.mark(
+        mark, () -> calls.repeat(then -> register(mark, then), () -> true, this::onAnswer));
+  }
+
+  private void register(HostRecords.Mark mark, Consumer<HostMessage.Answer> then) {
     Order order = new Order.Register(context.profile(), mark.number(), mark.token(),
         records.entries().version(), List.copyOf(context.founders().keySet()));
-    records.mark(mark, () -> calls.repeat(
-        then -> calls.master(HostMessage.Call.Kind.COMMAND, order, answer -> {
-          lastFailure = answer.status() == HostMessage.Answer.Status.UNKNOWN
-              ? Calls.reason(answer) : lastFailure;
-          then.accept(answer);
-        }), () -> true, this::onAnswer));
+    calls.master(HostMessage.Call.Kind.COMMAND, order, given -> {
+      HostMessage.Answer answer = Calls.decoded(given, DataInputStream::readLong)
+          .filter(version -> version == Order.Register.CATCH_UP).isEmpty() ? given
+          : Calls.answer(0, HostMessage.Answer.Status.UNKNOWN, "it is still reading the directory");
+      lastFailure =
+          answer.status() == HostMessage.Answer.Status.UNKNOWN ? Calls.reason(answer) : lastFailure;
+      then.accept(answer);
+    });
   }
 
   private void onAnswer(HostMessage.Answer answer) {

@@ -90,7 +90,7 @@ public final class Directory implements StateMachine {
   /** Refuses with an IllegalArgumentException. */
   public byte[] run(Order order) {
     if (order instanceof Order.Register o) {
-      register(o);
+      return Wire.number(register(o) ? entries.version() : Order.Register.CATCH_UP);
     } else if (order instanceof Order.Mark o) {
       marks.reached(o.store(), o.mark());
     } else if (order instanceof Order.Create o) {
@@ -111,11 +111,16 @@ public final class Directory implements StateMachine {
     return Wire.number(entries.version());
   }
 
-  private void register(Order.Register order) {
+  /** A start that has not seen the present entry of its host may be older than that entry. */
+  private boolean register(Order.Register order) {
     HostEntry.Profile host = order.host();
     refuseIf(order.known() > entries.version(), "the master has forgotten changes that "
         + host.name() + " knows, so its hosts run with old or empty directories. Stop them, and"
         + " start them with their latest ones");
+    if (entries.host(host.name()).filter(known -> known.profile().equals(host)).isEmpty()
+        && order.known() < entries.versionOf(host.name())) {
+      return false;
+    }
     GroupEntry master = entries.group(GroupEntry.MASTER.name())
         .orElseGet(() -> GroupEntry.master(order.founders()));
     refuseIf(master.isDeleted(), "a master needs founders");
@@ -136,6 +141,7 @@ public final class Directory implements StateMachine {
     if (master.version() == 0 || !bound.equals(old.copies())) {
       put(master, new Layout(bound, old.leaving(), old.leader(), old.moving(), false, false));
     }
+    return true;
   }
 
   private GroupEntry create(Order.Create order) {

@@ -44,6 +44,11 @@ public final class Entries {
         .filter(host -> host.duty() != HostEntry.Duty.REMOVED);
   }
 
+  /** Of the entry of that host, also if it is removed; 0 if there is none. */
+  long versionOf(NodeId name) {
+    return hosts.containsKey(name) ? hosts.get(name).version() : 0;
+  }
+
   public boolean isRemoved(NodeId name) {
     return hosts.containsKey(name) && host(name).isEmpty();
   }

@@ -15,7 +15,10 @@ public sealed interface Order {
    * @param founders of the master, for the first host that registers
    */
   record Register(HostEntry.Profile host, long mark, long token, long known, List<NodeId> founders)
-      implements Order {}
+      implements Order {
+    /** The result if it would replace an entry that is newer than {@code known}. */
+    public static final long CATCH_UP = 0;
+  }
 
   /** That store has this mark on disk. */
   record Mark(long store, long mark) implements Order {}

@@ -35,7 +35,8 @@ final class Cluster {
 
   Order.Register start(int host, long store, String zone, long mark, long token) {
     return new Order.Register(new HostEntry.Profile(host(host), store,
-        new PeerAddress("localhost", host), zone, 300, new TreeMap<>()), mark, token, 0, founders);
+        new PeerAddress("localhost", host), zone, 300, new TreeMap<>()), mark, token,
+        directory.entries().version(), founders);
   }
 
   void join(int host, long store, String zone) {

@@ -52,6 +52,16 @@ class DirectoryTest {
   }
 
   @Test
+  void aLateStartOfAnEarlierStoreDoesNotReplaceTheNewOne() {
+    cluster.join(9, 90, "");
+    Order late = cluster.start(9, 90, "", 1, 77);
+    cluster.join(9, 91, "");
+    assertThat(Wire.number(directory.run(late))).isEqualTo(Order.Register.CATCH_UP);
+    assertThat(cluster.entries().host(Cluster.host(9)).orElseThrow().profile().store())
+        .isEqualTo(91);
+  }
+
+  @Test
   void aLateDeletionSparesTheNextGroupOfThatName() {
     GroupEntry first = cluster.create("g", shape(3, false));
     directory.run(new Order.Delete(first.id()));
