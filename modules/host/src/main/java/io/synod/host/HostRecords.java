@@ -124,10 +124,10 @@ final class HostRecords {
     });
   }
 
-  /** The replica's own records follow in the same journal, so their force covers this one. */
-  void add(Created replica) {
+  void add(Created replica, Runnable then) {
     created.put(replica.number(), replica);
     append(record(replica));
+    afterSync(then);
   }
 
   void erased(long number) {

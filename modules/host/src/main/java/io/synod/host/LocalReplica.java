@@ -8,6 +8,7 @@ import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Order;
 import io.synod.host.replica.Liveness;
 import io.synod.host.replica.ReplicaReport;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,6 +22,9 @@ final class LocalReplica implements ReplicaPlan.Link {
   private GroupEntry group;
   private Stage stage = new Waiting();
   private ReplicaReport report = ReplicaReport.WAITING;
+
+  /** The messages of a new replica, until its incarnation is on disk. */
+  private Optional<List<Outgoing>> held = Optional.empty();
 
   /** What a replica asks of the rest of the host. Except for {@code liveness}, on its loop. */
   interface Owner {
@@ -77,8 +81,15 @@ final class LocalReplica implements ReplicaPlan.Link {
 
   void start(Incarnation incarnation, boolean fresh, Optional<StateMachine> master) {
     report = ReplicaReport.STARTING;
+    held = fresh ? Optional.of(new ArrayList<>()) : Optional.empty();
     stage = new Started(context.environment()
         .start(new ReplicaPlan(group, copy, incarnation, fresh, master, this)));
+  }
+
+  /** Peers accept only the first incarnation that they meet, so a crash must not lose it. */
+  void recorded() {
+    held.ifPresent(waiting -> owner.send(this, waiting));
+    held = Optional.empty();
   }
 
   void assign(GroupEntry newer) {
@@ -101,7 +112,8 @@ final class LocalReplica implements ReplicaPlan.Link {
 
   @Override
   public void send(List<Outgoing> messages) {
-    context.environment().post(() -> owner.send(this, messages));
+    context.environment().post(() -> held.ifPresentOrElse(
+        waiting -> waiting.addAll(messages), () -> owner.send(this, messages)));
   }
 
   @Override

@@ -127,7 +127,8 @@ final class ReplicaTable {
       boolean fresh = !records.created().containsKey(number);
       if (fresh) {
         records.add(new HostRecords.Created(
-            number, replica.group().id().name(), Incarnation.random(context.random())));
+            number, replica.group().id().name(), Incarnation.random(context.random())),
+            replica::recorded);
       }
       waiting.remove(replica);
       startedAt.put(replica, context.clock().nanos());
