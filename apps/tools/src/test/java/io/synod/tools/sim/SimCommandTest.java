@@ -70,6 +70,32 @@ class SimCommandTest {
   }
 
   @Test
+  void aFailingRunOfHostsPrintsTheCommandThatRepeatsIt() throws IOException {
+    assertThat(run("sim --hosts 3 --groups 2 --faults none --sabotage retired-at-once --json"))
+        .isEqualTo(1);
+    JsonNode first = lastLine();
+    assertThat(run(first.get("replay").asText().replace("synod ", "") + " --json")).isEqualTo(1);
+    assertThat(lastLine().get("failing")).isEqualTo(first.get("failing"));
+  }
+
+  @Test
+  void restingGroupsAddNothingToTheHeartbeatsOfHosts() throws IOException {
+    assertThat(run("sim --hosts 3 --growth --json")).isZero();
+    assertThat(lastLine().at("/growth/0/groups").asInt()).isEqualTo(6);
+    assertThat(lastLine().at("/growth/0/idleHeartbeatsPerSecond").asInt()).isEqualTo(3 * 2 * 5);
+    assertThat(lastLine().at("/growth/0/idleOthersPerSecond").asInt()).isZero();
+    assertThat(lastLine().at("/growth/0/failureOthersPerSecond").asInt()).isPositive();
+  }
+
+  @Test
+  void optionsThatDoNotFitHostsAreRefused() {
+    for (String wrong : List.of("--hosts 2", "--groups 3", "--hosts 3 --nodes 3",
+        "--hosts 3 --variant diskless", "--hosts 3 --log --seeds 1-2")) {
+      assertThat(run("sim " + wrong)).as(wrong).isEqualTo(2);
+    }
+  }
+
+  @Test
   void theDocumentationExplainsEveryExemption() throws IOException {
     assertThat(Files.readString(Path.of("../..", "docs", "simulation.md"))).contains(
         Stream.of(Exemption.values()).map(each -> "| `" + each.label() + "` |").toList());

@@ -37,8 +37,7 @@ final class DirectoryMutants {
             "vertical groups vote only after the master has checked the start (D4)",
             (directory, order) -> directory.run(order instanceof Order.Register start
                 ? new Order.Register(
-                    start.host(), Integer.MAX_VALUE + directory.entries().version(), 1, 0,
-                    start.founders()) : order)),
+                    start.host(), Integer.MAX_VALUE, 1, start.known(), start.founders()) : order)),
         mutant("master-forgets-ballots", "the master forgets ballots whenever a host starts",
             "it is never restored while its groups exist (D6)", DirectoryMutants::forgetsBallots));
   }

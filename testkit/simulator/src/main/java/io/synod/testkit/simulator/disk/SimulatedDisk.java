@@ -34,6 +34,7 @@ public final class SimulatedDisk implements RecordDisk {
   private long room = Long.MAX_VALUE;
   private long longestForce;
   private long backgroundUntil;
+  private long stalledUntil;
   private SnapshotImage snapshot;
   private Optional<SimulatedFiles> files = Optional.empty();
 
@@ -100,6 +101,11 @@ public final class SimulatedDisk implements RecordDisk {
     room -= room == Long.MAX_VALUE ? 0 : bytes;
   }
 
+  /** No force that begins from now on ends within that time. */
+  public void stall(long nanos) {
+    stalledUntil = simulator.now() + nanos;
+  }
+
   /** Limits the free space to {@code bytes}. */
   public void fill(int bytes) {
     room = bytes;
@@ -121,7 +127,8 @@ public final class SimulatedDisk implements RecordDisk {
     boolean writes = stable && durable < appended;
     forcing = appended;
     running = new Force(listener, writes && faults.fails(random));
-    long latency = writes ? faults.force(random) : 0;
+    long latency =
+        writes ? Math.max(faults.force(random), stalledUntil - simulator.now()) : 0;
     longestForce = Math.max(longestForce, latency);
     complete(running, latency);
   }

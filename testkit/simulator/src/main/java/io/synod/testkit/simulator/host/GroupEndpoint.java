@@ -39,7 +39,7 @@ final class GroupEndpoint implements Endpoint {
   /** From the end of the list, so that the copies that leave get requests, too. */
   @Override
   public void event(Runnable event) {
-    group.entry().map(entry -> entry.layout().all())
+    Optional.of(group.serving()).filter(copies -> !copies.isEmpty())
         .map(copies -> copies.get(Math.floorMod(-1 - index, copies.size())))
         .flatMap(copy -> world.host(copy.host()).running())
         .ifPresent(host -> host.ask(core -> core.replica(group.id().name(), new Request<>() {

@@ -83,7 +83,7 @@ final class HostFaults {
     add(FaultKind.CRASH_AT_SNAPSHOT,
         (host, random) -> host.running().orElseThrow().crashInHousekeeping(random.nextInt(12)));
     add(FaultKind.CRASH_AT_START, (host, random) -> host.running().orElseThrow()
-        .crashAfterCreation(random.nextLong(2 * EventSimulator.MILLI)));
+        .crashAfterCreation(random.nextLong(SECOND / 5)));
     add(FaultKind.CRASH_ALL, (host, random) -> world.hosts.forEach(SimulatedHost::crash));
     add(FaultKind.STAYS_DOWN, (host, random) -> host.crash(LONG_DOWN));
     add(FaultKind.POWER_FAILURE, (host, random) -> {
@@ -140,7 +140,8 @@ final class HostFaults {
     SeededRandom random = stream(kind, number);
     boolean rare = kind == FaultKind.CRASH_ALL || kind == FaultKind.STAYS_DOWN
         || kind == FaultKind.POWER_FAILURE || kind == FaultKind.OUTAGE;
-    later(random.exponential(rare ? 3 * USUAL_GAP : USUAL_GAP), () -> {
+    boolean atOnce = kind == FaultKind.CRASH_AT_START && number == 1; // hits the first groups
+    later(atOnce ? 0 : random.exponential(rare ? 3 * USUAL_GAP : USUAL_GAP), () -> {
       String name = kind.label() + "." + number;
       SimulatedHost host = world.hosts.get(random.nextInt(size()));
       if (options.injects(name) && host.running().isPresent()) {
@@ -191,13 +192,14 @@ final class HostFaults {
   private static void pause(RunningHost host, SeededRandom random) {
     long nanos = random.nextLong(3 * SECOND);
     host.loop().pause(nanos);
-    host.replicas().forEach(replica -> replica.loop().pause(nanos));
+    host.replicas().forEach(replica -> replica.pause(nanos, true));
   }
 
-  /** One replica is stuck. Sometimes a host restarts, before anybody has noticed that. */
+  /** One replica is stuck, or gets no thread. Sometimes a host restarts meanwhile. */
   private void stick(SimulatedHost host, SeededRandom random) {
     random.shuffled(host.running().orElseThrow().replicas()).stream().findFirst()
-        .ifPresent(replica -> replica.loop().pause(random.nextLong(2 * SECOND, 8 * SECOND)));
+        .ifPresent(replica ->
+            replica.pause(random.nextLong(2 * SECOND, 8 * SECOND), random.nextBoolean()));
     if (random.nextInt(3) == 0) {
       world.hosts.get(random.nextInt(size())).crash(0);
     }

@@ -29,11 +29,13 @@ final class HostOperator {
 
   private final HostWorld world;
   private final SeededRandom random;
+  private final int firstVariant;
   private boolean finished;
 
   HostOperator(HostWorld world) {
     this.world = world;
     this.random = world.simulator.stream("operator");
+    this.firstVariant = random.nextInt(world.options.variants().size());
   }
 
   private static String name(int group) {
@@ -107,7 +109,7 @@ final class HostOperator {
 
   private void create(int group) {
     List<Variant> variants = world.options.variants();
-    Shape shape = GroupShapes.shape(variants.get(group % variants.size()));
+    Shape shape = GroupShapes.shape(variants.get((firstVariant + group) % variants.size()));
     Administration.NewGroup wanted = new Administration.NewGroup(
         GroupSpec.named(name(group)).variant(shape.variant()).copies(shape.roles().size()),
         hosts -> shape, random.nextLong(), false);

@@ -139,7 +139,7 @@ final class RunningHost implements HostContext.Environment {
     stepsInHousekeeping = steps;
   }
 
-  /** Plans a crash so long after it next creates a replica. */
+  /** Plans a crash so long after it next creates a replica, and before that is forced. */
   void crashAfterCreation(long nanos) {
     afterCreation = nanos;
   }
@@ -206,6 +206,7 @@ final class RunningHost implements HostContext.Environment {
   public HostContext.Running start(ReplicaPlan plan) {
     host.starts(plan);
     if (plan.fresh() && afterCreation >= 0) {
+      disk().main().stall(afterCreation + 1);
       world.simulator.after(afterCreation, () -> guarded(host::crash));
     }
     RunningReplica replica = new RunningReplica(world, this, plan);

@@ -47,6 +47,7 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
   private final Optional<CheckedStateMachine> machine;
 
   private final Map<Long, NodeId> peers = new HashMap<>();
+  private boolean inOneTurn;
   private Optional<RestartWatch> restart = Optional.empty();
 
   /** These are null until its first turn. */
@@ -181,7 +182,13 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
 
   @Override
   public boolean isStuck() {
-    return loop.pausedFor() >= STUCK;
+    return inOneTurn && loop.pausedFor() >= STUCK;
+  }
+
+  /** Its host notices only a long turn, and not that it waits for a thread. */
+  void pause(long nanos, boolean longTurn) {
+    inOneTurn = longTurn;
+    loop.pause(nanos);
   }
 
   @Override

@@ -1,8 +1,10 @@
 package io.synod.testkit.simulator.host;
 
 import io.synod.api.host.GroupId;
+import io.synod.api.membership.Seat;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.Role;
 import io.synod.api.reconfig.CompareAndSetRegister;
 import io.synod.host.ReplicaPlan;
 import io.synod.host.directory.Copy;
@@ -52,6 +54,7 @@ final class SimulatedGroup implements ViolationReporter {
   private final MachineObserver machines;
   private final Optional<Workload> workload;
   private final Map<NodeId, Integer> starts = new TreeMap<>();
+  private final Set<NodeId> auxiliaries = new TreeSet<>();
   private final Set<List<Object>> created = new HashSet<>();
 
   /** The replicas that have lost votes. */
@@ -123,6 +126,19 @@ final class SimulatedGroup implements ViolationReporter {
       register = Optional.of(now);
       observer.master(now);
     }
+  }
+
+  /** The directory has this entry now. */
+  void changed(GroupEntry entry) {
+    entry.seats().stream().filter(seat -> seat.role() == Role.AUXILIARY).map(Seat::id)
+        .forEach(auxiliaries::add);
+    checkRegister(entry);
+  }
+
+  /** The copies that clients use: an auxiliary has no log, and so no answer. */
+  List<Copy> serving() {
+    return entry().stream().flatMap(entry -> entry.layout().all().stream())
+        .filter(copy -> auxiliaries.isEmpty() || !auxiliaries.contains(copy.id())).toList();
   }
 
   /** The next leader reads each era from the complete one on, so their copies must stay. */

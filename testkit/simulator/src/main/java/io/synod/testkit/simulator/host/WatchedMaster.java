@@ -9,10 +9,10 @@ import io.synod.host.directory.Directory;
 import io.synod.host.directory.Entries;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Order;
+import io.synod.host.directory.Verdict;
 import io.synod.host.directory.Wire;
 import io.synod.reconfig.master.MasterState;
 import io.synod.testkit.decorator.ForwardingMachine;
-import io.synod.typed.Context;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -74,6 +74,9 @@ final class WatchedMaster {
         }
         if (isFirst(context, Arrays.hashCode(result))) {
           applied(order, result, directory.entries().after(entries.version(), Integer.MAX_VALUE));
+          if (order instanceof Order.Register) {
+            readRegisters(directory);
+          }
         }
         return result;
       }
@@ -110,7 +113,7 @@ final class WatchedMaster {
   private void changed(GroupEntry entry) {
     world.log(() -> "directory: " + entry.id() + " " + entry.layout());
     SimulatedGroup group = world.group(entry);
-    group.checkRegister(entry);
+    group.changed(entry);
     for (Copy copy : entry.layout().all()) {
       if (copy.store() != Copy.ANY_STORE) {
         copies.putIfAbsent(copy.number(), copy);
@@ -119,6 +122,14 @@ final class WatchedMaster {
         group.violated("OneHistory", copy.id() + " was retired", "the directory names it again");
       }
     }
+  }
+
+  /** Besides each swap, so that a loss shows although the group rests. */
+  private void readRegisters(Directory directory) {
+    entries.groups().stream().filter(group -> group.shape().mastered()).forEach(group -> {
+      byte[] query = new Order.Swap(group.id(), new byte[0], new byte[0]).encode();
+      swapped(world.group(group), Verdict.decode(directory.query(ByteBuffer.wrap(query))).bytes());
+    });
   }
 
   private void swapped(SimulatedGroup group, byte[] register) {

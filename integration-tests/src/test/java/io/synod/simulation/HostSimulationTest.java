@@ -1,0 +1,102 @@
+package io.synod.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.testkit.mutation.HostMutants;
+import io.synod.testkit.mutation.Mutant;
+import io.synod.testkit.simulator.Alteration;
+import io.synod.testkit.simulator.FaultKind;
+import io.synod.testkit.simulator.HostSimulations;
+import io.synod.testkit.simulator.Simulation;
+import io.synod.testkit.simulator.SimulationReport;
+import io.synod.testkit.simulator.Variant;
+import io.synod.testkit.simulator.host.HostOptions;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Hosts with many groups keep all properties, and the oracles find each rule that is broken. */
+class HostSimulationTest {
+  private static final List<Variant> VARIANTS =
+      HostSimulations.variants(List.of(HostOptions.USUAL_VARIANTS.split(",")));
+
+  /** The search begins at the seed that has shown it before, and goes on when runs change. */
+  private static final int SEEDS = 60;
+
+  private static final String FOUND = """
+      incarnation-of-host       crash-at-start      1  1 OneHistory
+      founder-returns           none                5  1 OneHistory
+      old-host-goes-on          old-copy           15  1 OldHostStops
+      missing-removes           none                1  1 Invariant
+      removed-while-running     none                5  1 StoppedBeforeRemoval
+      retired-at-once           none                5  1 NeededCopyKept
+      copies-not-forced         crash              10  1 StopsOnlyForCause
+      copies-not-replayed       crash              10  1 ReplayAsPrivate
+      damage-skipped            bit-flip           10  5 ReplayAsPrivate
+      never-collects            none               10  1 JournalsBounded
+      deleted-register-answers  repeated-requests  15  4 OneHistory
+      retired-while-named       none                5  1 NamedCopyKept
+      copies-of-any-store       wiped-disk         10  1 OneHistory
+      master-forgets-ballots    none                5  1 MasterForgetsNothing
+      """;
+
+  /** No seed is known yet that shows these. */
+  private static final List<String> NOT_FOUND =
+      List.of("restart-impatient", "read-by-liveness", "start-unchecked");
+
+  private static Simulation hosts(Alteration alteration) {
+    return HostSimulations.of(
+        new HostOptions(4, HostOptions.USUAL_GROUPS, VARIANTS, alteration, Optional.empty()));
+  }
+
+  static Stream<Arguments> mutants() {
+    return FOUND.lines().map(line -> Arguments.of((Object[]) line.split(" +")));
+  }
+
+  @ParameterizedTest
+  @MethodSource("mutants")
+  void eachMutantIsFound(String name, String faults, int seconds, long seed, String property) {
+    Simulation broken = hosts(HostMutants.named(name).alteration())
+        .faults(FaultKind.parse(faults)).seconds(seconds);
+    assertThat(LongStream.range(seed, seed + SEEDS)
+        .anyMatch(each -> broken.seed(each).run().property().equals(property))).isTrue();
+  }
+
+  @Test
+  void eachMutantHasARow() {
+    assertThat(mutants().map(row -> row.get()[0])).containsExactlyInAnyOrderElementsOf(
+        HostMutants.all().stream().map(Mutant::name).filter(name -> !NOT_FOUND.contains(name))
+            .toList());
+  }
+
+  @Test
+  void theSameSeedGivesTheSameRun() {
+    Simulation run = hosts(Alteration.NONE).seconds(5);
+    SimulationReport first = run.run();
+    assertThat(first.violations()).isEmpty();
+    assertThat(first.commands()).isPositive();
+    assertThat(run.run().traceHash()).isEqualTo(first.traceHash());
+  }
+
+  @Test
+  void aReplicaThatCrashesJustAfterItsCreationStillVotes() {
+    Simulation run = hosts(Alteration.NONE).faults(Set.of(FaultKind.CRASH_AT_START)).seconds(1);
+    LongStream.rangeClosed(1, 4).forEach(seed -> assertThat(run.seed(seed).run().violations())
+        .as("seed %s", seed).isEmpty());
+  }
+
+  @Test
+  @Tag("slow")
+  void allPropertiesHoldUnderAllFaults() {
+    LongStream.rangeClosed(1, 20)
+        .forEach(seed -> assertThat(hosts(Alteration.NONE).seed(seed).run().violations())
+            .as("seed %s", seed).isEmpty());
+  }
+}
