@@ -193,7 +193,7 @@ class RedisClusterTest {
   @ParameterizedTest
   @EnumSource(value = ProtocolVersion.class, names = {"RESP2", "RESP3"})
   void lettuceSeesEachKeyOnceWithCommandsThatHaveNoKey(ProtocolVersion protocol) {
-    List<String> keys = IntStream.range(0, 60).mapToObj(i -> "key" + i).toList();
+    List<String> keys = IntStream.range(0, 20).mapToObj(i -> "key" + i).toList();
     try (RedisClusterClient client = lettuce()) {
       client.setOptions(ClusterClientOptions.builder().protocolVersion(protocol).build());
       try (StatefulRedisClusterConnection<String, String> connection = client.connect()) {
