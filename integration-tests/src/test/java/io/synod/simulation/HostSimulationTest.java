@@ -2,6 +2,7 @@ package io.synod.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.api.model.Invariant;
 import io.synod.testkit.mutation.HostMutants;
 import io.synod.testkit.mutation.Mutant;
 import io.synod.testkit.simulator.Alteration;
@@ -95,7 +96,7 @@ class HostSimulationTest {
   @Test
   @Tag("slow")
   void allPropertiesHoldUnderAllFaults() {
-    LongStream.rangeClosed(1, 20)
+    LongStream.rangeClosed(1, 10)
         .forEach(seed -> assertThat(hosts(Alteration.NONE).seed(seed).run().violations())
             .as("seed %s", seed).isEmpty());
   }

@@ -4,11 +4,13 @@ import io.synod.api.model.Authority;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.Member;
+import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.broadcast.BroadcastSettings;
 import io.synod.election.lease.LeaseElectionPlugin;
 import io.synod.election.omega.OmegaPlugin;
 import io.synod.host.ReplicaPlan;
+import io.synod.host.directory.Copy;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Shape;
 import io.synod.reconfig.master.MasterSettings;
@@ -67,14 +69,20 @@ final class GroupShapes {
 
   /** Era 0 of a group, as that replica is told. */
   Configuration initial(ReplicaPlan plan) {
-    return plan.initial(initial(plan.group()));
+    return plan.initial(initial(plan.group().shape(), IntStream
+        .rangeClosed(1, plan.group().founders().size())
+        .mapToObj(i -> new Copy(i, NodeId.of("copy"), Copy.ANY_STORE)).toList()));
   }
 
   /** Era 0 of a group. */
   Configuration initial(GroupEntry group) {
-    Variant variant = variant(group.shape());
-    List<Member> members = IntStream.range(0, group.founders().size())
-        .mapToObj(i -> group.founders().get(i).seat(group.shape().roles().get(i)))
+    return initial(group.shape(), group.founders());
+  }
+
+  private Configuration initial(Shape shape, List<Copy> founders) {
+    Variant variant = variant(shape);
+    List<Member> members = IntStream.range(0, founders.size())
+        .mapToObj(i -> founders.get(i).seat(shape.roles().get(i)))
         .map(seat -> new Member(seat.id(), Incarnation.FIRST_STORE, seat.acceptor(), seat.role()))
         .toList();
     return new Configuration(
