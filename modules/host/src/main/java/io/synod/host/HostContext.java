@@ -12,6 +12,7 @@ import io.synod.api.transport.PeerAddress;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.HostEntry;
 import io.synod.host.replica.HostedReplica;
+import io.synod.host.replica.Liveness;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -43,6 +44,12 @@ public record HostContext(
 
     /** Runs a task on the loop of the host, in order. Any thread. An exception stops the host. */
     void post(Runnable task);
+
+    /** Makes that the result of {@link #liveness}, before any task that is posted later runs. */
+    void publish(Liveness hosts);
+
+    /** What was published last, or {@link Liveness#UNKNOWN}. Any thread. */
+    Liveness liveness();
 
     /** Begins to start a replica. What is posted to it runs after its start. */
     Running start(ReplicaPlan plan);

@@ -12,7 +12,6 @@ import io.synod.host.directory.Entries;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Order;
 import io.synod.host.replica.HostLink;
-import io.synod.host.replica.Liveness;
 import io.synod.host.replica.ReplicaReport;
 import io.synod.node.store.StoreRefusedException;
 import java.util.ArrayList;
@@ -221,11 +220,6 @@ public final class HostCore {
 
   /** What the replicas ask for. */
   private final class Replicas implements LocalReplica.Owner {
-    @Override
-    public Liveness liveness() {
-      return peers.liveness();
-    }
-
     @Override
     public void send(LocalReplica from, List<HostLink.Outgoing> messages) {
       long group = from.group().id().generation();

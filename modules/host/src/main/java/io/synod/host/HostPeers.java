@@ -37,8 +37,7 @@ final class HostPeers {
   private long masterVersion = NO_MASTER;
   private boolean leadsMaster;
   private long tickedAt;
-  /** Written on the host's loop, and read on those of the replicas. */
-  private volatile Liveness liveness = Liveness.UNKNOWN;
+  private Liveness liveness = Liveness.UNKNOWN;
   private Runnable onChange = () -> {};
 
   /** A live host with a replica of the master. */
@@ -69,7 +68,6 @@ final class HostPeers {
     return run;
   }
 
-  /** Any thread. */
   Liveness liveness() {
     return liveness;
   }
@@ -197,6 +195,7 @@ final class HostPeers {
     if (!hosts.equals(liveness.hosts())) {
       hosts.forEach(this::logChange);
       liveness = new Liveness(hosts);
+      context.environment().publish(liveness);
       onChange.run();
     }
   }

@@ -26,10 +26,8 @@ final class LocalReplica implements ReplicaPlan.Link {
   /** The messages of a new replica, until its incarnation is on disk. */
   private Optional<List<Outgoing>> held = Optional.empty();
 
-  /** What a replica asks of the rest of the host. Except for {@code liveness}, on its loop. */
+  /** What a replica asks of the rest of the host. Called on the host's loop. */
   interface Owner {
-    Liveness liveness();
-
     void send(LocalReplica from, List<Outgoing> messages);
 
     void ask(HostMessage.Call.Kind kind, Order order, Consumer<HostMessage.Answer> then);
@@ -107,7 +105,7 @@ final class LocalReplica implements ReplicaPlan.Link {
 
   @Override
   public Liveness liveness() {
-    return owner.liveness();
+    return context.environment().liveness();
   }
 
   @Override

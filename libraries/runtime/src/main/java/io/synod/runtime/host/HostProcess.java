@@ -23,6 +23,7 @@ import io.synod.host.ReplicaPlan;
 import io.synod.host.Request;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.HostEntry;
+import io.synod.host.replica.Liveness;
 import io.synod.runtime.config.HeapShare;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
@@ -68,6 +69,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   private final OpenRequests requests = new OpenRequests();
   private final CompletableFuture<Void> booted = new CompletableFuture<>();
   private final CompletableFuture<Optional<Throwable>> done = new CompletableFuture<>();
+  private volatile Liveness liveness = Liveness.UNKNOWN;
 
   private HostProcess(NodeConfig config, HostInputs inputs, PeerAddress address)
       throws StorageException {
@@ -185,6 +187,16 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   @Override
   public void reach(Map<NodeId, PeerAddress> hosts) {
     transport.peers(hosts);
+  }
+
+  @Override
+  public void publish(Liveness hosts) {
+    liveness = hosts;
+  }
+
+  @Override
+  public Liveness liveness() {
+    return liveness;
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.synod.api.transport.PeerAddress;
 import io.synod.host.HostContext;
 import io.synod.host.ReplicaPlan;
 import io.synod.host.directory.GroupEntry;
+import io.synod.host.replica.Liveness;
 import java.util.List;
 import java.util.Map;
 
@@ -26,6 +27,16 @@ public abstract class ForwardingEnvironment implements HostContext.Environment {
   @Override
   public void reach(Map<NodeId, PeerAddress> hosts) {
     inner.reach(hosts);
+  }
+
+  @Override
+  public void publish(Liveness hosts) {
+    inner.publish(hosts);
+  }
+
+  @Override
+  public Liveness liveness() {
+    return inner.liveness();
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.synod.host.HostCore;
 import io.synod.host.HostStoppedException;
 import io.synod.host.ReplicaPlan;
 import io.synod.host.directory.HostEntry;
+import io.synod.host.replica.Liveness;
 import io.synod.node.store.StoreRefusedException;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.node.Failures;
@@ -39,6 +40,7 @@ final class RunningHost implements HostContext.Environment {
   private final SortedMap<Long, RunningReplica> replicas = new TreeMap<>();
   private Set<NodeId> reached = Set.of();
   private Optional<Arrived> arriving = Optional.empty();
+  private Liveness liveness = Liveness.UNKNOWN;
   private int stepsToCrash = -1;
   private int stepsInHousekeeping = -1;
   private long afterCreation = -1;
@@ -195,6 +197,16 @@ final class RunningHost implements HostContext.Environment {
   @Override
   public void reach(Map<NodeId, PeerAddress> hosts) {
     reached = hosts.keySet();
+  }
+
+  @Override
+  public void publish(Liveness hosts) {
+    liveness = hosts;
+  }
+
+  @Override
+  public Liveness liveness() {
+    return liveness;
   }
 
   @Override
