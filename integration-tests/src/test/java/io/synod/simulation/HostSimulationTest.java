@@ -2,7 +2,6 @@ package io.synod.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.api.model.Invariant;
 import io.synod.testkit.mutation.HostMutants;
 import io.synod.testkit.mutation.Mutant;
 import io.synod.testkit.simulator.Alteration;
