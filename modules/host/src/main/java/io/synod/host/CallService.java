@@ -7,6 +7,8 @@ import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.api.replication.ReplicatedStateMachine;
+import io.synod.host.directory.Directory;
+import io.synod.host.directory.Entries;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Verdict;
 import io.synod.host.directory.Wire;
@@ -25,12 +27,15 @@ final class CallService {
   private static final int MAX_PROBLEMS = 1_000;
 
   private final HostContext context;
+  private final Entries entries;
   private final ReplicaTable replicas;
   private final BiConsumer<NodeId, HostMessage> network;
   /** Those who wait for the leader of a replica, by its number; the last call of each host. */
   private final Map<Long, Map<NodeId, Long>> awaiting = new TreeMap<>();
 
-  CallService(HostContext context, ReplicaTable replicas, BiConsumer<NodeId, HostMessage> network) {
+  CallService(HostContext context, Entries entries, ReplicaTable replicas,
+      BiConsumer<NodeId, HostMessage> network) {
+    this.entries = entries;
     this.context = context;
     this.replicas = replicas;
     this.network = network;
@@ -95,7 +100,9 @@ final class CallService {
     boolean taken = master().flatMap(LocalReplica::running).filter(loop -> !loop.isStuck()
         && loop.offer(replica -> run(call, replica.machine(), reply), call.payloadBytes()))
         .isPresent();
-    if (!taken) {
+    if (!taken && call.kind() == HostMessage.Call.Kind.LOCAL_QUERY) {
+      network.accept(from, answer(call.number(), Directory.changesIn(entries, call.bytes())));
+    } else if (!taken) {
       network.accept(from, unknown(call.number(), "the master does not run at " + context.self()));
     }
   }
@@ -134,12 +141,16 @@ final class CallService {
 
   private static HostMessage.Answer answer(long number, ReadOutcome outcome) {
     if (outcome instanceof ReadOutcome.Answer answer) {
-      Verdict verdict = Verdict.decode(answer.result());
-      return verdict.refused()
-          ? new HostMessage.Answer(number, HostMessage.Answer.Status.REFUSED, verdict.bytes())
-          : done(number, verdict.bytes());
+      return answer(number, answer.result());
     }
     return unknown(number, "no quorum of the master has answered");
+  }
+
+  private static HostMessage.Answer answer(long number, byte[] ofQuery) {
+    Verdict verdict = Verdict.decode(ofQuery);
+    return verdict.refused()
+        ? new HostMessage.Answer(number, HostMessage.Answer.Status.REFUSED, verdict.bytes())
+        : done(number, verdict.bytes());
   }
 
   private static HostMessage.Answer done(long number, byte[] bytes) {

@@ -1,10 +1,11 @@
 package io.synod.host;
 
 import io.synod.api.message.HostMessage;
+import io.synod.api.model.NodeId;
 import io.synod.host.directory.Changes;
 import io.synod.host.directory.Entries;
 import io.synod.host.directory.Order;
-import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -15,6 +16,7 @@ final class DirectoryFollower {
   private final Calls calls;
   private final Consumer<Changes> onChanges;
   private boolean fetching;
+  private int fruitless;
 
   DirectoryFollower(HostRecords records, HostPeers peers, Calls calls, Consumer<Changes> then) {
     this.records = records;
@@ -26,13 +28,24 @@ final class DirectoryFollower {
   /** Asks only if a heartbeat has shown a later version, so an idle cluster asks nothing. */
   void check() {
     long known = records.entries().version();
-    if (!fetching) {
-      peers.masters().stream().filter(master -> master.version() > known)
-          .max(Comparator.comparingLong(HostPeers.Master::version)).ifPresent(master -> {
-            fetching = true;
-            calls.host(master.host(), HostMessage.Call.Kind.LOCAL_QUERY,
-                new Order.Follow(known).encode(), this::onAnswer);
-          });
+    fetch(peers.masters().stream().filter(master -> master.version() > known)
+        .map(HostPeers.Master::host).toList());
+  }
+
+  /** The master may have moved to hosts that this one does not know. Any other host knows them. */
+  void tick() {
+    if (peers.masters().stream().allMatch(master -> master.version() == 0)) {
+      fetch(List.copyOf(peers.liveness().live()));
+    }
+    check();
+  }
+
+  private void fetch(List<NodeId> sources) {
+    if (!fetching && !sources.isEmpty()) {
+      fetching = true;
+      calls.host(sources.get(Math.floorMod(fruitless, sources.size())),
+          HostMessage.Call.Kind.LOCAL_QUERY,
+          new Order.Follow(records.entries().version()).encode(), this::onAnswer);
     }
   }
 
@@ -42,6 +55,7 @@ final class DirectoryFollower {
         .filter(changes -> changes.version() > entries.version()
             && (entries.origin() == 0 || entries.origin() == changes.origin()));
     fetching = news.isPresent();
+    fruitless += fetching ? 0 : 1;
     news.ifPresent(changes -> records.merge(changes, () -> {
       fetching = false;
       onChanges.accept(changes);

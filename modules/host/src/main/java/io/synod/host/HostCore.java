@@ -54,7 +54,7 @@ public final class HostCore {
     registration = new Registration(context, records, calls, this::onRegistered);
     replicas = new ReplicaTable(context, records, new Replicas(), registration::isConfirmed,
         () -> master.apply(new Directory(this::onMasterVersion)));
-    service = new CallService(context, replicas, this::send);
+    service = new CallService(context, records.entries(), replicas, this::send);
     follower = new DirectoryFollower(records, peers, calls, this::onChanges);
     placement = new Placement(context, peers, records.entries(), calls);
     administration =
@@ -91,7 +91,7 @@ public final class HostCore {
     announceMaster();
     peers.tick();
     calls.check();
-    follower.check();
+    follower.tick();
     replicas.tick(interval);
     placement.check();
     administration.check();

@@ -1,6 +1,7 @@
 package io.synod.node;
 
 import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.reconfig.ConfigurationSource;
@@ -61,6 +62,13 @@ public final class Activity {
         && layers.broadcast().progressOf(member).filter(
             report -> report.decided().equals(layers.broadcast().decided())
                 && report.active().equals(eras.active())).isPresent();
+  }
+
+  /** Whether this node leads, and a suspended member that can be reached waits for its vote. */
+  public boolean owesVote(Predicate<NodeId> reachable) {
+    Configuration active = layers.configurations().activeConfiguration();
+    return layers.broadcast().leading()
+        && active.ids().stream().anyMatch(id -> Suspension.of(active, id) && reachable.test(id));
   }
 
   /** The nanoseconds until the next deadline of the state machine, if it has one. */

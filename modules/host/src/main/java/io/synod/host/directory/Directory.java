@@ -69,6 +69,20 @@ public final class Directory implements StateMachine {
     return trial;
   }
 
+  /** Answers {@link Order.Follow} from the copy of a host, as {@link #query} would. */
+  public static byte[] changesIn(Entries copy, byte[] query) {
+    try {
+      return Order.decode(query) instanceof Order.Follow follow ? Verdict.of(changes(copy, follow))
+          : Verdict.refusal("only the master can answer this");
+    } catch (IllegalArgumentException refusal) {
+      return Verdict.refusal(refusal.getMessage());
+    }
+  }
+
+  private static byte[] changes(Entries entries, Order.Follow follow) {
+    return Wire.encode(entries.after(follow.known(), PAGE_GROUPS), Changes::writeTo);
+  }
+
   public Entries entries() {
     return entries;
   }
@@ -267,7 +281,7 @@ public final class Directory implements StateMachine {
 
   private byte[] answer(Order order) {
     if (order instanceof Order.Follow o) {
-      return Wire.encode(entries.after(o.known(), PAGE_GROUPS), Changes::writeTo);
+      return changes(entries, o);
     } else if (order instanceof Order.Swap o) {
       return register(group(o.group()));
     } else if (order instanceof Order.Confirm o) {

@@ -6,10 +6,12 @@ import io.synod.api.effect.Timers;
 import io.synod.api.host.GroupId;
 import io.synod.api.message.HostMessage;
 import io.synod.api.message.Message;
+import io.synod.api.message.ReconfigMessage;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.reconfig.CompareAndSetRegister;
+import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.host.directory.GroupEntry;
 import io.synod.node.Activity;
@@ -31,6 +33,8 @@ public final class HostedReplica implements MessageHandler {
   private static final long LINGER_NANOS = Duration.ofMillis(2_500).toNanos();
   /** Longer than all time-outs: what is not settled by then waits for another host. */
   private static final long UNSETTLED_NANOS = Duration.ofSeconds(15).toNanos();
+  /** A member that has reported without voting is tried again after half a minute. */
+  private static final long RETURN_NANOS = Duration.ofMinutes(1).toNanos();
   private static final long HURRY_NANOS = Duration.ofMillis(500).toNanos();
   /** No part of a node misses a peer sooner, except in a timer. */
   private static final long REPEAT_NANOS = Duration.ofMillis(1_500).toNanos();
@@ -209,13 +213,14 @@ public final class HostedReplica implements MessageHandler {
     boolean stalled = checked.equals(decided) && activity.hasRequests();
     checked = decided;
     return state() == ReplicaReport.State.LEADERLESS || keeper.isMoving()
-        || stalled && peers.any(PeerReplica::isAbsent)
+        || stalled && peers.any(PeerReplica::isAbsent) || activity.owesVote(this::isReachable)
         || activity.untilDeadline().orElse(Long.MAX_VALUE) < DEADLINE_NANOS;
   }
 
   /** After each run of the node's periodic tasks. */
   private void check() {
     keeper.check(this::isReachable);
+    remindAuxiliaries();
     if (activity.hasRequests() || keeper.isMoving()) {
       work();
     }
@@ -224,8 +229,21 @@ public final class HostedReplica implements MessageHandler {
     long idle = clock.nanos() - workedAt;
     if (idle >= LINGER_NANOS) {
       Optional<String> problem = activity.unsettled(this::isReachable);
-      if (problem.isEmpty() || idle >= UNSETTLED_NANOS) {
+      if (problem.isEmpty() || idle >= (activity.owesVote(this::isReachable)
+          ? RETURN_NANOS : UNSETTLED_NANOS)) {
         rest(problem.orElse(""));
+      }
+    }
+  }
+
+  /** One that was down during a move knows only members that are gone, and gets no reports. */
+  private void remindAuxiliaries() {
+    ConfigurationSource eras = layers.configurations();
+    for (NodeId id : eras.activeConfiguration().auxiliaries()) {
+      if (layers.broadcast().leading() && peers.named(id).filter(
+          peer -> peer.isAbsent() && host.liveness().answers(peer.copy().host())).isPresent()) {
+        layers.context().effects().sendNow(
+            id, new ReconfigMessage.ConfigurationActive(eras.active(), eras.activeConfiguration()));
       }
     }
   }
