@@ -48,6 +48,7 @@ class HeapShareTest {
         .containsExactlyInAnyOrder(
             ReplicationSettings.MAX_DATA.key(), ReplicationSettings.MAX_RESULT.key(),
             ReplicationSettings.MAX_KEPT_RESULTS.key(), "synod.abd.checkpoint-bytes",
-            "synod.storage.file.segment", BroadcastSettings.COPY_RATE.key());
+            "synod.storage.file.segment", BroadcastSettings.COPY_RATE.key(),
+            "synod.host.journal-bytes");
   }
 }
