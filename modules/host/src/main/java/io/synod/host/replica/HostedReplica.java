@@ -95,8 +95,10 @@ public final class HostedReplica implements MessageHandler {
   /** The node sends a message, now or after a force. Empty if no host can have the receiver. */
   public Optional<HostLink.Outgoing> address(NodeId to, Message message) {
     return peers.named(to).map(peer -> {
-      if (peer.isReachable(host.liveness())) {
-        note(Urgency.of(message));
+      Urgency urgency = Urgency.of(message);
+      if (urgency != Urgency.ROUTINE && peer.isReachable(host.liveness())) {
+        note(urgency);
+        peer.givenWork(workedAt);
       }
       return new HostLink.Outgoing(peer.copy().host(), peer.copy().number(), message);
     });
@@ -112,7 +114,7 @@ public final class HostedReplica implements MessageHandler {
   private void repeat() {
     Liveness hosts = host.liveness();
     repeatedAt = clock.nanos();
-    peers.forEach(peer -> peer.repeat(hosts, core));
+    peers.forEach(peer -> peer.repeat(hosts, repeatedAt, core));
   }
 
   /** A message has arrived from that host, which the transport has authenticated. */
@@ -210,10 +212,12 @@ public final class HostedReplica implements MessageHandler {
 
   /** Whether only a timer can help the node on. */
   private boolean needsTimers() {
-    boolean stalled = checked.equals(decided) && activity.hasRequests();
+    boolean stalled =
+        checked.equals(decided) && (activity.hasRequests() || layers.consensus().inFlight() > 0);
     checked = decided;
     return state() == ReplicaReport.State.LEADERLESS || keeper.isMoving()
-        || stalled && peers.any(PeerReplica::isAbsent) || activity.owesVote(this::isReachable)
+        || stalled && peers.any(peer -> !peer.isReachable(host.liveness()))
+        || activity.owesVote(this::isReachable)
         || activity.untilDeadline().orElse(Long.MAX_VALUE) < DEADLINE_NANOS;
   }
 

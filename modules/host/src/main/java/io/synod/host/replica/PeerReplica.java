@@ -6,6 +6,8 @@ import io.synod.api.message.ElectionMessage;
 import io.synod.api.message.Message;
 import io.synod.api.model.NodeId;
 import io.synod.host.directory.Copy;
+import java.time.Duration;
+import java.util.OptionalLong;
 
 /**
  * Another replica of the group. It sends no heartbeats while it rests. So as long as its host runs
@@ -13,6 +15,9 @@ import io.synod.host.directory.Copy;
  * network may duplicate any message, so this needs no rule in the protocol.
  */
 final class PeerReplica {
+  /** A peer with work is awake, and reports every second, unless its disk hangs. */
+  private static final long OWED_NANOS = Duration.ofSeconds(5).toNanos();
+
   private final NodeId id;
   private final Copy copy;
   private Message heartbeat;
@@ -20,6 +25,9 @@ final class PeerReplica {
   /** Of its host when it was last heard. */
   private int run;
   private Standing standing = Standing.UNHEARD;
+  /** When it was first given work after its last report. */
+  private OptionalLong owesSince = OptionalLong.empty();
+  private boolean overdue;
 
   private enum Standing {
     UNHEARD,
@@ -45,6 +53,11 @@ final class PeerReplica {
   /** A routine message counts for more if it is news. */
   Urgency heard(Message message, int hostRun) {
     Urgency urgency = Urgency.of(message);
+    if (message instanceof BroadcastMessage.NodeProgress || run != hostRun) {
+      urgency = overdue ? Urgency.UNUSUAL : urgency;
+      owesSince = OptionalLong.empty();
+      overdue = false;
+    }
     if (standing != Standing.HEARD || run != hostRun) {
       heartbeat = null;
       progress = null;
@@ -62,6 +75,11 @@ final class PeerReplica {
     return urgency;
   }
 
+  /** It is sent a message that wakes it. */
+  void givenWork(long now) {
+    owesSince = owesSince.isEmpty() ? OptionalLong.of(now) : owesSince;
+  }
+
   void missing() {
     standing = standing == Standing.HEARD || standing == Standing.MISSING
         ? Standing.MISSING : Standing.DOWN;
@@ -69,8 +87,8 @@ final class PeerReplica {
 
   /** Whether it probably gets what is sent to it. */
   boolean isReachable(Liveness hosts) {
-    return standing == Standing.HEARD && hosts.of(copy.host()) instanceof Liveness.Up up
-        && up.run() == run && up.mutual();
+    return standing == Standing.HEARD && !overdue
+        && hosts.of(copy.host()) instanceof Liveness.Up up && up.run() == run && up.mutual();
   }
 
   /** Whether it has not been heard since the start of this replica, or since its failure. */
@@ -82,7 +100,8 @@ final class PeerReplica {
     return standing == Standing.MISSING || standing == Standing.DOWN;
   }
 
-  void repeat(Liveness hosts, MessageHandler node) {
+  void repeat(Liveness hosts, long now, MessageHandler node) {
+    overdue = owesSince.isPresent() && now - owesSince.getAsLong() >= OWED_NANOS;
     if (isReachable(hosts)) {
       if (heartbeat != null) {
         node.onMessage(id, heartbeat);
