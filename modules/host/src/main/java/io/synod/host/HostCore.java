@@ -29,6 +29,7 @@ import java.util.function.UnaryOperator;
 public final class HostCore {
   private final HostContext context;
   private final HostRecords records;
+  private final DiskWatch disk;
   private final HostPeers peers;
   private final Calls calls;
   private final Registration registration;
@@ -49,7 +50,8 @@ public final class HostCore {
   public HostCore(HostContext context, UnaryOperator<StateMachine> master) {
     this.context = context;
     records = new HostRecords(context);
-    peers = new HostPeers(context, records.entries());
+    disk = new DiskWatch(context, records);
+    peers = new HostPeers(context, records.entries(), this::send);
     calls = new Calls(context, peers, records.entries(), this::send);
     registration = new Registration(context, records, calls, this::onRegistered);
     replicas = new ReplicaTable(context, records, new Replicas(), registration::isConfirmed,
@@ -88,6 +90,7 @@ public final class HostCore {
   private void tick() {
     long interval = context.settings().nanos(HostSettings.TIMEOUT) / HostPeers.BEATS_PER_TIMEOUT;
     context.timers().after(interval, this::tick);
+    disk.tick(interval);
     announceMaster();
     peers.tick();
     calls.check();
@@ -99,7 +102,9 @@ public final class HostCore {
 
   /** A message of the host that the transport has authenticated. */
   public void onMessage(NodeId from, Message message) {
-    if (message instanceof HostMessage.Heartbeat m) {
+    if (disk.hangs()) {
+      return;
+    } else if (message instanceof HostMessage.Heartbeat m) {
       peers.onHeartbeat(from, m);
       follower.check();
     } else if (peers.heard(from)) {
@@ -137,7 +142,7 @@ public final class HostCore {
   private void send(NodeId host, HostMessage message) {
     if (host.equals(context.self())) {
       context.environment().post(() -> route(host, message));
-    } else {
+    } else if (!disk.hangs()) {
       context.environment().send(host, message);
     }
   }
@@ -214,7 +219,7 @@ public final class HostCore {
   /** Asks all live hosts. */
   public void overview(Consumer<Overview> then) {
     List<String> problems = new ArrayList<>(peers.problems());
-    registration.problem().ifPresent(problems::add);
+    disk.problem().or(registration::problem).ifPresent(problems::add);
     new Overviews(records.entries()).collect(peers, calls, problems, then);
   }
 

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /** Exchanges heartbeats with the other hosts, and so finds their failures for all groups. */
@@ -30,6 +31,7 @@ final class HostPeers {
 
   private final HostContext context;
   private final Entries entries;
+  private final BiConsumer<NodeId, HostMessage> network;
   private final long timeout;
   private final int run;
   private final SortedMap<NodeId, Peer> peers = new TreeMap<>();
@@ -52,7 +54,8 @@ final class HostPeers {
     private boolean foreign;
   }
 
-  HostPeers(HostContext context, Entries entries) {
+  HostPeers(HostContext context, Entries entries, BiConsumer<NodeId, HostMessage> network) {
+    this.network = network;
     this.context = context;
     this.entries = entries;
     this.timeout = context.settings().nanos(HostSettings.TIMEOUT);
@@ -111,7 +114,7 @@ final class HostPeers {
   }
 
   private void beat(NodeId name, Peer peer) {
-    context.environment().send(name, new HostMessage.Heartbeat(run, entries.origin(),
+    network.accept(name, new HostMessage.Heartbeat(run, entries.origin(),
         context.profile().address().toString(), masterVersion, leadsMaster,
         peer.last != null && !isDown(peer)));
   }

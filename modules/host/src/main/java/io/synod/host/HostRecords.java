@@ -186,7 +186,8 @@ final class HostRecords {
     }
   }
 
-  private void afterSync(Runnable then) {
+  /** Waits for the records of all replicas, too. */
+  void afterSync(Runnable then) {
     context.journal().sync(new Journal.SyncListener() {
       @Override
       public void durable(long position) {
