@@ -2,6 +2,7 @@ package io.synod.host.replica;
 
 import io.synod.api.membership.Change;
 import io.synod.api.membership.ChangeOutcome;
+import io.synod.api.membership.MembershipStatus;
 import io.synod.api.membership.Seat;
 import io.synod.api.message.HostMessage;
 import io.synod.api.model.Configuration;
@@ -9,6 +10,7 @@ import io.synod.api.model.Era;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.Role;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.host.directory.Copy;
 import io.synod.host.directory.GroupEntry;
@@ -93,6 +95,11 @@ final class GroupKeeper {
       confirmAndChange();
     } else if (entry.layout().moving()) {
       settleIfCopied();
+    } else if (entry.isMaster() && emptiedFounder().isPresent()) {
+      Seat seat = emptiedFounder().orElseThrow();
+      waiting = true;
+      core.members().client().change(Optional.of(layers.configurations().current()),
+          new Change.Replace(seat.id(), seat), new Changed());
     } else if (now() - nextTransfer >= 0) {
       InstanceId decided = layers.broadcast().decided();
       InstanceId recent = decided.plus(-Math.min(MAX_LAG, decided.minus(InstanceId.NONE)));
@@ -103,6 +110,14 @@ final class GroupKeeper {
             nextTransfer = now() + TRANSFER_AGAIN_NANOS;
           });
     }
+  }
+
+  /** If a founder loses its disk before it has registered, the directory cannot notice that. */
+  private Optional<Seat> emptiedFounder() {
+    MembershipStatus members = core.members().status();
+    return entry.layout().copies().stream().filter(copy -> members.memberStatuses().stream()
+            .anyMatch(its -> its.id().equals(copy.id()) && its.isHeard() && !its.votes()))
+        .findFirst().map(copy -> copy.seat(Role.ACCEPTOR));
   }
 
   private Configuration lastEra() {
