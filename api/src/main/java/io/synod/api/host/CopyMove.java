@@ -7,6 +7,8 @@ import java.util.Optional;
 /**
  * One step of a plan.
  *
+ * <p>Later releases may add components.
+ *
  * @param from empty for a copy that is added
  * @param to empty for a copy that is deleted
  */

@@ -7,6 +7,8 @@ import java.util.List;
 /**
  * Where the master wants a group.
  *
+ * <p>Later releases may add components.
+ *
  * @param hosts those that should have a copy, the oldest copy first, so that the new ones of a move
  *     are last; an auxiliary counts as one
  * @param leaving those whose copy is removed when the move has ended; until then they serve

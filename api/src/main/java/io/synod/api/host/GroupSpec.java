@@ -8,6 +8,8 @@ import java.util.Objects;
 /**
  * What a new group should be. Begin with {@link #named}.
  *
+ * <p>Later releases may add components.
+ *
  * @param variant as for {@code synod.variant}; a variant file must be at every host
  * @param copies the number of hosts with a replica, 1 to 9; 0 for the usual number of the variant:
  *     two for {@code vertical-paxos}, otherwise three, or fewer in a cluster of fewer hosts

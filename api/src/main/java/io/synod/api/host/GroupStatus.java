@@ -8,6 +8,8 @@ import java.util.Optional;
 /**
  * How a group is, according to the hosts that have answered.
  *
+ * <p>Later releases may add components.
+ *
  * @param leader its host. A group that rests may have none until it gets a request
  * @param resting whether all its replicas rest, and so cost no time
  * @param problems a sentence for each copy that does not work
@@ -21,7 +23,7 @@ public record GroupStatus(
     problems = List.copyOf(problems);
   }
 
-  /** Later releases may add values. */
+  /** Later releases may add kinds. */
   @MayGrow
   public enum Health {
     /** All copies run. */

@@ -10,6 +10,8 @@ import java.util.TreeMap;
 /**
  * A host as another one, or it itself, sees it.
  *
+ * <p>Later releases may add components.
+ *
  * @param zone empty if it names none
  * @param labels what its program tells the others, such as further addresses
  * @param live whether it has been heard within {@code synod.host.timeout}

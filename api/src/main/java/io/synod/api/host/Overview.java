@@ -7,6 +7,8 @@ import java.util.Optional;
 /**
  * All hosts and groups of a cluster, by name.
  *
+ * <p>Later releases may add components.
+ *
  * @param master the group of the master; empty until this host has heard of it
  * @param problems what keeps the asked host from working fully, each with the next step
  */

@@ -2,7 +2,10 @@ package io.synod.api.message;
 
 import io.synod.api.MayGrow;
 
-/** Messages between hosts, each of which runs replicas of many groups. */
+/**
+ * Messages between hosts, each of which runs replicas of many groups.
+ * Later releases may add kinds.
+ */
 @MayGrow
 public sealed interface HostMessage extends Message {
   /**
@@ -32,7 +35,7 @@ public sealed interface HostMessage extends Message {
 
   /** A question for the receiver, or for its replica of the master. */
   record Call(long number, Kind kind, byte[] bytes) implements HostMessage {
-    /** What the bytes are. */
+    /** What the bytes are. Later releases may add kinds. */
     @MayGrow
     public enum Kind {
       /** A command for the master. */
@@ -57,7 +60,7 @@ public sealed interface HostMessage extends Message {
 
   /** The answer to a call. Unless it is {@code DONE}, the bytes are a reason in UTF-8. */
   record Answer(long number, Status status, byte[] bytes) implements HostMessage {
-    /** How a call has ended. */
+    /** How a call has ended. Later releases may add kinds. */
     @MayGrow
     public enum Status {
       DONE,

@@ -45,6 +45,11 @@ class ToolPagesTest extends PageTest {
   }
 
   @Test
+  void simulationsOfHostsFindNothing() {
+    shell.run(Section.SIMULATE_HOSTS.commands("1-1000", "1-2", "--hosts 100", "--hosts 3"));
+  }
+
+  @Test
   void aQuorumSystemInAJarIsSimulated() {
     shell.write("Half.java", Section.SIMULATE_OWN.code("java"));
     shell.run("mkdir -p apps/tools/target/quick/lib && cp " + ShellWords.root()

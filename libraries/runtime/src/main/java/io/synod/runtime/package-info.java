@@ -12,7 +12,7 @@
  *
  * <p>May use its sub-packages and the API. They never use this package.
  */
-@Internal(except = {NodeBuilder.class, Synod.class})
+@Internal(except = {HostBuilder.class, NodeBuilder.class, Synod.class})
 package io.synod.runtime;
 
 import io.synod.api.Internal;

@@ -87,7 +87,7 @@ final class CallService {
       // On a busy machine a first step may be so slow that it counts as stuck.
       HostMessage.Answer.Status failure = replica.running().filter(loop -> loop.isStuck())
           .isPresent() ? HostMessage.Answer.Status.UNKNOWN : HostMessage.Answer.Status.REFUSED;
-      Optional.ofNullable(awaiting.remove(replica.copy().number())).orElse(Map.of())
+      Optional.ofNullable(awaiting.remove(replica.copy().number())).orElseGet(TreeMap::new)
           .forEach((host, call) -> network.accept(host, report.hasLeader() ? done(call, new byte[0])
               : Calls.answer(call, failure,
                   "its copy at " + context.self() + " says: " + report.problem())));

@@ -35,7 +35,7 @@ final class HostPeers {
   private final long timeout;
   private final int run;
   private final SortedMap<NodeId, Peer> peers = new TreeMap<>();
-  private Map<NodeId, PeerAddress> reached = Map.of();
+  private Map<NodeId, PeerAddress> reached = new TreeMap<>();
   private long masterVersion = NO_MASTER;
   private boolean leadsMaster;
   private long tickedAt;

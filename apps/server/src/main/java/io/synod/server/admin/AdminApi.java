@@ -79,8 +79,8 @@ final class AdminApi {
       case DASHBOARD -> routes.files(
           AdminApi.class, "dashboard.html", "dashboard.css", "dashboard.js", "page.js");
       case EVENTS -> routes; // every port sends its events itself
-      case STATUS ->
-          with.apply(request -> describe(node, portProblem).thenApply(AdminResponse::ok));
+      case STATUS -> with.apply(request -> status().thenCombine(soon(node.membership().status()),
+          (own, known) -> AdminResponse.ok(describe(node, own, known, portProblem))));
       case METRICS -> with.apply(request -> soon(metrics.page()));
       case LIVE -> with.apply(request -> live());
       case READY -> with.apply(request -> ready());

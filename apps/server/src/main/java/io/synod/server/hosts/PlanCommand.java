@@ -2,9 +2,11 @@ package io.synod.server.hosts;
 
 import io.synod.server.cli.CommandFailedException;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Spec;
 
 /** {@code synod hosts plan} and {@code synod groups plan}. */
@@ -34,8 +36,13 @@ abstract class PlanCommand implements Callable<Integer> {
   static final class Summaries implements IModelTransformer {
     @Override
     public CommandSpec transform(CommandSpec plan) {
-      plan.subcommands().forEach((name, command) -> command.getCommandSpec().usageMessage()
-          .description("Shows what '" + name + "' would do, and changes nothing."));
+      plan.subcommands().forEach((name, command) -> {
+        UsageMessageSpec help = command.getCommandSpec().usageMessage();
+        help.description("Shows what '" + name + "' would do, and changes nothing.");
+        help.footer(Stream.of(help.footer())
+            .map(line -> line.replace(" " + name + " ", " plan " + name + " "))
+            .toArray(String[]::new));
+      });
       return plan;
     }
   }

@@ -5,7 +5,6 @@ import io.synod.api.replication.Outcome;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
@@ -16,7 +15,7 @@ import java.util.function.BiConsumer;
  */
 final class SharedWrites {
   private final Executor loop;
-  private Map<Node, List<Write>> waiting = new IdentityHashMap<>(1);
+  private IdentityHashMap<Node, List<Write>> waiting = new IdentityHashMap<>(1);
 
   private record Write(byte[] command, BiConsumer<Outcome, Throwable> then) {}
 
@@ -33,7 +32,7 @@ final class SharedWrites {
   }
 
   private void submitWaiting() {
-    Map<Node, List<Write>> writes = waiting;
+    IdentityHashMap<Node, List<Write>> writes = waiting;
     waiting = new IdentityHashMap<>(1);
     writes.forEach(SharedWrites::submitAll);
   }

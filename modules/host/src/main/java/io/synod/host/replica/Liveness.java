@@ -3,6 +3,7 @@ package io.synod.host.replica;
 import io.synod.api.model.NodeId;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -11,7 +12,7 @@ import java.util.stream.Collectors;
  * depends on it. Immutable.
  */
 public record Liveness(Map<NodeId, Presence> hosts) {
-  public static final Liveness UNKNOWN = new Liveness(Map.of());
+  public static final Liveness UNKNOWN = new Liveness(new TreeMap<>());
 
   /** Of one host. */
   public sealed interface Presence {}

@@ -1,6 +1,7 @@
 package io.synod.testkit.simulator.host;
 
 import io.synod.api.replication.CommandRejectedException;
+import io.synod.api.replication.ForwardingStateMachine;
 import io.synod.api.replication.StateMachine;
 import io.synod.host.ReplicaPlan;
 import io.synod.host.directory.Changes;
@@ -12,7 +13,6 @@ import io.synod.host.directory.Order;
 import io.synod.host.directory.Verdict;
 import io.synod.host.directory.Wire;
 import io.synod.reconfig.master.MasterState;
-import io.synod.testkit.decorator.ForwardingMachine;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -61,7 +61,12 @@ final class WatchedMaster {
   /** The state machine for one start of a replica of the master. */
   StateMachine watched(StateMachine machine) {
     Directory directory = (Directory) machine;
-    return new ForwardingMachine(machine) {
+    return new ForwardingStateMachine() {
+      @Override
+      protected StateMachine inner() {
+        return machine;
+      }
+
       @Override
       public byte[] apply(Context context, ByteBuffer command) {
         Order order = Order.decode(Wire.of(command));
