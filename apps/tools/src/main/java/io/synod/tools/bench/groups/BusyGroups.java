@@ -34,7 +34,7 @@ record BusyGroups(Results results, long millis) {
       results.put(size, "commands/s" + of, measured.throughput());
       results.put(size, "p99 in ms" + of, measured.micros(99) / 1_000);
       results.put(size, "processor microseconds per command" + of, measured.cpuMicrosPerCommand());
-      results.put(size, "failed commands" + of, measured.failed());
+      results.put(size, "failed commands" + of, (double) measured.failed());
       Hosts.await("all replicas have applied the answered commands",
           () -> system.applied() >= ManyGroups.SERVERS * measured.nanos().getTotalCount());
     }

@@ -41,7 +41,7 @@ record LeavingHost(Results results) {
         long repeated = Hosts.submitToEach(others);
         String what = "a host fails, " + kind.variant() + ", ";
         results.put(hit.size(), what + "s until all answer", Hosts.secondsSince(start));
-        results.put(hit.size(), what + "repeated commands", repeated);
+        results.put(hit.size(), what + "repeated commands", (double) repeated);
       }
     }
   }
@@ -73,8 +73,9 @@ record LeavingHost(Results results) {
       load.end();
       Hosts.get(empty);
       results.put(hit.size(), "drain, s", measured.seconds());
-      results.put(hit.size(), "drain, answered commands", measured.nanos().getTotalCount());
-      results.put(hit.size(), "drain, failed commands", load.failed());
+      results.put(hit.size(), "drain, answered commands",
+          (double) measured.nanos().getTotalCount());
+      results.put(hit.size(), "drain, failed commands", (double) load.failed());
       results.put(hit.size(), "drain, slowest command in ms", measured.micros(100) / 1_000);
     }
   }
