@@ -7,6 +7,7 @@ import io.synod.api.replication.ReadOutcome;
 import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.testkit.oracle.Command;
 import io.synod.testkit.oracle.Observer;
+import io.synod.testkit.oracle.Violation;
 import io.synod.testkit.simulator.machine.CheckedStateMachine;
 import io.synod.testkit.simulator.node.Endpoint;
 import io.synod.testkit.simulator.world.EventSimulator;
@@ -186,9 +187,12 @@ final class SimulatedClient {
 
     @Override
     public void answered(long number, Outcome outcome) {
-      // After a loss of data, this command may be at a position that the operator has had skipped.
-      if (outcome instanceof Outcome.Applied || !simulator.dataLost()) {
-        fromNode(() -> SimulatedClient.this.answered(own, number, (Outcome.Applied) outcome));
+      if (outcome instanceof Outcome.Applied applied) {
+        fromNode(() -> SimulatedClient.this.answered(own, number, applied));
+      } else if (!simulator.dataLost()) {
+        // After a loss of data, the command may be at a position that the operator has had skipped.
+        simulator.violated(new Violation("SameResult", "the checked state machine applies every"
+            + " command", "client " + id + " got " + outcome, simulator.now()));
       }
     }
 
