@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  */
 public final class Placer {
   /** So many groups move at once, for each host that can take copies. */
-  private static final int MOVES_PER_HOST = 16;
+  private static final int MOVES_PER_HOST = 4;
   /** Each change of leader wakes a group. */
   private static final int MAX_NEW_LEADERS = 256;
 

@@ -167,6 +167,7 @@ public final class HostedReplica implements MessageHandler {
     core.endOfTurn();
     if (!decided.equals(layers.broadcast().decided())) {
       decided = layers.broadcast().decided();
+      timers.onDecision();
       work();
     }
     if (!isResting() && (reported.resting() || reported.state() != state())) {

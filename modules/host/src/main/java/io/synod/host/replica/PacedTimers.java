@@ -10,11 +10,17 @@ import java.util.List;
  * The timers of a node in a host. Short ones are exact. The longer ones, mostly periodic tasks, run
  * together in one turn, as often as the pace allows. For the algorithms that is like pauses of
  * their process, which they tolerate at any time; the clock goes on, so leases end as always.
+ *
+ * <p>Timers repeat questions, and so add load. On a host that is short of time, they would keep it
+ * from ever answering. So the later they run, the longer is their next pause.
  */
 final class PacedTimers implements Timers {
   /** From here on, the next command of a busy group usually makes the timer needless. */
   private static final long EXACT_NANOS = Duration.ofMillis(2).toNanos();
   private static final long LONG_NANOS = Duration.ofMillis(50).toNanos();
+  /** A group that decides values all the time shows by that what most of its timers would ask. */
+  private static final long FLOWING_NANOS = Duration.ofSeconds(3).toNanos();
+  private static final int PAUSE_PER_LATENESS = 8;
 
   /** The least time between two runs of the longer timers. */
   enum Pace {
@@ -39,6 +45,12 @@ final class PacedTimers implements Timers {
   private final List<Paced> pending = new ArrayList<>();
   private Pace pace = Pace.QUICK;
   private long ranAt;
+  /** Whether a value was decided during the present pause. */
+  private boolean flowing;
+  /** The least pause, by how late the last timer was. */
+  private long backOff;
+  /** A short timer that sets another one polls. */
+  private boolean inShortTimer;
   private Timer next;
 
   /** {@code before} and {@code after} surround each run of the longer timers. */
@@ -48,18 +60,34 @@ final class PacedTimers implements Timers {
     this.before = before;
     this.after = after;
     this.ranAt = clock.nanos();
-    this.next = timers.after(pace.nanos, this::run);
+    this.next = measured(pace.nanos, this::endOfPause);
   }
 
   @Override
   public Timer after(long delayNanos, Runnable task) {
-    if (delayNanos < LONG_NANOS) {
-      boolean mayWait = pace == Pace.STEADY && delayNanos >= EXACT_NANOS;
-      return timers.after(mayWait ? LONG_NANOS : delayNanos, task);
+    if (delayNanos < EXACT_NANOS) {
+      return timers.after(delayNanos, task);
+    } else if (delayNanos < LONG_NANOS) {
+      boolean mayWait = pace == Pace.STEADY || inShortTimer;
+      return measured(mayWait ? Math.max(LONG_NANOS, backOff) : delayNanos, () -> runShort(task));
     }
     Paced timer = new Paced(clock.nanos() + Math.min(delayNanos, Long.MAX_VALUE / 2), task);
     pending.add(timer);
     return timer;
+  }
+
+  private Timer measured(long delayNanos, Runnable task) {
+    long due = clock.nanos() + delayNanos;
+    return timers.after(delayNanos, () -> {
+      backOff = Math.min(Pace.STEADY.nanos, PAUSE_PER_LATENESS * (clock.nanos() - due));
+      task.run();
+    });
+  }
+
+  private void runShort(Runnable task) {
+    inShortTimer = true;
+    task.run();
+    inShortTimer = false;
   }
 
   Pace pace() {
@@ -73,10 +101,25 @@ final class PacedTimers implements Timers {
     }
   }
 
+  void onDecision() {
+    flowing = true;
+  }
+
   private void schedule() {
     next.cancel();
     if (pace != Pace.RESTING) {
-      next = timers.after(Math.max(0, ranAt + pace.nanos - clock.nanos()), this::run);
+      long pause = Math.max(pace.nanos, backOff);
+      next = measured(Math.max(0, ranAt + pause - clock.nanos()), this::endOfPause);
+    }
+  }
+
+  private void endOfPause() {
+    boolean waits = flowing && pace == Pace.STEADY && clock.nanos() - ranAt < FLOWING_NANOS;
+    flowing = false;
+    if (waits) {
+      next = measured(pace.nanos, this::endOfPause);
+    } else {
+      run();
     }
   }
 

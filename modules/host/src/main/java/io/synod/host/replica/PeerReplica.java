@@ -4,6 +4,7 @@ import io.synod.api.effect.MessageHandler;
 import io.synod.api.message.BroadcastMessage;
 import io.synod.api.message.ElectionMessage;
 import io.synod.api.message.Message;
+import io.synod.api.message.RegisterMessage;
 import io.synod.api.model.NodeId;
 import io.synod.host.directory.Copy;
 import java.time.Duration;
@@ -15,7 +16,7 @@ import java.util.OptionalLong;
  * network may duplicate any message, so this needs no rule in the protocol.
  */
 final class PeerReplica {
-  /** A peer with work is awake, and reports every second, unless its disk hangs. */
+  /** A peer with work is awake, and soon reports or votes, unless its disk hangs. */
   private static final long OWED_NANOS = Duration.ofSeconds(5).toNanos();
 
   private final NodeId id;
@@ -53,7 +54,8 @@ final class PeerReplica {
   /** A routine message counts for more if it is news. */
   Urgency heard(Message message, int hostRun) {
     Urgency urgency = Urgency.of(message);
-    if (message instanceof BroadcastMessage.NodeProgress || run != hostRun) {
+    if (message instanceof BroadcastMessage.NodeProgress
+        || message instanceof RegisterMessage.Accepted || run != hostRun) {
       urgency = overdue ? Urgency.UNUSUAL : urgency;
       owesSince = OptionalLong.empty();
       overdue = false;

@@ -4,8 +4,6 @@ import io.synod.api.model.NodeId;
 import io.synod.api.storage.Storage;
 import io.synod.replication.SnapshotPolicy;
 import io.synod.security.SafeLog;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -73,16 +71,14 @@ public final class DiskSpace {
     if (!storage.durable()) {
       return unlimited(self);
     }
-    try {
-      long total = Files.getFileStore(directory).getTotalSpace();
-      return new DiskSpace(self, storage.growth(), () -> directory.toFile().getUsableSpace(),
-          storage.growth() + Math.min(reserve, total / PART));
-    } catch (IOException e) {
-      LOG.warn("[{}] the free space of {} cannot be read ({}): the node will not reject writes"
-          + " before the disk is full. Watch the free space yourself",
-          self, directory, e.getMessage());
+    long total = directory.toFile().getTotalSpace();
+    if (total == 0) {
+      LOG.warn("[{}] the free space of {} cannot be read: the node will not reject writes before"
+          + " the disk is full. Watch the free space yourself", self, directory);
       return unlimited(self);
     }
+    return new DiskSpace(self, storage.growth(), () -> directory.toFile().getUsableSpace(),
+        storage.growth() + Math.min(reserve, total / PART));
   }
 
   public static DiskSpace unlimited(NodeId self) {
