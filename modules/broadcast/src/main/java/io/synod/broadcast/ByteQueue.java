@@ -1,11 +1,13 @@
 package io.synod.broadcast;
 
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Iterator;
 
 /**
  * Bytes that are appended at the end and removed at the start. An offset counts all bytes that were
- * ever appended. The bytes are kept in arrays of one size, which are reused.
+ * ever appended. The bytes are kept in arrays of one size, which are reused. The first one grows to
+ * that size, because a host has thousands of short logs.
  */
 final class ByteQueue {
   /** Far below the size from which the G1 collector gives an array whole regions of the heap. */
@@ -36,9 +38,12 @@ final class ByteQueue {
     while (done < bytes.length) {
       int at = (int) (end % CHUNK);
       if (at == 0) {
-        chunks.add(free.isEmpty() ? new byte[CHUNK] : free.pop());
+        chunks.add(free.isEmpty() ? new byte[end == 0 ? 0 : CHUNK] : free.pop());
       }
       int count = Math.min(bytes.length - done, CHUNK - at);
+      if (chunks.getLast().length < at + count) {
+        chunks.add(Arrays.copyOf(chunks.removeLast(), Math.min(CHUNK, 2 * (at + count))));
+      }
       System.arraycopy(bytes, done, chunks.getLast(), at, count);
       done += count;
       end += count;
@@ -63,7 +68,7 @@ final class ByteQueue {
     }
   }
 
-  /** The size of all arrays, also of the free ones. */
+  /** The full size of all arrays, also of the free ones. */
   long allocated() {
     return (long) CHUNK * (chunks.size() + free.size());
   }
