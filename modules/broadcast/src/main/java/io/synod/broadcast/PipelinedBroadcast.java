@@ -474,7 +474,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
   private void announceSoon() {
     if (!announcing) {
       announcing = true;
-      context.timers().after(ANNOUNCED_WITHIN_NANOS, () -> {
+      context.timers().lazily(ANNOUNCED_WITHIN_NANOS, () -> {
         announcing = false;
         announce();
       });

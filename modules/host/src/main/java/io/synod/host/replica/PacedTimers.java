@@ -15,7 +15,7 @@ import java.util.List;
  * from ever answering. So the later they run, the longer is their next pause.
  */
 final class PacedTimers implements Timers {
-  /** From here on, the next command of a busy group usually makes the timer needless. */
+  /** Shorter timers only defer a task to a later turn. */
   private static final long EXACT_NANOS = Duration.ofMillis(2).toNanos();
   private static final long LONG_NANOS = Duration.ofMillis(50).toNanos();
   /** A group that decides values all the time shows by that what most of its timers would ask. */
@@ -68,12 +68,21 @@ final class PacedTimers implements Timers {
     if (delayNanos < EXACT_NANOS) {
       return timers.after(delayNanos, task);
     } else if (delayNanos < LONG_NANOS) {
-      boolean mayWait = pace == Pace.STEADY || inShortTimer;
-      return measured(mayWait ? Math.max(LONG_NANOS, backOff) : delayNanos, () -> runShort(task));
+      return measured(inShortTimer ? relaxed(delayNanos) : delayNanos, () -> runShort(task));
     }
     Paced timer = new Paced(clock.nanos() + Math.min(delayNanos, Long.MAX_VALUE / 2), task);
     pending.add(timer);
     return timer;
+  }
+
+  /** The next command of a busy group usually makes the task needless. */
+  @Override
+  public Timer lazily(long delayNanos, Runnable task) {
+    return measured(pace == Pace.STEADY ? relaxed(delayNanos) : delayNanos, task);
+  }
+
+  private long relaxed(long delayNanos) {
+    return Math.max(delayNanos, Math.max(LONG_NANOS, backOff));
   }
 
   private Timer measured(long delayNanos, Runnable task) {

@@ -36,6 +36,16 @@ class PacedTimersTest {
   }
 
   @Test
+  void whileANodeServesOnlyLazyTimersWait() {
+    timers.pace(PacedTimers.Pace.STEADY);
+    timers.after(5 * MILLI, () -> runs++);
+    timers.lazily(5 * MILLI, () -> runs += 10);
+
+    assertThat(runsIn(5)).isEqualTo(1);
+    assertThat(runsIn(45)).isEqualTo(10);
+  }
+
+  @Test
   void timersThatRunLatePauseLongerUntilTheyAreOnTimeAgain() {
     every(50);
     lateness = 100 * MILLI;
