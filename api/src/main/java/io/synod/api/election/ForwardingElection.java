@@ -67,6 +67,11 @@ public abstract class ForwardingElection implements WeakLeaderElection {
   }
 
   @Override
+  public boolean isHeardByFollower(NodeId acceptor) {
+    return inner.isHeardByFollower(acceptor);
+  }
+
+  @Override
   public void transferTo(NodeId successor) {
     inner.transferTo(successor);
   }

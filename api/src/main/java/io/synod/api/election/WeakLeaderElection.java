@@ -58,6 +58,14 @@ public interface WeakLeaderElection {
   }
 
   /**
+   * Whether a member that follows this process is known to hear that acceptor. If this process
+   * suspects the acceptor, then only their link has failed.
+   */
+  default boolean isHeardByFollower(NodeId acceptor) {
+    return false;
+  }
+
+  /**
    * Asks for {@code successor} as the next leader. It leads once a majority knows of the request,
    * unless it fails. Nothing happens if it may not lead, or if this process is not a member.
    * Implement it: the default serves plugins of earlier releases.

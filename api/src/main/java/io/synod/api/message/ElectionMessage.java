@@ -34,7 +34,7 @@ public sealed interface ElectionMessage extends Message {
 
   /**
    * I-AM-ALIVE: sent periodically, with the known epochs and the process that the sender trusts
-   * now.
+   * now. A follower may omit the epochs of acceptors that it does not hear.
    */
   record Alive(Map<NodeId, Long> epochs, Optional<NodeId> trusted) implements ElectionMessage {
     /** Copies the epochs in the order of ids. */

@@ -226,6 +226,11 @@ final class LeaseElection implements WeakLeaderElection {
   }
 
   @Override
+  public boolean isHeardByFollower(NodeId acceptor) {
+    return candidates.isHeardByFollower(acceptor);
+  }
+
+  @Override
   public void transferTo(NodeId successor) {
     candidates.transferTo(successor);
     check();

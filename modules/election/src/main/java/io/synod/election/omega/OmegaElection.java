@@ -172,6 +172,11 @@ final class OmegaElection implements WeakLeaderElection {
   }
 
   @Override
+  public boolean isHeardByFollower(NodeId acceptor) {
+    return peers.isHeardByFollower(acceptor);
+  }
+
+  @Override
   public void onMessage(NodeId from, ElectionMessage message) {
     Peer peer = peers.find(from);
     if (peer == null) {
@@ -201,7 +206,7 @@ final class OmegaElection implements WeakLeaderElection {
     if (peer.mayLead() && alive.trusted().equals(Optional.of(peer.id()))) {
       assumed = null;
     }
-    peer.alive(alive.epochs().containsKey(peer.id()), alive.trusted().orElse(null));
+    peer.alive(alive.epochs().keySet(), alive.trusted().orElse(null));
     if (options.keepsLeader() && !wasCandidate && peer.candidate()) {
       keepLeaderBefore(peer);
     }
@@ -339,7 +344,7 @@ final class OmegaElection implements WeakLeaderElection {
    */
   private boolean isOnlyCutOff() {
     Peer inPlace = leader.map(peers::find).orElse(null);
-    return options.keepsLeader() && inPlace != null && inPlace.isSuspected()
+    return options.keepsLeader() && inPlace != null && inPlace.isMissed()
         && inPlace.silence() < timeouts.max() && peers.hasFollower(inPlace)
         && !peers.hasFollower(self);
   }
@@ -395,6 +400,9 @@ final class OmegaElection implements WeakLeaderElection {
 
   private Alive alive() {
     Map<NodeId, Long> epochs = peers.epochs(self.candidate());
+    if (trusted != null && trusted != self) {
+      epochs.keySet().removeAll(peers.unheardFor(trusted));
+    }
     return new Alive(epochs, Optional.ofNullable(self.report()));
   }
 

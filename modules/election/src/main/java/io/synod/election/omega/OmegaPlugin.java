@@ -33,7 +33,8 @@ import java.util.function.Function;
  * <li><b>A broken link causes no duel.</b> With auxiliaries or a master, one process can lead
  * alone. It does not take over while the others that it hears still follow the leader, up to the
  * longest timeout. If it is deposed while it suspects all rivals, one of them runs: it is then no
- * candidate for two timeouts.
+ * candidate for two timeouts. Its followers omit the epochs of acceptors that they do not hear, so
+ * that it can tell a broken link from a failure.
  * <li><b>Epochs also grow in memory</b>, so a process may restart with a lower epoch than its peers
  * remember. It then adopts the maximum that it hears about itself.
  * <li><b>A process says whether it is a candidate.</b> It omits itself from the epochs that it

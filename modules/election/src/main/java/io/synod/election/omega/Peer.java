@@ -2,6 +2,7 @@ package io.synod.election.omega;
 
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
+import java.util.Set;
 
 /**
  * What this process knows about one process. It also has a Peer for itself, for its epoch and role.
@@ -20,9 +21,11 @@ final class Peer {
   private boolean trusted;
   private boolean candidate;
   private boolean suspected;
+  private boolean missed;
   private long silence;
   private NodeId report;
   private long reportAge;
+  private Set<NodeId> listed = Set.of();
 
   Peer(NodeId id, AdaptiveTimeout timeout) {
     this.id = id;
@@ -48,6 +51,10 @@ final class Peer {
   /** Whether it may lead, and takes part in the election. */
   boolean mayLead() {
     return role.leads();
+  }
+
+  boolean isMainAcceptor() {
+    return role == Role.ACCEPTOR;
   }
 
   long epoch() {
@@ -109,11 +116,18 @@ final class Peer {
     report = newReport;
   }
 
-  void alive(boolean announcesItself, NodeId trustedByIt) {
+  /** Whether its last heartbeat had an epoch for that process. */
+  boolean lists(NodeId other) {
+    return listed.contains(other);
+  }
+
+  void alive(Set<NodeId> withEpoch, NodeId trustedByIt) {
     heard = true;
     aliveHeard = true;
+    missed = false;
     trust();
-    candidate = announcesItself;
+    listed = withEpoch;
+    candidate = withEpoch.contains(id);
     report = trustedByIt;
     reportAge = 0;
   }
@@ -135,6 +149,7 @@ final class Peer {
   void recovered() {
     heard = true;
     suspected = false;
+    missed = false;
     trust();
     forgetWord();
   }
@@ -176,11 +191,20 @@ final class Peer {
   private void suspect() {
     trusted = false;
     suspected = true;
+    missed = true;
     forgetWord();
   }
 
   boolean isSuspected() {
     return suspected;
+  }
+
+  /**
+   * Whether it has been suspected since its last heartbeat. Other messages end a suspicion, but do
+   * not say whether it is still a candidate.
+   */
+  boolean isMissed() {
+    return missed;
   }
 
   long silence() {

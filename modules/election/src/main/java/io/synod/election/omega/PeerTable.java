@@ -187,6 +187,25 @@ final class PeerTable {
     return !those(peer -> peer != self && leader.id().equals(peer.report())).isEmpty();
   }
 
+  /**
+   * The acceptors that this process omits from its heartbeats while it follows {@code leader}:
+   * those that it does not hear, if that leader could go on alone.
+   */
+  Set<NodeId> unheardFor(Peer leader) {
+    BitSet unheard = those(peer -> peer != self && peer.isMainAcceptor() && !peer.trusted());
+    return !unheard.isEmpty() && needsNoSupport(leader) ? ids(unheard) : Set.of();
+  }
+
+  /** The leader's side of {@link #unheardFor}. */
+  boolean isHeardByFollower(NodeId acceptor) {
+    return needsNoSupport(self)
+        && !those(peer -> self.id().equals(peer.report()) && peer.lists(acceptor)).isEmpty();
+  }
+
+  private boolean needsNoSupport(Peer leader) {
+    return elects(those(peer -> peer == leader));
+  }
+
   /** The candidate with the lowest (epoch, id), or null. */
   Peer lowestCandidate() {
     Peer lowest = null;

@@ -211,6 +211,11 @@ public final class CommonElection implements WeakLeaderElection {
   }
 
   @Override
+  public boolean isHeardByFollower(NodeId acceptor) {
+    return counting().isHeardByFollower(acceptor);
+  }
+
+  @Override
   public void transferTo(NodeId successor) {
     counting().transferTo(successor);
   }

@@ -90,9 +90,13 @@ public final class Suspicions {
     return misreportedAt.containsKey(peer) && now() - misreportedAt.get(peer) < DOUBT_NANOS;
   }
 
-  /** Whether that peer has been suspected for a while, and is down or unusually silent. */
+  /**
+   * Whether that peer has been suspected for a while, no follower hears it, and it is down or
+   * unusually silent.
+   */
   public boolean hasFailed(NodeId peer) {
     return suspected.getOrDefault(peer, 0L) >= LASTING_NANOS && !isInDoubt(peer)
+        && !layers.election().isHeardByFollower(peer)
         && (isDown(peer) || pauses.containsKey(peer) && pauses.get(peer).isUnusual(now()));
   }
 

@@ -202,6 +202,25 @@ class FailoverTest {
     assertThat(changes.elections()).isZero();
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, true", "1, true", "0, false", "1, false"})
+  void aFlappingLinkCostsNoVoteOfAnAcceptorThatAThirdOneHears(int follower, boolean refusing) {
+    Changes changes = run(Simulation.of(VARIANTS.named(VERTICAL)).nodes(3), 3, refusing,
+        story -> IntStream.range(0, 4).forEach(flap -> {
+          story.at(3 + flap, () -> story.links.cutBoth(
+              leader(story) - 1, (leader(story) + follower) % 3));
+          story.at(3.6 + flap, story.links::heal);
+        }));
+    assertThat(changes).isEqualTo(new Changes(0, 0));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, true, 0.2", "false, true, 0.2", "true, false, 0.48", "false, false, 0.48"})
+  void aThirdAcceptorDoesNotDelayTheSuspensionOfOneThatHasFailed(
+      boolean ofLeader, boolean refusing, double most) {
+    run(Simulation.of(VARIANTS.named(VERTICAL)).nodes(3), 0, refusing, crash(ofLeader, 0, most));
+  }
+
   /** The first flap looks like a failure. A leader that the master refuses tries again at once. */
   @ParameterizedTest
   @CsvSource({"multi-paxos, 0, 0", "cheap-paxos, 1, 0", "vertical-paxos, 2, 2"})
