@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
@@ -105,10 +106,17 @@ public final class Placer {
       for (int i = 0; i < copies.size() && mayMove(group); i++) {
         if (mustGo.test(group, copies.get(i))) {
           int position = i;
-          choice.beside(others(group, i)).ifPresent(host -> move(group, position, host));
+          choice.beside(others(group, i)).or(() -> emptiedHost(copies.get(position)))
+              .ifPresent(host -> move(group, position, host));
         }
       }
     }
+  }
+
+  /** Also if it is drained or full: until the copy is replaced, each move may wait for it. */
+  private Optional<NodeId> emptiedHost(Copy copy) {
+    return entries.host(copy.host()).map(HostEntry::name)
+        .filter(host -> absences.live().contains(host) && !entries.exists(copy));
   }
 
   private void steady(Predicate<GroupEntry> chosen, Consumer<GroupEntry> step) {

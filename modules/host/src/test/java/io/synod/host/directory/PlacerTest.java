@@ -69,6 +69,21 @@ class PlacerTest {
   }
 
   @Test
+  void aDrainedHostWithANewStoreGetsTheCopiesThatNoOtherHostCanTake() {
+    cluster.create(10, 3);
+    cluster.assign(3, HostEntry.Duty.DRAINING);
+    cluster.join(3, 33, "");
+    assertThat(cluster.rest()).isEqualTo(11);
+  }
+
+  @Test
+  void aFullHostWithANewStoreGetsNewCopies() {
+    cluster.create(300, 3);
+    cluster.join(3, 33, "");
+    assertThat(cluster.rest()).isEqualTo(301);
+  }
+
+  @Test
   void theOnlyCopyIsNotReplacedWhileItsHostIsDown() {
     cluster.create(3, 1);
     cluster.live.remove(host(3));
