@@ -128,6 +128,9 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
         if (loop.runs()) {
           effects.endTurn(replica);
           restart.ifPresent(watch -> watch.endOfTurn(process, replica::willAnswer));
+          if (process.votes()) {
+            world.host(host.name()).votesIn(group);
+          }
         }
       } catch (StoreRefusedException refused) {
         end(Optional.of(refused));

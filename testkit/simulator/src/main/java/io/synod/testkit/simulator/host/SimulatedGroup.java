@@ -69,7 +69,10 @@ final class SimulatedGroup implements ViolationReporter {
     Configuration initial = world.shapes.initial(first);
     this.ledger = new BallotHistory(variant::quorums);
     this.eras = new PossibleConfigurations(initial);
-    this.copies = new OldCopyRejected(this, world.findings::loseData);
+    this.copies = new OldCopyRejected(this, () -> {
+      world.log(() -> "the checks end: an old copy has given a wrong answer in " + id());
+      world.findings.loseData();
+    });
     this.firsts = new FirstApplications(world.simulator);
     List<Observer> all = new ArrayList<>(List.of(firsts, copies, eras));
     all.addAll(Oracles.all(this, ledger, variant.quorums(initial)));

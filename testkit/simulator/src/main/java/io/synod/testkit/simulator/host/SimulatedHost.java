@@ -6,6 +6,7 @@ import io.synod.host.ReplicaPlan;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
 import io.synod.testkit.simulator.world.SimulatedClock;
+import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -22,6 +23,8 @@ final class SimulatedHost {
   private final HostDisk disk;
   private final SimulatedClock clock;
   private final SeededRandom random;
+  /** Since its directory was last replaced. Only these groups can rely on an old copy. */
+  private final Set<SimulatedGroup> votedIn = new LinkedHashSet<>();
   private SortedMap<NodeId, PeerAddress> founders;
   private Optional<RunningHost> running = Optional.empty();
   private Content content = Content.SOUND;
@@ -85,8 +88,10 @@ final class SimulatedHost {
     if (!isSpoiled()) {
       world.findings.violated("StopsOnlyForCause",
           "the directory of " + name + " has all that was forced", "it stops: " + why);
-    } else if (!mayLose()) {
-      world.findings.loseData(); // the old copy has passed for some time, and groups rely on it
+    } else if (!votedIn.stream()
+        .allMatch(group -> group.toleratesLossOf(disk.replicas().values()))) {
+      world.log(() -> "the checks end: groups have come to rely on the old copy of " + name);
+      world.findings.loseData();
     }
     empty();
   }
@@ -101,6 +106,7 @@ final class SimulatedHost {
   void spoil(Content now) {
     disk.replicas().values().forEach(stored -> stored.group().lost(stored.id()));
     content = now;
+    votedIn.clear();
   }
 
   /** The only founder would found a second cluster, so it is given the names of the others. */
@@ -123,6 +129,10 @@ final class SimulatedHost {
           "it starts its replica of " + plan.group().id());
     }
     world.master.starts(plan, disk.store());
+  }
+
+  void votesIn(SimulatedGroup group) {
+    votedIn.add(group);
   }
 
   boolean isSpoiled() {
