@@ -47,9 +47,9 @@ class HostSimulationTest {
       master-forgets-ballots    none                5  1 MasterForgetsNothing
       """;
 
-  /** No seed is known yet that shows these. */
-  private static final List<String> NOT_FOUND =
-      List.of("restart-impatient", "read-by-liveness", "start-unchecked");
+  /** {@code ScriptedMutantsTest} shows these. */
+  private static final List<String> SCRIPTED = List.of(
+      "restart-impatient", "read-by-liveness", "start-unchecked", "suspended-copy-promoted");
 
   private static Simulation hosts(Alteration alteration) {
     return HostSimulations.of(
@@ -72,7 +72,7 @@ class HostSimulationTest {
   @Test
   void eachMutantHasARow() {
     assertThat(mutants().map(row -> row.get()[0])).containsExactlyInAnyOrderElementsOf(
-        HostMutants.all().stream().map(Mutant::name).filter(name -> !NOT_FOUND.contains(name))
+        HostMutants.all().stream().map(Mutant::name).filter(name -> !SCRIPTED.contains(name))
             .toList());
   }
 

@@ -1,6 +1,13 @@
 package io.synod.testkit.mutation;
 
 import io.synod.api.model.Ballot;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.Era;
+import io.synod.api.model.Incarnation;
+import io.synod.api.model.KnownConfigurations;
+import io.synod.api.model.Member;
+import io.synod.api.model.NodeId;
+import io.synod.api.model.Role;
 import io.synod.host.directory.Changes;
 import io.synod.host.directory.Copy;
 import io.synod.host.directory.Directory;
@@ -8,10 +15,12 @@ import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Layout;
 import io.synod.host.directory.Order;
 import io.synod.host.directory.Verdict;
+import io.synod.reconfig.change.Suspension;
 import io.synod.reconfig.master.MasterState;
 import io.synod.testkit.simulator.host.HostAlteration;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
@@ -38,6 +47,9 @@ final class DirectoryMutants {
             (directory, order) -> directory.run(order instanceof Order.Register start
                 ? new Order.Register(
                     start.host(), Integer.MAX_VALUE, 1, start.known(), start.founders()) : order)),
+        mutant("suspended-copy-promoted", "a suspended copy goes on alone when its host returns",
+            "a copy without a vote in the complete era is never promoted by itself (D5)",
+            DirectoryMutants::promotes),
         mutant("master-forgets-ballots", "the master forgets ballots whenever a host starts",
             "it is never restored while its groups exist (D6)", DirectoryMutants::forgetsBallots));
   }
@@ -91,9 +103,7 @@ final class DirectoryMutants {
   private static byte[] forgetsBallots(Directory directory, Order order) {
     if (order instanceof Order.Register) {
       for (GroupEntry group : directory.entries().groups()) {
-        byte[] now = Verdict.decode(directory.query(
-            ByteBuffer.wrap(new Order.Swap(group.id(), new byte[0], new byte[0]).encode())))
-            .bytes();
+        byte[] now = register(directory, group);
         if (now.length > 0) {
           directory.run(new Order.Swap(group.id(), now,
               new MasterState(Ballot.BOTTOM, MasterState.decode(now).eras()).encode()));
@@ -101,6 +111,42 @@ final class DirectoryMutants {
       }
     }
     return directory.run(order);
+  }
+
+  private static byte[] promotes(Directory directory, Order order) {
+    if (order instanceof Order.Register start) {
+      directory.entries().groups().stream().filter(group -> group.layout().degraded())
+          .forEach(group -> group.layout().copies().stream()
+              .filter(copy -> copy.isIn(start.host().name(), start.host().store()))
+              .forEach(copy -> promote(directory, group, copy.id())));
+    }
+    return directory.run(order);
+  }
+
+  /** Adds a complete era, in which that copy is the only acceptor. */
+  private static void promote(Directory directory, GroupEntry group, NodeId copy) {
+    byte[] now = register(directory, group);
+    MasterState state = MasterState.decode(now);
+    Configuration last = state.eras().configurations().get(state.eras().latestDecided());
+    if (Suspension.of(last, copy)) {
+      Era next = state.eras().latestDecided().next();
+      Configuration alone = last.members(last.members().stream()
+          .map(member -> member.id().equals(copy) ? voting(member) : Suspension.suspend(member))
+          .toList());
+      directory.run(new Order.Swap(group.id(), now, new MasterState(
+          state.highest(), new KnownConfigurations(next, next, Map.of(next, alone))).encode()));
+    }
+  }
+
+  private static Member voting(Member suspended) {
+    Incarnation store =
+        Suspension.namesRealStore(suspended) ? suspended.incarnation() : Incarnation.FIRST_STORE;
+    return new Member(suspended.id(), store, suspended.acceptor(), Role.ACCEPTOR);
+  }
+
+  private static byte[] register(Directory directory, GroupEntry group) {
+    return Verdict.decode(directory.query(
+        ByteBuffer.wrap(new Order.Swap(group.id(), new byte[0], new byte[0]).encode()))).bytes();
   }
 
   private static Optional<GroupEntry> placed(Directory directory, Order order) {

@@ -110,10 +110,14 @@ final class HostOperator {
   private void create(int group) {
     List<Variant> variants = world.options.variants();
     Shape shape = GroupShapes.shape(variants.get((firstVariant + group) % variants.size()));
-    Administration.NewGroup wanted = new Administration.NewGroup(
-        GroupSpec.named(name(group)).variant(shape.variant()).copies(shape.roles().size()),
-        hosts -> shape, random.nextLong(), false);
-    this.<GroupId>ask("create " + name(group), (host, then) -> host.create(wanted, then));
+    create(
+        GroupSpec.named(name(group)).variant(shape.variant()).copies(shape.roles().size()), shape);
+  }
+
+  void create(GroupSpec spec, Shape shape) {
+    Administration.NewGroup wanted =
+        new Administration.NewGroup(spec, hosts -> shape, random.nextLong(), false);
+    this.<GroupId>ask("create " + spec.name(), (host, then) -> host.create(wanted, then));
   }
 
   void ask(HostChange change) {

@@ -1,0 +1,127 @@
+package io.synod.testkit.simulator.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.api.host.GroupSpec;
+import io.synod.api.host.HostChange;
+import io.synod.api.plugin.Settings;
+import io.synod.host.HostContext;
+import io.synod.host.Request;
+import io.synod.host.directory.Shape;
+import io.synod.testkit.oracle.Violation;
+import io.synod.testkit.simulator.Alteration;
+import io.synod.testkit.simulator.HostSimulations;
+import io.synod.testkit.simulator.OptionsAccess;
+import io.synod.testkit.simulator.workload.Workload;
+import io.synod.testkit.simulator.world.EventSimulator;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Hosts with one group and all oracles, but no faults. The master is alone on the first three. */
+final class ScriptedHosts {
+  private static final String GROUP = "g";
+  private static final int FOUNDERS = 3;
+  private static final int HOSTS = 7;
+
+  private final HostWorld world;
+  private final HostOperator operator;
+  private final HostRecovery recovery;
+
+  ScriptedHosts(String variant, Alteration alteration) {
+    HostOptions options = new HostOptions(
+        HOSTS, 1, HostSimulations.variants(List.of(variant)), alteration, Optional.empty());
+    world = new HostWorld(OptionsAccess.of(HostSimulations.of(options).seed(1)), options,
+        Settings.DEFAULTS, FOUNDERS,
+        Optional.of(new Workload.Load(6, 200 * EventSimulator.MILLI, true, true)));
+    operator = new HostOperator(world);
+    recovery = new HostRecovery(world, operator);
+    world.firstHosts().forEach(SimulatedHost::start);
+    run(2);
+  }
+
+  /** The host at which the copy with that position is founded. */
+  SimulatedHost host(int position) {
+    return world.hosts.get(FOUNDERS + position);
+  }
+
+  /** A host that has no copy at first. */
+  SimulatedHost spare() {
+    return world.hosts.get(HOSTS - 1);
+  }
+
+  /** Creates the group, and lets its clients work for a while. */
+  void create() {
+    Shape shape = GroupShapes.shape(world.options.variants().get(0));
+    GroupSpec spec = GroupSpec.named(GROUP).variant(shape.variant()).on(
+        IntStream.range(0, shape.roles().size()).mapToObj(i -> host(i).name()).toList());
+    operator.create(spec, shape);
+    run(2);
+    clients().start();
+    run(2);
+  }
+
+  void move(SimulatedHost from, SimulatedHost to) {
+    operator.ask(new HostChange.Move(GROUP, from.name(), to.name()));
+    run(3);
+  }
+
+  /** The host is down until the test starts it. */
+  void stop(SimulatedHost host) {
+    host.crash(Long.MAX_VALUE / 2);
+  }
+
+  void startWith(SimulatedHost host, HostDisk.Image image, SimulatedHost.Content content) {
+    stop(host);
+    host.spoil(content);
+    host.disk().restore(image);
+    host.start();
+  }
+
+  RunningReplica replica(int position) {
+    return host(position).running().orElseThrow().replicas().get(0);
+  }
+
+  /** The replica that an application gets there. */
+  Optional<HostContext.Running> offeredBy(SimulatedHost host) {
+    List<HostContext.Running> offered = new ArrayList<>();
+    host.running().orElseThrow().ask(core -> core.replica(GROUP, new Request<>() {
+      @Override
+      public void done(Optional<HostContext.Running> found) {
+        found.ifPresent(offered::add);
+      }
+
+      @Override
+      public void failed(RuntimeException why) {
+        throw why;
+      }
+    }));
+    run(1);
+    return offered.stream().findFirst();
+  }
+
+  Workload clients() {
+    return group().workload().orElseThrow();
+  }
+
+  private SimulatedGroup group() {
+    return world.group(world.master.entries().group(GROUP).orElseThrow());
+  }
+
+  void run(int seconds) {
+    if (!world.hasEnded()) {
+      world.runFor(seconds * EventSimulator.SECOND);
+    }
+  }
+
+  /** Ends as each run does: all must serve, vote and rest. */
+  List<Violation> finish() {
+    operator.finish();
+    if (recovery.run()) {
+      group().ended(recovery.learners(group()));
+    }
+    assertThat(world.findings.exemptions()).isEmpty();
+    return world.simulator.violations();
+  }
+}
