@@ -127,6 +127,13 @@ final class LogComparison {
     tell(peer, true);
   }
 
+  /** An answer may be lost, and only two replicas report to each other without being asked. */
+  void askIfUnheard(NodeId peer) {
+    if (!heard(peer) && !(replicas.contains(peer) && replicas.contains(context.self()))) {
+      ask(peer);
+    }
+  }
+
   /**
    * Keeps a message until its sender has reported the state of its log. If the sender had to repeat
    * the message instead, a node with a bad connection might never get an answer.

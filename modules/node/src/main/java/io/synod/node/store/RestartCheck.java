@@ -211,6 +211,8 @@ final class RestartCheck {
     for (NodeId peer : asked) {
       if (!recorded.contains(peer)) {
         ask(peer);
+      } else {
+        logs.askIfUnheard(peer);
       }
     }
   }
