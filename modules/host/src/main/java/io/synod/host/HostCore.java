@@ -205,7 +205,8 @@ public final class HostCore {
 
   private void replicaNow(String group, Request<Optional<HostContext.Running>> request) {
     Optional<LocalReplica> best = replicas.of(group).stream().filter(r -> !r.group().isMaster())
-        .max(Comparator.comparing(replica -> replica.lastReport().hasLeader()));
+        .max(Comparator.comparing(LocalReplica::hasState)
+            .thenComparing(replica -> replica.lastReport().hasLeader()));
     Optional<HostContext.Running> loop = best.flatMap(replicas::need);
     if (best.isEmpty() || loop.isPresent()) {
       request.done(loop);

@@ -20,6 +20,7 @@ final class LocalReplica implements ReplicaPlan.Link {
   private final Owner owner;
   private final Copy copy;
   private GroupEntry group;
+  private boolean hasState = true;
   private Stage stage = new Waiting();
   private ReplicaReport report = ReplicaReport.WAITING;
 
@@ -69,6 +70,11 @@ final class LocalReplica implements ReplicaPlan.Link {
         : report;
   }
 
+  /** False for an auxiliary, unless it was leaving already when this host started. */
+  boolean hasState() {
+    return hasState;
+  }
+
   boolean isWaiting() {
     return stage instanceof Waiting;
   }
@@ -92,6 +98,10 @@ final class LocalReplica implements ReplicaPlan.Link {
 
   void assign(GroupEntry newer) {
     group = newer;
+    int position = newer.layout().copies().indexOf(copy);
+    if (position >= 0) {
+      hasState = newer.shape().roles().get(position).learns();
+    }
     running().ifPresent(loop -> loop.post(replica -> replica.assign(newer)));
   }
 
