@@ -10,7 +10,6 @@ import io.synod.api.model.Era;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
-import io.synod.api.model.Role;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.host.directory.Copy;
 import io.synod.host.directory.GroupEntry;
@@ -22,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -39,6 +39,8 @@ final class GroupKeeper {
   private static final long TRANSFER_AGAIN_NANOS = Duration.ofSeconds(10).toNanos();
   /** The master hears of a complete era a moment after the group. */
   private static final long SETTLE_AGAIN_NANOS = Duration.ofMillis(200).toNanos();
+  /** A founder gets its vote by itself, so thousands of new groups need no change for that. */
+  private static final long FOUNDING_NANOS = Duration.ofSeconds(3).toNanos();
   /** A change is refused while that of an earlier leader or target ends. */
   private static final int USUAL_REFUSALS = 4;
   /** Under load no report is quite up to date. */
@@ -55,6 +57,7 @@ final class GroupKeeper {
   private Optional<List<Long>> changingTo = Optional.empty();
   /** What was decided when the members were first seen to be those of this era. */
   private Optional<Map.Entry<Era, InstanceId>> reached = Optional.empty();
+  private OptionalLong withoutVoteSince = OptionalLong.empty();
   private long refusals;
 
   GroupKeeper(NodeCore core, ProtocolStack layers, HostLink host, GroupEntry entry) {
@@ -73,9 +76,10 @@ final class GroupKeeper {
     }
   }
 
-  /** Whether the node must stay awake for a move. */
+  /** Whether the node must stay awake for a change of members. */
   boolean isMoving() {
-    return waiting || layers.broadcast().leading() && (entry.layout().moving() || !isOnTarget());
+    return waiting || layers.broadcast().leading()
+        && (entry.layout().moving() || withoutVoteSince.isPresent() || !isOnTarget());
   }
 
   /** The replica that should lead in the place of this one, if its host seems fit. */
@@ -91,15 +95,14 @@ final class GroupKeeper {
     if (waiting || now() - nextTry < 0 || !layers.broadcast().leading()) {
       return;
     }
+    Optional<Member> emptied = emptiedMember(reachable);
     if (!isOnTarget()) {
       confirmAndChange();
+    } else if (emptied.isPresent()) {
+      change(layers.configurations().current(), entry,
+          new Change.Replace(emptied.get().id(), Seat.of(emptied.get())));
     } else if (entry.layout().moving()) {
       settleIfCopied();
-    } else if (entry.isMaster() && emptiedFounder().isPresent()) {
-      Seat seat = emptiedFounder().orElseThrow();
-      waiting = true;
-      core.members().client().change(Optional.of(layers.configurations().current()),
-          new Change.Replace(seat.id(), seat), new Changed());
     } else if (now() - nextTransfer >= 0) {
       InstanceId decided = layers.broadcast().decided();
       InstanceId recent = decided.plus(-Math.min(MAX_LAG, decided.minus(InstanceId.NONE)));
@@ -112,12 +115,19 @@ final class GroupKeeper {
     }
   }
 
-  /** If a founder loses its disk before it has registered, the directory cannot notice that. */
-  private Optional<Seat> emptiedFounder() {
-    MembershipStatus members = core.members().status();
-    return entry.layout().copies().stream().filter(copy -> members.memberStatuses().stream()
-            .anyMatch(its -> its.id().equals(copy.id()) && its.isHeard() && !its.votes()))
-        .findFirst().map(copy -> copy.seat(Role.ACCEPTOR));
+  /**
+   * A member that runs with a new store, which the directory cannot notice: its host has started
+   * with an old copy from before the replica was made, or was emptied before it first registered.
+   */
+  private Optional<Member> emptiedMember(Predicate<NodeId> reachable) {
+    MembershipStatus status = core.members().status();
+    Optional<Member> found = status.configuration().members().stream()
+        .filter(member -> member.role().votes() && reachable.test(member.id())
+            && !status.votes(member.id())).findFirst();
+    withoutVoteSince =
+        found.isEmpty() ? OptionalLong.empty() : OptionalLong.of(withoutVoteSince.orElse(now()));
+    return found.filter(
+        member -> entry.isMaster() || now() - withoutVoteSince.getAsLong() >= FOUNDING_NANOS);
   }
 
   private Configuration lastEra() {
@@ -140,12 +150,17 @@ final class GroupKeeper {
     host.ask(HostMessage.Call.Kind.QUERY, new Order.Confirm(target.id(), target.layout().numbers()),
         answer -> {
           if (answer.status() == HostMessage.Answer.Status.DONE) {
-            changingTo = Optional.of(target.layout().numbers());
-            core.members().client().change(Optional.of(era), change, new Changed());
+            change(era, target, change);
           } else {
             done(RETRY_NANOS);
           }
         });
+  }
+
+  private void change(Era era, GroupEntry target, Change change) {
+    waiting = true;
+    changingTo = Optional.of(target.layout().numbers());
+    core.members().client().change(Optional.of(era), change, new Changed());
   }
 
   private final class Changed implements ReconfigurationClient.Listener {

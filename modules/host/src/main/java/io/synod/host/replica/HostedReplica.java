@@ -121,6 +121,10 @@ public final class HostedReplica implements MessageHandler {
   public void onEnvelope(NodeId from, HostMessage.Envelope envelope) {
     PeerReplica peer = peers.at(from, envelope.from());
     note(peer.heard(envelope.message(), envelope.run()));
+    if (envelope.message() instanceof ReconfigMessage.Notice notice && notice.withoutVote()
+        && layers.broadcast().leading()) {
+      work();
+    }
     core.onMessage(peer.id(), envelope.message());
   }
 

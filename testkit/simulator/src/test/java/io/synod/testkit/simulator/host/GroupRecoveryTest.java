@@ -1,0 +1,93 @@
+package io.synod.testkit.simulator.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.api.message.HostMessage;
+import io.synod.api.message.StoreCheckMessage;
+import io.synod.api.model.NodeId;
+import io.synod.host.HostContext;
+import io.synod.testkit.decorator.ForwardingEnvironment;
+import io.synod.testkit.simulator.Alteration;
+import io.synod.testkit.simulator.world.EventSimulator;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Groups serve and get all their votes back after losses and stalled moves. */
+class GroupRecoveryTest {
+  @ParameterizedTest
+  @CsvSource({"multi-paxos,0", "vertical-paxos,1", "cheap-paxos,1", "cheap-paxos,2"})
+  void aFounderThatAnOldCopyOfItsHostCreatesAgainGetsAVote(String variant, int position) {
+    ScriptedHosts hosts = new ScriptedHosts(variant, Alteration.NONE);
+    HostDisk.Image image = hosts.host(position).disk().copy();
+    hosts.create();
+    restoreWhileIdle(hosts, hosts.host(position), image);
+    assertThat(hosts.finish()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"multi-paxos,0", "vertical-paxos,1", "cheap-paxos,1", "cheap-paxos,2"})
+  void aMovedCopyThatAnOldCopyOfItsHostCreatesAgainGetsAVote(String variant, int position) {
+    ScriptedHosts hosts = new ScriptedHosts(variant, Alteration.NONE);
+    HostDisk.Image image = hosts.spare().disk().copy();
+    hosts.create();
+    hosts.move(hosts.host(position), hosts.spare());
+    restoreWhileIdle(hosts, hosts.spare(), image);
+    assertThat(hosts.finish()).isEmpty();
+  }
+
+  private static void restoreWhileIdle(
+      ScriptedHosts hosts, SimulatedHost host, HostDisk.Image image) {
+    hosts.clients().finish();
+    hosts.run(10);
+    hosts.startWith(host, image, SimulatedHost.Content.SPOILED);
+  }
+
+  @Test
+  void aRestartedAuxiliaryAsksAgainForTheLogOfTheLastMainAcceptor() {
+    AtomicBoolean lossy = new AtomicBoolean();
+    ScriptedHosts hosts = new ScriptedHosts("cheap-paxos", losesLogStates(lossy));
+    hosts.create();
+    lossy.set(true);
+    hosts.stop(hosts.host(1));
+    hosts.host(1).empty();
+    hosts.host(2).crash(0);
+    hosts.run(3);
+    lossy.set(false);
+    hosts.host(1).start();
+    assertThat(hosts.finish()).isEmpty();
+  }
+
+  @Test
+  void aHostWithTwoCopiesGivesRequestsToTheOneThatIsNoAuxiliary() {
+    ScriptedHosts hosts = new ScriptedHosts("cheap-paxos", Alteration.NONE);
+    hosts.create();
+    RunningReplica main = hosts.replica(0);
+    hosts.stop(hosts.host(1));
+    hosts.replica(2).pause(10 * EventSimulator.SECOND, false);
+    hosts.move(hosts.host(0), hosts.spare());
+    hosts.move(hosts.host(2), hosts.host(0));
+    assertThat(hosts.host(0).running().orElseThrow().replicas()).hasSize(2);
+    assertThat(hosts.offeredBy(hosts.host(0))).containsSame(main);
+    hosts.host(1).start();
+    assertThat(hosts.finish()).isEmpty();
+  }
+
+  private static HostAlteration losesLogStates(AtomicBoolean lossy) {
+    return new HostAlteration() {
+      @Override
+      public HostContext.Environment environment(HostContext.Environment network, long store) {
+        return new ForwardingEnvironment(network) {
+          @Override
+          public void send(NodeId host, HostMessage message) {
+            if (!(lossy.get() && message instanceof HostMessage.Envelope envelope
+                && envelope.message() instanceof StoreCheckMessage.LogState)) {
+              network.send(host, message);
+            }
+          }
+        };
+      }
+    };
+  }
+}
