@@ -45,6 +45,11 @@ public record HostContext(
     /** Runs a task on the loop of the host, in order. Any thread. An exception stops the host. */
     void post(Runnable task);
 
+    /** Whether many replicas wait for a thread, so that what can wait should. */
+    default boolean isBusy() {
+      return false;
+    }
+
     /** Makes that the result of {@link #liveness}, before any task that is posted later runs. */
     void publish(Liveness hosts);
 

@@ -39,6 +39,7 @@ final class HostPeers {
   private long masterVersion = NO_MASTER;
   private boolean leadsMaster;
   private long tickedAt;
+  private boolean counting;
   private Liveness liveness = Liveness.UNKNOWN;
   private Runnable onChange = () -> {};
 
@@ -89,7 +90,17 @@ final class HostPeers {
     publish();
   }
 
+  /** Silence counts only behind what waits for the loop, because that may end it. */
   void tick() {
+    if (!counting) {
+      counting = true;
+      context.environment().post(this::countSilence);
+    }
+    beat();
+  }
+
+  private void countSilence() {
+    counting = false;
     long passed = Math.min(context.clock().nanos() - tickedAt, 2 * timeout / BEATS_PER_TIMEOUT);
     tickedAt = context.clock().nanos();
     peers.forEach((name, peer) -> {
@@ -97,7 +108,6 @@ final class HostPeers {
       peer.untilSteady -= passed;
     });
     publish();
-    beat();
   }
 
   /** Tells the others at once what the own replica of the master is now. */

@@ -27,6 +27,8 @@ final class ReplicaTable {
   private static final long STARTING_NANOS = Duration.ofSeconds(2).toNanos();
   /** So many resting replicas learn of a failure in a second. Those with requests know at once. */
   private static final int TOLD_PER_SECOND = 1_000;
+  /** Each one that wakes adds work for seconds, which a busy host would never catch up with. */
+  private static final int TOLD_WHILE_BUSY = 25;
 
   private final HostContext context;
   private final HostRecords records;
@@ -174,7 +176,8 @@ final class ReplicaTable {
       }
     }
     startMore();
-    long left = Math.max(1, TOLD_PER_SECOND * intervalNanos / Duration.ofSeconds(1).toNanos());
+    int rate = context.environment().isBusy() ? TOLD_WHILE_BUSY : TOLD_PER_SECOND;
+    long left = Math.max(1, rate * intervalNanos / Duration.ofSeconds(1).toNanos());
     for (Iterator<LocalReplica> next = untold.iterator(); left > 0 && next.hasNext(); left--) {
       next.next().running().ifPresent(loop -> loop.post(HostedReplica::onLiveness));
       next.remove();

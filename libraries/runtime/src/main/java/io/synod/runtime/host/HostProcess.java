@@ -205,6 +205,11 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   }
 
   @Override
+  public boolean isBusy() {
+    return parts.pool().isCrowded();
+  }
+
+  @Override
   public HostContext.Running start(ReplicaPlan plan) {
     HostedNode node = new HostedNode(plan, parts);
     replicas.put(node, new CompletableFuture<>());

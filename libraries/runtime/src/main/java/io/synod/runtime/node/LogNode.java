@@ -113,7 +113,10 @@ final class LogNode implements NodeKind<Node> {
     network = new TransportNetwork(assembled.transport(), config.members(), measurements, running);
     passives = new PassiveAcceptorThreads(
         config, layers.context(), this::fromPassive, this::inbox, measurements);
-    core = new NodeCore(layers, new Surroundings(network, new ProcessSpace(capacity, output()),
+    // A host watches its disk for all replicas. Else one stall would move thousands of leaders.
+    ProcessSpace space =
+        new ProcessSpace(capacity, () -> !threads.shared() && output().isDiskSlow());
+    core = new NodeCore(layers, new Surroundings(network, space,
         passives, Optional.of(OwnSettings.of(config)), config.equalAtAllNodes(),
         limits -> FrameLimit.validationError(config, limits), this::addWarnings));
     output().connect(passives, core.peers()::sendsTo, measurements);

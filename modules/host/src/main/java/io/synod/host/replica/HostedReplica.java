@@ -4,9 +4,11 @@ import io.synod.api.effect.Clock;
 import io.synod.api.effect.MessageHandler;
 import io.synod.api.effect.Timers;
 import io.synod.api.host.GroupId;
+import io.synod.api.message.BroadcastMessage;
 import io.synod.api.message.HostMessage;
 import io.synod.api.message.Message;
 import io.synod.api.message.ReconfigMessage;
+import io.synod.api.message.RegisterMessage;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.ProtocolStack;
@@ -98,7 +100,10 @@ public final class HostedReplica implements MessageHandler {
       Urgency urgency = Urgency.of(message);
       if (urgency != Urgency.ROUTINE && peer.isReachable(host.liveness())) {
         note(urgency);
-        peer.givenWork(workedAt);
+        if (!(message instanceof RegisterMessage.Reply
+            || message instanceof BroadcastMessage.Decided)) { // nothing answers these
+          peer.givenWork(workedAt);
+        }
       }
       return new HostLink.Outgoing(peer.copy().host(), peer.copy().number(), message);
     });
@@ -114,6 +119,9 @@ public final class HostedReplica implements MessageHandler {
   private void repeat() {
     Liveness hosts = host.liveness();
     repeatedAt = clock.nanos();
+    if (timers.isOverloaded()) {
+      peers.forEach(PeerReplica::excuse);
+    }
     peers.forEach(peer -> peer.repeat(hosts, repeatedAt, core));
   }
 

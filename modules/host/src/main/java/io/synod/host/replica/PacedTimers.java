@@ -21,6 +21,9 @@ final class PacedTimers implements Timers {
   /** A group that decides values all the time shows by that what most of its timers would ask. */
   private static final long FLOWING_NANOS = Duration.ofSeconds(3).toNanos();
   private static final int PAUSE_PER_LATENESS = 8;
+  /** One stall of the process is no overload, so a longer pause needs several late runs. */
+  private static final int GROWTH = 4;
+  private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(16).toNanos();
 
   /** The least time between two runs of the longer timers. */
   enum Pace {
@@ -47,11 +50,12 @@ final class PacedTimers implements Timers {
   private long ranAt;
   /** Whether a value was decided during the present pause. */
   private boolean flowing;
-  /** The least pause, by how late the last timer was. */
+  /** The least pause, by how late the last ones have ended. */
   private long backOff;
   /** A short timer that sets another one polls. */
   private boolean inShortTimer;
   private Timer next;
+  private long nextDue;
 
   /** {@code before} and {@code after} surround each run of the longer timers. */
   PacedTimers(Timers timers, Clock clock, Runnable before, Runnable after) {
@@ -60,7 +64,7 @@ final class PacedTimers implements Timers {
     this.before = before;
     this.after = after;
     this.ranAt = clock.nanos();
-    this.next = measured(pace.nanos, this::endOfPause);
+    this.next = pause(pace.nanos);
   }
 
   @Override
@@ -68,7 +72,7 @@ final class PacedTimers implements Timers {
     if (delayNanos < EXACT_NANOS) {
       return timers.after(delayNanos, task);
     } else if (delayNanos < LONG_NANOS) {
-      return measured(inShortTimer ? relaxed(delayNanos) : delayNanos, () -> runShort(task));
+      return timers.after(inShortTimer ? relaxed(delayNanos) : delayNanos, () -> runShort(task));
     }
     Paced timer = new Paced(clock.nanos() + Math.min(delayNanos, Long.MAX_VALUE / 2), task);
     pending.add(timer);
@@ -78,19 +82,26 @@ final class PacedTimers implements Timers {
   /** The next command of a busy group usually makes the task needless. */
   @Override
   public Timer lazily(long delayNanos, Runnable task) {
-    return measured(pace == Pace.STEADY ? relaxed(delayNanos) : delayNanos, task);
+    return timers.after(pace == Pace.STEADY ? relaxed(delayNanos) : delayNanos, task);
   }
 
   private long relaxed(long delayNanos) {
-    return Math.max(delayNanos, Math.max(LONG_NANOS, backOff));
+    return Math.max(delayNanos, Math.max(LONG_NANOS, Math.min(Pace.STEADY.nanos, backOff)));
   }
 
-  private Timer measured(long delayNanos, Runnable task) {
-    long due = clock.nanos() + delayNanos;
-    return timers.after(delayNanos, () -> {
-      backOff = Math.min(Pace.STEADY.nanos, PAUSE_PER_LATENESS * (clock.nanos() - due));
-      task.run();
+  private Timer pause(long nanos) {
+    nextDue = clock.nanos() + nanos;
+    return timers.after(nanos, () -> {
+      long limit = Math.min(MAX_PAUSE_NANOS, Math.max(Pace.STEADY.nanos, GROWTH * backOff));
+      backOff = Math.min(limit, PAUSE_PER_LATENESS * (clock.nanos() - nextDue));
+      endOfPause();
     });
+  }
+
+  /** Whether the host is so short of time that even a steady pace is too quick. */
+  boolean isOverloaded() {
+    return pace != Pace.RESTING
+        && Math.max(backOff, PAUSE_PER_LATENESS * (clock.nanos() - nextDue)) >= Pace.STEADY.nanos;
   }
 
   private void runShort(Runnable task) {
@@ -104,7 +115,12 @@ final class PacedTimers implements Timers {
   }
 
   void pace(Pace other) {
-    if (other != pace) {
+    if (pace == Pace.RESTING && other == Pace.STEADY) {
+      // Thousands may wake at once, and their requests come first.
+      pace = other;
+      backOff = 0;
+      next = pause(pace.nanos);
+    } else if (other != pace) {
       pace = other;
       schedule();
     }
@@ -117,8 +133,7 @@ final class PacedTimers implements Timers {
   private void schedule() {
     next.cancel();
     if (pace != Pace.RESTING) {
-      long pause = Math.max(pace.nanos, backOff);
-      next = measured(Math.max(0, ranAt + pause - clock.nanos()), this::endOfPause);
+      next = pause(Math.max(0, ranAt + Math.max(pace.nanos, backOff) - clock.nanos()));
     }
   }
 
@@ -126,7 +141,7 @@ final class PacedTimers implements Timers {
     boolean waits = flowing && pace == Pace.STEADY && clock.nanos() - ranAt < FLOWING_NANOS;
     flowing = false;
     if (waits) {
-      next = measured(pace.nanos, this::endOfPause);
+      next = pause(pace.nanos);
     } else {
       run();
     }

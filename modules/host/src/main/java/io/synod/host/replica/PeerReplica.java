@@ -82,6 +82,11 @@ final class PeerReplica {
     owesSince = owesSince.isEmpty() ? OptionalLong.of(now) : owesSince;
   }
 
+  /** Its answers may wait at this host, or its own is as busy. */
+  void excuse() {
+    owesSince = overdue ? owesSince : OptionalLong.empty();
+  }
+
   void missing() {
     standing = standing == Standing.HEARD || standing == Standing.MISSING
         ? Standing.MISSING : Standing.DOWN;

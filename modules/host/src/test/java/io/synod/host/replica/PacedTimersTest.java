@@ -57,6 +57,22 @@ class PacedTimersTest {
   }
 
   @Test
+  void onlyALastingOverloadMakesPausesLongerThanASecond() {
+    every(50);
+    lateness = 3_000 * MILLI;
+    time.advance(100);
+    lateness = 0;
+    time.advance(3_100);
+    assertThat(runsIn(1_000)).isEqualTo(1);
+    assertThat(timers.isOverloaded()).isFalse();
+
+    lateness = 3_000 * MILLI;
+    time.advance(20_000);
+    assertThat(runsIn(57_000)).isEqualTo(3);
+    assertThat(timers.isOverloaded()).isTrue();
+  }
+
+  @Test
   void timersRunSeldomOnlyWhileValuesAreDecided() {
     every(50);
     timers.pace(PacedTimers.Pace.STEADY);

@@ -77,11 +77,12 @@ public final class Diagnosis {
   public void check() {
     causes.check();
     backlog.check(leader());
-    lastOutage = knownProblem().filter(Finding::isOutage);
+    Optional<Finding> known = knownProblem();
+    lastOutage = known.filter(Finding::isOutage);
     if (mayWork()) {
       workedAt = context.clock().nanos();
     }
-    log.update(find(), warnings());
+    log.update(find(known), warnings(known));
   }
 
   /**
@@ -125,12 +126,13 @@ public final class Diagnosis {
 
   /** Why the next failure would do more harm than usual; empty if it would not. */
   Optional<String> warning() {
-    return warnings().stream().map(Finding::text).reduce((one, other) -> one + ". Also: " + other);
+    return warnings(knownProblem()).stream().map(Finding::text)
+        .reduce((one, other) -> one + ". Also: " + other);
   }
 
-  private List<Finding> warnings() {
+  private List<Finding> warnings(Optional<Finding> knownProblem) {
     List<Finding> all = new ArrayList<>();
-    if (knownProblem().isEmpty() && !members.active().isAuxiliary(context.self())) {
+    if (knownProblem.isEmpty() && !members.active().isAuxiliary(context.self())) {
       all.addAll(risks.all());
     }
     proposerWithNewStore().ifPresent(all::add);
@@ -150,7 +152,11 @@ public final class Diagnosis {
   }
 
   private Optional<Finding> find() {
-    Optional<Finding> known = knownProblem().or(disks::problem);
+    return find(knownProblem());
+  }
+
+  private Optional<Finding> find(Optional<Finding> knownProblem) {
+    Optional<Finding> known = knownProblem.or(disks::problem);
     long commands = replica.commandsStalledNanos();
     long stalled = Math.max(commands, replica.readsStalledNanos());
     if (stalled < Finding.GRACE_NANOS || members.active().isAuxiliary(context.self())) {

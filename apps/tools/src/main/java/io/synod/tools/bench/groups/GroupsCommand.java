@@ -105,8 +105,10 @@ public final class GroupsCommand implements Tool {
       throws IOException, InterruptedException {
     Path directory = Directories.temporary("--directory", parent, "synod-bench-").toAbsolutePath();
     List<String> command = new ArrayList<>(Comparison.java());
-    // Thousands of groups touch much memory, whichever system runs them.
-    command.addAll(List.of("-XX:+UseParallelGC", "-Xmn64m", "-XX:+UseTransparentHugePages"));
+    // Thousands of groups touch much memory, whichever system runs them. A heap that
+    // starts small would grow by one full collection after the other.
+    command.addAll(List.of(
+        "-XX:+UseParallelGC", "-XX:InitialRAMPercentage=25", "-XX:+UseTransparentHugePages"));
     command.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "-cp", classPath,
         PartProcess.class.getName(), part.name(), system, "" + seconds, directory.toString()));
     sizes.forEach(size -> command.add("" + size));

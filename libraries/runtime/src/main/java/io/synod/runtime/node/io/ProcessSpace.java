@@ -4,15 +4,16 @@ import io.synod.api.membership.DiskState;
 import io.synod.node.peers.OwnSpace;
 import io.synod.runtime.node.monitor.Capacity;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** Tells the core of a node how its disk and its heap are. */
-public record ProcessSpace(Capacity capacity, ProcessOutput output) implements OwnSpace {
+public record ProcessSpace(Capacity capacity, BooleanSupplier isDiskSlow) implements OwnSpace {
   @Override
   public DiskState disk() {
     if (capacity.disk().isFull()) {
       return DiskState.FULL;
     }
-    return output.isDiskSlow() ? DiskState.SLOW : DiskState.GOOD;
+    return isDiskSlow.getAsBoolean() ? DiskState.SLOW : DiskState.GOOD;
   }
 
   @Override

@@ -20,6 +20,7 @@ public final class LoopPool implements AutoCloseable {
   private static final long RUNNING_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
   private static final long WAITING_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
   private static final int MAX_MORE = 512;
+  private static final int CROWD_PER_THREAD = 32;
   private static final long SPARE_SECONDS = 10;
 
   private final int size = Math.max(2, Runtime.getRuntime().availableProcessors());
@@ -50,6 +51,11 @@ public final class LoopPool implements AutoCloseable {
   /** For how long the present turn of a loop of a pool has run; 0 if there is none. Any thread. */
   public static long turnNanos(EventLoop loop) {
     return loop.thread() instanceof Worker worker ? worker.busyNanos() : 0;
+  }
+
+  /** Whether many loops wait for their turn. Any thread. */
+  public boolean isCrowded() {
+    return threads.getQueue().size() > CROWD_PER_THREAD * size;
   }
 
   LoopRunner runner(EventLoop loop) {
