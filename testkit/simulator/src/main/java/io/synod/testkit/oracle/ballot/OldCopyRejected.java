@@ -20,6 +20,7 @@ import io.synod.testkit.oracle.Oracle;
 import io.synod.testkit.oracle.ViolationReporter;
 import io.synod.testkit.oracle.history.StoreContent;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,6 +37,7 @@ import java.util.TreeSet;
 public final class OldCopyRejected extends Oracle {
   /** The store of each node. */
   private final Map<NodeId, Incarnation> stores = new TreeMap<>();
+  private final Set<List<Object>> seenStores = new LinkedHashSet<>();
   /** For each node, the start that each peer has recorded of it. */
   private final Map<NodeId, Map<NodeId, StoreStart>> recorded = new TreeMap<>();
   private final Map<NodeId, Copy> copies = new TreeMap<>();
@@ -106,6 +108,10 @@ public final class OldCopyRejected extends Oracle {
 
   @Override
   public void started(NodeRun run) {
+    if (seenStores.add(List.of(run.node(), run.incarnation()))
+        && former.containsKey(run.node()) && stores.containsKey(run.node())) {
+      emptied(run.node()); // the copy of a host is older than this replica, which is made again
+    }
     // A crash may end the replay early, so the content of the same disk is kept.
     if (!run.incarnation().equals(stores.put(run.node(), run.incarnation()))) {
       contents.put(run.node(), new StoreContent());

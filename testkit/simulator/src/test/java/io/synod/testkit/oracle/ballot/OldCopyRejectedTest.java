@@ -69,6 +69,16 @@ class OldCopyRejectedTest {
   }
 
   @Test
+  void aStoreThatIsMadeAgainIsNoOldCopyAndMayLoseNoData() {
+    putBack(1);
+    NodeRun made = new NodeRun(Recorded.N1, new Incarnation(999), 3, true);
+    oracle.started(made);
+    oracle.queued(made, Recorded.N1,
+        new Accepted(new Ballot(0, Recorded.N3, 0), made.incarnation(), Recorded.at(3)));
+    assertThat(lost).isFalse();
+  }
+
+  @Test
   void aLateAnswerToADeletedStoreDoesNotCountForTheNextOne() {
     oracle.started(Recorded.L1);
     oracle.sent(Recorded.L2, Recorded.N1, new StartRecorded(new Incarnation(999), StoreStart.NONE));
