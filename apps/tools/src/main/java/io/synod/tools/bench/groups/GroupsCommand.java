@@ -105,10 +105,10 @@ public final class GroupsCommand implements Tool {
       throws IOException, InterruptedException {
     Path directory = Directories.temporary("--directory", parent, "synod-bench-").toAbsolutePath();
     List<String> command = new ArrayList<>(Comparison.java());
-    // Thousands of groups touch much memory, whichever system runs them. A heap that
-    // starts small would grow by one full collection after the other.
-    command.addAll(List.of(
-        "-XX:+UseParallelGC", "-XX:InitialRAMPercentage=25", "-XX:+UseTransparentHugePages"));
+    // Groups touch much memory, whichever system runs them, and new pages are expensive. But a heap
+    // for ten thousand would grow by one full collection after the other.
+    command.addAll(List.of("-XX:+UseParallelGC", "-XX:+UseTransparentHugePages",
+        part == Part.idle ? "-XX:InitialRAMPercentage=25" : "-Xmn64m"));
     command.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "-cp", classPath,
         PartProcess.class.getName(), part.name(), system, "" + seconds, directory.toString()));
     sizes.forEach(size -> command.add("" + size));
