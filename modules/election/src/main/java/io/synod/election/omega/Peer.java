@@ -2,6 +2,7 @@ package io.synod.election.omega;
 
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
+import java.util.Collections;
 import java.util.Set;
 
 /**
@@ -25,7 +26,7 @@ final class Peer {
   private long silence;
   private NodeId report;
   private long reportAge;
-  private Set<NodeId> listed = Set.of();
+  private Set<NodeId> listed = Collections.emptySortedSet();
 
   Peer(NodeId id, AdaptiveTimeout timeout) {
     this.id = id;

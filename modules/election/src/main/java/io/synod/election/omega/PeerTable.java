@@ -193,7 +193,8 @@ final class PeerTable {
    */
   Set<NodeId> unheardFor(Peer leader) {
     BitSet unheard = those(peer -> peer != self && peer.isMainAcceptor() && !peer.trusted());
-    return !unheard.isEmpty() && needsNoSupport(leader) ? ids(unheard) : Set.of();
+    return !unheard.isEmpty() && needsNoSupport(leader)
+        ? ids(unheard) : Collections.emptySortedSet();
   }
 
   /** The leader's side of {@link #unheardFor}. */
