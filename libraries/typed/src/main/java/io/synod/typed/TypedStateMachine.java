@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Replicates one record as the state of an application; see {@link Types}. All replicas reject
@@ -41,6 +42,7 @@ public final class TypedStateMachine<S> implements StateMachine {
   private final SnapshotFormat snapshots;
   private final Optional<SortedBytes.Store> disk;
   private Tables tables;
+  private List<Guard> guards;
   private ReplicatedState now;
   /** Empty until the first note. */
   private Optional<Agreement> agreement = Optional.empty();
@@ -67,6 +69,14 @@ public final class TypedStateMachine<S> implements StateMachine {
     byte[] copy = types.encode(new ReplicatedState(0, 1, new TreeMap<>(), initial));
     this.now = types.decode(ReplicatedState.class, copy, 1);
     this.tables = new Tables(types, now.state(), disk);
+    this.guards = guardsOfState();
+  }
+
+  private List<Guard> guardsOfState() {
+    ValueCodecs codecs = types.use(Codec::values);
+    return Stream.of(types.state().getRecordComponents())
+        .map(field -> RecordField.of(field, codecs).held(now.state()))
+        .filter(Guard.class::isInstance).map(Guard.class::cast).toList();
   }
 
   /**
@@ -95,6 +105,9 @@ public final class TypedStateMachine<S> implements StateMachine {
       return result(announcement, now.version());
     } else if (!(decoded instanceof Command<?, ?>)) {
       throw new CommandRejectedException("the command was not applied: it is of no command type");
+    }
+    for (Guard guard : guards) {
+      guard.check(command(decoded), context.tokenFloor());
     }
     ReplicatedState next = now.applied(context.tokenFloor());
     Object result = tables.change(() -> apply(command(decoded), next, context));
@@ -245,6 +258,7 @@ public final class TypedStateMachine<S> implements StateMachine {
       return new byte[0]; // announceVersion() only waits until this replica has caught up
     }
     Query<?, ?> decoded = types.decode(Query.class, bytes, now.version());
+    guards.forEach(guard -> guard.check(decoded));
     Object answer = query(decoded).answer(state(), now.context(context.timeMillis()));
     return result(decoded, answer);
   }
@@ -291,6 +305,7 @@ public final class TypedStateMachine<S> implements StateMachine {
       requireFit(head.version(), head.agreement());
       advance(snapshots.decode(content), head.agreement());
       tables = new Tables(types, now.state(), disk);
+      guards = guardsOfState();
     } catch (RuntimeException e) {
       throw new IOException("cannot read the snapshot: " + e.getMessage()
           + (e.getCause() instanceof KryoException cause ? ": " + cause.getMessage() : ""), e);

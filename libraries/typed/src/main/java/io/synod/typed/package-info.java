@@ -8,8 +8,9 @@
  */
 @Internal(except = {
     Command.class, CommandFailedException.class, Context.class, Corrected.class, Deadlines.class,
-    Layout.class, Positioned.class, Query.class, QueryFailedException.class, Renamed.class,
-    Since.class, Table.class, TypedClient.class, TypedStateMachine.class, Types.class, Watch.class
+    Guard.class, Keyed.class, Layout.class, Positioned.class, Query.class,
+    QueryFailedException.class, Renamed.class, Since.class, Table.class, TypedClient.class,
+    TypedStateMachine.class, Types.class, Watch.class
 })
 package io.synod.typed;
 

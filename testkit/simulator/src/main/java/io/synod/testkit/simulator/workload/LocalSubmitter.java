@@ -1,12 +1,15 @@
 package io.synod.testkit.simulator.workload;
 
 import io.synod.api.replication.Outcome;
+import io.synod.testkit.oracle.AppliedResult;
 import io.synod.testkit.oracle.Command;
 import io.synod.testkit.oracle.Observer;
 import io.synod.testkit.simulator.machine.CheckedStateMachine;
 import io.synod.testkit.simulator.node.Endpoint;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** A program that embeds a node and submits commands through it, in the node's own session. */
@@ -83,7 +86,23 @@ public final class LocalSubmitter {
     node.event(() -> submit(size));
   }
 
+  /**
+   * Submits a command of a program, which gets the outcome as from a real node. {@code then} is
+   * called within a turn of the node; never if the node is down, crashes, or has too many commands.
+   */
+  public void submit(byte[] content, Consumer<Outcome> then) {
+    node.event(() -> submit(0, () -> content, outcome -> then.accept(
+        outcome instanceof Outcome.Applied applied
+            ? AppliedResult.outcome(
+                applied.instance(), CheckedStateMachine.answer(applied.result()))
+            : outcome)));
+  }
+
   private void submit(int leastSize) {
+    submit(leastSize, () -> workload.application().commands().apply(requests), outcome -> {});
+  }
+
+  private void submit(int leastSize, Supplier<byte[]> contents, Consumer<Outcome> then) {
     if (run != node.starts()) {
       run = node.starts();
       sequence = 0;
@@ -98,13 +117,14 @@ public final class LocalSubmitter {
     open++;
     workload.counted();
     observer.invoked(command);
-    byte[] content = workload.application().commands().apply(requests);
+    byte[] content = contents.get();
     HistoryRecorder.Recorded recorded =
         workload.history().command(FIRST_CLIENT + node.index(), command, content);
     byte[] encoded = CheckedStateMachine.encode(command, content);
     node.machine().submit(CheckedStateMachine.padded(encoded, leastSize), outcome -> {
       heard(own, command, outcome);
       record(recorded, outcome);
+      then.accept(outcome);
     });
   }
 

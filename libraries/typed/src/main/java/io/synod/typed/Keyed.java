@@ -1,0 +1,18 @@
+package io.synod.typed;
+
+import java.util.List;
+
+/**
+ * A command or query that names the parts of the state that it uses, so that leases and
+ * transactions on other parts do not concern it. Any other one counts as using the whole state.
+ *
+ * <p>Keys are names of your choice, and form a tree: {@code users} covers {@code users/7}, and the
+ * empty key covers all.
+ */
+public interface Keyed {
+  /**
+   * Must cover all that it reads or changes, and depend on its fields only. Called by clients, and
+   * on the event loop of each replica, where an exception counts as one of the command or query.
+   */
+  List<String> keys();
+}

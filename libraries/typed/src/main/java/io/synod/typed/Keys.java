@@ -1,0 +1,49 @@
+package io.synod.typed;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+
+/** The tree of keys that {@link Keyed} describes. */
+public final class Keys {
+  private static final char SEPARATOR = '/';
+  private static final char AFTER_SEPARATOR = SEPARATOR + 1;
+  private static final List<String> ALL = List.of("");
+
+  private Keys() {}
+
+  /** The keys of a command or query. */
+  public static List<String> of(Object request) {
+    return request instanceof Keyed keyed ? keyed.keys() : ALL;
+  }
+
+  public static boolean covers(String upper, String key) {
+    return upper.isEmpty() || key.startsWith(upper)
+        && (key.length() == upper.length() || key.charAt(upper.length()) == SEPARATOR);
+  }
+
+  /** The values at that key, above it and below it, in the order of their keys. */
+  public static <V> Stream<V> overlapping(SortedMap<String, V> tree, String key) {
+    if (key.isEmpty() || tree.isEmpty()) {
+      return tree.values().stream();
+    }
+    List<V> found = new ArrayList<>();
+    found.add(tree.get(""));
+    for (int end = key.indexOf(SEPARATOR, 1); end > 0; end = key.indexOf(SEPARATOR, end + 1)) {
+      String upper = key.substring(0, end);
+      found.add(tree.get(upper));
+      if (below(tree, upper).isEmpty()) {
+        break; // so a long key of separators costs no more than the keys of the tree
+      }
+    }
+    found.add(tree.get(key));
+    return Stream.concat(
+        found.stream().filter(Objects::nonNull), below(tree, key).values().stream());
+  }
+
+  private static <V> SortedMap<String, V> below(SortedMap<String, V> tree, String key) {
+    return tree.subMap(key + SEPARATOR, key + AFTER_SEPARATOR);
+  }
+}
