@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.synod.api.node.Node;
+import io.synod.api.replication.ReadOutcome;
 import io.synod.client.SynodClient;
 import io.synod.runtime.Synod;
 import io.synod.testkit.cluster.FreePorts;
@@ -78,6 +79,23 @@ class TypedClientTest {
       await().until(() -> seen.size() == 3);
     }
     assertThat(seen).containsExactly(Optional.empty(), Optional.of("red"), Optional.of("blue"));
+  }
+
+  @Test
+  void aWatchWaitsAtTheNodeInsteadOfAskingAgain() {
+    List<Optional<String>> seen = new CopyOnWriteArrayList<>();
+    List<ReadOutcome> reads = new CopyOnWriteArrayList<>();
+    var counted = new TypedClient<>(Directory.TYPES, connection::submit, (mode, index, query) ->
+        connection.read(mode, index, query).whenComplete((read, failure) -> reads.add(read)));
+    client.submit(new Put<>("color", "red"));
+    try (Watch watch = counted.watch(new Get<String>("color"), seen::add)) {
+      assertThat(watch).isNotNull();
+      await().until(() -> seen.size() == 1);
+      client.submit(new Put<>("color", "blue"));
+      await().until(() -> seen.size() == 2);
+    }
+    assertThat(reads).extracting(read -> ((ReadOutcome.Answer) read).index())
+        .doesNotHaveDuplicates();
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.synod.client;
 
 import io.synod.api.message.ClientMessage;
+import io.synod.api.replication.Outcome;
 import io.synod.api.transport.ClientReceiver.ClientLink;
 import io.synod.api.transport.PeerAddress;
 import java.util.List;
@@ -114,8 +115,12 @@ final class ClientCore {
     if (message instanceof ClientMessage.Result result) {
       commandsGoOn();
       commands.answered(result, now);
+      if (result.outcome() instanceof Outcome.Applied applied) {
+        reads.applied(applied.instance(), now);
+      }
     } else if (message instanceof ClientMessage.Results run) {
       commandsGoOn();
+      reads.applied(run.instance(), now);
       for (int i = 0; i < run.results().size(); i++) {
         commands.answered(run.at(i), now);
       }
@@ -264,7 +269,8 @@ final class ClientCore {
       case UNAVAILABLE -> {
         // The node also refuses the commands after an overloaded one, because they would leave a
         // gap.
-        if (!ofSession || !connection.isHeld()) {
+        if (ofSession ? !connection.isHeld()
+            : !reads.endsWatch(refusal.about(), refusal.reason())) {
           moveOn(refusal.reason(), now);
         }
       }
@@ -381,7 +387,7 @@ final class ClientCore {
   }
 
   boolean isIdle() {
-    return commands.isEmpty() && reads.isEmpty();
+    return commands.isEmpty() && (closing ? !reads.hasWork() : reads.isEmpty());
   }
 
   /** Ends everything that is outstanding. */

@@ -54,6 +54,10 @@ final class GroupLine implements Connector {
     return resting ? OptionalLong.empty() : OptionalLong.of(core.nextTime(now));
   }
 
+  void closing() {
+    core.closing();
+  }
+
   boolean isIdle() {
     return core.isIdle();
   }

@@ -136,6 +136,7 @@ final class Groups {
   /** Accepts nothing new from now on. */
   void closing() {
     closing = true;
+    lines.values().forEach(GroupLine::closing);
   }
 
   boolean isIdle() {

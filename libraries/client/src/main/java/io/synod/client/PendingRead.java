@@ -18,6 +18,11 @@ final class PendingRead extends Question<ReadOutcome> {
     this.query = query;
   }
 
+  /** Whether it waits for the entry after that one, which may never come. */
+  boolean follows(InstanceId last) {
+    return mode == ReadMode.STALE && minIndex.equals(last.next());
+  }
+
   @Override
   int size() {
     return query.length;

@@ -2,6 +2,7 @@ package io.synod.client;
 
 import io.synod.api.log.LogOutcome;
 import io.synod.api.message.ClientMessage;
+import io.synod.api.model.InstanceId;
 import io.synod.api.replication.ReadOutcome;
 import java.util.ArrayDeque;
 import java.util.Iterator;
@@ -18,6 +19,9 @@ final class ReadTable {
   private final Map<Long, Question<?>> reads = new LinkedHashMap<>();
   private final ArrayDeque<Long> toSend = new ArrayDeque<>();
   private long lastRequest;
+  private long lastTimedOutWatch;
+  /** The last instance that an answer has shown; empty before the first answer to a read. */
+  private Optional<InstanceId> seen = Optional.empty();
 
   ReadTable(Completions completions) {
     this.completions = completions;
@@ -62,9 +66,40 @@ final class ReadTable {
   void answered(ClientMessage.QueryResult result, long now) {
     if (reads.get(result.request()) instanceof PendingRead read) {
       reads.remove(result.request());
+      seen = Optional.of(InstanceId.max(result.index(), seen.orElse(InstanceId.NONE)));
       end(read, new ReadOutcome.Answer(result.index(), result.result()));
     }
     progressed(now);
+  }
+
+  /** A command of this client is in that instance, so a read that waits for it is owed now. */
+  void applied(InstanceId instance, long now) {
+    if (seen.isPresent() && seen.get().before(instance)) {
+      boolean owed = awaitsAnswer();
+      seen = Optional.of(instance);
+      if (!owed) {
+        progressed(now);
+      }
+    }
+  }
+
+  /** A watch asks for the next entry of the log, which an idle node does not owe. */
+  private boolean isWatch(Question<?> read) {
+    return read instanceof PendingRead query && seen.filter(query::follows).isPresent();
+  }
+
+  /** Whether anything but a watch is outstanding. */
+  boolean hasWork() {
+    return oldestOwed().isPresent();
+  }
+
+  /** Ends a watch that the node has given up. Returns whether the request was one. */
+  boolean endsWatch(long request, String reason) {
+    boolean ends = isWatch(reads.get(request));
+    if (ends) {
+      giveUp(reads.remove(request), reason);
+    }
+    return ends || request > 0 && request <= lastTimedOutWatch && !reads.containsKey(request);
   }
 
   /** Returns false if another node is to be asked. */
@@ -84,7 +119,7 @@ final class ReadTable {
   /** A node that sends large answers one after the other still answers. */
   private void progressed(long now) {
     if (awaitsAnswer()) {
-      oldest().waitFrom(now);
+      oldestOwed().orElseThrow().waitFrom(now);
     }
   }
 
@@ -107,20 +142,22 @@ final class ReadTable {
 
   /** Whether the current connection owes an answer to the oldest read. */
   boolean awaitsAnswer() {
-    return !reads.isEmpty() && oldest().onItsWay();
+    return oldestOwed().filter(Question::onItsWay).isPresent();
   }
 
   long waitingSince() {
-    return oldest().waitingSince();
+    return oldestOwed().orElseThrow().waitingSince();
   }
 
   void timeOut(long now, Failures failures) {
-    Iterator<Question<?>> each = reads.values().iterator();
+    Iterator<Map.Entry<Long, Question<?>>> each = reads.entrySet().iterator();
     while (each.hasNext()) {
-      Question<?> read = each.next();
+      Map.Entry<Long, Question<?>> next = each.next();
+      Question<?> read = next.getValue();
       if (read.deadline() - now > 0) {
         return;
       }
+      lastTimedOutWatch = isWatch(read) ? next.getKey() : lastTimedOutWatch;
       each.remove();
       giveUp(read, failures.explain("no answer within the request timeout", now));
     }
@@ -141,6 +178,15 @@ final class ReadTable {
     reads.values().forEach(read -> giveUp(read, ClientCore.CLOSED));
     reads.clear();
     toSend.clear();
+  }
+
+  private Optional<Question<?>> oldestOwed() {
+    for (Question<?> read : reads.values()) {
+      if (!isWatch(read)) {
+        return Optional.of(read);
+      }
+    }
+    return Optional.empty();
   }
 
   private Question<?> oldest() {

@@ -90,8 +90,12 @@ final class ClientHarness {
   }
 
   CompletableFuture<ReadOutcome> read(String query) {
+    return read(ReadMode.LINEARIZABLE, InstanceId.NONE, query);
+  }
+
+  CompletableFuture<ReadOutcome> read(ReadMode mode, InstanceId minIndex, String query) {
     byte[] bytes = query.getBytes(StandardCharsets.UTF_8);
-    PendingRead pending = new PendingRead(ReadMode.LINEARIZABLE, InstanceId.NONE, bytes,
+    PendingRead pending = new PendingRead(mode, minIndex, bytes,
         now + Duration.ofSeconds(10).toNanos());
     limit.tryReserve(bytes.length);
     core.read(pending);

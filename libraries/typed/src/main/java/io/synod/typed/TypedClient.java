@@ -105,12 +105,21 @@ public final class TypedClient<S> {
 
   /**
    * Calls {@code listener} with the answer to a query, and again each time the answer has changed,
-   * for example when a key gets another value or a lock has ended. Asks the connected node, which
-   * needs no message to others. If several changes happen in one interval, the listener sees only
-   * the last one. Calls come one after the other, on the thread that completes reads.
+   * for example when a key gets another value or a lock has ended. The connected node answers
+   * as soon as its log has grown, with no message to others. Of changes that follow each other
+   * closely, the listener may see only the last one. Calls come one after the other, on the thread
+   * that completes reads.
    *
-   * @param interval the time between two reads
    * @return stops the calls when it is closed
+   */
+  public <R> Watch watch(Query<? super S, R> query, Consumer<? super R> listener) {
+    return watch(query, Duration.ZERO, listener);
+  }
+
+  /**
+   * The same with a pause after each answer, which saves work in a busy cluster.
+   *
+   * @param interval the least time between two reads
    */
   public <R> Watch watch(
       Query<? super S, R> query, Duration interval, Consumer<? super R> listener) {

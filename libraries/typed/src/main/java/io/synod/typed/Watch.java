@@ -7,18 +7,21 @@ import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Repeats a query and reports each answer that differs from the one before; see
- * {@link TypedClient#watch}. Any thread may close it.
+ * Reports each answer of a query that differs from the one before. Each read waits at the node for
+ * the next entry of the log; see {@link TypedClient#watch}. Any thread may close it.
  */
 public final class Watch implements AutoCloseable {
+  private static final long RETRY_NANOS = Duration.ofMillis(100).toNanos();
+
   private final Function<InstanceId, CompletionStage<ReadOutcome>> query;
   private final Consumer<ReadOutcome.Answer> changed;
-  private final Executor later;
+  private final long intervalNanos;
   private volatile boolean closed;
   private byte[] last;
   private InstanceId index = InstanceId.NONE;
@@ -28,20 +31,27 @@ public final class Watch implements AutoCloseable {
       Consumer<ReadOutcome.Answer> changed, Duration interval) {
     this.query = query;
     this.changed = changed;
-    this.later = CompletableFuture.delayedExecutor(
-        TimeUnit.NANOSECONDS.convert(interval), TimeUnit.NANOSECONDS); // does not overflow
-    ask();
+    this.intervalNanos = TimeUnit.NANOSECONDS.convert(interval); // does not overflow
+    ask(index);
   }
 
-  private void ask() {
+  private void ask(InstanceId least) {
     if (!closed) {
-      query.apply(index).whenComplete((outcome, failure) -> {
+      query.apply(least).whenComplete((outcome, failure) -> {
         if (outcome instanceof ReadOutcome.Answer answer) {
           compare(answer);
+          askAfter(intervalNanos, index.next());
+        } else { // nothing has happened for a request time-out, or a later read may succeed
+          askAfter(Math.max(RETRY_NANOS, intervalNanos), index);
         }
-        later.execute(this::ask); // without an answer, a later read may succeed
       });
     }
+  }
+
+  private void askAfter(long nanos, InstanceId least) {
+    // Given the pool itself, the JDK starts a thread for each task on two processors.
+    Executor pool = ForkJoinPool.commonPool()::execute;
+    CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, pool).execute(() -> ask(least));
   }
 
   /** The next read begins after this one, so the fields need no lock. */
