@@ -106,14 +106,21 @@ public final class TypedStateMachine<S> implements StateMachine {
     } else if (!(decoded instanceof Command<?, ?>)) {
       throw new CommandRejectedException("the command was not applied: it is of no command type");
     }
+    Command<S, ?> content = command(Wrapping.content(command(decoded)));
+    if (content instanceof Wrapping<?>) {
+      throw new CommandRejectedException("the command was not applied: it is wrapped twice");
+    }
     for (Guard guard : guards) {
       guard.check(command(decoded), context.tokenFloor());
     }
     ReplicatedState next = now.applied(context.tokenFloor());
-    Object result = tables.change(() -> apply(command(decoded), next, context));
+    Object result = tables.change(() -> apply(content, next, context));
+    if (decoded instanceof Wrapping<?>) {
+      apply(command(decoded), next, context);
+    }
     now = next;
-    emit(command(decoded), result, context);
-    return result(decoded, result);
+    emit(content, result, context);
+    return result(content, result);
   }
 
   private <R> R apply(Command<S, R> command, ReplicatedState next, Context log) {

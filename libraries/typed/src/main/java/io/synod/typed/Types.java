@@ -108,7 +108,7 @@ public final class Types<S> {
    */
   public Optional<Command<?, ?>> command(AppliedCommand applied) {
     return decode(Object.class, applied.command(), version) instanceof Command<?, ?> command
-        ? Optional.of(command) : Optional.empty();
+        ? Optional.of(Wrapping.content(command)) : Optional.empty();
   }
 
   /**

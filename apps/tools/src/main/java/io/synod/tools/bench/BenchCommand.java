@@ -10,6 +10,7 @@ import io.synod.tools.bench.disk.DiskCommand;
 import io.synod.tools.bench.failover.FailoverBench;
 import io.synod.tools.bench.failover.FailoverReport;
 import io.synod.tools.bench.groups.GroupsCommand;
+import io.synod.tools.bench.leases.LeasesCommand;
 import io.synod.tools.bench.move.ReconfigurableSynod;
 import io.synod.tools.bench.move.ReconfigurableSystem;
 import io.synod.tools.bench.move.ReconfigurationBench;
@@ -47,7 +48,8 @@ import picocli.CommandLine.Spec;
  */
 @Command(name = "bench", mixinStandardHelpOptions = true, sortOptions = false,
     subcommands = {
-      ScalingCommand.class, WitnessCommand.class, DiskCommand.class, GroupsCommand.class},
+      ScalingCommand.class, WitnessCommand.class, DiskCommand.class, GroupsCommand.class,
+      LeasesCommand.class},
     description = {
       "Measures throughput and latency of a cluster in this process.",
       "The nodes use loopback TCP and default settings. A fixed number of commands is outstanding"

@@ -3,6 +3,7 @@ package io.synod.typed.blocks;
 import io.synod.api.replication.CommandRejectedException;
 import io.synod.typed.Context;
 import io.synod.typed.Corrected;
+import io.synod.typed.Keyed;
 import io.synod.typed.Query;
 import java.util.List;
 import java.util.SortedMap;
@@ -28,7 +29,12 @@ public record Counters(SortedMap<String, Long> values) {
    * Adds to a counter and returns its new value. Rejected if that does not fit into a
    * {@code long}. A counter that becomes 0 needs no memory.
    */
-  public record Add(String name, long number) implements Corrected<In, Long> {
+  public record Add(String name, long number) implements Corrected<In, Long>, Keyed {
+    @Override
+    public List<String> keys() {
+      return List.of("counters/" + name);
+    }
+
     @Override
     public Long apply(In state, Context context) {
       long value = state.counters().values.getOrDefault(name, 0L);
@@ -57,7 +63,12 @@ public record Counters(SortedMap<String, Long> values) {
   }
 
   /** The value of a counter. */
-  public record Value(String name) implements Query<In, Long> {
+  public record Value(String name) implements Query<In, Long>, Keyed {
+    @Override
+    public List<String> keys() {
+      return List.of("counters/" + name);
+    }
+
     @Override
     public Long answer(In state, Context context) {
       return state.counters().values.getOrDefault(name, 0L);

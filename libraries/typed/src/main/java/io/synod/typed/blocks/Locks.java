@@ -4,6 +4,7 @@ import io.synod.typed.Command;
 import io.synod.typed.Context;
 import io.synod.typed.Corrected;
 import io.synod.typed.Deadlines;
+import io.synod.typed.Keyed;
 import io.synod.typed.Query;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +58,12 @@ public record Locks(SortedMap<String, Lock> held) {
    * it is released; a negative time is rejected.
    */
   public record Acquire(String name, String owner, long millis)
-      implements Corrected<In, Optional<Lock>> {
+      implements Corrected<In, Optional<Lock>>, Keyed {
+    @Override
+    public List<String> keys() {
+      return List.of("locks/" + name);
+    }
+
     @Override
     public Optional<Lock> apply(In state, Context context) {
       return acquire(state, context, LogTimes.after(millis, context));
@@ -86,7 +92,12 @@ public record Locks(SortedMap<String, Lock> held) {
   }
 
   /** Releases the lock with that token; false if it has ended before. */
-  public record Release(String name, long token) implements Command<In, Boolean> {
+  public record Release(String name, long token) implements Command<In, Boolean>, Keyed {
+    @Override
+    public List<String> keys() {
+      return List.of("locks/" + name);
+    }
+
     @Override
     public Boolean apply(In state, Context context) {
       boolean owns = state.locks().live(name, context).filter(l -> l.token == token).isPresent();
@@ -98,7 +109,12 @@ public record Locks(SortedMap<String, Lock> held) {
   }
 
   /** The present lock with that name. */
-  public record Holder(String name) implements Query<In, Optional<Lock>> {
+  public record Holder(String name) implements Query<In, Optional<Lock>>, Keyed {
+    @Override
+    public List<String> keys() {
+      return List.of("locks/" + name);
+    }
+
     @Override
     public Optional<Lock> answer(In state, Context context) {
       return state.locks().live(name, context);

@@ -2,6 +2,7 @@ package io.synod.typed.blocks;
 
 import io.synod.typed.Command;
 import io.synod.typed.Context;
+import io.synod.typed.Keyed;
 import io.synod.typed.Query;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +31,12 @@ public record ReplicatedMap<V>(SortedMap<String, V> entries) {
   }
 
   /** Sets the value of a key and returns the previous one. */
-  public record Put<V>(String key, V value) implements Command<In<V>, Optional<V>> {
+  public record Put<V>(String key, V value) implements Command<In<V>, Optional<V>>, Keyed {
+    @Override
+    public List<String> keys() {
+      return List.of("map/" + key);
+    }
+
     @Override
     public Optional<V> apply(In<V> state, Context context) {
       return Optional.ofNullable(state.map().entries.put(key, value));
@@ -42,7 +48,12 @@ public record ReplicatedMap<V>(SortedMap<String, V> entries) {
    * not exist. Returns whether it has done so.
    */
   public record Replace<V>(String key, Optional<V> expected, V value)
-      implements Command<In<V>, Boolean> {
+      implements Command<In<V>, Boolean>, Keyed {
+    @Override
+    public List<String> keys() {
+      return List.of("map/" + key);
+    }
+
     @Override
     public Boolean apply(In<V> state, Context context) {
       SortedMap<String, V> entries = state.map().entries;
@@ -55,7 +66,12 @@ public record ReplicatedMap<V>(SortedMap<String, V> entries) {
   }
 
   /** Removes a key and returns its value. */
-  public record Remove<V>(String key) implements Command<In<V>, Optional<V>> {
+  public record Remove<V>(String key) implements Command<In<V>, Optional<V>>, Keyed {
+    @Override
+    public List<String> keys() {
+      return List.of("map/" + key);
+    }
+
     @Override
     public Optional<V> apply(In<V> state, Context context) {
       return Optional.ofNullable(state.map().entries.remove(key));
@@ -63,7 +79,12 @@ public record ReplicatedMap<V>(SortedMap<String, V> entries) {
   }
 
   /** The value of a key. */
-  public record Get<V>(String key) implements Query<In<V>, Optional<V>> {
+  public record Get<V>(String key) implements Query<In<V>, Optional<V>>, Keyed {
+    @Override
+    public List<String> keys() {
+      return List.of("map/" + key);
+    }
+
     @Override
     public Optional<V> answer(In<V> state, Context context) {
       return Optional.ofNullable(state.map().entries.get(key));
@@ -71,7 +92,12 @@ public record ReplicatedMap<V>(SortedMap<String, V> entries) {
   }
 
   /** At most {@code limit} keys, in order, from {@code first} on. */
-  public record Keys<V>(String first, int limit) implements Query<In<V>, List<String>> {
+  public record Keys<V>(String first, int limit) implements Query<In<V>, List<String>>, Keyed {
+    @Override
+    public List<String> keys() {
+      return List.of("map");
+    }
+
     @Override
     public List<String> answer(In<V> state, Context context) {
       if (limit < 0) {

@@ -3,6 +3,7 @@ package io.synod.typed.blocks;
 import io.synod.typed.Command;
 import io.synod.typed.Context;
 import io.synod.typed.Corrected;
+import io.synod.typed.Keyed;
 import io.synod.typed.Query;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +43,12 @@ public record WorkQueue<E>(SortedMap<Long, Entry<E>> entries) {
   public record Entry<E>(long id, E task, long ticket, long untilMillis) {}
 
   /** Adds a task at the end and returns its id. */
-  public record Add<E>(E task) implements Command<In<E>, Long> {
+  public record Add<E>(E task) implements Command<In<E>, Long>, Keyed {
+    @Override
+    public List<String> keys() {
+      return List.of("queue");
+    }
+
     @Override
     public Long apply(In<E> state, Context context) {
       long id = context.number();
@@ -55,7 +61,12 @@ public record WorkQueue<E>(SortedMap<Long, Entry<E>> entries) {
    * Takes the oldest task that no worker has, for {@code millis}. {@link Long#MAX_VALUE} means
    * until it is done; a negative time is rejected.
    */
-  public record Take<E>(long millis) implements Corrected<In<E>, Optional<Entry<E>>> {
+  public record Take<E>(long millis) implements Corrected<In<E>, Optional<Entry<E>>>, Keyed {
+    @Override
+    public List<String> keys() {
+      return List.of("queue");
+    }
+
     @Override
     public Optional<Entry<E>> apply(In<E> state, Context context) {
       return take(state, context, LogTimes.after(millis, context));
@@ -82,7 +93,12 @@ public record WorkQueue<E>(SortedMap<Long, Entry<E>> entries) {
   }
 
   /** Removes a task that was taken; false if another worker has taken it since. */
-  public record Done<E>(long id, long ticket) implements Command<In<E>, Boolean> {
+  public record Done<E>(long id, long ticket) implements Command<In<E>, Boolean>, Keyed {
+    @Override
+    public List<String> keys() {
+      return List.of("queue");
+    }
+
     @Override
     public Boolean apply(In<E> state, Context context) {
       Entry<E> entry = state.queue().entries.get(id);
@@ -95,7 +111,12 @@ public record WorkQueue<E>(SortedMap<Long, Entry<E>> entries) {
   }
 
   /** The number of tasks, including those that workers have taken. */
-  public record Size<E>() implements Query<In<E>, Integer> {
+  public record Size<E>() implements Query<In<E>, Integer>, Keyed {
+    @Override
+    public List<String> keys() {
+      return List.of("queue");
+    }
+
     @Override
     public Integer answer(In<E> state, Context context) {
       return state.queue().entries.size();

@@ -46,6 +46,7 @@ public final class SimulationOptions implements Cloneable {
   Map<Long, MessageChange> messages = Map.of();
   Consumer<TraceEvent> trace;
   RunScript script;
+  Optional<SimulatedProgram> program = Optional.empty();
   boolean restarts = true;
   Optional<HostOptions> hosts = Optional.empty();
 
@@ -139,6 +140,10 @@ public final class SimulationOptions implements Cloneable {
 
   public Consumer<TraceEvent> trace() {
     return trace;
+  }
+
+  public Optional<SimulatedProgram> program() {
+    return program;
   }
 
   public RunScript script() {

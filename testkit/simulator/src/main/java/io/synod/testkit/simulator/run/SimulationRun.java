@@ -265,6 +265,7 @@ public final class SimulationRun {
     nodes.forEach(SimulatedNode::start);
     faults.start();
     workload.start();
+    options.program().ifPresent(program -> program.begin(simulator, nodes, workload));
     for (SimulatedNode node : nodes) {
       new StallIsReported(simulator, findings, node, workload.submitter(node.index())).watch();
     }

@@ -1,0 +1,101 @@
+package io.synod.typed.cache;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.synod.client.SynodClient;
+import io.synod.integration.harness.ChildProcess;
+import io.synod.runtime.Synod;
+import io.synod.testkit.cluster.FreePorts;
+import io.synod.tools.cluster.ServerProcess;
+import io.synod.typed.TypedClient;
+import io.synod.typed.blocks.Counters;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Nodes and a holder in processes of their own. */
+@Tag("slow")
+@Tag("realtime")
+class KilledHoldersTest {
+  private static final Counters.Value VALUE = new Counters.Value("a");
+  private static final Counters.Add ADD = new Counters.Add("a", 1);
+
+  @TempDir
+  private Path directory;
+  private final List<ServerProcess> processes = new ArrayList<>();
+  private final String addresses = FreePorts.find(3).stream().map(port -> "127.0.0.1:" + port)
+      .collect(Collectors.joining(","));
+
+  /** The arguments are the addresses, and the name of a node or "holder". */
+  public static final class Program {
+    private Program() {}
+
+    public static void main(String[] args) throws Exception {
+      if (args[1].equals("holder")) {
+        LeaseClient<Tally> cache = cache(connect(args[0]));
+        await().forever().until(() -> {
+          System.out.println("value " + cache.query(VALUE));
+          return false;
+        });
+      }
+      Synod.node().set("synod.cluster", "cache").set("synod.node", args[1])
+          .set("synod.members", "n1@%s,n2@%s,n3@%s".formatted((Object[]) args[0].split(",", -1)))
+          .set("synod.data", args[1]).stateMachine(Tally.machine(new Leases().terms())).start();
+    }
+  }
+
+  private static SynodClient connect(String addresses) {
+    var builder = SynodClient.builder("cache");
+    Stream.of(addresses.split(",", -1)).forEach(builder::node);
+    return builder.build();
+  }
+
+  private static LeaseClient<Tally> cache(SynodClient client) {
+    return new LeaseClient<>(Tally.TYPES, client::submit, client::read);
+  }
+
+  private ServerProcess start(String name) {
+    ServerProcess process = ServerProcess.start(directory, ServerProcess.program(
+        System.getProperty("java.class.path"), Program.class.getName(), addresses, name), Map.of());
+    processes.add(process);
+    return process;
+  }
+
+  private void startNodes(TypedClient<Tally> plain) {
+    List.of("n1", "n2", "n3").forEach(this::start);
+    await().atMost(ChildProcess.TIMEOUT).ignoreExceptions().until(() -> plain.query(VALUE) >= 0);
+  }
+
+  @AfterEach
+  void stop() {
+    processes.forEach(ServerProcess::close);
+  }
+
+  @Test
+  void theLeaseOfAKilledHolderSurvivesAKillOfAllNodesAndIsThenWaitedOut() {
+    try (SynodClient client = connect(addresses); LeaseClient<Tally> writer = cache(client)) {
+      TypedClient<Tally> plain = new TypedClient<>(Tally.TYPES, client::submit, client::read);
+      startNodes(plain);
+      ServerProcess holder = start("holder");
+      await().atMost(ChildProcess.TIMEOUT).until(() -> holder.out().contains("value 0"));
+      assertThat(writer.submit(ADD)).isEqualTo(1);
+      await().atMost(ChildProcess.TIMEOUT).until(() -> holder.out().contains("1\nvalue 1"));
+
+      holder.kill();
+      processes.forEach(ServerProcess::kill);
+      startNodes(plain);
+
+      assertThatThrownBy(() -> plain.submit(ADD)).hasMessageContaining("may have cached");
+      assertThat(writer.submit(ADD)).isEqualTo(2);
+    }
+  }
+}

@@ -1,0 +1,177 @@
+package io.synod.typed.cache;
+
+import io.synod.api.effect.Timers;
+import io.synod.typed.Command;
+import io.synod.typed.CommandFailedException;
+import io.synod.typed.Context;
+import io.synod.typed.Query;
+import io.synod.typed.QueryFailedException;
+import io.synod.typed.TypedClient;
+import io.synod.typed.Types;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * A client that answers repeated queries from its own memory, under {@link Leases}. Its commands
+ * first revoke the leases of others.
+ *
+ * <p>Answers are linearizable while no monotonic clock of a client drifts more than
+ * {@link Leases.Terms#driftPercent}. A paused process is safe. <b>A suspended machine is not</b>,
+ * because its clock stops. Queries must not depend on their {@link Context}. Neither a query nor
+ * its answer may be changed later, because they are kept.
+ *
+ * <p>Any thread may call. Methods that return no stage may block, also if the thread is
+ * interrupted; do not call them in callbacks of the node or client. Stages complete on the thread
+ * of these callbacks. Leases are commands, so a client needs the role {@code write}. After
+ * {@link #close}, requests fail with an {@link IllegalStateException}.
+ *
+ * @param <S> the state
+ */
+public final class LeaseClient<S extends Leases.In> implements AutoCloseable {
+  private static final long USUAL_BYTES = 16L << 20;
+
+  private final Link<S> link;
+  private final Answers answers;
+  private final Holder holder;
+  private final Reads<S> reads;
+  private final Writes<S> writes;
+  private boolean closed;
+
+  /** What a lease allows. Each one is revoked when another client wants to write. */
+  public enum Mode {
+    /** Many clients may cache. */
+    READ,
+    /** Only this client caches, and keeps the lease while it writes. Others ask the cluster. */
+    WRITE
+  }
+
+  /** As for a {@link TypedClient}, with a cache of 16 MiB. */
+  public LeaseClient(Types<S> types, TypedClient.Submitter submitter, TypedClient.Reader reader) {
+    this(types, submitter, reader, USUAL_BYTES);
+  }
+
+  /**
+   * With another limit for the cache.
+   *
+   * @param cacheBytes each entry counts with its encoded query and answer, and 200 bytes more
+   * @throws IllegalArgumentException if that is negative, or {@link Leases#TYPES} have no numbers
+   */
+  public LeaseClient(
+      Types<S> types, TypedClient.Submitter submitter, TypedClient.Reader reader, long cacheBytes) {
+    this(Long.toUnsignedString(new SecureRandom().nextLong(), Character.MAX_RADIX),
+        new Link<>(types, submitter, reader, System::nanoTime, LeaseClient::schedule), cacheBytes);
+    types.encode(new LeaseCommands.Expire(0));
+  }
+
+  /** No other client may ever have that name. */
+  LeaseClient(String name, Link<S> link, long cacheBytes) {
+    if (cacheBytes < 0) {
+      throw new IllegalArgumentException("a cache cannot have " + cacheBytes + " bytes");
+    }
+    this.link = link;
+    this.answers = new Answers(cacheBytes);
+    this.holder = new Holder(name, link, answers);
+    this.reads = new Reads<>(link, holder, answers);
+    this.writes = new Writes<>(link, holder, answers);
+  }
+
+  private static Timers.Timer schedule(long nanos, Runnable task) {
+    CompletableFuture<Void> due = CompletableFuture.runAsync(
+        task, CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS));
+    return () -> due.cancel(false);
+  }
+
+  /**
+   * Answers from the cache. Otherwise takes a read lease on the {@linkplain io.synod.typed.Keyed
+   * keys} of the query if it can, and asks the cluster. Never waits for other holders.
+   *
+   * @throws QueryFailedException if there is no answer
+   * @throws CommandFailedException if this client may not take leases
+   */
+  @SuppressWarnings("unchecked") // an equal query has had this answer
+  public <R> R query(Query<? super S, R> query) {
+    Answers.Cached cached = current(query);
+    return cached != null ? (R) cached.value() : join(queryAsync(query));
+  }
+
+  /** As {@link #query}, without waiting; the stage fails with the same exceptions. */
+  @SuppressWarnings("unchecked") // as above
+  public <R> CompletionStage<R> queryAsync(Query<? super S, R> query) {
+    Answers.Cached cached = current(query);
+    if (cached != null) {
+      return CompletableFuture.completedFuture((R) cached.value());
+    }
+    List<String> keys = Lease.keysFor(query);
+    return begin(caller -> reads.query(query, keys, caller));
+  }
+
+  private Answers.Cached current(Query<?, ?> query) {
+    Answers.Cached cached = answers.get(query);
+    return cached != null && cached.lease().use(link.now()) ? cached : null;
+  }
+
+  /**
+   * Applies a command at most once, when all who have cached its keys have released them, or have
+   * been silent for the duration of a lease. Returns when it is durable.
+   *
+   * @throws CommandFailedException if there is no result; says whether the command took effect
+   */
+  public <R> R submit(Command<? super S, R> command) {
+    return join(submitAsync(command));
+  }
+
+  /** As {@link #submit}, without waiting. A later command may overtake one that has to wait. */
+  public <R> CompletionStage<R> submitAsync(Command<? super S, R> command) {
+    List<String> keys = Lease.keysFor(command);
+    return begin(caller -> writes.submit(command, keys, caller));
+  }
+
+  /**
+   * Takes one lease for a key and all below it, which serves later queries and commands until it is
+   * revoked or no longer used. A write lease waits for other holders, as a command does.
+   *
+   * @return false if a writer wants the key, or there are too many leases. Fails with a
+   *     {@link CommandFailedException} if the request does
+   */
+  public CompletionStage<Boolean> lease(String key, Mode mode) {
+    List<String> keys = List.of(key);
+    return switch (mode) {
+      case READ -> begin(caller -> reads.lease(keys, caller));
+      case WRITE -> begin(caller -> writes.own(keys, caller));
+    };
+  }
+
+  private <R> CompletionStage<R> begin(Consumer<CompletableFuture<R>> request) {
+    CompletableFuture<R> caller = new CompletableFuture<>();
+    link.step(() -> {
+      if (closed) {
+        link.tell(caller, null, new IllegalStateException("this LeaseClient is closed"));
+      } else {
+        request.accept(caller);
+      }
+    });
+    return caller;
+  }
+
+  private static <R> R join(CompletionStage<R> stage) {
+    try {
+      return stage.toCompletableFuture().join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    }
+  }
+
+  /** Empties the cache, and sends the release of all leases. Does not wait. Idempotent. */
+  @Override
+  public void close() {
+    link.step(() -> {
+      closed = true;
+      holder.releaseAll();
+    });
+  }
+}

@@ -1,0 +1,117 @@
+package io.synod.typed.cache;
+
+import io.synod.api.replication.CommandRejectedException;
+import io.synod.typed.Command;
+import io.synod.typed.Context;
+import io.synod.typed.Keyed;
+import io.synod.typed.Query;
+import io.synod.typed.Wrapping;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** What a {@link LeaseClient} asks of the {@link Leases}. */
+final class LeaseCommands {
+  private LeaseCommands() {}
+
+  /** It changes only leases. */
+  interface Own extends Keyed {
+    @Override
+    default List<String> keys() {
+      return List.of();
+    }
+  }
+
+  /**
+   * Asks for a lease. A writer that has to wait repeats this to keep its place; a reader gets no
+   * place behind a writer. It has keys for other guards, whose changes no lease could hold back.
+   */
+  record Acquire(String id, Lease.Kind kind, List<String> keys)
+      implements Own, Command<Leases.In, Grant> {
+    @Override
+    public Grant apply(Leases.In state, Context context) {
+      if (id.length() > Lease.MAX_ID || !Lease.fit(keys)) {
+        throw new CommandRejectedException("a lease has an id of at most " + Lease.MAX_ID
+            + " characters, and keys of at most " + Lease.MAX_KEY_BYTES + " bytes");
+      }
+      LeaseQueue queue = state.leases().queue();
+      Leases.Terms terms = state.leases().terms();
+      long number = context.number();
+      Lease lease = queue.named(id).map(known -> known.renewedBy(number))
+          .orElseGet(() -> new Lease(id, kind, keys, number, number));
+      boolean hasRoom = lease.order() < number
+          || queue.byId().size() < terms.maxLeases() * (kind == Lease.Kind.ONCE ? 2 : 1);
+      boolean granted = hasRoom && queue.isGranted(lease);
+      boolean queued = granted || hasRoom && kind != Lease.Kind.READ;
+      if (queued) {
+        queue.put(lease);
+      }
+      return new Grant(granted, queued ? lease.order() : Grant.NO_PLACE, number, terms);
+    }
+  }
+
+  /** The answer to {@link Acquire}, which was the command with that {@code number}. */
+  record Grant(boolean granted, long order, long number, Leases.Terms terms) {
+    static final long NO_PLACE = 0;
+  }
+
+  /** Returns the ids of those that have lasted without a break, and are not revoked. */
+  record Renew(SortedMap<String, Long> orders) implements Own, Command<Leases.In, Set<String>> {
+    @Override
+    public Set<String> apply(Leases.In state, Context context) {
+      LeaseQueue queue = state.leases().queue();
+      Set<String> renewed = new TreeSet<>();
+      orders.forEach((id, order) -> queue.named(id)
+          .filter(lease -> lease.order() == order && !queue.isRevoked(lease)).ifPresent(lease -> {
+            queue.put(lease.renewedBy(context.number()));
+            renewed.add(id);
+          }));
+      return renewed;
+    }
+  }
+
+  /** The holder has dropped the answers that it had under these leases. */
+  record Release(List<String> ids) implements Own, Command<Leases.In, Void> {
+    @Override
+    public Void apply(Leases.In state, Context context) {
+      ids.forEach(state.leases().queue()::remove);
+      return null;
+    }
+  }
+
+  /** The sender has known the command with that number for as long as any lease lasts. */
+  record Expire(long upTo) implements Own, Command<Leases.In, Void> {
+    @Override
+    public Void apply(Leases.In state, Context context) {
+      if (upTo >= context.number()) {
+        throw new CommandRejectedException("there was no command " + upTo + " yet");
+      }
+      state.leases().queue().endUpTo(upTo);
+      return null;
+    }
+  }
+
+  /** A command of the holder of that lease. */
+  record Write(String lease, Command<?, ?> command) implements Wrapping<Leases.In> {
+    @Override
+    public Void apply(Leases.In state, Context context) {
+      LeaseQueue queue = state.leases().queue();
+      if (queue.named(lease).filter(own -> own.kind() == Lease.Kind.ONCE).isPresent()) {
+        queue.remove(lease);
+      }
+      return null;
+    }
+  }
+
+  record NewsFor(String holder) implements Own, Query<Leases.In, News> {
+    @Override
+    public News answer(Leases.In state, Context context) {
+      return state.leases().queue().newsFor(holder);
+    }
+  }
+
+  /** The ids of a holder's granted leases for writing, and of those that it should release. */
+  record News(SortedSet<String> granted, SortedSet<String> revoked) {}
+}

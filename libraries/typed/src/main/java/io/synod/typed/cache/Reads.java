@@ -1,0 +1,80 @@
+package io.synod.typed.cache;
+
+import io.synod.api.model.InstanceId;
+import io.synod.api.replication.Outcome;
+import io.synod.api.replication.ReadMode;
+import io.synod.typed.Query;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+
+/** Answers the queries that are not cached, and keeps the answers if it gets a lease. */
+final class Reads<S extends Leases.In> {
+  private final Link<S> link;
+  private final Holder holder;
+  private final Answers answers;
+  private boolean waitsOut;
+
+  Reads(Link<S> link, Holder holder, Answers answers) {
+    this.link = link;
+    this.holder = holder;
+    this.answers = answers;
+  }
+
+  <R> void query(Query<? super S, R> query, List<String> keys, CompletableFuture<R> caller) {
+    holder.covering(keys).findFirst().ifPresentOrElse(lease -> read(query, lease, caller),
+        () -> acquire(keys, (lease, failure) -> {
+          if (Link.isRejected(failure, Outcome.Rejected.Reason.TOO_LARGE)) { // or not permitted
+            link.tell(caller, null, failure);
+          } else {
+            read(query, lease, caller);
+          }
+        }));
+  }
+
+  void lease(List<String> keys, CompletableFuture<Boolean> caller) {
+    if (holder.covering(keys).anyMatch(own -> own.grant().isPresent() && own.use(link.now()))) {
+      link.tell(caller, true, null);
+    } else {
+      acquire(keys, (lease, failure) -> link.tell(caller, holder.has(lease), failure));
+    }
+  }
+
+  private void acquire(List<String> keys, BiConsumer<HeldLease, Throwable> then) {
+    HeldLease lease = holder.add(Lease.Kind.READ, keys);
+    long askedAt = link.now();
+    link.submit(lease.request(), (grant, failure) -> {
+      if (failure != null) {
+        holder.release(List.of(lease.id()));
+      } else if (grant.granted()) {
+        holder.granted(lease, grant, askedAt);
+      } else {
+        holder.forget(lease.id());
+        waitOut(grant);
+      }
+      then.accept(lease, failure);
+    });
+  }
+
+  /** The leases in the way may be those of clients that are gone. */
+  private void waitOut(LeaseCommands.Grant refusal) {
+    if (!waitsOut) {
+      waitsOut = true;
+      link.after(refusal.terms().longestNanos(), () -> link.submit(
+          new LeaseCommands.Expire(refusal.number()), (nothing, failure) -> waitsOut = false));
+    }
+  }
+
+  private <R> void read(Query<? super S, R> query, HeldLease lease, CompletableFuture<R> caller) {
+    OptionalLong before = lease.steadyVersion();
+    lease.use(link.now());
+    link.read(ReadMode.LINEARIZABLE, InstanceId.NONE, query, (answer, failure) -> {
+      if (failure == null && holder.has(lease) && before.isPresent()
+          && before.equals(lease.steadyVersion())) {
+        answers.put(query, answer, lease);
+      }
+      link.tell(caller, failure == null ? answer.value() : null, failure);
+    });
+  }
+}
