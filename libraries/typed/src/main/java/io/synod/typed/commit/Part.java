@@ -1,0 +1,41 @@
+package io.synod.typed.commit;
+
+import io.synod.api.replication.CommandRejectedException;
+import io.synod.typed.Command;
+import io.synod.typed.Context;
+import io.synod.typed.Keyed;
+
+/**
+ * What a transaction does in one group, implemented by a record. Its keys are locked from
+ * {@link #prepare} until the transaction ends. Every replica calls both methods on its event loop,
+ * and they must be as deterministic as {@link Command#apply}.
+ *
+ * <p>A part can also be submitted alone, as a command. Only then does it have events.
+ *
+ * @param <S> the state that the part needs
+ * @param <R> what it reads: a record, an enum or a single value such as a {@code Long}, but no
+ *     collection or {@code Optional}; {@link Void} if nothing
+ */
+public interface Part<S, R> extends Command<S, R>, Keyed {
+  /**
+   * Checks that {@link #commit} is possible, and returns a value for the caller, or null. Must
+   * change nothing.
+   *
+   * @throws CommandRejectedException to abort the transaction. Every other exception stops the
+   *     replica
+   */
+  R prepare(S state, Context context) throws CommandRejectedException;
+
+  /**
+   * Changes the state, once, after all groups have prepared. What the keys cover is as it was in
+   * {@link #prepare}; the context is a later one. Every exception stops the replica.
+   */
+  void commit(S state, Context context);
+
+  @Override
+  default R apply(S state, Context context) {
+    R value = prepare(state, context);
+    Finish.commit(this, state, context);
+    return value;
+  }
+}

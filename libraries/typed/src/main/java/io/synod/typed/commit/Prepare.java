@@ -1,0 +1,49 @@
+package io.synod.typed.commit;
+
+import io.synod.api.replication.CommandRejectedException;
+import io.synod.typed.Command;
+import io.synod.typed.Context;
+import io.synod.typed.Keyed;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Asks a group for its vote. A rejection of this command is no vote. */
+record Prepare(TransactionId id, String group, Part<?, ?> part)
+    implements Command<Transactions.In, Vote>, Keyed {
+  @Override
+  public List<String> keys() {
+    return part.keys();
+  }
+
+  @Override
+  public Vote apply(Transactions.In state, Context context) {
+    if (!id.groups().contains(group)) {
+      throw new CommandRejectedException("the group is none of " + id.groups());
+    }
+    return Ledger.of(state).phase(id, group, context).map(phase -> Vote.of(phase, ""))
+        .orElseGet(() -> vote(state, context));
+  }
+
+  private Vote vote(Transactions.In state, Context context) {
+    Ledger ledger = Ledger.of(state);
+    ledger.obstacle(id, context).ifPresent(why -> {
+      throw new CommandRejectedException(why);
+    });
+    try {
+      ledger.requireUnlocked(part); // never waits, so there is no deadlock
+      Object value = forAnyState(part).prepare(state, context);
+      ledger.lock(id, new Ledger.Held(part, new ArrayList<>(keys()), context.timeMillis()));
+      ledger.vote(id, group, Phase.PREPARED);
+      return new Vote(Phase.PREPARED, Optional.ofNullable(value), "");
+    } catch (CommandRejectedException e) {
+      ledger.vote(id, group, Phase.ABORTED);
+      return Vote.of(Phase.ABORTED, String.valueOf(e.getMessage()));
+    }
+  }
+
+  @SuppressWarnings("unchecked") // the codec has checked that each command is for this state
+  static Part<Object, ?> forAnyState(Part<?, ?> part) {
+    return (Part<Object, ?>) part;
+  }
+}

@@ -1,0 +1,63 @@
+package io.synod.typed.commit;
+
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+/** Time and randomness, which a simulation replaces. */
+interface Surroundings {
+  Surroundings REAL = new Surroundings() {
+    @Override
+    public long timeMillis() {
+      return System.currentTimeMillis();
+    }
+
+    @Override
+    public UUID unique() {
+      return UUID.randomUUID();
+    }
+
+    @Override
+    public void after(long millis, Runnable task) {
+      CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, ForkJoinPool.commonPool())
+          .execute(task);
+    }
+
+    @Override
+    public void limit(CompletableFuture<?> answer) {
+      answer.orTimeout(5, TimeUnit.SECONDS);
+    }
+  };
+
+  long timeMillis();
+
+  UUID unique();
+
+  void after(long millis, Runnable task);
+
+  /** Fails the answer with a {@link TimeoutException} if it takes too long. */
+  void limit(CompletableFuture<?> answer);
+
+  /** Makes a request. Never throws, and the answer always completes. */
+  default <T> CompletableFuture<T> ask(Supplier<CompletionStage<T>> request) {
+    try {
+      CompletableFuture<T> answer = request.get().toCompletableFuture();
+      limit(answer);
+      return answer;
+    } catch (RuntimeException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  static String reason(Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    return cause instanceof TimeoutException ? "no answer in time"
+        : Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+  }
+}

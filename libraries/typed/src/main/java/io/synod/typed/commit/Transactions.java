@@ -1,0 +1,103 @@
+package io.synod.typed.commit;
+
+import io.synod.typed.Command;
+import io.synod.typed.Context;
+import io.synod.typed.Guard;
+import io.synod.typed.Keyed;
+import io.synod.typed.Query;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The block with which a group takes part in transactions. It must be a field of the state itself:
+ *
+ * <pre>{@code
+ * record Bank(SortedMap<String, Long> accounts, Transactions transactions)
+ *     implements Transactions.In {}
+ *
+ * Types<Bank> types = Types.of(1, Bank.class).add(2, Book.class).addAll(100, Transactions.TYPES);
+ * }</pre>
+ *
+ * <p>It rejects commands, and fails queries, whose {@linkplain Keyed keys} a prepared {@link Part}
+ * has locked. Votes and locks are as durable as the rest of the state. Each node also needs a
+ * {@link Finisher}.
+ *
+ * @param content the votes and locks, which only Synod uses
+ */
+public record Transactions(Content content) implements Guard {
+  /** For {@link io.synod.typed.Types#addAll}. Keep 50 numbers free for them. */
+  public static final List<Class<?>> TYPES = List.of(Transactions.class, Ledger.class,
+      Ledger.Entry.class, Ledger.Held.class, TransactionId.class, Phase.class, Vote.class,
+      Prepare.class, Resolve.class, Finish.class, Forget.class, Due.class, Count.class,
+      Counts.class);
+
+  private static final long USUAL_BYTES = 128L << 20;
+
+  /** Without transactions, and with room for 128 MiB of records. */
+  public Transactions() {
+    this(USUAL_BYTES);
+  }
+
+  /**
+   * Without transactions. A group whose records would exceed {@code maxBytes} gives no new vote. A
+   * record counts 256 bytes, and for each of its groups 48 bytes and the name. Prepared parts and
+   * their keys do not count.
+   *
+   * @throws IllegalArgumentException if the limit is not positive
+   */
+  public Transactions(long maxBytes) {
+    this(Ledger.empty(maxBytes));
+  }
+
+  /** A state that has transactions. */
+  public interface In {
+    /** The block. */
+    Transactions transactions();
+  }
+
+  /** Hides the stored form. Do not implement it. */
+  public interface Content {}
+
+  /**
+   * Numbers of records in a group.
+   *
+   * @param prepared transactions that hold locks
+   * @param finished transactions whose outcome is not yet forgotten
+   */
+  public record Counts(long prepared, long finished) {}
+
+  /**
+   * Counts the records of transactions in which that group takes part, which reads all records.
+   * With an empty name it counts all of them, at once. No lock makes it fail.
+   */
+  public record Count(String group) implements Query<In, Counts>, Keyed {
+    @Override
+    public List<String> keys() {
+      return List.of();
+    }
+
+    @Override
+    public Counts answer(In state, Context context) {
+      Ledger ledger = Ledger.of(state);
+      long prepared = count(ledger, ledger.held().keySet());
+      return new Counts(prepared, count(ledger, ledger.entries().keySet()) - prepared);
+    }
+
+    private long count(Ledger ledger, Set<String> keys) {
+      return group.isEmpty() ? keys.size() : keys.stream()
+          .filter(key -> ledger.entries().get(key).id().groups().contains(group)).count();
+    }
+  }
+
+  @Override
+  public void check(Command<?, ?> command, long restoredAt) {
+    if (!(command instanceof Prepare)) { // which votes no instead, and may be a repetition
+      ((Ledger) content).requireUnlocked(command);
+    }
+  }
+
+  @Override
+  public void check(Query<?, ?> query) {
+    ((Ledger) content).requireUnlocked(query);
+  }
+}
