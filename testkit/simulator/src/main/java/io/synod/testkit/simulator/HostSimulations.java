@@ -2,6 +2,9 @@ package io.synod.testkit.simulator;
 
 import io.synod.testkit.simulator.host.HostGrowth;
 import io.synod.testkit.simulator.host.HostOptions;
+import io.synod.testkit.simulator.host.HostProgram;
+import io.synod.testkit.simulator.host.HostRun;
+import io.synod.testkit.simulator.machine.Application;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,6 +28,13 @@ public final class HostSimulations {
   public static Simulation of(HostOptions hosts) {
     return Simulation.of(new Variants().multiPaxos()).seconds(SECONDS).load(CLIENTS, THINK_MILLIS)
         .with(options -> options.hosts = Optional.of(hosts));
+  }
+
+  /** Runs these hosts with that application in each group, and a program that uses the groups. */
+  public static SimulationReport run(
+      Simulation simulation, Application application, HostProgram program) {
+    SimulationOptions options = simulation.application(application).options();
+    return new HostRun(options, options.hosts.orElseThrow()).run(program);
   }
 
   /** Measures the hosts of that run without faults. */

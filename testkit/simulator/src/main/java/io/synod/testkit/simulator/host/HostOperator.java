@@ -31,6 +31,7 @@ final class HostOperator {
   private final SeededRandom random;
   private final int firstVariant;
   private boolean finished;
+  private boolean deletes = true;
 
   HostOperator(HostWorld world) {
     this.world = world;
@@ -62,6 +63,11 @@ final class HostOperator {
     changeLater();
   }
 
+  /** Moves groups instead of deleting them. */
+  void keepGroups() {
+    deletes = false;
+  }
+
   /** Each client sends its last requests. */
   void finish() {
     finished = true;
@@ -87,7 +93,7 @@ final class HostOperator {
     int kind = random.nextInt(8);
     if (entry.isEmpty() || kind == 0) {
       create(group);
-    } else if (kind <= 2 && group >= LASTING) {
+    } else if (kind <= 2 && group >= LASTING && deletes) {
       ask(new HostChange.Delete(name(group)));
       world.simulator.after(random.exponential(EventSimulator.SECOND), () -> create(group));
     } else if (kind <= 6) {

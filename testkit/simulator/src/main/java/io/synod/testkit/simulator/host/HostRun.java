@@ -36,6 +36,15 @@ public final class HostRun {
   }
 
   public SimulationReport run() {
+    return run(Optional.empty());
+  }
+
+  /** With that program beside the clients of each group. */
+  public SimulationReport run(HostProgram program) {
+    return run(Optional.of(new ProgramRun(world, program)));
+  }
+
+  private SimulationReport run(Optional<ProgramRun> program) {
     long began = System.nanoTime();
     long nanos = Math.max(1, (long) (options.seconds() * EventSimulator.SECOND));
     HostOperator operator = new HostOperator(world);
@@ -43,11 +52,16 @@ public final class HostRun {
     world.firstHosts().forEach(SimulatedHost::start);
     operator.start(nanos);
     faults.start();
+    program.ifPresent(present -> {
+      operator.keepGroups();
+      present.start();
+    });
     world.runFor(nanos);
     if (!world.hasEnded()) {
       world.log(() -> "all faults end");
       faults.heal();
       operator.finish();
+      program.ifPresent(ProgramRun::finish);
       if (recovery.run()) {
         world.groups.values().forEach(group -> group.ended(recovery.learners(group)));
         world.running().forEach(host -> host.storage().checkBounds());
