@@ -25,7 +25,7 @@ interface Fixture {
         new StorageFixture("file"), new StorageFixture("rocksdb"), new WitnessFixture(),
         new PassiveMembersFixture(), new MasterFixture(), new BackupFixture(), new TypedFixture(),
         new AbdFixture(), new PluginFixture(), new KeysFixture(), new MessagesFixture(),
-        new ValuesFixture(), new DiskStateFixture(), new HostFixture()));
+        new ValuesFixture(), new DiskStateFixture(), new HostFixture(), new GuardsFixture()));
     all.addAll(AcceptorFixture.all());
     return all;
   }

@@ -45,6 +45,7 @@ enum Section {
   BENCH_DISK("docs/performance.md", "## State on disk"),
   BENCH_MOVE("docs/performance.md", "## Changes of members"),
   BENCH_GROUPS("docs/performance.md", "## Many groups"),
+  BENCH_LIBRARIES("docs/performance.md", "## Leases and transactions"),
   BENCH_READS("docs/performance.md", "## Reads"),
   BENCH_RECOVERY("docs/performance.md", "## Recovery"),
   PLAYGROUND("docs/playground.md", "# The playground"),

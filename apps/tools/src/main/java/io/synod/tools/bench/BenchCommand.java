@@ -6,6 +6,7 @@ import io.synod.server.cli.JsonLine;
 import io.synod.server.cli.Progress;
 import io.synod.server.cli.Tool;
 import io.synod.server.command.OptionValues;
+import io.synod.tools.bench.commit.CommitCommand;
 import io.synod.tools.bench.disk.DiskCommand;
 import io.synod.tools.bench.failover.FailoverBench;
 import io.synod.tools.bench.failover.FailoverReport;
@@ -49,7 +50,7 @@ import picocli.CommandLine.Spec;
 @Command(name = "bench", mixinStandardHelpOptions = true, sortOptions = false,
     subcommands = {
       ScalingCommand.class, WitnessCommand.class, DiskCommand.class, GroupsCommand.class,
-      LeasesCommand.class},
+      LeasesCommand.class, CommitCommand.class},
     description = {
       "Measures throughput and latency of a cluster in this process.",
       "The nodes use loopback TCP and default settings. A fixed number of commands is outstanding"
