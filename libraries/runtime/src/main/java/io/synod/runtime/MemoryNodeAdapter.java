@@ -3,6 +3,8 @@ package io.synod.runtime;
 import io.synod.api.abd.AbdNode;
 import io.synod.api.memory.Counts;
 import io.synod.api.memory.MemoryNode;
+import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -12,6 +14,11 @@ record MemoryNodeAdapter(AbdNode node) implements MemoryNode {
   @Override
   public CompletionStage<Optional<byte[]>> read(String name) {
     return node.read(name);
+  }
+
+  @Override
+  public CompletionStage<Map<String, byte[]>> snapshot(Collection<String> names) {
+    return node.snapshot(names);
   }
 
   @Override

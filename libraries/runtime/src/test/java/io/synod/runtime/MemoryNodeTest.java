@@ -10,6 +10,7 @@ import io.synod.runtime.config.InvalidConfigurationException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -81,6 +82,25 @@ class MemoryNodeTest {
     assertThat(read(n2, "x")).contains("a");
     assertThat(read(n2, "never written")).isEmpty();
     assertThat(get(n2.counts()).reads()).isEqualTo(2);
+  }
+
+  @Test
+  void theArraysOfASnapshotBelongToTheCaller() throws Exception {
+    AbdNode n1 = start("n1");
+    start("n2");
+    get(n1.write("x", bytes("a")));
+    get(n1.snapshot(List.of("x", "y"))).get("x")[0] = 'b';
+    assertThat(read(n1, "x")).contains("a");
+  }
+
+  @Test
+  void aSnapshotThatIsTooLargeFailsOnlyItsOwnStage() throws Exception {
+    AbdNode n1 = start("n1");
+    start("n2");
+    get(n1.write("x", new byte[1 << 20]));
+    assertThatThrownBy(() -> get(n1.snapshot(List.of("x", "y"))))
+        .hasCauseInstanceOf(IllegalArgumentException.class).hasMessageContaining("max-value");
+    assertThat(get(n1.snapshot(List.of("y", "z")))).isEmpty();
   }
 
   @Test

@@ -14,11 +14,14 @@ import io.synod.api.model.QuorumSystem;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.storage.DurableRecord;
 import io.synod.retransmission.LinkWatch;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -38,8 +41,8 @@ import java.util.function.Consumer;
  * tag is complete, that is, if a write quorum has it already. The reader knows this from the
  * answers themselves, or because the node that completed the tag has announced it.
  *
- * <p>Operations that are called before {@link #start} wait. An operation never fails; it continues
- * until quorums answer.
+ * <p>Operations that are called before {@link #start} wait. A read or write never fails; it
+ * continues until quorums answer.
  */
 public final class AbdReplica implements MessageHandler {
   /** No node can write so often while another node receives none of its messages. */
@@ -49,6 +52,7 @@ public final class AbdReplica implements MessageHandler {
   private final QuorumSystem quorums;
   private final RegisterCopies registerCopies;
   private final QuorumRequests requests;
+  private final AtomicSnapshots snapshots;
   private final LinkWatch links;
   private final AbdSettingsCheck settings;
   private final Optional<NodeId> writer;
@@ -79,6 +83,7 @@ public final class AbdReplica implements MessageHandler {
     this.counting = !completion.equals("off");
     this.announcing = completion.equals("announced");
     this.maxValue = context.settings().get(AbdSettings.MAX_VALUE);
+    this.snapshots = new AtomicSnapshots(this::readCopy, maxValue);
   }
 
   /** Sets the space for the journal. Set once, before the start. */
@@ -107,6 +112,8 @@ public final class AbdReplica implements MessageHandler {
     context.effects().persist(new DurableRecord.EpochStarted(epoch));
     context.effects().afterSync(() -> {
       requests.begin(epoch);
+      snapshots.start(
+          context.self(), context.initialConfiguration().ids(), registerCopies, requests);
       started = true;
       waiting.forEach(Runnable::run);
       waiting.clear();
@@ -125,6 +132,9 @@ public final class AbdReplica implements MessageHandler {
     links.heard(from);
     if (message instanceof AbdMessage.Request request) {
       registerCopies.onRequest(from, request);
+      if (request instanceof AbdMessage.Write write) {
+        snapshots.onWrite(from, write);
+      }
     } else if (message instanceof AbdMessage.Answer answer) {
       requests.onAnswer(from, answer);
     } else if (message instanceof AbdMessage.Complete complete) {
@@ -180,7 +190,41 @@ public final class AbdReplica implements MessageHandler {
    */
   public void read(String name, Consumer<Optional<byte[]>> then) {
     checkName(name);
-    whenStarted(() -> requests.read(name, copies -> found(name, copies, then)));
+    whenStarted(() -> readCopy(name, copy ->
+        then.accept(copy.tag().equals(Tag.NONE) ? Optional.empty() : Optional.of(copy.value()))));
+  }
+
+  /**
+   * Reads registers as of one moment, as {@link AtomicRegisters#snapshot} describes. {@code then}
+   * receives a map of its own, whose arrays are shared and must not be changed. If the values are
+   * too large together, {@code refused} is called instead.
+   *
+   * @throws IllegalArgumentException for an invalid name, or too many names
+   */
+  public void snapshot(
+      Collection<String> names, Consumer<SortedMap<String, byte[]>> then,
+      Consumer<IllegalArgumentException> refused) {
+    List<String> sorted = List.copyOf(new TreeSet<>(names));
+    if (sorted.size() > AtomicRegisters.MAX_SNAPSHOT_REGISTERS) {
+      throw new IllegalArgumentException("a snapshot has at most "
+          + AtomicRegisters.MAX_SNAPSHOT_REGISTERS + " registers, not " + sorted.size());
+    }
+    for (String name : sorted) {
+      checkName(name);
+      if (!StandardCharsets.UTF_8.newEncoder().canEncode(name)) {
+        throw new IllegalArgumentException("the name '" + name + "' is not valid Unicode");
+      }
+    }
+    if (NamedValues.size(NamedValues.onlyNames(sorted)) > maxValue) {
+      throw tooLarge(sorted);
+    }
+    whenStarted(() -> snapshots.take(sorted,
+        values -> values.ifPresentOrElse(then, () -> refused.accept(tooLarge(sorted)))));
+  }
+
+  private IllegalArgumentException tooLarge(List<String> names) {
+    return new IllegalArgumentException("the names and values in a snapshot of " + names.size()
+        + " registers are together above " + AbdSettings.MAX_VALUE.key() + " = " + maxValue);
   }
 
   /**
@@ -212,11 +256,15 @@ public final class AbdReplica implements MessageHandler {
     return statistics;
   }
 
+  private void store(String name, Tag seen, byte[] value, Runnable then) {
+    snapshots.afterHelping(name, () -> storeNow(name, seen, value, then));
+  }
+
   /**
    * Stores this node's own copy first and counts its tag as seen, so that no two writes of this
    * node have the same tag.
    */
-  private void store(String name, Tag seen, byte[] value, Runnable then) {
+  private void storeNow(String name, Tag seen, byte[] value, Runnable then) {
     Tag tag = Tag.max(seen, registerCopies.tag(name)).nextFor(context.self());
     registerCopies.keep(name, tag, value);
     requests.write(name, tag, value, () -> {
@@ -226,25 +274,28 @@ public final class AbdReplica implements MessageHandler {
     });
   }
 
-  private void found(
-      String name, Map<NodeId, ReadAck> copies, Consumer<Optional<byte[]>> then) {
+  private void readCopy(String name, Consumer<ReadAck> then) {
+    requests.read(name, copies -> found(name, copies, then));
+  }
+
+  private void found(String name, Map<NodeId, ReadAck> copies, Consumer<ReadAck> then) {
     ReadAck newest = newest(copies);
     Tag tag = newest.tag();
     if (tag.equals(Tag.NONE)) { // the initial value of every replica, therefore complete
       statistics = statistics.plus(new AbdStatistics(1, 0, 0, 1, 0));
-      then.accept(Optional.empty());
+      then.accept(newest);
     } else if (counting && agreed(copies, tag)) {
       statistics = statistics.plus(new AbdStatistics(1, 0, 0, 1, 0));
       registerCopies.complete(name, tag);
-      then.accept(Optional.of(newest.value()));
+      then.accept(newest);
     } else if (announcing && knownComplete(name, copies, tag)) {
       statistics = statistics.plus(new AbdStatistics(1, 0, 0, 0, 1));
-      then.accept(Optional.of(newest.value()));
+      then.accept(newest);
     } else {
       requests.write(name, tag, newest.value(), () -> {
         statistics = statistics.plus(new AbdStatistics(1, 0, 1, 0, 0));
         completed(name, tag);
-        then.accept(Optional.of(newest.value()));
+        then.accept(newest);
       });
     }
   }
@@ -292,6 +343,10 @@ public final class AbdReplica implements MessageHandler {
     if (name.isEmpty() || name.length() > AtomicRegisters.MAX_NAME_LENGTH) {
       throw new IllegalArgumentException("the name of a register has 1 to "
           + AtomicRegisters.MAX_NAME_LENGTH + " characters, not " + name.length());
+    }
+    if (name.startsWith(HelpRegister.PREFIX)) {
+      throw new IllegalArgumentException(
+          "names that begin with U+0000 and 'snapshot/' are reserved for snapshots");
     }
   }
 }

@@ -51,6 +51,11 @@ final class QuorumRequests {
         acks -> then.run()));
   }
 
+  /** Sends a copy to one replica, once, when it is on this node's disk. Awaits no answer. */
+  void offer(NodeId replica, String name, Tag tag, byte[] value) {
+    context.effects().sendAfterSync(replica, new Write(++last, name, tag, value));
+  }
+
   /**
    * Handles an answer of a replica. Ignores late and duplicate answers, and answers to requests
    * from before a restart.

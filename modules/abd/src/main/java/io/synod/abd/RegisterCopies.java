@@ -57,6 +57,11 @@ final class RegisterCopies {
     return copy(name).tag;
   }
 
+  /** The value of this node's copy. */
+  byte[] value(String name) {
+    return copy(name).value;
+  }
+
   /** Whether a write quorum is known to have that tag of the register, or a higher one. */
   boolean isComplete(String name, Tag tag) {
     return !copy(name).complete.before(tag);

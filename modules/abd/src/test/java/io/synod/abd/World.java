@@ -166,6 +166,15 @@ final class World {
       endTurn();
     }
 
+    void snapshot(String... names) {
+      registers.snapshot(List.of(names), values -> {
+        Map<String, String> texts = new TreeMap<>();
+        values.forEach((name, value) -> texts.put(name, new String(value, StandardCharsets.UTF_8)));
+        said.add(texts.toString());
+      }, refusal -> said.add(refusal.getMessage()));
+      endTurn();
+    }
+
     /** What operations have answered. */
     List<String> said() {
       return said;

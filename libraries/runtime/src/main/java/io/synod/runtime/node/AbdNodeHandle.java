@@ -8,6 +8,9 @@ import io.synod.api.model.NodeId;
 import io.synod.runtime.node.loop.EventLoop;
 import io.synod.runtime.node.request.LoopQuery;
 import io.synod.runtime.node.request.RequestContext;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -40,6 +43,15 @@ final class AbdNodeHandle implements AbdNode {
     Objects.requireNonNull(name, "name");
     return ask(query ->
         registers.read(name, found -> query.answer(found.map(byte[]::clone))));
+  }
+
+  @Override
+  public CompletionStage<Map<String, byte[]>> snapshot(Collection<String> names) {
+    List<String> copied = List.copyOf(Objects.requireNonNull(names, "names"));
+    return ask(query -> registers.snapshot(copied, values -> {
+      values.replaceAll((name, value) -> value.clone());
+      query.answer(values);
+    }, query::refuse));
   }
 
   @Override
