@@ -118,6 +118,8 @@ class SabotageTest {
       copies-forgotten              4 CONSENSUS
       copy-before-force             1 CONSENSUS
       tag-before-force              4 CONSENSUS
+      single-collect                9 CLIENT
+      writers-never-help            1 LIVENESS
       time-by-wall-clock            2 CLIENT
       time-stands-still             3 CLIENT
       witness-unread                1 CONSENSUS

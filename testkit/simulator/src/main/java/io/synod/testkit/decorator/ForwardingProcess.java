@@ -10,7 +10,10 @@ import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.api.storage.DurableRecord;
 import io.synod.reconfig.change.ReconfigurationClient;
 import io.synod.testkit.simulator.NodeProcess;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Forwards all calls to another node. Subclasses override some of them. */
 public abstract class ForwardingProcess implements NodeProcess {
@@ -68,6 +71,11 @@ public abstract class ForwardingProcess implements NodeProcess {
   @Override
   public Optional<String> warning() {
     return inner.warning();
+  }
+
+  @Override
+  public void snapshot(List<String> names, Consumer<Map<String, byte[]>> then) {
+    inner.snapshot(names, then);
   }
 
   @Override

@@ -6,7 +6,13 @@ import io.synod.api.message.AbdMessage.Write;
 import io.synod.api.message.AbdMessage.WriteAck;
 import io.synod.api.message.Message;
 import io.synod.api.storage.DurableRecord.RegisterCopy;
+import io.synod.testkit.decorator.ForwardingProcess;
+import io.synod.testkit.simulator.NodeProcess;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** Mutants of atomic registers without consensus. */
 final class AbdMutants {
@@ -33,7 +39,36 @@ final class AbdMutants {
         new Mutant(
             "tag-before-force", "a value is sent before its writer has it on disk",
             "a restarted writer never uses an earlier tag again (A: the first unused tag)",
-            parts -> parts.effects(MutationPoints.unforced(Write.class::isInstance))).in("abd"));
+            parts -> parts.effects(MutationPoints.unforced(Write.class::isInstance))).in("abd"),
+        new Mutant(
+            "single-collect", "a snapshot reads each register only once",
+            "a snapshot shows the registers as of one moment (Y)",
+            parts -> parts.process(AbdMutants::collectingOnce)).in("abd"),
+        new Mutant(
+            "writers-never-help", "a node ignores that another asks for help with a snapshot",
+            "a snapshot ends also while the registers are written (Y)",
+            parts -> parts.process(MutationPoints.received(AbdMutants::unlessHelp))).in("abd"));
+  }
+
+  private static NodeProcess collectingOnce(NodeProcess process) {
+    return new ForwardingProcess(process) {
+      @Override
+      public void snapshot(List<String> names, Consumer<Map<String, byte[]>> then) {
+        Map<String, byte[]> values = new TreeMap<>();
+        List<String> missing = new ArrayList<>(names);
+        names.forEach(name -> registers().read(name, found -> {
+          found.ifPresent(value -> values.put(name, value));
+          missing.remove(name);
+          if (missing.isEmpty()) {
+            then.accept(values);
+          }
+        }));
+      }
+    };
+  }
+
+  private static Message unlessHelp(Message message) {
+    return message instanceof Write write && write.name().startsWith("\0") ? null : message;
   }
 
   private static Message complete(Message message) {

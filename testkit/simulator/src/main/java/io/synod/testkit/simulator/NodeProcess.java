@@ -9,7 +9,10 @@ import io.synod.api.model.NodeId;
 import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.api.storage.DurableRecord;
 import io.synod.reconfig.change.ReconfigurationClient;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** One node's algorithms, from a start to a crash, as the simulator drives them. */
 public interface NodeProcess extends MessageHandler {
@@ -40,6 +43,13 @@ public interface NodeProcess extends MessageHandler {
   /** Why the next failure would do more harm, as its status says; empty if it would not. */
   default Optional<String> warning() {
     return Optional.empty();
+  }
+
+  /** Reads atomic registers as of one moment; throws if they are too large together. */
+  default void snapshot(List<String> names, Consumer<Map<String, byte[]>> then) {
+    registers().snapshot(names, then::accept, refusal -> {
+      throw refusal;
+    });
   }
 
   /** The entry point for reads and writes of atomic registers. */

@@ -6,6 +6,7 @@ import io.synod.api.model.Configuration;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.testkit.linearizability.LinearizabilityChecker;
+import io.synod.testkit.linearizability.Model;
 import io.synod.testkit.linearizability.Operation;
 import io.synod.testkit.linearizability.ValueModel;
 import io.synod.testkit.linearizability.Verdict;
@@ -36,6 +37,7 @@ import io.synod.testkit.simulator.node.SimulatedNode;
 import io.synod.testkit.simulator.passive.SimulatedPassiveAcceptors;
 import io.synod.testkit.simulator.workload.AbdWorkload;
 import io.synod.testkit.simulator.workload.SimulatedAbdClient;
+import io.synod.testkit.simulator.workload.SnapshotModel;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.FaultCounts;
 import io.synod.testkit.simulator.world.SeededRandom;
@@ -49,11 +51,17 @@ import java.util.stream.IntStream;
 /**
  * One run of a cluster of atomic registers. After a time with faults, all faults end. Then all
  * operations of clients must be answered, and the history of every register must be linearizable.
+ *
+ * <p>A seed also has a second run, in which clients take snapshots. There all registers together
+ * must be linearizable, and a snapshot must end under constant writes. The report and the trace
+ * show that run if it alone fails.
  */
 public final class AbdSimulationRun {
   private static final long MAX = 60 * EventSimulator.SECOND;
   private static final long LOOK = 10 * EventSimulator.MILLI;
   private static final int MAX_CONFIGURATIONS = 200_000;
+  /** No snapshot of the clients is larger. */
+  private static final long SNAPSHOT_BYTES = 128;
 
   /**
    * Faults that lose stores are excluded, because a replica that has lost its store must not
@@ -73,6 +81,9 @@ public final class AbdSimulationRun {
   private final NetworkFaults networkFaults;
   private final SimulatedNetwork network;
   private final FaultScheduler faults;
+  private final AbdWorkload load;
+  private final boolean hasSecondRun;
+  private final boolean observed;
 
   public AbdSimulationRun(SimulationOptions options) {
     this(options, null);
@@ -80,6 +91,12 @@ public final class AbdSimulationRun {
 
   /** A run with a fixed load instead of one drawn from the seed. */
   public AbdSimulationRun(SimulationOptions options, AbdWorkload fixed) {
+    this(options, fixed, false, true);
+  }
+
+  private AbdSimulationRun(
+      SimulationOptions options, AbdWorkload fixed, boolean snapshots, boolean observed) {
+    this.observed = observed;
     this.options = options.withFaults(possible(options.faults()));
     this.simulator = new EventSimulator(options.seed());
     int size = options.nodes() > 0 ? options.nodes()
@@ -96,7 +113,10 @@ public final class AbdSimulationRun {
         networkFaults, disks, counts, new FaultBudget(variant.quorums(members), true), 5,
         node -> {}, spec.passives(), new OldCopyRejected(reporter(), simulator::loseData),
         variant));
-    AbdWorkload load = fixed == null ? AbdWorkload.drawn(options, writer(), draws) : fixed;
+    AbdWorkload given = fixed == null ? AbdWorkload.drawn(options, writer(), draws) : fixed;
+    this.load = snapshots ? given.withSnapshots() : given;
+    this.hasSecondRun =
+        fixed == null && variant.settings().get(AbdSettings.MAX_VALUE) >= SNAPSHOT_BYTES;
     IntStream.range(0, load.clients())
         .forEach(i -> clients.add(new SimulatedAbdClient(simulator, nodes, load, i)));
   }
@@ -144,7 +164,7 @@ public final class AbdSimulationRun {
 
   private List<Observer> observers() {
     List<Observer> all = new ArrayList<>(MessageChanges.of(options, networkFaults));
-    if (options.trace() != null) {
+    if (observed && options.trace() != null) {
       TraceRecorder recorder =
           new TraceRecorder(new SimulationTraceContext(simulator, nodes, networkFaults),
               options.trace());
@@ -153,7 +173,9 @@ public final class AbdSimulationRun {
     }
     all.add(new OneValuePerTag(reporter()));
     all.add(new CopyBeforeAck(reporter()));
-    all.addAll(options.observers());
+    if (observed) {
+      all.addAll(options.observers());
+    }
     return all;
   }
 
@@ -164,6 +186,18 @@ public final class AbdSimulationRun {
 
   public SimulationReport run() {
     long began = System.nanoTime();
+    boolean onlySnapshotsFail = hasSecondRun && !passesUnobserved(true) && passesUnobserved(false);
+    return (onlySnapshotsFail ? new AbdSimulationRun(options, null, true, true) : this)
+        .runOnce(began);
+  }
+
+  /** A trace and the caller's observers can follow only one run. */
+  private boolean passesUnobserved(boolean snapshots) {
+    return new AbdSimulationRun(options, null, snapshots, false).runOnce(System.nanoTime())
+        .violations().isEmpty();
+  }
+
+  private SimulationReport runOnce(long began) {
     simulator.observer().began(variant.name(), options.seed());
     nodes.forEach(SimulatedNode::start);
     faults.start();
@@ -172,7 +206,9 @@ public final class AbdSimulationRun {
     if (simulator.violations().isEmpty()) {
       heal();
     }
-    if (simulator.violations().isEmpty() && faults.on().contains(FaultKind.NARROW_LINKS)) {
+    if (simulator.violations().isEmpty() && load.snapshots()) {
+      new ConstantWritesPhase(simulator, reporter()).run(nodes, networkFaults, writer());
+    } else if (simulator.violations().isEmpty() && faults.on().contains(FaultKind.NARROW_LINKS)) {
       new LargeCommandPhase(simulator, network, networkFaults, faults, reporter())
           .write(variant, nodes.get(Math.max(0, writer())));
     }
@@ -221,8 +257,8 @@ public final class AbdSimulationRun {
   private void judge() {
     List<Operation> history =
         clients.stream().flatMap(client -> client.history().stream()).toList();
-    Verdict verdict = new LinearizabilityChecker(ValueModel.register(), MAX_CONFIGURATIONS)
-        .check(history);
+    Model model = load.snapshots() ? new SnapshotModel() : ValueModel.register();
+    Verdict verdict = new LinearizabilityChecker(model, MAX_CONFIGURATIONS).check(history);
     if (!verdict.linearizable()) {
       reporter().violated("Linearizability",
           "clients recorded " + history.size() + " operations", verdict.toString());

@@ -8,8 +8,11 @@ import io.synod.testkit.simulator.world.SeededRandom;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * A client of atomic registers. It executes one operation after the other, each at any node. If it
@@ -45,6 +48,7 @@ public final class SimulatedAbdClient {
     private final String written;
     private final long invoked;
     private String found;
+    private Map<String, String> snapshot;
     private long returned = Operation.NEVER;
 
     Call(String name, String written, long invoked) {
@@ -56,6 +60,16 @@ public final class SimulatedAbdClient {
     Operation operation(int client) {
       return written == null ? Operation.read(client, name, found, invoked, returned)
           : Operation.write(client, name, written, invoked, returned);
+    }
+
+    /** The same for the {@link SnapshotModel}. */
+    Operation onAllRegisters(int client) {
+      if (written != null) {
+        return Operation.write(client, SnapshotModel.KEY, Map.of(name, written), invoked, returned);
+      }
+      return Operation.read(client, SnapshotModel.KEY,
+          snapshot != null ? snapshot : Map.of(name, found == null ? "" : found), invoked,
+          returned);
     }
 
     /** Whether the operation matters for the history: a read without an answer does not. */
@@ -85,7 +99,9 @@ public final class SimulatedAbdClient {
   }
 
   public List<Operation> history() {
-    return calls.stream().filter(Call::counts).map(call -> call.operation(number)).toList();
+    return calls.stream().filter(Call::counts)
+        .map(call -> load.snapshots() ? call.onAllRegisters(number) : call.operation(number))
+        .toList();
   }
 
   private void next() {
@@ -135,9 +151,23 @@ public final class SimulatedAbdClient {
       if (writes) {
         registers.write(call.name, call.written.getBytes(StandardCharsets.UTF_8),
             () -> answer.accept(Optional.empty()));
+      } else if (load.snapshots() && random.chance(0.8)) {
+        snapshot(node, call, () -> answer.accept(Optional.empty()));
       } else {
         registers.read(call.name, answer);
       }
     }));
+  }
+
+  /** Reads the register of the call and most others, so that different sets overlap. */
+  private void snapshot(SimulatedNode node, Call call, Runnable then) {
+    List<String> names = IntStream.range(0, load.registers()).mapToObj(i -> "r" + i)
+        .filter(name -> name.equals(call.name) || random.chance(0.8)).toList();
+    node.process().snapshot(names, values -> {
+      call.snapshot = new TreeMap<>();
+      names.forEach(name -> call.snapshot.put(
+          name, new String(values.getOrDefault(name, new byte[0]), StandardCharsets.UTF_8)));
+      then.run();
+    });
   }
 }
