@@ -52,6 +52,10 @@
  * <p>"PCon" (Lamport): {@link io.synod.figures.PCon}, its invariants {@link
  * io.synod.figures.PConInvariants} and its constants {@link io.synod.figures.PConModel}.
  *
+ * <p>Lynch's slides, class 23, tested in seeded schedules: {@link
+ * io.synod.figures.SingleCopyVariable}, {@link io.synod.figures.LockedCopiesRegister} and {@link
+ * io.synod.figures.SharedVariableBroadcast}.
+ *
  * <p>May use the JDK only.
  */
 @Internal
