@@ -11,10 +11,12 @@ import io.synod.testkit.cluster.FreePorts;
 import io.synod.tools.cluster.ServerProcess;
 import io.synod.typed.TypedClient;
 import io.synod.typed.blocks.Counters;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -43,7 +45,8 @@ class KilledHoldersTest {
       if (args[1].equals("holder")) {
         LeaseClient<Tally> cache = cache(connect(args[0]));
         await().forever().until(() -> {
-          System.out.println("value " + cache.query(VALUE));
+          CompletableFuture<Long> read = cache.queryAsync(VALUE).toCompletableFuture();
+          Files.writeString(Path.of((read.isDone() ? "cached " : "asked ") + read.get()), "");
           return false;
         });
       }
@@ -86,9 +89,9 @@ class KilledHoldersTest {
       TypedClient<Tally> plain = new TypedClient<>(Tally.TYPES, client::submit, client::read);
       startNodes(plain);
       ServerProcess holder = start("holder");
-      await().atMost(ChildProcess.TIMEOUT).until(() -> holder.out().contains("value 0"));
+      await().atMost(ChildProcess.TIMEOUT).until(() -> Files.exists(directory.resolve("cached 0")));
       assertThat(writer.submit(ADD)).isEqualTo(1);
-      await().atMost(ChildProcess.TIMEOUT).until(() -> holder.out().contains("1\nvalue 1"));
+      await().atMost(ChildProcess.TIMEOUT).until(() -> Files.exists(directory.resolve("cached 1")));
 
       holder.kill();
       processes.forEach(ServerProcess::kill);

@@ -43,7 +43,7 @@ class TransactionsTest {
   record Lease() implements Guard {
     @Override
     public void check(Command<?, ?> command, long restoredAt) {
-      if (Keys.of(command).contains("leased")) {
+      if (Keys.of(command).contains("counters/leased")) {
         throw new CommandRejectedException("leased");
       }
     }
@@ -52,7 +52,7 @@ class TransactionsTest {
   record Add(String key, long number) implements Part<Store, Long> {
     @Override
     public List<String> keys() {
-      return List.of(key);
+      return List.of("counters/" + key);
     }
 
     @Override
@@ -144,7 +144,7 @@ class TransactionsTest {
     prepare("a");
     assertThatThrownBy(() -> a.submit(new Add("x/y", 1))).hasMessageContaining("is locked");
     assertThatThrownBy(this::values).hasMessageContaining("is locked");
-    assertThat(begin(1, 1).commit().toString()).startsWith("ABORTED (a: 'x' is locked");
+    assertThat(begin(1, 1).commit().toString()).startsWith("ABORTED (a: 'counters/x' is locked");
     assertThat(a.submit(new Add("xy", 1))).isZero();
   }
 
