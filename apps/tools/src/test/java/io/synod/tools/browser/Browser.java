@@ -1,5 +1,7 @@
 package io.synod.tools.browser;
 
+import static org.awaitility.Awaitility.await;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -193,7 +195,10 @@ public final class Browser implements AutoCloseable {
   @Override
   public void close() throws InterruptedException {
     socket.abort();
-    process.destroy();
-    process.waitFor();
+    // Its children outlive it, and would write into the profile while that is deleted.
+    List<ProcessHandle> children = process.descendants().toList();
+    process.destroyForcibly().waitFor();
+    children.forEach(ProcessHandle::destroyForcibly);
+    await().until(() -> children.stream().allMatch(child -> child.info().command().isEmpty()));
   }
 }
