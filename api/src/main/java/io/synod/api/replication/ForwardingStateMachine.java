@@ -45,6 +45,11 @@ public abstract class ForwardingStateMachine implements StateMachine {
   }
 
   @Override
+  public Optional<byte[]> beforeDeletion() {
+    return inner().beforeDeletion();
+  }
+
+  @Override
   public void applyNote(ByteBuffer note) {
     inner().applyNote(note);
   }

@@ -105,6 +105,15 @@ public interface StateMachine {
 
     /** Whether the log takes notes. It does from format 3 on, which all members must support. */
     boolean takesNotes();
+
+    /**
+     * The monotonic clock of this node, for a note that is due after a while. Unlike the log time
+     * it never jumps. Only differences within one run of the node have a meaning. The default is a
+     * clock that stands still.
+     */
+    default long nanos() {
+      return 0;
+    }
   }
 
   /**
@@ -169,6 +178,16 @@ public interface StateMachine {
    * @param note read-only, and valid during the call only, from position to limit
    */
   default void applyNote(ByteBuffer note) {}
+
+  /**
+   * A command that a host submits before it deletes this group; empty if the group may always be
+   * deleted. If {@link #apply} rejects it, the group stays, and the operator gets the reason. The
+   * command may be applied more than once, and the deletion may still fail afterwards. Must change
+   * nothing. If the method throws, the group stays.
+   */
+  default Optional<byte[]> beforeDeletion() {
+    return Optional.empty();
+  }
 
   /**
    * Answers a read without changing anything; null is an empty result. If the method throws, or if

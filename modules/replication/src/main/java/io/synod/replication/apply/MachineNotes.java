@@ -69,6 +69,11 @@ public final class MachineNotes implements StateMachine.Cluster {
     return applier.logFormat() >= EntryCheck.NOTE_SINCE;
   }
 
+  @Override
+  public long nanos() {
+    return context.clock().nanos();
+  }
+
   /** The note that is under way may be lost, because another node or ballot leads. */
   public void askAgain() {
     pause = null;
