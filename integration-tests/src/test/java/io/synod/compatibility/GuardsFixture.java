@@ -89,9 +89,10 @@ final class GuardsFixture implements Fixture {
       var plain = new TypedClient<>(TYPES, node::submit, node::read);
       var cache = new LeaseClient<>(TYPES, node::submit, node::read);
       for (String place : PLACES) {
-        assertThatThrownBy(() -> plain.submit(new Counters.Add("leased in " + place, 1)))
-            .hasMessageContaining("may have cached");
-        assertThatThrownBy(() -> cache.query(new Counters.Value("locked in " + place)))
+        byte[] add = TYPES.encode(new Counters.Add("leased in " + place, 1));
+        assertThat(Site.result(node.submit(add))).asString().contains("may have cached");
+        var read = cache.queryAsync(new Counters.Value("locked in " + place));
+        assertThatThrownBy(read.toCompletableFuture()::join)
             .hasMessageContaining("is locked by the transaction");
       }
       assertThat(plain.submit(new Counters.Add("free", 1))).isEqualTo(1);

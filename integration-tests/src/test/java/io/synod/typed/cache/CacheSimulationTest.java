@@ -2,7 +2,6 @@ package io.synod.typed.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.api.replication.StateMachine;
 import io.synod.testkit.oracle.Violation;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.Simulation;
@@ -12,7 +11,6 @@ import io.synod.testkit.simulator.machine.SnapshotBytes;
 import io.synod.typed.blocks.Counters;
 import java.util.EnumSet;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,16 +19,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class CacheSimulationTest {
-  private static final Supplier<StateMachine> MACHINE = () -> Tally.machine(CachingClients.TERMS);
-  private static final Application TALLY = new Application(MACHINE, MACHINE,
-      random -> Tally.TYPES.encode(new Counters.Add("other", 1)), null, SnapshotBytes::of, null);
   private static final int SEEDS = Integer.getInteger("seeds", 3);
   /** With all faults, a cluster serves too seldom for caches to fill. */
   private static final Set<FaultKind> MILD = EnumSet.of(FaultKind.CRASH, FaultKind.CRASH_ALL,
       FaultKind.PAUSE, FaultKind.CLOCK_DRIFT, FaultKind.CLOCK_SET);
 
   private static Simulation run(String variant, long seed, CachingClients clients) {
-    return clients.in(Simulation.of(new Variants().named(variant)), TALLY)
+    Application tally = new Application(
+        () -> new NotesAsCommands(clients::noted), () -> new NotesAsCommands(note -> {}),
+        random -> Tally.TYPES.encode(new Counters.Add("other", 1)), null, SnapshotBytes::of, null);
+    return clients.in(Simulation.of(new Variants().named(variant)), tally)
         .seconds(CachingClients.SECONDS).load(1, 100).seed(seed);
   }
 

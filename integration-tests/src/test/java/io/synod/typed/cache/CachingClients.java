@@ -36,17 +36,19 @@ final class CachingClients implements SimulatedProgram {
 
   enum Mutant {
     NONE,
-    /** A writer waits for one duration on its own clock. */
-    DRIFT_IGNORED,
+    /** The clocks of the nodes drift more than the terms allow. */
+    DRIFT_TOO_HIGH,
     /** A holder's clock stands while it is paused, as that of a suspended machine. */
     PAUSE_NOT_COUNTED
   }
 
   private final Mutant mutant;
   private final Map<String, Long> known = new TreeMap<>();
+  private final Map<Integer, Long> quietUntil = new TreeMap<>();
   private EventSimulator simulator;
   private List<SimulatedNode> nodes;
   private Workload workload;
+  private byte[] note;
   private int hits;
   private int writes;
 
@@ -68,6 +70,39 @@ final class CachingClients implements SimulatedProgram {
     nodes = cluster;
     workload = load;
     IntStream.range(0, CLIENTS).forEach(number -> new Client(number).act());
+    nodes.forEach(this::tick);
+  }
+
+  /** A replica answers the tick that it has just got. */
+  void noted(byte[] command) {
+    note = command;
+  }
+
+  /** The clock of each node is as fast as it may be. */
+  private void tick(SimulatedNode node) {
+    if (simulator.seconds() >= SECONDS) {
+      return;
+    }
+    int percent = mutant == Mutant.DRIFT_TOO_HIGH ? 200 : 100 + TERMS.driftPercent();
+    node.event(() -> {
+      note = null;
+      node.machine().read(ReadMode.STALE, InstanceId.NONE,
+          CheckedStateMachine.query(NotesAsCommands.tick(simulator.now() * percent / 100)),
+          answer -> submitNote(node));
+    });
+    simulator.after(10 * MILLI, () -> tick(node));
+  }
+
+  private void submitNote(SimulatedNode node) {
+    byte[] command = note;
+    if (command != null && simulator.now() >= quietUntil.getOrDefault(node.index(), 0L)) {
+      quietUntil.put(node.index(), simulator.now() + 100 * MILLI);
+      simulator.after(0, () -> {
+        if (simulator.seconds() < SECONDS) {
+          workload.submitter(node.index()).submit(command, outcome -> {});
+        }
+      });
+    }
   }
 
   private final class Client {
@@ -85,14 +120,13 @@ final class CachingClients implements SimulatedProgram {
       random = simulator.stream("cache " + number);
       clock = new SimulatedClock(simulator, random.nextLong());
       clock.rate(1 + (number % 2 == 0 ? 0.01 : -0.01) * TERMS.driftPercent());
-      cache = new LeaseClient<>("c" + number, new Link<>(
+      cache = new LeaseClient<>("c" + number, new Link(
           Tally.TYPES, this::submit, this::read, () -> clock.nanos() - uncounted, this::timer),
           1_000);
     }
 
     private Timers.Timer timer(long nanos, Runnable task) {
-      long limit = mutant == Mutant.DRIFT_IGNORED ? TERMS.duration().toNanos() : nanos;
-      later(clock.worldDelay(Math.min(nanos, limit)), task);
+      later(clock.worldDelay(nanos), task);
       return () -> {};
     }
 
@@ -111,10 +145,7 @@ final class CachingClients implements SimulatedProgram {
       String name = "k" + random.nextInt(2);
       int choice = random.nextInt(400);
       if (choice < 6) {
-        cache.submitAsync(new Counters.Add(name, 1)).thenAccept(value -> {
-          writes++;
-          known.merge(name, value, Math::max);
-        });
+        IntStream.range(0, choice == 0 ? 3 : 1).forEach(i -> add(name));
       } else if (choice < 8) {
         cache.lease(random.nextBoolean() ? "counters" : "counters/" + name,
             random.nextBoolean() ? LeaseClient.Mode.READ : LeaseClient.Mode.WRITE);
@@ -127,6 +158,13 @@ final class CachingClients implements SimulatedProgram {
       } else if (reading < 2) { // more would fill the window of the node's submitter
         query(name);
       }
+    }
+
+    private void add(String name) {
+      cache.submitAsync(new Counters.Add(name, 1)).thenAccept(value -> {
+        writes++;
+        known.merge(name, value, Math::max);
+      });
     }
 
     private void query(String name) {

@@ -1,7 +1,6 @@
 package io.synod.typed.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.synod.client.SynodClient;
@@ -13,6 +12,7 @@ import io.synod.typed.TypedClient;
 import io.synod.typed.blocks.Counters;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("realtime")
 class KilledHoldersTest {
   private static final Counters.Value VALUE = new Counters.Value("a");
+  /** Longer than the start of a cluster, from which on it is counted again. */
+  private static final Leases.Terms TERMS = new Leases.Terms(Duration.ofSeconds(20), 1, 10);
   private static final Counters.Add ADD = new Counters.Add("a", 1);
 
   @TempDir
@@ -52,7 +54,7 @@ class KilledHoldersTest {
       }
       Synod.node().set("synod.cluster", "cache").set("synod.node", args[1])
           .set("synod.members", "n1@%s,n2@%s,n3@%s".formatted((Object[]) args[0].split(",", -1)))
-          .set("synod.data", args[1]).stateMachine(Tally.machine(new Leases().terms())).start();
+          .set("synod.data", args[1]).stateMachine(Tally.machine(TERMS)).start();
     }
   }
 
@@ -97,8 +99,9 @@ class KilledHoldersTest {
       processes.forEach(ServerProcess::kill);
       startNodes(plain);
 
-      assertThatThrownBy(() -> plain.submit(ADD)).hasMessageContaining("may have cached");
-      assertThat(writer.submit(ADD)).isEqualTo(2);
+      assertThat(client.submit(Tally.TYPES.encode(ADD)).toCompletableFuture().join()).asString()
+          .contains("may have cached");
+      assertThat(plain.submitAsync(ADD)).succeedsWithin(ChildProcess.TIMEOUT).isEqualTo(2L);
     }
   }
 }

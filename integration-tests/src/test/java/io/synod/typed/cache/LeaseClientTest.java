@@ -3,103 +3,21 @@ package io.synod.typed.cache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.synod.api.model.InstanceId;
-import io.synod.api.replication.CommandRejectedException;
 import io.synod.api.replication.Outcome;
-import io.synod.api.replication.ReadOutcome;
-import io.synod.api.replication.StateMachine;
-import io.synod.testkit.simulator.machine.SnapshotBytes;
-import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.typed.CommandFailedException;
-import io.synod.typed.TypedStateMachine;
 import io.synod.typed.blocks.Counters;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** Clients of one state machine, in virtual time. A message takes a millisecond. */
 class LeaseClientTest {
-  private static final long MILLI = EventSimulator.MILLI;
-  private static final Leases.Terms TERMS = new Leases.Terms(Duration.ofSeconds(1), 10, 4);
-
-  private final EventSimulator time = new EventSimulator(1);
-  private final TypedStateMachine<Tally> machine = Tally.machine(TERMS);
-  private final List<Runnable> watches = new ArrayList<>();
-  private final Set<String> cutOff = new TreeSet<>();
-  private final LeaseClient<Tally> ann = client("ann", 1 << 20);
-  private final LeaseClient<Tally> bob = client("bob", 1 << 20);
-  private InstanceId applied = InstanceId.FIRST;
-  private long floor;
-
-  private record At(InstanceId instance, long timeMillis, long tokenFloor, int logFormat)
-      implements StateMachine.Context {}
-
-  /** The log time jumps by an hour with each command. */
-  private At at() {
-    return new At(applied, applied.number() * 3_600_000, floor, 3);
-  }
-
-  private LeaseClient<Tally> client(String name, long bytes) {
-    return new LeaseClient<>(name, new Link<>(Tally.TYPES,
-        command -> call(name, InstanceId.NONE, () -> apply(command)),
-        (mode, least, query) -> call(name, least,
-            () -> new ReadOutcome.Answer(applied, machine.query(at(), ByteBuffer.wrap(query)))),
-        time::now, (nanos, task) -> {
-          time.after(nanos, task);
-          return () -> {};
-        }), bytes);
-  }
-
-  private <T> CompletionStage<T> call(String client, InstanceId least, Supplier<T> request) {
-    CompletableFuture<T> result = new CompletableFuture<>();
-    Runnable send = () -> time.after(MILLI, () -> {
-      if (!cutOff.contains(client)) {
-        result.complete(request.get());
-      }
-    });
-    if (applied.before(least)) {
-      watches.add(send);
-    } else {
-      send.run();
-    }
-    return result;
-  }
-
-  private Outcome apply(byte[] command) {
-    applied = applied.next();
-    watches.forEach(Runnable::run);
-    watches.clear();
-    try {
-      return new Outcome.Applied(applied, machine.apply(at(), ByteBuffer.wrap(command)));
-    } catch (CommandRejectedException e) {
-      return new Outcome.Rejected(Outcome.Rejected.Reason.STATE_MACHINE, e.getMessage());
-    }
-  }
-
-  private void pass(long millis) {
-    time.runUntil(time.now() + millis * MILLI);
-  }
-
-  private int millis(CompletionStage<?> request) {
-    int millis = 0;
-    for (; millis < 5_000 && !request.toCompletableFuture().isDone(); millis++) {
-      pass(1);
-    }
-    assertThat(request).isCompleted();
-    return millis;
-  }
+  private final VirtualCluster cluster = new VirtualCluster();
+  private final LeaseClient<Tally> ann = cluster.client("ann");
+  private final LeaseClient<Tally> bob = cluster.client("bob");
 
   private boolean isCached(LeaseClient<Tally> client, String name) {
-    return millis(client.queryAsync(new Counters.Value(name))) == 0;
+    return cluster.millis(client.queryAsync(new Counters.Value(name))) == 0;
   }
 
   private void cache(LeaseClient<Tally> client, String name) {
@@ -108,11 +26,11 @@ class LeaseClientTest {
   }
 
   private int millisToAdd(LeaseClient<Tally> client, String name) {
-    return millis(client.submitAsync(new Counters.Add(name, 1)));
+    return cluster.millis(client.submitAsync(new Counters.Add(name, 1)));
   }
 
   private Outcome addPlainly(String name) {
-    return apply(Tally.TYPES.encode(new Counters.Add(name, 1)));
+    return cluster.apply(Tally.TYPES.encode(new Counters.Add(name, 1)));
   }
 
   @Test
@@ -121,7 +39,7 @@ class LeaseClientTest {
     cache(ann, "ab");
 
     assertThat(millisToAdd(bob, "c")).isEqualTo(1);
-    assertThat(millisToAdd(bob, "a")).isBetween(3, 8);
+    assertThat(millisToAdd(bob, "a")).as("two rounds, and a message between").isEqualTo(3);
     cache(ann, "a");
     assertThat(ann.query(new Counters.Value("a"))).isEqualTo(1);
     assertThat(isCached(ann, "ab")).isTrue();
@@ -130,42 +48,65 @@ class LeaseClientTest {
   @Test
   void aWriteWaitsOutASilentHolderWhateverTheLogTimeSays() {
     cache(ann, "a");
-    cutOff.add("ann");
+    cluster.cutOff("ann");
 
-    assertThat(millisToAdd(bob, "a")).isBetween(1_222, 1_230);
+    assertThat(millisToAdd(bob, "a")).isBetween(1_222, 1_280);
     assertThat(ann.queryAsync(new Counters.Value("a"))).isNotDone();
+  }
+
+  @Test
+  void theLeaseOfADeadHolderEndsByItselfAndTheLogThenRests() {
+    cache(ann, "a");
+    cluster.cutOff("ann");
+    cluster.pass(1_300);
+    long entries = cluster.entries();
+    cluster.pass(3_000);
+
+    assertThat(cluster.entries()).isEqualTo(entries);
+    assertThat(millisToAdd(bob, "a")).isEqualTo(1);
+  }
+
+  @Test
+  void afterARestartAWriteWaitsOutAWholeLease() throws IOException {
+    cache(ann, "a");
+    cluster.cutOff("ann");
+    cluster.pass(900);
+
+    cluster.restart(cluster.snapshot(), 0);
+
+    assertThat(millisToAdd(bob, "a")).isBetween(1_222, 1_280);
   }
 
   @Test
   void aLeaseIsRenewedOnlyWhileItIsUsed() {
     cache(ann, "a");
     for (int i = 0; i < 20; i++) {
-      pass(200);
+      cluster.pass(200);
       assertThat(isCached(ann, "a")).isTrue();
     }
-    assertThat(addPlainly("a")).asString().contains("submit it with a LeaseClient");
+    assertThat(addPlainly("a")).asString().contains("may have cached");
 
-    pass(2_000);
+    cluster.pass(2_000);
     assertThat(addPlainly("a")).isInstanceOf(Outcome.Applied.class);
   }
 
   @Test
   void readersNeitherOvertakeAWriterNorWaitForIt() {
-    cache(client("gone", 1_000), "a");
-    cutOff.add("gone");
+    cache(cluster.client("gone"), "a");
+    cluster.cutOff("gone");
     CompletionStage<Long> write = bob.submitAsync(new Counters.Add("a", 1));
     for (int i = 0; i < 10; i++) {
-      pass(100);
-      assertThat(millis(ann.queryAsync(new Counters.Value("a")))).isEqualTo(2);
+      cluster.pass(100);
+      assertThat(cluster.millis(ann.queryAsync(new Counters.Value("a")))).isEqualTo(2);
     }
 
-    assertThat(millis(write)).isLessThan(300);
+    assertThat(cluster.millis(write)).isLessThan(300);
   }
 
   @Test
   void aWriteLeaseIsExclusiveAndOutlastsTheWritesOfItsHolder() {
     cache(bob, "a");
-    millis(ann.lease("counters", LeaseClient.Mode.WRITE));
+    cluster.millis(ann.lease("counters", LeaseClient.Mode.WRITE));
     cache(ann, "a");
 
     assertThat(millisToAdd(ann, "a")).isEqualTo(1);
@@ -178,32 +119,31 @@ class LeaseClientTest {
   @Test
   void afterARestoreAWriteWaitsOutLeasesThatTheBackupLacks() throws IOException {
     cache(ann, "a");
-    byte[] backup = SnapshotBytes.of(machine);
+    byte[] backup = cluster.snapshot();
     cache(ann, "b");
-    machine.restore(new ByteArrayInputStream(backup));
-    floor = 1_000;
+    cluster.restart(backup, 1_000);
 
     CompletionStage<Long> write = bob.submitAsync(new Counters.Add("b", 1));
-    pass(400);
+    cluster.pass(400);
     assertThat(isCached(ann, "a")).as("an old lease is not renewed").isFalse();
-    assertThat(millis(write)).isGreaterThan(800);
+    assertThat(cluster.millis(write)).isGreaterThan(800);
     assertThat(millisToAdd(bob, "b")).isEqualTo(1);
   }
 
   @Test
   void beyondTheLimitOfLeasesReadsAreNotCachedUntilThoseOfTheDeadHaveEnded() {
     List.of("a", "b", "c", "d").forEach(name -> cache(ann, name));
-    cutOff.add("ann");
+    cluster.cutOff("ann");
 
     assertThat(List.of(isCached(bob, "e"), isCached(bob, "e"))).containsOnly(false);
     assertThat(millisToAdd(bob, "e")).isEqualTo(1);
-    pass(1_300);
+    cluster.pass(1_300);
     cache(bob, "e");
   }
 
   @Test
   void aFullCacheDropsItsOldestAnswer() {
-    LeaseClient<Tally> small = client("small", 500);
+    LeaseClient<Tally> small = new LeaseClient<>("small", cluster.link("small", 1), 500);
     List.of("a", "b", "c").forEach(name -> cache(small, name));
 
     assertThat(isCached(small, "b")).isTrue();
@@ -223,13 +163,13 @@ class LeaseClientTest {
   void aRejectedCommandAndAClosedClientLeaveNoLease() {
     millisToAdd(bob, "a");
     CompletionStage<Long> overflow = bob.submitAsync(new Counters.Add("a", Long.MAX_VALUE));
-    pass(5);
+    cluster.pass(5);
     assertThatThrownBy(() -> overflow.toCompletableFuture().getNow(0L))
         .hasCauseInstanceOf(CommandFailedException.class).hasMessageContaining("overflow");
     cache(ann, "a");
 
     ann.close();
-    pass(5);
+    cluster.pass(5);
     assertThat(addPlainly("a")).isInstanceOf(Outcome.Applied.class);
     assertThatThrownBy(() -> ann.query(new Counters.Value("a"))).hasMessageContaining("closed");
   }

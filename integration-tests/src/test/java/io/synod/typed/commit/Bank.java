@@ -3,6 +3,7 @@ package io.synod.typed.commit;
 import io.synod.api.replication.CommandRejectedException;
 import io.synod.typed.Command;
 import io.synod.typed.Context;
+import io.synod.typed.Housekeeping;
 import io.synod.typed.Keyed;
 import io.synod.typed.TypedStateMachine;
 import io.synod.typed.Types;
@@ -90,7 +91,7 @@ record Bank(List<Long> balances, List<Integer> booked, List<Integer> overdrafts,
       int locks, int records) {}
 
   /** Looks past the locks. A command, so that it sees a new log time. */
-  record Inspect() implements Command<Bank, Report>, Keyless {
+  record Inspect() implements Command<Bank, Report>, Housekeeping {
     @Override
     public Report apply(Bank bank, Context context) {
       return new Report(context.timeMillis(), bank.total(), bank.booked, bank.overdrafts,
@@ -99,7 +100,7 @@ record Bank(List<Long> balances, List<Integer> booked, List<Integer> overdrafts,
   }
 
   /** For a mutant: {@link Forget} without its look at the time. */
-  record ForgetEarly(TransactionId id) implements Command<Bank, Void>, Keyless {
+  record ForgetEarly(TransactionId id) implements Command<Bank, Void>, Housekeeping {
     @Override
     public Void apply(Bank bank, Context context) {
       return new Forget(List.of(id.key())).apply(bank, new Context(0, Long.MAX_VALUE, 1));

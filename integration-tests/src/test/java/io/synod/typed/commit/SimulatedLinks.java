@@ -32,8 +32,15 @@ final class SimulatedLinks implements Surroundings {
   TypedClient<Bank> client(String group, BooleanSupplier alive) {
     return new TypedClient<>(Bank.TYPES, command -> {
       CompletableFuture<Outcome> answer = new CompletableFuture<>();
-      if (alive.getAsBoolean()) {
-        send(() -> groups.submit(group, command, outcome -> send(() -> answer.complete(outcome))));
+      if (!healed && random.chance(0.02)) {
+        after(random.nextLong(2 * TIMEOUT_MILLIS), () -> answer.complete(
+            new Outcome.Rejected(Outcome.Rejected.Reason.UNAVAILABLE, "it was never sent")));
+      } else if (alive.getAsBoolean()) {
+        boolean twice = repeats();
+        send(twice, () -> groups.submit(group, command, outcome -> send(repeats(),
+            // A rejection promises that no copy of the command takes effect.
+            () -> answer.complete(twice && outcome instanceof Outcome.Rejected rejected
+                ? new Outcome.Indeterminate(rejected.detail()) : outcome))));
       }
       return answer;
     }, (mode, index, query) -> {
@@ -47,11 +54,15 @@ final class SimulatedLinks implements Surroundings {
     return client(group, () -> true);
   }
 
-  private void send(Runnable delivery) {
+  private boolean repeats() {
+    return !healed && random.chance(0.3);
+  }
+
+  private void send(boolean twice, Runnable delivery) {
     if (healed || random.chance(0.95)) {
       after(random.nextLong(5), delivery);
     }
-    if (!healed && random.chance(0.3)) {
+    if (twice) {
       late++;
       after(random.nextLong(LATE_MILLIS), () -> {
         late--;

@@ -43,6 +43,8 @@ final class Codec {
   private static final byte NULL = 0;
   private static final byte VALUE = 1;
   private static final byte NOT_ENCODED = 2;
+  /** Followed by a reason, so earlier releases read it like the one before. */
+  private static final byte HELD_BACK = 3;
 
   private final Kryo kryo = new Kryo(new NumbersOnly(), null) {
     @Override
@@ -73,7 +75,7 @@ final class Codec {
 
   /** Throws an {@link IllegalArgumentException} that names each type which is not possible. */
   Codec(Types<?> types) {
-    values = new ValueCodecs(types.numbers(), types.state());
+    values = new ValueCodecs(types.numbers(), types.state(), types.blocks());
     kryo.setReferences(false);
     for (int number = 0; number < FIRST_SCALAR; number++) {
       kryo.getClassResolver().unregister(number);
@@ -229,10 +231,24 @@ final class Codec {
       out.writeByte(VALUE);
       results.get(request.getClass()).write(out, result);
     } catch (RuntimeException e) {
-      out.reset();
-      out.writeByte(NOT_ENCODED);
-      out.block(String.valueOf(e.getMessage()).getBytes(StandardCharsets.UTF_8));
+      return withoutResult(NOT_ENCODED, String.valueOf(e.getMessage()));
     }
+    return out.toBytes();
+  }
+
+  /** The answer to a query that a {@link Guard} does not allow now. */
+  byte[] encodeHeldBack(String reason) {
+    return withoutResult(HELD_BACK, reason);
+  }
+
+  static boolean isHeldBack(byte[] answer) {
+    return answer.length > 0 && answer[0] == HELD_BACK;
+  }
+
+  private byte[] withoutResult(byte kind, String reason) {
+    Encoder out = new Encoder(kryo);
+    out.writeByte(kind);
+    out.block(reason.getBytes(StandardCharsets.UTF_8));
     return out.toBytes();
   }
 

@@ -16,6 +16,9 @@ public interface Guard {
    */
   void check(Command<?, ?> command, long restoredAt) throws CommandRejectedException;
 
-  /** Called before each query. An exception fails this query only. */
+  /**
+   * Called before each query. An exception fails this query only, and a
+   * {@link CommandRejectedException} makes that failure temporary.
+   */
   default void check(Query<?, ?> query) {}
 }

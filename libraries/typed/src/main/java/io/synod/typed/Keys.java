@@ -43,7 +43,8 @@ public final class Keys {
         found.stream().filter(Objects::nonNull), below(tree, key).values().stream());
   }
 
-  private static <V> SortedMap<String, V> below(SortedMap<String, V> tree, String key) {
-    return tree.subMap(key + SEPARATOR, key + AFTER_SEPARATOR);
+  /** A view of the entries below that key. */
+  public static <V> SortedMap<String, V> below(SortedMap<String, V> tree, String key) {
+    return key.isEmpty() ? tree.tailMap("\0") : tree.subMap(key + SEPARATOR, key + AFTER_SEPARATOR);
   }
 }

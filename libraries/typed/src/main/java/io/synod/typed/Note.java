@@ -12,6 +12,7 @@ sealed interface Note {
   byte OF_LEADER = 1;
   byte DOWNGRADE = 2;
   byte ADOPTED = 3;
+  byte LEASES_ENDED = 4;
 
   /** The layout of the leader's release, and the members that keep the state. */
   record OfLeader(Layout layout, List<String> replicas) implements Note {
@@ -55,6 +56,15 @@ sealed interface Note {
     }
   }
 
+  /** The leases that commands up to that number have last renewed have run out. */
+  record LeasesEnded(long upTo) implements Note {
+    @Override
+    public void writeTo(Output out) {
+      out.writeByte(LEASES_ENDED);
+      out.writeVarLong(upTo, true);
+    }
+  }
+
   void writeTo(Output out);
 
   default byte[] encode() {
@@ -69,8 +79,9 @@ sealed interface Note {
       case OF_LEADER -> OfLeader.readFrom(in);
       case DOWNGRADE -> new Downgrade(readText(in), in.readVarInt(true));
       case ADOPTED -> new Adopted(in.readVarLong(true));
+      case LEASES_ENDED -> new LeasesEnded(in.readVarLong(true));
       default -> throw new IllegalArgumentException(
-          Release.current().cannotRead("a note of the typed state", kind, ADOPTED));
+          Release.current().cannotRead("a note of the typed state", kind, LEASES_ENDED));
     };
   }
 

@@ -26,8 +26,9 @@ record RecordField(String name, Method accessor, Field storage, ValueCodec codec
     }
     int since = RecordSerializer.since(component);
     if (since > 1 && codec.empty() == null) {
-      throw new IllegalArgumentException(
-          name + " is new and would have no value in older records: make it an Optional");
+      throw new IllegalArgumentException(name + " is new and would have no value in older records:"
+          + (component.getType().isRecord() ? " use Types.addBlock for a building block, or" : "")
+          + " make it an Optional");
     }
     component.getAccessor().setAccessible(true);
     return new RecordField(

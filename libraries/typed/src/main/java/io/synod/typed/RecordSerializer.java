@@ -41,7 +41,7 @@ final class RecordSerializer extends Serializer<Object> {
       first += last == 1 ? 1 : 0;
       fields.add(field);
     }
-    this.since = since(type);
+    this.since = codecs.since(type);
     try {
       this.constructor = type.getDeclaredConstructor(types);
     } catch (NoSuchMethodException e) {

@@ -37,8 +37,8 @@ record TypeLayout(
     }
     String result = Codec.resultOf(type, state)
         .map(known -> known == Void.class ? "Void" : values.of(known).name()).orElse("");
-    return new TypeLayout(
-        number, kind(type, state), type.getSimpleName(), result, since(type), List.copyOf(parts));
+    return new TypeLayout(number, kind(type, state), type.getSimpleName(), result,
+        Math.max(1, values.since(type)), List.copyOf(parts));
   }
 
   private static int since(AnnotatedElement element) {

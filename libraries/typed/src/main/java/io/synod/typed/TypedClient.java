@@ -6,10 +6,14 @@ import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.typed.CommandFailedException.Effect;
+import io.synod.typed.cache.Leases;
+import io.synod.typed.cache.Writes;
+import io.synod.typed.commit.LockWait;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Submits commands and queries to a {@link TypedStateMachine}, through a {@link Node} of this
@@ -23,11 +27,14 @@ import java.util.function.Consumer;
  * <p>Any thread may call. {@link #submit} and {@link #query} block until the answer arrives, so do
  * not call them on the event loop of a node.
  *
+ * <p>A command first revokes the {@link Leases} on its keys. If a transaction has locked a key, the
+ * blocking methods wait for up to 3 s, and the stages of the others fail at once.
+ *
  * @param <S> the state
  */
 public final class TypedClient<S> {
   private final Types<S> types;
-  private final Submitter submitter;
+  private final Function<Command<?, ?>, CompletionStage<Outcome>> commands;
   private final Reader reader;
 
   /** The method {@code submit} of a node or client. */
@@ -47,7 +54,9 @@ public final class TypedClient<S> {
   /** {@code types} must have the same numbers as those of the state machine. */
   public TypedClient(Types<S> types, Submitter submitter, Reader reader) {
     this.types = types;
-    this.submitter = submitter;
+    this.commands = Leases.In.class.isAssignableFrom(types.state())
+        ? Writes.of(types, submitter, reader)::submit
+        : command -> submitter.submit(types.encode(command));
     this.reader = reader;
   }
 
@@ -57,9 +66,13 @@ public final class TypedClient<S> {
    * @throws CommandFailedException if there is no result; says whether the command took effect
    */
   public <R> R submit(Command<? super S, R> command) throws CommandFailedException {
-    CompletionStage<Outcome> outcome = submitter.submit(types.encode(command));
+    return LockWait.repeat(() -> submitOnce(command));
+  }
+
+  private <R> R submitOnce(Command<? super S, R> command) {
+    CompletionStage<Outcome> outcome = commands.apply(command);
     try {
-      return result(command, outcome.toCompletableFuture().get());
+      return Requests.result(types, command, outcome.toCompletableFuture().get());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new CommandFailedException(Effect.UNKNOWN, null, "interrupted while waiting");
@@ -68,10 +81,13 @@ public final class TypedClient<S> {
     }
   }
 
-  /** As {@link #submit}, without waiting; the stage fails with the same exception. */
+  /**
+   * As {@link #submit}, without waiting; the stage fails with the same exception. The commands of
+   * one thread take effect in their order. In a state with {@link Leases} this holds for commands
+   * of this client whose keys overlap, and those beyond 64 MiB are rejected as overload.
+   */
   public <R> CompletionStage<R> submitAsync(Command<? super S, R> command) {
-    return submitter.submit(types.encode(command))
-        .thenApply(outcome -> result(command, outcome));
+    return commands.apply(command).thenApply(outcome -> Requests.result(types, command, outcome));
   }
 
   /**
@@ -80,10 +96,14 @@ public final class TypedClient<S> {
    * @throws QueryFailedException if there is no answer
    */
   public <R> R query(Query<? super S, R> query) throws QueryFailedException {
+    return LockWait.repeat(() -> queryOnce(query));
+  }
+
+  private <R> R queryOnce(Query<? super S, R> query) {
     CompletionStage<ReadOutcome> outcome =
         reader.read(ReadMode.LINEARIZABLE, InstanceId.NONE, types.encode(query));
     try {
-      return answer(query, outcome.toCompletableFuture().get());
+      return Requests.answer(types, query, outcome.toCompletableFuture().get());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new QueryFailedException(true, "interrupted while waiting");
@@ -100,7 +120,7 @@ public final class TypedClient<S> {
   public <R> CompletionStage<R> queryAsync(
       ReadMode mode, InstanceId minIndex, Query<? super S, R> query) {
     return reader.read(mode, minIndex, types.encode(query))
-        .thenApply(outcome -> answer(query, outcome));
+        .thenApply(outcome -> Requests.answer(types, query, outcome));
   }
 
   /**
@@ -125,7 +145,7 @@ public final class TypedClient<S> {
       Query<? super S, R> query, Duration interval, Consumer<? super R> listener) {
     return new Watch(
         index -> reader.read(ReadMode.STALE, index, types.encode(query)),
-        outcome -> listener.accept(answer(query, outcome)), interval);
+        outcome -> listener.accept(Requests.answer(types, query, outcome)), interval);
   }
 
   /**
@@ -140,40 +160,5 @@ public final class TypedClient<S> {
    */
   public CompletionStage<Integer> announceVersion(Node node) {
     return new Announcer(types, node).start();
-  }
-
-  @SuppressWarnings("unchecked") // the codec uses the result type of the command
-  private <R> R result(Command<?, R> command, Outcome outcome) {
-    return (R) value(command, outcome);
-  }
-
-  private Object value(Object command, Outcome outcome) {
-    if (outcome instanceof Outcome.Applied applied) {
-      try {
-        return types.use(codec -> codec.decodeResult(command, applied.result()));
-      } catch (Codec.ResultNotEncodedException e) {
-        throw new CommandFailedException(Effect.APPLIED, null, "no result: " + e.getMessage());
-      }
-    } else if (outcome instanceof Outcome.ResultDropped dropped) {
-      throw new CommandFailedException(Effect.APPLIED, null, dropped.detail());
-    } else if (outcome instanceof Outcome.Rejected rejected) {
-      throw new CommandFailedException(Effect.NONE, rejected.reason(), rejected.detail());
-    }
-    throw new CommandFailedException(
-        Effect.UNKNOWN, null, ((Outcome.Indeterminate) outcome).detail());
-  }
-
-  @SuppressWarnings("unchecked") // as above
-  private <R> R answer(Query<?, R> query, ReadOutcome outcome) {
-    if (outcome instanceof ReadOutcome.Answer answer) {
-      try {
-        return (R) types.use(codec -> codec.decodeResult(query, answer.result()));
-      } catch (Codec.ResultNotEncodedException e) {
-        throw new QueryFailedException(false, "no answer: " + e.getMessage());
-      }
-    } else if (outcome instanceof ReadOutcome.Unavailable unavailable) {
-      throw new QueryFailedException(true, unavailable.detail());
-    }
-    throw new QueryFailedException(false, ((ReadOutcome.Failed) outcome).detail());
   }
 }

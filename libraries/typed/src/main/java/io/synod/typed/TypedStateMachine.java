@@ -10,6 +10,8 @@ import io.synod.api.replication.OlderReleaseException;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.typed.bytes.SortedBytes;
+import io.synod.typed.commit.Retire;
+import io.synod.typed.commit.Transactions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -17,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Replicates one record as the state of an application; see {@link Types}. All replicas reject
@@ -42,7 +43,7 @@ public final class TypedStateMachine<S> implements StateMachine {
   private final SnapshotFormat snapshots;
   private final Optional<SortedBytes.Store> disk;
   private Tables tables;
-  private List<Guard> guards;
+  private Guards guards;
   private ReplicatedState now;
   /** Empty until the first note. */
   private Optional<Agreement> agreement = Optional.empty();
@@ -69,14 +70,7 @@ public final class TypedStateMachine<S> implements StateMachine {
     byte[] copy = types.encode(new ReplicatedState(0, 1, new TreeMap<>(), initial));
     this.now = types.decode(ReplicatedState.class, copy, 1);
     this.tables = new Tables(types, now.state(), disk);
-    this.guards = guardsOfState();
-  }
-
-  private List<Guard> guardsOfState() {
-    ValueCodecs codecs = types.use(Codec::values);
-    return Stream.of(types.state().getRecordComponents())
-        .map(field -> RecordField.of(field, codecs).held(now.state()))
-        .filter(Guard.class::isInstance).map(Guard.class::cast).toList();
+    this.guards = new Guards(types, now);
   }
 
   /**
@@ -110,9 +104,7 @@ public final class TypedStateMachine<S> implements StateMachine {
     if (content instanceof Wrapping<?>) {
       throw new CommandRejectedException("the command was not applied: it is wrapped twice");
     }
-    for (Guard guard : guards) {
-      guard.check(command(decoded), context.tokenFloor());
-    }
+    guards.check(command(decoded), context);
     ReplicatedState next = now.applied(context.tokenFloor());
     Object result = tables.change(() -> apply(content, next, context));
     if (decoded instanceof Wrapping<?>) {
@@ -180,7 +172,8 @@ public final class TypedStateMachine<S> implements StateMachine {
   @Override
   public Optional<byte[]> note(Cluster cluster) {
     besideOlderSynod = !cluster.takesNotes();
-    return besideOlderSynod ? Optional.empty() : dueNote(cluster).map(Note::encode);
+    return besideOlderSynod ? Optional.empty()
+        : dueNote(cluster).or(() -> guards.dueNote(now.number(), cluster)).map(Note::encode);
   }
 
   private Optional<Note> dueNote(Cluster cluster) {
@@ -202,6 +195,8 @@ public final class TypedStateMachine<S> implements StateMachine {
     Note note = Note.readFrom(new Input(bytes(bytes)));
     if (note instanceof Note.Downgrade downgrade) {
       now = now.runs(downgrade.replica(), downgrade.version());
+    } else if (note instanceof Note.LeasesEnded ended) {
+      guards.apply(ended);
     } else if (note instanceof Note.Adopted report) {
       agreement = agreement.map(known -> known.next(report));
       agreement.ifPresent(this::requireAllCommands);
@@ -224,6 +219,9 @@ public final class TypedStateMachine<S> implements StateMachine {
 
   private void advance(ReplicatedState state, Optional<Agreement> agreed) {
     requireFit(state.version(), agreed);
+    if (state.version() != now.version()) {
+      guards = new Guards(types, state);
+    }
     now = state;
     agreement = agreed.map(known -> known.sharing(layout));
   }
@@ -247,6 +245,13 @@ public final class TypedStateMachine<S> implements StateMachine {
     }
   }
 
+  /** Other groups may need the votes of this one. */
+  @Override
+  public Optional<byte[]> beforeDeletion() {
+    return now.state() instanceof Transactions.In ? Optional.of(types.encode(new Retire()))
+        : Optional.empty();
+  }
+
   /** A client could activate a version that the replicas do not have, which stops them. */
   @Override
   public boolean isForMembers(byte[] command) {
@@ -265,7 +270,10 @@ public final class TypedStateMachine<S> implements StateMachine {
       return new byte[0]; // announceVersion() only waits until this replica has caught up
     }
     Query<?, ?> decoded = types.decode(Query.class, bytes, now.version());
-    guards.forEach(guard -> guard.check(decoded));
+    Optional<String> obstacle = guards.obstacle(decoded);
+    if (obstacle.isPresent()) {
+      return types.use(codec -> codec.encodeHeldBack(obstacle.get()));
+    }
     Object answer = query(decoded).answer(state(), now.context(context.timeMillis()));
     return result(decoded, answer);
   }
@@ -312,7 +320,7 @@ public final class TypedStateMachine<S> implements StateMachine {
       requireFit(head.version(), head.agreement());
       advance(snapshots.decode(content), head.agreement());
       tables = new Tables(types, now.state(), disk);
-      guards = guardsOfState();
+      guards = new Guards(types, now);
     } catch (RuntimeException e) {
       throw new IOException("cannot read the snapshot: " + e.getMessage()
           + (e.getCause() instanceof KryoException cause ? ": " + cause.getMessage() : ""), e);

@@ -2,12 +2,16 @@ package io.synod.typed;
 
 import com.esotericsoftware.kryo.kryo5.util.Pool;
 import io.synod.api.log.AppliedCommand;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The records of an application and their numbers. Logs and snapshots contain the numbers, so a
@@ -29,6 +33,7 @@ public final class Types<S> {
   private final Class<S> state;
   private final int version;
   private final SortedMap<Integer, Class<?>> numbers;
+  private final List<Block> blocks;
   private final Pool<Codec> codecs = new Pool<>(true, false, IDLE_CODECS) {
     @Override
     protected Codec create() {
@@ -36,10 +41,15 @@ public final class Types<S> {
     }
   };
 
-  private Types(Class<S> state, int version, SortedMap<Integer, Class<?>> numbers) {
+  /** The types of a building block, its field in the state, and the first value of that. */
+  record Block(List<Class<?>> types, RecordComponent field, Supplier<? extends Record> initial) {}
+
+  private Types(
+      Class<S> state, int version, SortedMap<Integer, Class<?>> numbers, List<Block> blocks) {
     this.state = state;
     this.version = version;
     this.numbers = numbers;
+    this.blocks = blocks;
   }
 
   /**
@@ -47,7 +57,7 @@ public final class Types<S> {
    * new replica gets them from a snapshot.
    */
   public static <S extends Record> Types<S> of(int number, Class<S> state) {
-    return new Types<>(state, 1, new TreeMap<>()).add(number, state);
+    return new Types<>(state, 1, new TreeMap<>(), List.of()).add(number, state);
   }
 
   /**
@@ -69,7 +79,7 @@ public final class Types<S> {
     }
     SortedMap<Integer, Class<?>> more = new TreeMap<>(numbers);
     more.put(number, type);
-    return new Types<>(state, version, more);
+    return new Types<>(state, version, more, blocks);
   }
 
   /**
@@ -84,12 +94,31 @@ public final class Types<S> {
     return all;
   }
 
+  /**
+   * As {@link #addAll}, for a building block that a later version of the application adds. Its
+   * types belong to the version that {@link Since} gives to its field in the state.
+   *
+   * @param initial creates the block for a state that lacks it. Any thread may call it. It must
+   *     equal the block of the initial state, at all replicas and in all releases
+   * @throws IllegalArgumentException also if the state has no field for the block
+   */
+  public Types<S> addBlock(int first, List<Class<?>> types, Supplier<? extends Record> initial) {
+    Class<?> block = initial.get().getClass();
+    RecordComponent field = Stream.of(state.getRecordComponents())
+        .filter(one -> one.getType() == block).findFirst()
+        .orElseThrow(() -> new IllegalArgumentException(
+            state.getSimpleName() + " has no field of the type " + block.getSimpleName()));
+    List<Block> more = new ArrayList<>(blocks);
+    more.add(new Block(List.copyOf(types), field, initial));
+    return new Types<>(state, version, addAll(first, types).numbers, List.copyOf(more));
+  }
+
   /** The version of this release of the application; 1 without this call. See {@link Since}. */
   public Types<S> version(int number) {
     if (number < 1 || number > MAX_VERSION) {
       throw new IllegalArgumentException("version " + number + ": use 1 to " + MAX_VERSION);
     }
-    return new Types<>(state, number, numbers);
+    return new Types<>(state, number, numbers, blocks);
   }
 
   /**
@@ -108,6 +137,7 @@ public final class Types<S> {
    */
   public Optional<Command<?, ?>> command(AppliedCommand applied) {
     return decode(Object.class, applied.command(), version) instanceof Command<?, ?> command
+        && !(Wrapping.content(command) instanceof Housekeeping)
         ? Optional.of(Wrapping.content(command)) : Optional.empty();
   }
 
@@ -138,6 +168,10 @@ public final class Types<S> {
   /** The version of this release of the application. */
   int version() {
     return version;
+  }
+
+  List<Block> blocks() {
+    return blocks;
   }
 
   Class<S> state() {

@@ -56,9 +56,11 @@ final class ValueCodecs {
   private final Map<Class<?>, ValueCodec> scalars = new LinkedHashMap<>();
   private final SortedMap<Integer, Class<?>> numbered;
   private final Class<?> state;
+  private final List<Types.Block> blocks;
 
   /** For fields whose records and enums are {@code numbered}. */
-  ValueCodecs(SortedMap<Integer, Class<?>> numbered, Class<?> state) {
+  ValueCodecs(SortedMap<Integer, Class<?>> numbered, Class<?> state, List<Types.Block> blocks) {
+    this.blocks = blocks;
     this.state = state;
     this.numbered = numbered;
     scalar(Integer.class, 0, (out, v) -> out.writeVarInt(v, false), in -> in.readVarInt(false));
@@ -87,10 +89,25 @@ final class ValueCodecs {
     return scalars;
   }
 
-  /** As {@link #of(Type)}. A field of the state may also be a table. */
+  /** The version that added a record or an enum. */
+  int since(Class<?> type) {
+    return blocks.stream().filter(block -> block.types().contains(type))
+        .mapToInt(block -> RecordSerializer.since(block.field()))
+        .reduce(RecordSerializer.since(type), Math::max);
+  }
+
+  /** As {@link #of(Type)}. A field of the state may also be a table, or a block that is new. */
   ValueCodec ofField(RecordComponent field) {
-    return field.getType() == Table.class && field.getDeclaringRecord() == state
-        ? table(field.getGenericType()) : of(field.getGenericType());
+    if (field.getDeclaringRecord() != state) {
+      return of(field.getGenericType());
+    } else if (field.getType() == Table.class) {
+      return table(field.getGenericType());
+    }
+    ValueCodec codec = of(field.getGenericType());
+    return blocks.stream().filter(block -> block.field().getType() == field.getType()).findFirst()
+        .map(block -> new ValueCodec(
+            codec.name(), codec.writer(), codec.reader(), block.initial()::get))
+        .orElse(codec);
   }
 
   /** Written like a map, so that a snapshot with a map in this field can be read. */

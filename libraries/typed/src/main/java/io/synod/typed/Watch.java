@@ -4,10 +4,7 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.replication.ReadOutcome;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -49,15 +46,13 @@ public final class Watch implements AutoCloseable {
   }
 
   private void askAfter(long nanos, InstanceId least) {
-    // Given the pool itself, the JDK starts a thread for each task on two processors.
-    Executor pool = ForkJoinPool.commonPool()::execute;
-    CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, pool).execute(() -> ask(least));
+    Delays.after(nanos, () -> ask(least));
   }
 
   /** The next read begins after this one, so the fields need no lock. */
   private void compare(ReadOutcome.Answer answer) {
     index = answer.index();
-    if (!closed && !Arrays.equals(last, answer.result())) {
+    if (!closed && !Codec.isHeldBack(answer.result()) && !Arrays.equals(last, answer.result())) {
       last = answer.result();
       report(answer);
     }

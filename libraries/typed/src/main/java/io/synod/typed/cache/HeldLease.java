@@ -37,7 +37,7 @@ final class HeldLease {
 
   boolean covers(List<String> keys) {
     return keys.stream()
-        .allMatch(key -> request.keys().stream().anyMatch(own -> Keys.covers(own, key)));
+        .allMatch(key -> request.leased().stream().anyMatch(own -> Keys.covers(own, key)));
   }
 
   Optional<LeaseCommands.Grant> grant() {

@@ -9,10 +9,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -23,7 +25,7 @@ final class Holder {
   private static final int IDS_PER_COMMAND = 1_000;
 
   private final String name;
-  private final Link<?> link;
+  private final Link link;
   private final Answers answers;
   private final SortedMap<String, HeldLease> held = new TreeMap<>();
   private final KeyIndex index = new KeyIndex();
@@ -34,18 +36,25 @@ final class Holder {
   private boolean listening;
   private boolean renewing;
 
-  Holder(String name, Link<?> link, Answers answers) {
+  Holder(String name, Link link, Answers answers) {
     this.name = name;
     this.link = link;
     this.answers = answers;
   }
 
-  LeaseCommands.Acquire request(Lease.Kind kind, List<String> keys) {
-    return new LeaseCommands.Acquire(name + "/" + ++requests, kind, keys);
+  /** No other client may ever have the same name. */
+  static String randomName() {
+    UUID random = UUID.randomUUID();
+    return Long.toUnsignedString(
+        random.getMostSignificantBits() ^ random.getLeastSignificantBits(), Character.MAX_RADIX);
+  }
+
+  String nextId() {
+    return name + "/" + ++requests;
   }
 
   HeldLease add(Lease.Kind kind, List<String> keys) {
-    HeldLease lease = new HeldLease(request(kind, keys));
+    HeldLease lease = new HeldLease(new LeaseCommands.Acquire(nextId(), kind, keys, 0));
     held.put(lease.id(), lease);
     index.add(lease.id(), keys);
     return lease;
@@ -57,6 +66,17 @@ final class Holder {
 
   Stream<HeldLease> covering(List<String> keys) {
     return index.overlapping(keys).map(held::get).filter(lease -> lease.covers(keys));
+  }
+
+  /** The lease under which this client may change these keys now. */
+  Optional<HeldLease> owned(List<String> keys) {
+    return covering(keys).filter(lease -> lease.request().kind() == Lease.Kind.WRITE
+        && lease.grant().isPresent() && lease.use(link.now())).findFirst();
+  }
+
+  void beginWrite(HeldLease lease) {
+    answers.clear(lease);
+    lease.beginWrite();
   }
 
   void granted(HeldLease lease, LeaseCommands.Grant grant, long askedAt) {
@@ -129,7 +149,7 @@ final class Holder {
   void forget(String id) {
     HeldLease lease = held.remove(id);
     if (lease != null) {
-      index.remove(id, lease.request().keys());
+      index.remove(id, lease.request().leased());
       answers.clear(lease);
     }
   }

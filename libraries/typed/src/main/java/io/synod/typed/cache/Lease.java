@@ -10,16 +10,17 @@ import java.util.List;
  * @param id the name of its holder, a slash and a number
  * @param order the number of the command that has asked for it first
  * @param renewed the number of the last command that has asked for it
+ * @param writes how many commands may still use a BATCH; 0 unless its last request was granted
  */
-record Lease(String id, Kind kind, List<String> keys, long order, long renewed) {
+record Lease(String id, Kind kind, List<String> keys, long order, long renewed, int writes) {
   static final int MAX_ID = 64;
   static final int MAX_KEY_BYTES = 1_024;
 
   enum Kind {
     READ,
     WRITE,
-    /** For a single command. Its holder caches nothing, so such leases do not conflict. */
-    ONCE
+    /** For some commands. Its holder caches nothing, so such leases do not conflict. */
+    BATCH
   }
 
   /** Each key counts with one byte more than it has in UTF-8. */
@@ -40,6 +41,15 @@ record Lease(String id, Kind kind, List<String> keys, long order, long renewed) 
   }
 
   Lease renewedBy(long number) {
-    return new Lease(id, kind, keys, order, number);
+    return new Lease(id, kind, keys, order, number, writes);
+  }
+
+  Lease allowing(int commands) {
+    return new Lease(id, kind, keys, order, renewed, commands);
+  }
+
+  /** Whether a command may be applied in its name. */
+  boolean allowsWrite() {
+    return kind == Kind.WRITE || kind == Kind.BATCH && writes > 0;
   }
 }

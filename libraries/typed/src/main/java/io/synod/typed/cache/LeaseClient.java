@@ -1,26 +1,25 @@
 package io.synod.typed.cache;
 
-import io.synod.api.effect.Timers;
 import io.synod.typed.Command;
 import io.synod.typed.CommandFailedException;
 import io.synod.typed.Context;
 import io.synod.typed.Query;
 import io.synod.typed.QueryFailedException;
+import io.synod.typed.Requests;
 import io.synod.typed.TypedClient;
 import io.synod.typed.Types;
-import java.security.SecureRandom;
+import io.synod.typed.commit.LockWait;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
  * A client that answers repeated queries from its own memory, under {@link Leases}. Its commands
- * first revoke the leases of others.
+ * first revoke the leases of others. It waits for locks as a {@link TypedClient} does.
  *
- * <p>Answers are linearizable while no monotonic clock of a client drifts more than
+ * <p>Answers are linearizable while no monotonic clock of a client or node drifts more than
  * {@link Leases.Terms#driftPercent}. A paused process is safe. <b>A suspended machine is not</b>,
  * because its clock stops. Queries must not depend on their {@link Context}. Neither a query nor
  * its answer may be changed later, because they are kept.
@@ -34,13 +33,14 @@ import java.util.function.Consumer;
  */
 public final class LeaseClient<S extends Leases.In> implements AutoCloseable {
   private static final long USUAL_BYTES = 16L << 20;
+  private static final String CLOSED = "this LeaseClient is closed";
 
-  private final Link<S> link;
+  private final Link link;
   private final Answers answers;
   private final Holder holder;
-  private final Reads<S> reads;
-  private final Writes<S> writes;
-  private boolean closed;
+  private final Reads reads;
+  private final Writes writes;
+  private volatile boolean closed;
 
   /** What a lease allows. Each one is revoked when another client wants to write. */
   public enum Mode {
@@ -63,27 +63,20 @@ public final class LeaseClient<S extends Leases.In> implements AutoCloseable {
    */
   public LeaseClient(
       Types<S> types, TypedClient.Submitter submitter, TypedClient.Reader reader, long cacheBytes) {
-    this(Long.toUnsignedString(new SecureRandom().nextLong(), Character.MAX_RADIX),
-        new Link<>(types, submitter, reader, System::nanoTime, LeaseClient::schedule), cacheBytes);
-    types.encode(new LeaseCommands.Expire(0));
+    this(Holder.randomName(), new Link(types, submitter, reader), cacheBytes);
+    types.encode(new LeaseCommands.Release(List.of()));
   }
 
   /** No other client may ever have that name. */
-  LeaseClient(String name, Link<S> link, long cacheBytes) {
+  LeaseClient(String name, Link link, long cacheBytes) {
     if (cacheBytes < 0) {
       throw new IllegalArgumentException("a cache cannot have " + cacheBytes + " bytes");
     }
     this.link = link;
     this.answers = new Answers(cacheBytes);
     this.holder = new Holder(name, link, answers);
-    this.reads = new Reads<>(link, holder, answers);
-    this.writes = new Writes<>(link, holder, answers);
-  }
-
-  private static Timers.Timer schedule(long nanos, Runnable task) {
-    CompletableFuture<Void> due = CompletableFuture.runAsync(
-        task, CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS));
-    return () -> due.cancel(false);
+    this.reads = new Reads(link, holder, answers);
+    this.writes = new Writes(link, holder, true);
   }
 
   /**
@@ -96,7 +89,7 @@ public final class LeaseClient<S extends Leases.In> implements AutoCloseable {
   @SuppressWarnings("unchecked") // an equal query has had this answer
   public <R> R query(Query<? super S, R> query) {
     Answers.Cached cached = current(query);
-    return cached != null ? (R) cached.value() : join(queryAsync(query));
+    return cached != null ? (R) cached.value() : LockWait.repeat(() -> join(queryAsync(query)));
   }
 
   /** As {@link #query}, without waiting; the stage fails with the same exceptions. */
@@ -122,13 +115,14 @@ public final class LeaseClient<S extends Leases.In> implements AutoCloseable {
    * @throws CommandFailedException if there is no result; says whether the command took effect
    */
   public <R> R submit(Command<? super S, R> command) {
-    return join(submitAsync(command));
+    return LockWait.repeat(() -> join(submitAsync(command)));
   }
 
-  /** As {@link #submit}, without waiting. A later command may overtake one that has to wait. */
+  /** As {@link #submit}, without waiting; see {@link TypedClient#submitAsync} for the order. */
   public <R> CompletionStage<R> submitAsync(Command<? super S, R> command) {
-    List<String> keys = Lease.keysFor(command);
-    return begin(caller -> writes.submit(command, keys, caller));
+    return closed ? CompletableFuture.failedStage(new IllegalStateException(CLOSED))
+        : writes.submit(command)
+            .thenApply(outcome -> Requests.result(link.types(), command, outcome));
   }
 
   /**
@@ -142,7 +136,7 @@ public final class LeaseClient<S extends Leases.In> implements AutoCloseable {
     List<String> keys = List.of(key);
     return switch (mode) {
       case READ -> begin(caller -> reads.lease(keys, caller));
-      case WRITE -> begin(caller -> writes.own(keys, caller));
+      case WRITE -> begin(caller -> WriteLeaseRequest.begin(link, holder, keys, caller));
     };
   }
 
@@ -150,7 +144,7 @@ public final class LeaseClient<S extends Leases.In> implements AutoCloseable {
     CompletableFuture<R> caller = new CompletableFuture<>();
     link.step(() -> {
       if (closed) {
-        link.tell(caller, null, new IllegalStateException("this LeaseClient is closed"));
+        link.tell(caller, null, new IllegalStateException(CLOSED));
       } else {
         request.accept(caller);
       }

@@ -3,7 +3,7 @@ package io.synod.typed.cache;
 import io.synod.api.replication.CommandRejectedException;
 import io.synod.typed.Command;
 import io.synod.typed.Context;
-import io.synod.typed.Keyed;
+import io.synod.typed.Housekeeping;
 import io.synod.typed.Query;
 import io.synod.typed.Wrapping;
 import java.util.List;
@@ -16,23 +16,23 @@ import java.util.TreeSet;
 final class LeaseCommands {
   private LeaseCommands() {}
 
-  /** It changes only leases. */
-  interface Own extends Keyed {
-    @Override
-    default List<String> keys() {
-      return List.of();
-    }
-  }
-
   /**
    * Asks for a lease. A writer that has to wait repeats this to keep its place; a reader gets no
-   * place behind a writer. It has keys for other guards, whose changes no lease could hold back.
+   * place behind a writer.
+   *
+   * @param writes the number of commands that follow under a BATCH
    */
-  record Acquire(String id, Lease.Kind kind, List<String> keys)
-      implements Own, Command<Leases.In, Grant> {
+  record Acquire(String id, Lease.Kind kind, List<String> leased, int writes)
+      implements Housekeeping, Command<Leases.In, Grant> {
+    /** Nobody may cache what a transaction has locked, because no lease holds back its commit. */
+    @Override
+    public List<String> keys() {
+      return kind == Lease.Kind.BATCH ? List.of() : leased;
+    }
+
     @Override
     public Grant apply(Leases.In state, Context context) {
-      if (id.length() > Lease.MAX_ID || !Lease.fit(keys)) {
+      if (id.length() > Lease.MAX_ID || !Lease.fit(leased)) {
         throw new CommandRejectedException("a lease has an id of at most " + Lease.MAX_ID
             + " characters, and keys of at most " + Lease.MAX_KEY_BYTES + " bytes");
       }
@@ -40,25 +40,31 @@ final class LeaseCommands {
       Leases.Terms terms = state.leases().terms();
       long number = context.number();
       Lease lease = queue.named(id).map(known -> known.renewedBy(number))
-          .orElseGet(() -> new Lease(id, kind, keys, number, number));
+          .orElseGet(() -> new Lease(id, kind, leased, number, number, 0));
       boolean hasRoom = lease.order() < number
-          || queue.byId().size() < terms.maxLeases() * (kind == Lease.Kind.ONCE ? 2 : 1);
+          || queue.byId().size() < terms.maxLeases() * (kind == Lease.Kind.BATCH ? 2 : 1);
       boolean granted = hasRoom && queue.isGranted(lease);
       boolean queued = granted || hasRoom && kind != Lease.Kind.READ;
       if (queued) {
-        queue.put(lease);
+        queue.put(lease.allowing(granted ? writes : 0));
       }
-      return new Grant(granted, queued ? lease.order() : Grant.NO_PLACE, number, terms);
+      return new Grant(granted, queued ? lease.order() : Grant.NO_PLACE, terms);
     }
   }
 
-  /** The answer to {@link Acquire}, which was the command with that {@code number}. */
-  record Grant(boolean granted, long order, long number, Leases.Terms terms) {
+  /** The answer to {@link Acquire}. */
+  record Grant(boolean granted, long order, Leases.Terms terms) {
     static final long NO_PLACE = 0;
+
+    /** Whether the lease has a place behind others. */
+    boolean waits() {
+      return !granted && order != NO_PLACE;
+    }
   }
 
   /** Returns the ids of those that have lasted without a break, and are not revoked. */
-  record Renew(SortedMap<String, Long> orders) implements Own, Command<Leases.In, Set<String>> {
+  record Renew(SortedMap<String, Long> orders)
+      implements Housekeeping, Command<Leases.In, Set<String>> {
     @Override
     public Set<String> apply(Leases.In state, Context context) {
       LeaseQueue queue = state.leases().queue();
@@ -73,22 +79,10 @@ final class LeaseCommands {
   }
 
   /** The holder has dropped the answers that it had under these leases. */
-  record Release(List<String> ids) implements Own, Command<Leases.In, Void> {
+  record Release(List<String> ids) implements Housekeeping, Command<Leases.In, Void> {
     @Override
     public Void apply(Leases.In state, Context context) {
       ids.forEach(state.leases().queue()::remove);
-      return null;
-    }
-  }
-
-  /** The sender has known the command with that number for as long as any lease lasts. */
-  record Expire(long upTo) implements Own, Command<Leases.In, Void> {
-    @Override
-    public Void apply(Leases.In state, Context context) {
-      if (upTo >= context.number()) {
-        throw new CommandRejectedException("there was no command " + upTo + " yet");
-      }
-      state.leases().queue().endUpTo(upTo);
       return null;
     }
   }
@@ -98,14 +92,18 @@ final class LeaseCommands {
     @Override
     public Void apply(Leases.In state, Context context) {
       LeaseQueue queue = state.leases().queue();
-      if (queue.named(lease).filter(own -> own.kind() == Lease.Kind.ONCE).isPresent()) {
-        queue.remove(lease);
-      }
+      queue.named(lease).filter(own -> own.kind() == Lease.Kind.BATCH).ifPresent(own -> {
+        if (own.writes() > 1) {
+          queue.put(own.allowing(own.writes() - 1).renewedBy(context.number()));
+        } else {
+          queue.remove(lease);
+        }
+      });
       return null;
     }
   }
 
-  record NewsFor(String holder) implements Own, Query<Leases.In, News> {
+  record NewsFor(String holder) implements Housekeeping, Query<Leases.In, News> {
     @Override
     public News answer(Leases.In state, Context context) {
       return state.leases().queue().newsFor(holder);

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * one conflicts with it, and then <em>revoked</em> while a later one does.
  *
  * @param caching the leases of the kinds READ and WRITE
- * @param writing those of the kinds WRITE and ONCE
+ * @param writing those of the kinds WRITE and BATCH
  * @param ended one number: all leases that commands up to it have renewed are over
  */
 record LeaseQueue(
@@ -29,8 +29,10 @@ record LeaseQueue(
   }
 
   void put(Lease lease) {
-    byId.put(lease.id(), lease);
-    if (lease.kind() != Lease.Kind.ONCE) {
+    if (byId.put(lease.id(), lease) != null) {
+      return; // kind and keys of a lease never change
+    }
+    if (lease.kind() != Lease.Kind.BATCH) {
       caching.add(lease.id(), lease.keys());
     }
     if (lease.kind() != Lease.Kind.READ) {
@@ -49,9 +51,12 @@ record LeaseQueue(
   void endUpTo(long number) {
     if (number > endedUpTo()) {
       ended.set(0, number);
-      byId.values().stream().filter(lease -> lease.renewed() <= number).map(Lease::id).toList()
-          .forEach(this::remove);
+      renewedUpTo(number).map(Lease::id).toList().forEach(this::remove);
     }
+  }
+
+  Stream<Lease> renewedUpTo(long number) {
+    return byId.values().stream().filter(lease -> lease.renewed() <= number);
   }
 
   long endedUpTo() {
@@ -61,7 +66,7 @@ record LeaseQueue(
   private Stream<Lease> rivals(Lease lease) {
     Stream<KeyIndex> indexes = switch (lease.kind()) {
       case READ -> Stream.of(writing);
-      case ONCE -> Stream.of(caching);
+      case BATCH -> Stream.of(caching);
       case WRITE -> Stream.of(caching, writing);
     };
     return indexes.flatMap(index -> index.overlapping(lease.keys())).map(byId::get)

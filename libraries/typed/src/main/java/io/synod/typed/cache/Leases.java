@@ -7,27 +7,27 @@ import io.synod.typed.Keys;
 import io.synod.typed.Types;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Predicate;
 
 /**
- * The field of a state that lets clients cache it; see {@link LeaseClient}. It rejects each command
- * whose {@linkplain io.synod.typed.Keyed keys} somebody may have cached.
+ * The field of a state that lets clients cache it; see {@link LeaseClient}. It holds back each
+ * command whose {@linkplain io.synod.typed.Keyed keys} somebody may have cached, until the client
+ * of that command has revoked the leases.
  *
- * <p>The log time can jump, so no lease ends by it. A client ends the leases of silent holders
- * after it has waited for a whole duration on its own monotonic clock.
+ * <p>The log time can jump, so no lease ends by it. The leader ends the leases of silent holders
+ * when a whole duration has passed on its own monotonic clock.
  *
  * @param content only for Synod
  */
 public record Leases(Terms terms, Content content) implements Guard {
-  /** For {@link Types#addAll}. */
+  /** For {@link Types#addAll}. Keep 50 numbers free for them. */
   public static final List<Class<?>> TYPES = List.of(
       Leases.class, Terms.class, LeaseQueue.class, KeyIndex.class, Lease.class, Lease.Kind.class,
       LeaseCommands.Acquire.class, LeaseCommands.Grant.class, LeaseCommands.Renew.class,
-      LeaseCommands.Release.class, LeaseCommands.Expire.class, LeaseCommands.Write.class,
-      LeaseCommands.NewsFor.class, LeaseCommands.News.class);
+      LeaseCommands.Release.class, LeaseCommands.Write.class, LeaseCommands.NewsFor.class,
+      LeaseCommands.News.class);
 
   static final String LEASED = "clients may have cached what this command changes: submit it with"
-      + " a LeaseClient, which revokes their leases";
+      + " a TypedClient or a LeaseClient, which revoke their leases";
 
   /** Leases of 2 s, clocks that drift by 1 %, and at most 10,000 leases. */
   public Leases() {
@@ -51,8 +51,9 @@ public record Leases(Terms terms, Content content) implements Guard {
   /**
    * What holds for all leases.
    *
-   * @param duration 10 ms to an hour. A write waits about so long for a silent holder
-   * @param driftPercent 0 to 50: by so much the monotonic clock of a client may be slow or fast
+   * @param duration 10 ms to an hour. A write waits up to about so long for a silent holder
+   * @param driftPercent 0 to 50: by so much the monotonic clock of a client or node may be slow or
+   *     fast
    * @param maxLeases 1 to a million; beyond it, queries are not cached. Waiting commands have as
    *     many places again. The keys of a lease have at most 1,024 bytes
    */
@@ -88,13 +89,20 @@ public record Leases(Terms terms, Content content) implements Guard {
     if (command instanceof LeaseCommands.Renew renew
         && renew.orders().values().stream().anyMatch(order -> order <= restoredAt)) {
       throw new CommandRejectedException("these leases are from before a restore");
-    } else if (command instanceof LeaseCommands.Own || Keys.of(command).isEmpty()) {
-      return;
-    }
-    Predicate<Lease> foreign = lease -> !(command instanceof LeaseCommands.Write write
-        && lease.kind() == Lease.Kind.WRITE && lease.id().equals(write.lease()));
-    if (queue().endedUpTo() < restoredAt || queue().caches(Keys.of(command)).anyMatch(foreign)) {
+    } else if (holdsBack(command, queue().endedUpTo() < restoredAt)) {
       throw new CommandRejectedException(LEASED);
     }
+  }
+
+  private boolean holdsBack(Command<?, ?> command, boolean hasUnknownHolders) {
+    if (command instanceof LeaseCommands.Acquire request) {
+      return hasUnknownHolders && request.kind() != Lease.Kind.READ;
+    }
+    List<String> keys = Keys.of(command);
+    if (command instanceof LeaseCommands.Write write) {
+      return hasUnknownHolders || queue().named(write.lease()).filter(Lease::allowsWrite).isEmpty()
+          || queue().caches(keys).anyMatch(lease -> !lease.id().equals(write.lease()));
+    }
+    return !keys.isEmpty() && (hasUnknownHolders || queue().caches(keys).findAny().isPresent());
   }
 }

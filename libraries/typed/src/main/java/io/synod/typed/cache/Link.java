@@ -7,36 +7,44 @@ import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.typed.Command;
 import io.synod.typed.CommandFailedException;
+import io.synod.typed.Delays;
 import io.synod.typed.Query;
+import io.synod.typed.Requests;
 import io.synod.typed.TypedClient;
 import io.synod.typed.Types;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The way of a {@link LeaseClient} to its cluster and its clock. All its parts run in
- * {@linkplain #step steps}, one at a time. Requests leave and callers hear results after a step,
- * because both may block.
+ * The way of a client to its cluster and its clock. All its parts run in {@linkplain #step steps},
+ * one at a time. Requests leave and callers hear results after a step, because both may block. The
+ * requests of one step leave in their order.
  */
-final class Link<S extends Leases.In> {
-  private final Types<S> types;
+final class Link {
+  private final Types<?> types;
   private final TypedClient.Submitter submitter;
   private final TypedClient.Reader reader;
   private final LongSupplier clock;
   private final Timers timers;
-  private List<Runnable> afterwards;
+  private Deque<Runnable> afterwards;
 
   /** {@code bytes} is the size of query and answer. */
   record Answer<R>(R value, InstanceId index, long bytes) {}
 
-  Link(Types<S> types, TypedClient.Submitter submitter, TypedClient.Reader reader,
+  /** In real time. */
+  Link(Types<?> types, TypedClient.Submitter submitter, TypedClient.Reader reader) {
+    this(types, submitter, reader, System::nanoTime, Delays::after);
+  }
+
+  Link(Types<?> types, TypedClient.Submitter submitter, TypedClient.Reader reader,
       LongSupplier clock, Timers timers) {
     this.types = types;
     this.submitter = submitter;
@@ -45,14 +53,22 @@ final class Link<S extends Leases.In> {
     this.timers = timers;
   }
 
+  Types<?> types() {
+    return types;
+  }
+
   /** Any thread, outside of steps. */
   void step(Runnable body) {
-    List<Runnable> tasks = new ArrayList<>();
-    synchronized (this) {
-      afterwards = tasks;
-      body.run();
+    Deque<Runnable> tasks = new ArrayDeque<>();
+    step(body, tasks);
+    while (!tasks.isEmpty()) {
+      tasks.remove().run();
     }
-    tasks.forEach(Runnable::run);
+  }
+
+  private synchronized void step(Runnable body, Deque<Runnable> tasks) {
+    afterwards = tasks;
+    body.run();
   }
 
   /** Any thread. */
@@ -60,39 +76,44 @@ final class Link<S extends Leases.In> {
     return clock.getAsLong();
   }
 
-  void after(long nanos, Runnable task) {
-    timers.after(nanos, () -> step(task));
+  Timers.Timer after(long nanos, Runnable task) {
+    return timers.after(nanos, () -> step(task));
   }
 
-  <R> void submit(Command<? super S, R> command, BiConsumer<R, Throwable> then) {
-    call(() -> new TypedClient<>(types, submitter, reader).submitAsync(command), then);
+  <R> void submit(Command<Leases.In, R> command, BiConsumer<R, Throwable> then) {
+    call(() -> submitter.submit(types.encode(command))
+        .thenApply(outcome -> Requests.result(types, command, outcome)), then);
   }
 
-  /** Submits a command as the holder of that lease. */
-  <R> void write(String lease, Command<? super S, R> command, BiConsumer<R, Throwable> then) {
-    TypedClient.Submitter wrapped =
-        plain -> submitter.submit(types.encode(new LeaseCommands.Write(lease, command)));
-    call(() -> new TypedClient<>(types, wrapped, reader).submitAsync(command), then);
+  /** Submits a command of the application, under that lease if there is one. */
+  void write(Optional<String> lease, byte[] command, BiConsumer<Outcome, Throwable> then) {
+    call(() -> submitter.submit(lease.isEmpty() ? command
+        : types.encode(new LeaseCommands.Write(lease.get(), Requests.command(types, command)))),
+        then);
   }
 
-  <R> void read(ReadMode mode, InstanceId minIndex, Query<? super S, R> query,
+  <R> void read(ReadMode mode, InstanceId minIndex, Query<?, R> query,
       BiConsumer<Answer<R>, Throwable> then) {
     call(() -> {
       byte[] encoded = types.encode(query);
-      CompletionStage<ReadOutcome> outcome = reader.read(mode, minIndex, encoded);
-      return new TypedClient<>(types, submitter, (same, index, bytes) -> outcome)
-          .queryAsync(mode, minIndex, query).thenCombine(outcome, (value, raw) -> {
-            ReadOutcome.Answer answer = (ReadOutcome.Answer) raw;
-            long bytes = (long) encoded.length + answer.result().length;
-            return new Answer<R>(value, answer.index(), bytes);
-          });
+      return reader.read(mode, minIndex, encoded).thenApply(outcome -> {
+        R value = Requests.answer(types, query, outcome);
+        ReadOutcome.Answer answer = (ReadOutcome.Answer) outcome;
+        return new Answer<>(value, answer.index(), (long) encoded.length + answer.result().length);
+      });
     }, then);
   }
 
   private <R> void call(Supplier<CompletionStage<R>> request, BiConsumer<R, Throwable> then) {
-    afterwards.add(() -> CompletableFuture.completedStage(request).thenCompose(Supplier::get)
-        .whenComplete((result, failure) -> step(() -> then.accept(
-            result, failure instanceof CompletionException ? failure.getCause() : failure))));
+    Deque<Runnable> tasks = afterwards;
+    tasks.add(() -> {
+      CompletableFuture<R> answer =
+          CompletableFuture.completedFuture(request).thenCompose(Supplier::get);
+      // A closed node answers at once. Nested steps for all that waits would overflow the stack.
+      Consumer<Runnable> next = answer.isDone() ? body -> step(body, tasks) : this::step;
+      answer.whenComplete((result, failure) -> next.accept(() -> then.accept(
+          result, failure instanceof CompletionException ? failure.getCause() : failure)));
+    });
   }
 
   /** Gives a caller its result, or the failure if that is not null. */

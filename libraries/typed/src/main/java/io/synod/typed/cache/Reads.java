@@ -10,19 +10,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
 /** Answers the queries that are not cached, and keeps the answers if it gets a lease. */
-final class Reads<S extends Leases.In> {
-  private final Link<S> link;
+final class Reads {
+  private final Link link;
   private final Holder holder;
   private final Answers answers;
-  private boolean waitsOut;
 
-  Reads(Link<S> link, Holder holder, Answers answers) {
+  Reads(Link link, Holder holder, Answers answers) {
     this.link = link;
     this.holder = holder;
     this.answers = answers;
   }
 
-  <R> void query(Query<? super S, R> query, List<String> keys, CompletableFuture<R> caller) {
+  <R> void query(Query<?, R> query, List<String> keys, CompletableFuture<R> caller) {
     holder.covering(keys).findFirst().ifPresentOrElse(lease -> read(query, lease, caller),
         () -> acquire(keys, (lease, failure) -> {
           if (Link.isRejected(failure, Outcome.Rejected.Reason.TOO_LARGE)) { // or not permitted
@@ -51,22 +50,12 @@ final class Reads<S extends Leases.In> {
         holder.granted(lease, grant, askedAt);
       } else {
         holder.forget(lease.id());
-        waitOut(grant);
       }
       then.accept(lease, failure);
     });
   }
 
-  /** The leases in the way may be those of clients that are gone. */
-  private void waitOut(LeaseCommands.Grant refusal) {
-    if (!waitsOut) {
-      waitsOut = true;
-      link.after(refusal.terms().longestNanos(), () -> link.submit(
-          new LeaseCommands.Expire(refusal.number()), (nothing, failure) -> waitsOut = false));
-    }
-  }
-
-  private <R> void read(Query<? super S, R> query, HeldLease lease, CompletableFuture<R> caller) {
+  private <R> void read(Query<?, R> query, HeldLease lease, CompletableFuture<R> caller) {
     OptionalLong before = lease.steadyVersion();
     lease.use(link.now());
     link.read(ReadMode.LINEARIZABLE, InstanceId.NONE, query, (answer, failure) -> {

@@ -1,62 +1,54 @@
 package io.synod.typed.cache;
 
-import java.util.function.Consumer;
+import io.synod.api.effect.Timers;
+import io.synod.api.model.InstanceId;
+import io.synod.api.replication.ReadMode;
+import java.time.Duration;
+import java.util.Optional;
 
 /**
- * A writer waits for its turn. It tries again when it hears that its lease is granted, when it has
- * waited out the leases before it, and often enough to keep its place.
+ * A writer waits for its turn. It tries again when it hears that its lease is granted, and often
+ * enough to keep its place.
  */
 final class Turn {
-  private final Link<?> link;
+  private static final long POLL_NANOS = Duration.ofMillis(100).toNanos();
+
+  private final Link link;
   private final Holder holder;
   private final String lease;
-  private final Consumer<Turn> attempt;
-  private Stage stage = Stage.TRYING;
   private long attempts;
 
-  private enum Stage { TRYING, WAITING, ENDED }
-
-  /** Each {@code attempt} must lead to {@link #refused} or {@link #end}. */
-  Turn(Link<?> link, Holder holder, String lease, Consumer<Turn> attempt) {
+  Turn(Link link, Holder holder, String lease) {
     this.link = link;
     this.holder = holder;
     this.lease = lease;
-    this.attempt = attempt;
   }
 
-  void begin() {
-    stage = Stage.TRYING;
-    attempts++;
-    holder.endWait(lease);
-    attempt.accept(this);
-  }
-
-  void refused(LeaseCommands.Grant grant) {
-    stage = Stage.WAITING;
+  /** Runs the next attempt once. {@code grant} is the answer to the last one, if it has any. */
+  void await(Optional<LeaseCommands.Grant> grant, Runnable attempt) {
+    if (grant.filter(LeaseCommands.Grant::waits).isEmpty()) {
+      link.after(POLL_NANOS, attempt);
+      return;
+    }
     long last = attempts;
-    link.after(grant.terms().renewalNanos(), () -> {
+    Runnable once = () -> {
       if (attempts == last) {
-        tryAgain();
+        attempts++;
+        holder.endWait(lease);
+        attempt.run();
       }
-    });
-    link.after(grant.terms().longestNanos(), () -> {
-      if (stage != Stage.ENDED) {
-        // Not up to the own request, which would lose its place on a slow link.
-        link.submit(new LeaseCommands.Expire(grant.number() - 1), (nothing, failure) -> tryAgain());
-      }
-    });
-    if (!grant.granted()) {
-      holder.awaitGrant(lease, this::tryAgain);
+    };
+    if (last == 0) {
+      // The holders hear of the request as the writer does. One message later their releases are
+      // usually on the way, and an attempt right behind them saves a round of consensus.
+      link.read(ReadMode.STALE, InstanceId.NONE, new LeaseCommands.NewsFor(lease),
+          (news, failure) -> once.run());
+    } else {
+      Timers.Timer renewal = link.after(grant.get().terms().renewalNanos(), once);
+      holder.awaitGrant(lease, () -> {
+        renewal.cancel();
+        once.run();
+      });
     }
-  }
-
-  private void tryAgain() {
-    if (stage == Stage.WAITING) {
-      begin();
-    }
-  }
-
-  void end() {
-    stage = Stage.ENDED;
   }
 }

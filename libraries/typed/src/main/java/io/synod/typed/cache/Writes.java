@@ -2,108 +2,116 @@ package io.synod.typed.cache;
 
 import io.synod.api.replication.Outcome;
 import io.synod.typed.Command;
+import io.synod.typed.Keys;
+import io.synod.typed.TypedClient;
+import io.synod.typed.Types;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
-/** Submits the commands of a client, when no other client has cached their keys. */
-final class Writes<S extends Leases.In> {
-  private final Link<S> link;
+/**
+ * Submits the commands of a client to a state with {@link Leases}. A command may have to be sent
+ * again, so it waits for the earlier ones on its keys. Those that wait together form a
+ * {@link Batch}.
+ */
+public final class Writes {
+  private static final long MAX_BYTES = 64L << 20;
+  private static final long BATCH_BYTES = 256L << 10;
+  /** For the objects around a command. */
+  private static final int OVERHEAD_BYTES = 256;
+
+  private final Link link;
   private final Holder holder;
-  private final Answers answers;
+  private final boolean expectsHolders;
+  /** For each key, the last group with it that has not ended. */
+  private final SortedMap<String, Group> last = new TreeMap<>();
+  private long bytes;
 
-  Writes(Link<S> link, Holder holder, Answers answers) {
+  /** If it {@code expectsHolders}, it asks for a lease even before a command is held back. */
+  Writes(Link link, Holder holder, boolean expectsHolders) {
     this.link = link;
     this.holder = holder;
-    this.answers = answers;
+    this.expectsHolders = expectsHolders;
   }
 
-  <R> void submit(Command<? super S, R> command, List<String> keys, CompletableFuture<R> caller) {
-    owned(keys).ifPresentOrElse(lease -> asOwner(lease, command, keys, caller),
-        () -> new Single<>(command, keys, caller).begin());
+  /** For a client without a cache. */
+  public static Writes of(
+      Types<?> types, TypedClient.Submitter submitter, TypedClient.Reader reader) {
+    Link link = new Link(types, submitter, reader);
+    return new Writes(link, new Holder(Holder.randomName(), link, new Answers(0)), false);
   }
 
-  private Optional<HeldLease> owned(List<String> keys) {
-    return holder.covering(keys).filter(lease -> lease.request().kind() == Lease.Kind.WRITE
-        && lease.grant().isPresent() && lease.use(link.now())).findFirst();
+  /** Any thread, outside of steps. Throws as {@link Types#encode} does. */
+  public CompletionStage<Outcome> submit(Command<?, ?> command) {
+    var waiting = new Batch.Waiting(link.types().encode(command), new CompletableFuture<>());
+    List<String> keys = Lease.keysFor(command);
+    link.step(() -> add(keys, waiting));
+    return waiting.caller();
   }
 
-  /** A command without a known outcome may take effect for as long as its lease exists. */
-  private <R> void asOwner(HeldLease lease, Command<? super S, R> command, List<String> keys,
-      CompletableFuture<R> caller) {
-    answers.clear(lease);
-    lease.beginWrite();
-    link.write(lease.id(), command, (result, failure) -> {
-      lease.endWrite();
-      if (Link.isHeldBack(failure) || failure != null
-          && !Link.isRejected(failure, Outcome.Rejected.Reason.STATE_MACHINE)) {
-        holder.release(List.of(lease.id()));
-      }
-      if (Link.isHeldBack(failure)) {
-        new Single<>(command, keys, caller).begin();
-      } else {
-        link.tell(caller, result, failure);
-      }
-    });
-  }
-
-  /** Takes a lease of the kind WRITE. */
-  void own(List<String> keys, CompletableFuture<Boolean> caller) {
-    if (owned(keys).isPresent()) {
-      link.tell(caller, true, null);
+  private void add(List<String> keys, Batch.Waiting command) {
+    if (bytes >= MAX_BYTES) {
+      link.tell(command.caller(), new Outcome.Rejected(Outcome.Rejected.Reason.OVERLOADED,
+          "commands of " + MAX_BYTES + " bytes wait at this client already"), null);
       return;
     }
-    holder.releaseGranted(keys);
-    HeldLease lease = holder.add(Lease.Kind.WRITE, keys);
-    new Turn(link, holder, lease.id(), turn -> {
-      long askedAt = link.now();
-      link.submit(lease.request(), (grant, failure) -> {
-        if (failure == null && grant.granted()) {
-          holder.granted(lease, grant, askedAt);
-        } else if (failure == null && holder.has(lease)
-            && grant.order() != LeaseCommands.Grant.NO_PLACE) {
-          turn.refused(grant);
-          return;
-        } else {
-          holder.release(List.of(lease.id()));
-        }
-        turn.end();
-        link.tell(caller, holder.has(lease), failure);
-      });
-    }).begin();
+    List<Group> earlier =
+        keys.stream().flatMap(key -> Keys.overlapping(last, key)).distinct().toList();
+    Group group = earlier.stream().filter(known -> known.takes(keys)).findFirst()
+        .orElseGet(() -> new Group(keys, earlier));
+    group.add(command);
+    group.beginIfFirst();
   }
 
-  /** A command follows the request for its lease at once, so without holders it needs one round. */
-  private final class Single<R> {
-    private final Command<? super S, R> command;
-    private final LeaseCommands.Acquire request;
-    private final CompletableFuture<R> caller;
+  /** The commands of one batch, and its place among the others. */
+  private final class Group {
+    private final List<String> keys;
+    private final List<Batch.Waiting> commands = new ArrayList<>();
+    private final List<Group> behind = new ArrayList<>();
+    private int ahead;
+    private long size;
 
-    Single(Command<? super S, R> command, List<String> keys, CompletableFuture<R> caller) {
-      this.command = command;
-      this.request = holder.request(Lease.Kind.ONCE, keys);
-      this.caller = caller;
+    Group(List<String> keys, List<Group> earlier) {
+      this.keys = keys;
+      this.ahead = earlier.size();
+      earlier.forEach(group -> group.behind.add(this));
+      for (String key : keys) {
+        Keys.below(last, key).clear(); // who waits for this group waits for those, too
+        last.put(key, this);
+      }
     }
 
-    void begin() {
-      holder.releaseGranted(request.keys());
-      new Turn(link, holder, request.id(), this::attempt).begin();
+    boolean takes(List<String> others) {
+      return ahead > 0 && behind.isEmpty() && size < BATCH_BYTES && keys.equals(others);
     }
 
-    @SuppressWarnings("FutureReturnValueIgnored") // both answers come in steps, and never fail it
-    private void attempt(Turn turn) {
-      CompletableFuture<Optional<LeaseCommands.Grant>> place = new CompletableFuture<>();
-      link.submit(request, (grant, failure) -> place.complete(Optional.ofNullable(grant)));
-      link.write(request.id(), command, (result, failure) -> place.thenAccept(grant -> {
-        if (Link.isHeldBack(failure) && grant.isPresent()) {
-          turn.refused(grant.get());
-          return;
-        } else if (failure != null || grant.isEmpty()) {
-          holder.release(List.of(request.id()));
-        }
-        turn.end();
-        link.tell(caller, result, failure);
-      }));
+    void add(Batch.Waiting command) {
+      commands.add(command);
+      size += OVERHEAD_BYTES + command.command().length;
+      bytes += OVERHEAD_BYTES + command.command().length;
+    }
+
+    void beginIfFirst() {
+      if (ahead > 0) {
+        return;
+      }
+      Batch batch = new Batch(link, holder, keys, commands, this::end);
+      // Of several commands without a lease, a later one could pass while one is held back.
+      boolean revokes = commands.size() > 1 || expectsHolders && !keys.isEmpty();
+      holder.owned(keys).ifPresentOrElse(
+          batch::sendAsOwner, revokes ? batch::sendRevoking : batch::sendPlainly);
+    }
+
+    private void end() {
+      bytes -= size;
+      keys.forEach(key -> last.remove(key, this));
+      for (Group next : behind) {
+        next.ahead--;
+        next.beginIfFirst();
+      }
     }
   }
 }

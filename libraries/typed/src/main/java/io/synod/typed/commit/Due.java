@@ -1,6 +1,7 @@
 package io.synod.typed.commit;
 
 import io.synod.typed.Context;
+import io.synod.typed.Housekeeping;
 import io.synod.typed.Query;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.List;
  * @param after the key of the last record of the previous page; empty for the first page
  */
 record Due(boolean prepared, long patienceMillis, String after)
-    implements Query<Transactions.In, List<Ledger.Entry>>, Keyless {
+    implements Query<Transactions.In, List<Ledger.Entry>>, Housekeeping {
   private static final long PAGE_BYTES = 256 << 10;
 
   @Override

@@ -6,14 +6,21 @@ import io.synod.typed.Command;
 import io.synod.typed.Query;
 import io.synod.typed.TypedClient;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Goes once through the records of a group that are due, with one request to a group per page. */
 final class FinisherRound {
@@ -51,37 +58,43 @@ final class FinisherRound {
   private CompletableFuture<Void> pages(boolean prepared, String after) {
     return read(new Due(prepared, patienceMillis, after)).thenCompose(page -> page.isEmpty()
         ? CompletableFuture.completedFuture(null)
-        : resolve(page).thenCompose(answers -> prepared ? finish(answers) : forget(answers))
+        : (prepared ? resolve(page).thenCompose(this::finish) : forget(page))
             .thenCompose(nothing -> pages(prepared, page.get(page.size() - 1).id().key())));
   }
 
   /** What the groups say about each of these, this one included. */
   private CompletableFuture<Map<TransactionId, Queue<Phase>>> resolve(List<Ledger.Entry> page) {
     Map<TransactionId, Queue<Phase>> answers = new LinkedHashMap<>();
+    page.forEach(
+        entry -> answers.put(entry.id(), new ConcurrentLinkedQueue<>(List.of(entry.phase()))));
+    return askPartners(page, Resolve::new, (ids, phases) -> {
+      for (int i = 0; i < ids.size(); i++) {
+        phases.get(i).ifPresent(answers.get(ids.get(i))::add);
+      }
+    }).thenApply(nothing -> answers);
+  }
+
+  /** Sends one command to each other group of these records, about those in which it takes part. */
+  private <R> CompletableFuture<Void> askPartners(List<Ledger.Entry> records,
+      BiFunction<String, List<TransactionId>, Command<Transactions.In, R>> command,
+      BiConsumer<List<TransactionId>, R> answered) {
     Map<String, List<TransactionId>> questions = new TreeMap<>();
-    for (Ledger.Entry entry : page) {
-      answers.put(entry.id(), new ConcurrentLinkedQueue<>());
+    for (Ledger.Entry entry : records) {
       for (int i = 0; i < entry.id().groups().size(); i++) {
         String group = entry.id().groups().get(i);
-        if (i == entry.group()) {
-          answers.get(entry.id()).add(entry.phase());
-        } else if (!silent.containsKey(group)) {
+        if (i != entry.group() && !silent.containsKey(group)) {
           questions.computeIfAbsent(group, name -> new ArrayList<>()).add(entry.id());
         }
       }
     }
     List<CompletableFuture<Void>> asked = new ArrayList<>();
     questions.forEach((group, ids) -> asked.add(others.surroundings()
-        .ask(() -> others.group(group).submitAsync(new Resolve(group, ids)))
-        .thenAccept(phases -> {
-          for (int i = 0; i < ids.size(); i++) {
-            phases.get(i).ifPresent(answers.get(ids.get(i))::add);
-          }
-        }).exceptionally(failure -> {
+        .ask(() -> others.group(group).submitAsync(command.apply(group, ids)))
+        .thenAccept(answer -> answered.accept(ids, answer)).exceptionally(failure -> {
           silent.put(group, Surroundings.reason(failure));
           return null;
         })));
-    return all(asked).thenApply(nothing -> answers);
+    return all(asked);
   }
 
   private CompletableFuture<Void> finish(Map<TransactionId, Queue<Phase>> answers) {
@@ -95,24 +108,45 @@ final class FinisherRound {
     return all(sent);
   }
 
-  /** A group that is still prepared would take a forgotten commit for an abort. */
-  private CompletableFuture<Void> forget(Map<TransactionId, Queue<Phase>> answers) {
-    List<String> finished = new ArrayList<>();
-    answers.forEach((id, phases) -> {
-      if (phases.size() == id.groups().size() && !phases.contains(Phase.PREPARED)) {
-        finished.add(id.key());
-      }
-    });
-    return finished.isEmpty() ? CompletableFuture.completedFuture(null)
-        : submit(new Forget(finished));
+  /**
+   * A group that is still prepared takes what is forgotten for an abort. So only a commit needs
+   * the answers of the others.
+   */
+  private CompletableFuture<Void> forget(List<Ledger.Entry> page) {
+    Map<Boolean, List<Ledger.Entry>> committed = page.stream()
+        .collect(Collectors.partitioningBy(entry -> entry.phase() == Phase.COMMITTED));
+    return resolve(committed.get(true))
+        .thenCompose(answers -> forgetElsewhere(committed.get(true).stream()
+            .filter(entry -> haveAllFinished(entry.id(), answers.get(entry.id()))).toList()))
+        .thenApply(gone -> Stream.concat(gone.stream(), committed.get(false).stream())
+            .map(entry -> entry.id().key()).toList())
+        .thenCompose(keys -> keys.isEmpty() ? CompletableFuture.completedFuture(null)
+            : submit(new Forget(keys)));
+  }
+
+  private static boolean haveAllFinished(TransactionId id, Collection<Phase> phases) {
+    return phases.size() == id.groups().size() && !phases.contains(Phase.PREPARED);
+  }
+
+  /**
+   * Returns the records that no other group has any more. The others forget first: without
+   * records this group may be deleted, and they could never ask it again.
+   */
+  private CompletableFuture<List<Ledger.Entry>> forgetElsewhere(List<Ledger.Entry> finished) {
+    Set<String> kept = ConcurrentHashMap.newKeySet();
+    return askPartners(finished,
+        (group, ids) -> new Forget(ids.stream().map(TransactionId::key).toList()),
+        (ids, remaining) -> kept.addAll(remaining))
+        .thenApply(nothing -> finished.stream().filter(entry -> !kept.contains(entry.id().key())
+            && entry.id().groups().stream().noneMatch(silent::containsKey)).toList());
   }
 
   private static CompletableFuture<Void> all(List<CompletableFuture<Void>> stages) {
     return CompletableFuture.allOf(stages.toArray(CompletableFuture<?>[]::new));
   }
 
-  private CompletableFuture<Void> submit(Command<Transactions.In, Void> command) {
-    return others.surroundings().ask(() -> own.submitAsync(command));
+  private CompletableFuture<Void> submit(Command<Transactions.In, ?> command) {
+    return others.surroundings().ask(() -> own.submitAsync(command)).thenAccept(result -> {});
   }
 
   /** An old answer does no harm, because votes and outcomes are final. */

@@ -17,7 +17,7 @@ import java.util.UUID;
  * @param entries by {@link TransactionId#key}
  * @param held for the entries that are prepared, by the same key
  * @param locks for each locked key, its transaction
- * @param freeBytes one number; in a list, because the fields of a record are final
+ * @param freeBytes one number, or none if the group has {@linkplain Retire retired}
  */
 record Ledger(SortedMap<String, Entry> entries, SortedMap<String, Held> held,
     SortedMap<String, UUID> locks, List<Long> freeBytes) implements Transactions.Content {
@@ -47,6 +47,19 @@ record Ledger(SortedMap<String, Entry> entries, SortedMap<String, Held> held,
     return ENTRY_BYTES + (long) GROUP_BYTES * id.groups().size() + TransactionId.bytes(id.groups());
   }
 
+  boolean isRetired() {
+    return freeBytes.isEmpty();
+  }
+
+  void retire() {
+    if (!entries.isEmpty()) {
+      throw new CommandRejectedException("other groups may need its records of " + entries.size()
+          + " transactions. Begin no more with it, and wait until its Finisher has deleted them"
+          + " after their lifetime");
+    }
+    freeBytes.clear();
+  }
+
   void requireUnlocked(Object request) {
     if (locks.isEmpty()) {
       return;
@@ -54,7 +67,7 @@ record Ledger(SortedMap<String, Entry> entries, SortedMap<String, Held> held,
     for (String key : Keys.of(request)) {
       Keys.overlapping(locks, key).findFirst().ifPresent(owner -> {
         throw new CommandRejectedException((key.isEmpty() ? "a part of the state" : "'" + key + "'")
-            + " is locked by the transaction " + owner + ": try again");
+            + " is locked by the transaction " + owner + LockWait.ADVICE);
       });
     }
   }
@@ -63,7 +76,7 @@ record Ledger(SortedMap<String, Entry> entries, SortedMap<String, Held> held,
   Optional<Phase> phase(TransactionId id, String group, Context context) {
     Entry entry = entries.get(id.key());
     if (entry == null) {
-      return id.isExpired(context) ? Optional.of(Phase.EXPIRED) : Optional.empty();
+      return isRetired() || id.isExpired(context) ? Optional.of(Phase.EXPIRED) : Optional.empty();
     }
     // If two names lead to this group, its yes for one part must not count for the other.
     boolean same = entry.id.equals(id) && entry.group == id.groups().indexOf(group);

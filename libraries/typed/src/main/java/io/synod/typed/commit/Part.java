@@ -4,13 +4,14 @@ import io.synod.api.replication.CommandRejectedException;
 import io.synod.typed.Command;
 import io.synod.typed.Context;
 import io.synod.typed.Keyed;
+import java.util.List;
 
 /**
  * What a transaction does in one group, implemented by a record. Its keys are locked from
  * {@link #prepare} until the transaction ends. Every replica calls both methods on its event loop,
  * and they must be as deterministic as {@link Command#apply}.
  *
- * <p>A part can also be submitted alone, as a command. Only then does it have events.
+ * <p>A part can also be submitted alone, as a command.
  *
  * @param <S> the state that the part needs
  * @param <R> what it reads: a record, an enum or a single value such as a {@code Long}, but no
@@ -31,6 +32,17 @@ public interface Part<S, R> extends Command<S, R>, Keyed {
    * {@link #prepare}; the context is a later one. Every exception stops the replica.
    */
   void commit(S state, Context context);
+
+  /** As {@link Command#events}, right after {@link #commit}. */
+  default List<?> events(S state) {
+    return List.of();
+  }
+
+  /** Not called in a transaction, which does not store the value; see {@link #events(Object)}. */
+  @Override
+  default List<?> events(S state, R result) {
+    return events(state);
+  }
 
   @Override
   default R apply(S state, Context context) {

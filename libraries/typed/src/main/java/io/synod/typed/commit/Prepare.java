@@ -3,14 +3,14 @@ package io.synod.typed.commit;
 import io.synod.api.replication.CommandRejectedException;
 import io.synod.typed.Command;
 import io.synod.typed.Context;
-import io.synod.typed.Keyed;
+import io.synod.typed.Housekeeping;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** Asks a group for its vote. A rejection of this command is no vote. */
 record Prepare(TransactionId id, String group, Part<?, ?> part)
-    implements Command<Transactions.In, Vote>, Keyed {
+    implements Command<Transactions.In, Vote>, Housekeeping {
   @Override
   public List<String> keys() {
     return part.keys();
@@ -20,6 +20,8 @@ record Prepare(TransactionId id, String group, Part<?, ?> part)
   public Vote apply(Transactions.In state, Context context) {
     if (!id.groups().contains(group)) {
       throw new CommandRejectedException("the group is none of " + id.groups());
+    } else if (Ledger.of(state).isRetired()) {
+      throw new CommandRejectedException("the group is being deleted");
     }
     return Ledger.of(state).phase(id, group, context).map(phase -> Vote.of(phase, ""))
         .orElseGet(() -> vote(state, context));

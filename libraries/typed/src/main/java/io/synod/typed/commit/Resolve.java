@@ -2,6 +2,7 @@ package io.synod.typed.commit;
 
 import io.synod.typed.Command;
 import io.synod.typed.Context;
+import io.synod.typed.Housekeeping;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +12,7 @@ import java.util.Optional;
  * vote cannot be stored now.
  */
 record Resolve(String group, List<TransactionId> ids)
-    implements Command<Transactions.In, List<Optional<Phase>>>, Keyless {
+    implements Command<Transactions.In, List<Optional<Phase>>>, Housekeeping {
   @Override
   public List<Optional<Phase>> apply(Transactions.In state, Context context) {
     Ledger ledger = Ledger.of(state);

@@ -1,11 +1,11 @@
 package io.synod.typed.commit;
 
+import io.synod.typed.Delays;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -25,8 +25,7 @@ interface Surroundings {
 
     @Override
     public void after(long millis, Runnable task) {
-      CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, ForkJoinPool.commonPool())
-          .execute(task);
+      Delays.after(TimeUnit.MILLISECONDS.toNanos(millis), task);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.synod.typed.commit;
 
 import io.synod.typed.Command;
+import io.synod.typed.CommandFailedException;
 import io.synod.typed.TypedClient;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** One attempt of a client to collect the votes, and to tell the groups what follows. */
@@ -31,13 +33,35 @@ final class Tally {
     this.surroundings = surroundings;
   }
 
-  CompletionStage<TransactionResult> prepare(Map<String, Part<?, ?>> parts) {
-    return collect(group -> submit(group, new Prepare(id, group, parts.get(group)))
-        .thenApply(vote -> noted(group, vote))
-        .exceptionallyCompose(failure -> {
-          note(group, Surroundings.reason(failure));
-          return resolve(group); // even a rejection is no vote: the caller may repeat the Prepare
-        }));
+  /** If {@code abandon} returns true, these are the only requests that ever carry the parts. */
+  CompletionStage<TransactionResult> prepare(
+      Map<String, Part<?, ?>> parts, BooleanSupplier abandon) {
+    return collect(group -> {
+      CompletableFuture<Vote> vote = vote(new Prepare(id, group, parts.get(group)), abandon);
+      return surroundings.ask(() -> vote.thenApply(given -> noted(group, given)))
+          .exceptionallyCompose(failure -> {
+            note(group, Surroundings.reason(failure));
+            vote.thenAccept(late -> unlockOthersAfter(group, late));
+            return resolve(group);
+          });
+    });
+  }
+
+  private CompletableFuture<Vote> vote(Prepare request, BooleanSupplier abandon) {
+    return CompletableFuture.completedFuture(request)
+        .thenCompose(groups.get(request.group())::submitAsync).exceptionallyCompose(failure ->
+            failure.getCause() instanceof CommandFailedException failed
+                && failed.effect() == CommandFailedException.Effect.NONE && abandon.getAsBoolean()
+                ? CompletableFuture.completedFuture(Vote.of(Phase.ABORTED, failed.getMessage()))
+                : CompletableFuture.failedFuture(failure));
+  }
+
+  /** The client of a group that is away may need longer to give up than the caller waits. */
+  private void unlockOthersAfter(String group, Vote late) {
+    if (late.phase() == Phase.ABORTED) {
+      id.groups().stream().filter(other -> !other.equals(group))
+          .forEach(other -> submit(other, new Finish(id, false)));
+    }
   }
 
   CompletionStage<TransactionResult> resolve() {

@@ -2,12 +2,30 @@ package io.synod.typed.commit;
 
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** A part for each of some groups; see {@link TransactionClient#begin}. Any thread may call. */
 public final class Transaction {
   private final TransactionId id;
   private final Map<String, Part<?, ?>> parts;
   private final TransactionClient client;
+  private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.NEW);
+
+  /**
+   * Only this object sends the parts. If the only request to a group has had no effect, and none
+   * follows, that group never votes yes: the transaction is abandoned, and aborts without it.
+   */
+  private enum Stage {
+    NEW, SENT, REPEATED, ABANDONED;
+
+    Stage sending() {
+      return switch (this) {
+        case NEW -> SENT;
+        case SENT, REPEATED -> REPEATED;
+        case ABANDONED -> ABANDONED;
+      };
+    }
+  }
 
   Transaction(TransactionId id, Map<String, Part<?, ?>> parts, TransactionClient client) {
     this.id = id;
@@ -36,6 +54,12 @@ public final class Transaction {
    * completes commands, or on a timer's; do not block there.
    */
   public CompletionStage<TransactionResult> commitAsync() {
-    return client.tally(id).prepare(parts);
+    Tally tally = client.tally(id);
+    return stage.updateAndGet(Stage::sending) == Stage.ABANDONED ? tally.resolve()
+        : tally.prepare(parts, this::abandon);
+  }
+
+  private boolean abandon() {
+    return stage.compareAndExchange(Stage.SENT, Stage.ABANDONED) != Stage.REPEATED;
   }
 }

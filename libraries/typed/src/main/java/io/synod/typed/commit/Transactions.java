@@ -5,6 +5,7 @@ import io.synod.typed.Context;
 import io.synod.typed.Guard;
 import io.synod.typed.Keyed;
 import io.synod.typed.Query;
+import io.synod.typed.Wrapping;
 import java.util.List;
 import java.util.Set;
 
@@ -29,7 +30,7 @@ public record Transactions(Content content) implements Guard {
   public static final List<Class<?>> TYPES = List.of(Transactions.class, Ledger.class,
       Ledger.Entry.class, Ledger.Held.class, TransactionId.class, Phase.class, Vote.class,
       Prepare.class, Resolve.class, Finish.class, Forget.class, Due.class, Count.class,
-      Counts.class);
+      Counts.class, Retire.class);
 
   private static final long USUAL_BYTES = 128L << 20;
 
@@ -91,7 +92,8 @@ public record Transactions(Content content) implements Guard {
 
   @Override
   public void check(Command<?, ?> command, long restoredAt) {
-    if (!(command instanceof Prepare)) { // which votes no instead, and may be a repetition
+    // A Prepare votes no instead, and may be a repetition.
+    if (!(Wrapping.content(command) instanceof Prepare)) {
       ((Ledger) content).requireUnlocked(command);
     }
   }

@@ -3,11 +3,15 @@ package io.synod.typed.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.api.model.InstanceId;
 import io.synod.api.replication.CommandRejectedException;
+import io.synod.api.replication.Outcome;
+import io.synod.api.replication.ReadMode;
 import io.synod.typed.Command;
 import io.synod.typed.Context;
 import io.synod.typed.Guard;
 import io.synod.typed.Keys;
+import io.synod.typed.QueryFailedException;
 import io.synod.typed.Replica;
 import io.synod.typed.TypedClient;
 import io.synod.typed.Types;
@@ -20,6 +24,7 @@ import java.util.Queue;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -28,6 +33,8 @@ import org.junit.jupiter.api.Test;
 class TransactionsTest {
   private static final Types<Store> TYPES = Types.of(1, Store.class).add(2, Add.class)
       .add(3, Lease.class).addAll(100, Transactions.TYPES).addAll(200, Counters.TYPES);
+  private static final CompletionStage<Outcome> NEVER_SENT = CompletableFuture.completedStage(
+      new Outcome.Rejected(Outcome.Rejected.Reason.UNAVAILABLE, "no such group"));
 
   private final TypedClient<Store> a = group(new Transactions());
   private final TypedClient<Store> b = group(new Transactions());
@@ -142,17 +149,68 @@ class TransactionsTest {
   @Test
   void onlyRequestsOnLockedKeysFail() {
     prepare("a");
-    assertThatThrownBy(() -> a.submit(new Add("x/y", 1))).hasMessageContaining("is locked");
-    assertThatThrownBy(this::values).hasMessageContaining("is locked");
+    assertThatThrownBy(a.submitAsync(new Add("x/y", 1)).toCompletableFuture()::join)
+        .hasMessageContaining("is locked");
+    var read = a.queryAsync(ReadMode.LINEARIZABLE, InstanceId.NONE, new Counters.Value("x"));
+    assertThatThrownBy(read.toCompletableFuture()::join).cause().hasMessageContaining("is locked")
+        .matches(failure -> ((QueryFailedException) failure).isTemporary());
     assertThat(begin(1, 1).commit().toString()).startsWith("ABORTED (a: 'counters/x' is locked");
     assertThat(a.submit(new Add("xy", 1))).isZero();
   }
 
   @Test
-  void aRejectedPrepareAbortsThroughResolve() {
+  void aRejectedPrepareAborts() {
     assertThat(client.begin(Map.of("a", new Add("x", 1), "b", new Add("leased", 1))).commit())
         .hasToString("ABORTED (b: leased)");
     assertThat(values()).containsExactly(0L, 0L);
+  }
+
+  @Test
+  void aGroupThatNeverGotItsPartLeavesNoLockAndNoRecordElsewhere() {
+    groups.put("b", new TypedClient<>(TYPES, command -> NEVER_SENT, null));
+
+    assertThat(both.commit()).hasToString("ABORTED (b: no such group)");
+    assertThat(tidy(a)).isEqualTo(new Transactions.Counts(0, 0));
+  }
+
+  @Test
+  void aLateRejectionEndsTheLocksAndThePartsAreNotSentAgain() {
+    CompletableFuture<Outcome> late = new CompletableFuture<>();
+    groups.put("b", new TypedClient<>(TYPES, command -> late, null));
+    assertThat(both.commit().toString()).startsWith("UNKNOWN");
+
+    NEVER_SENT.thenAccept(late::complete);
+
+    assertThat(a.query(new Transactions.Count("")).prepared()).isZero();
+    groups.put("a", new TypedClient<>(TYPES, command -> new CompletableFuture<>(), null));
+    groups.put("b", b);
+    assertThat(both.commit().toString()).startsWith("ABORTED");
+  }
+
+  @Test
+  void theRejectionOfARepetitionDecidesNothing() {
+    silenceB();
+    both.commit();
+    groups.put("b", new TypedClient<>(TYPES, command -> NEVER_SENT, null));
+
+    assertThat(both.commit().toString()).startsWith("UNKNOWN");
+    assertThat(tidy(a).prepared()).isOne();
+  }
+
+  @Test
+  void aGroupRetiresOnlyWhenNoPartnerNeedsItAndThenVotesNoMore() {
+    both.commit();
+    assertThatThrownBy(() -> b.submit(new Retire())).hasMessageContaining("records of 1");
+
+    tidy(b);
+    tidy(b);
+    b.submit(new Retire());
+
+    assertThat(a.query(new Transactions.Count(""))).isEqualTo(new Transactions.Counts(0, 0));
+    Transaction next = client.lifetime(Duration.ofHours(1)).begin(Map.of("b", new Add("x", 1)));
+    assertThat(next.commit()).hasToString("ABORTED (b: the group is being deleted)");
+    client.outcome(next.id());
+    assertThat(b.query(new Transactions.Count("")).finished()).isZero();
   }
 
   @Test
@@ -204,7 +262,7 @@ class TransactionsTest {
     Transaction next = patient.begin(Map.of("b", new Add("x", 1)));
     assertThat(next.commit().reason()).contains("fill the limit");
     tidy(groups.get("b"));
-    assertThat(next.commit()).hasToString("COMMITTED");
+    assertThat(patient.begin(Map.of("b", new Add("x", 1))).commit()).hasToString("COMMITTED");
   }
 
   @Test

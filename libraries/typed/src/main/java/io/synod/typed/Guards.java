@@ -1,0 +1,54 @@
+package io.synod.typed;
+
+import io.synod.api.replication.CommandRejectedException;
+import io.synod.api.replication.StateMachine;
+import io.synod.typed.cache.LeaseTimer;
+import io.synod.typed.cache.Leases;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The {@linkplain Guard guards} that a state has in one version. Loop thread only. */
+final class Guards {
+  private final List<Guard> all;
+  private final Optional<LeaseTimer> leases;
+
+  /** A guard of a later version has no say yet, because other replicas may lack it. */
+  Guards(Types<?> types, ReplicatedState now) {
+    ValueCodecs codecs = types.use(Codec::values);
+    all = Stream.of(types.state().getRecordComponents())
+        .map(field -> RecordField.of(field, codecs)).filter(field -> field.since() <= now.version())
+        .map(field -> field.held(now.state()))
+        .filter(Guard.class::isInstance).map(Guard.class::cast).toList();
+    leases = all.stream().filter(Leases.class::isInstance).map(Leases.class::cast).findFirst()
+        .map(LeaseTimer::new);
+  }
+
+  /** Throws a {@link CommandRejectedException} if a guard holds the command back. */
+  void check(Command<?, ?> command, StateMachine.Context log) {
+    leases.ifPresent(timer -> timer.before(command, log));
+    for (Guard guard : all) {
+      guard.check(command, log.tokenFloor());
+    }
+  }
+
+  /** Why the query has to wait; empty if it may be answered. */
+  Optional<String> obstacle(Query<?, ?> query) {
+    try {
+      all.forEach(guard -> guard.check(query));
+      return Optional.empty();
+    } catch (CommandRejectedException e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Followers count the time, too, so that a new leader need not begin again. */
+  Optional<Note> dueNote(long number, StateMachine.Cluster cluster) {
+    return leases.flatMap(timer -> timer.due(number, cluster.nanos()))
+        .filter(upTo -> cluster.leads()).map(Note.LeasesEnded::new);
+  }
+
+  void apply(Note.LeasesEnded note) {
+    leases.ifPresent(timer -> timer.end(note.upTo()));
+  }
+}

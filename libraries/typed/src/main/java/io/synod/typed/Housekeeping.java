@@ -1,0 +1,14 @@
+package io.synod.typed;
+
+import java.util.List;
+
+/**
+ * A request of a guard's own protocol. Those who follow the log do not see it. Without keys no
+ * guard holds it back, so that leases and locks can end through it.
+ */
+public interface Housekeeping extends Keyed {
+  @Override
+  default List<String> keys() {
+    return List.of();
+  }
+}

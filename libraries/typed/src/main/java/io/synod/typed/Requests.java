@@ -1,0 +1,49 @@
+package io.synod.typed;
+
+import io.synod.api.replication.Outcome;
+import io.synod.api.replication.ReadOutcome;
+import io.synod.typed.CommandFailedException.Effect;
+
+/** Decodes commands and outcomes for clients. Any thread may call. */
+public final class Requests {
+  private Requests() {}
+
+  /** The command that {@link Types#encode} has turned into these bytes. */
+  public static Command<?, ?> command(Types<?> types, byte[] encoded) {
+    return types.decode(Command.class, encoded, types.version());
+  }
+
+  /** Throws a {@link CommandFailedException} if the outcome has no result. */
+  @SuppressWarnings("unchecked") // the codec uses the result type of the command
+  public static <R> R result(Types<?> types, Command<?, R> command, Outcome outcome) {
+    if (outcome instanceof Outcome.Applied applied) {
+      try {
+        return (R) types.use(codec -> codec.decodeResult(command, applied.result()));
+      } catch (Codec.ResultNotEncodedException e) {
+        throw new CommandFailedException(Effect.APPLIED, null, "no result: " + e.getMessage());
+      }
+    } else if (outcome instanceof Outcome.ResultDropped dropped) {
+      throw new CommandFailedException(Effect.APPLIED, null, dropped.detail());
+    } else if (outcome instanceof Outcome.Rejected rejected) {
+      throw new CommandFailedException(Effect.NONE, rejected.reason(), rejected.detail());
+    }
+    throw new CommandFailedException(
+        Effect.UNKNOWN, null, ((Outcome.Indeterminate) outcome).detail());
+  }
+
+  /** Throws a {@link QueryFailedException} if the outcome has no answer. */
+  @SuppressWarnings("unchecked") // the codec uses the result type of the query
+  public static <R> R answer(Types<?> types, Query<?, R> query, ReadOutcome outcome) {
+    if (outcome instanceof ReadOutcome.Answer answer) {
+      try {
+        return (R) types.use(codec -> codec.decodeResult(query, answer.result()));
+      } catch (Codec.ResultNotEncodedException e) {
+        throw new QueryFailedException(
+            Codec.isHeldBack(answer.result()), "no answer: " + e.getMessage());
+      }
+    } else if (outcome instanceof ReadOutcome.Unavailable unavailable) {
+      throw new QueryFailedException(true, unavailable.detail());
+    }
+    throw new QueryFailedException(false, ((ReadOutcome.Failed) outcome).detail());
+  }
+}

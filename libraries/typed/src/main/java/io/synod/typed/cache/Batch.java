@@ -1,0 +1,123 @@
+package io.synod.typed.cache;
+
+import io.synod.api.replication.Outcome;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Commands of one client with the same keys, which are sent together until none is held back.
+ *
+ * <p>They keep their order: under a lease, once one is held back, so are those behind it.
+ */
+final class Batch {
+  private static final Outcome HELD_BACK =
+      new Outcome.Rejected(Outcome.Rejected.Reason.STATE_MACHINE, Leases.LEASED);
+
+  private final Link link;
+  private final Holder holder;
+  private final List<String> keys;
+  private final Runnable ended;
+  private List<Waiting> waiting;
+
+  /** An encoded command that has had no effect so far. */
+  record Waiting(byte[] command, CompletableFuture<Outcome> caller) {}
+
+  /** Either the outcome or the failure is null. */
+  private record Reply(Waiting to, Outcome outcome, Throwable failure) {
+    boolean isHeldBack() {
+      return HELD_BACK.equals(outcome);
+    }
+
+    boolean isApplied() {
+      return outcome instanceof Outcome.Applied;
+    }
+
+    boolean isRejected() {
+      return outcome instanceof Outcome.Rejected;
+    }
+  }
+
+  Batch(Link link, Holder holder, List<String> keys, List<Waiting> commands, Runnable ended) {
+    this.link = link;
+    this.holder = holder;
+    this.keys = keys;
+    this.waiting = commands;
+    this.ended = ended;
+  }
+
+  /** Tries without a lease first, which is cheapest if nobody has cached the keys. */
+  void sendPlainly() {
+    send(Optional.empty(), replies -> settle(replies, Reply::isHeldBack, this::sendRevoking));
+  }
+
+  /** A command without a known outcome may take effect for as long as its lease exists. */
+  void sendAsOwner(HeldLease lease) {
+    holder.beginWrite(lease);
+    send(Optional.of(lease.id()), replies -> {
+      lease.endWrite();
+      if (!replies.stream().allMatch(
+          reply -> reply.isApplied() || reply.isRejected() && !reply.isHeldBack())) {
+        holder.release(List.of(lease.id()));
+      }
+      settle(replies, Reply::isHeldBack, this::sendRevoking);
+    });
+  }
+
+  /** The commands follow the request for their lease at once: without holders, one round. */
+  void sendRevoking() {
+    holder.releaseGranted(keys);
+    String lease = holder.nextId();
+    attempt(lease, new Turn(link, holder, lease));
+  }
+
+  private void attempt(String lease, Turn turn) {
+    CompletableFuture<List<Reply>> all = new CompletableFuture<>();
+    link.submit(new LeaseCommands.Acquire(lease, Lease.Kind.BATCH, keys, waiting.size()),
+        (grant, failure) -> all.thenAccept(replies -> {
+          Runnable again = () -> turn.await(Optional.ofNullable(grant), () -> attempt(lease, turn));
+          if (givesNoLeases(failure)) {
+            settle(replies, Reply::isRejected,
+                () -> send(Optional.empty(), plain -> settle(plain, Reply::isHeldBack, again)));
+            return;
+          } else if (replies.stream().noneMatch(Reply::isHeldBack)
+              && !replies.stream().allMatch(Reply::isApplied)) {
+            holder.release(List.of(lease)); // otherwise the last command has ended it
+          }
+          settle(replies, Reply::isHeldBack, again);
+        }));
+    send(Optional.of(lease), all::complete);
+  }
+
+  /** As in a cluster that is not yet fully upgraded. */
+  private static boolean givesNoLeases(Throwable failure) {
+    return Link.isRejected(failure, Outcome.Rejected.Reason.TOO_LARGE) || !Link.isHeldBack(failure)
+        && Link.isRejected(failure, Outcome.Rejected.Reason.STATE_MACHINE);
+  }
+
+  private void send(Optional<String> lease, Consumer<List<Reply>> then) {
+    SortedMap<Integer, Reply> replies = new TreeMap<>();
+    List<Waiting> sent = waiting;
+    for (int i = 0; i < sent.size(); i++) {
+      int place = i;
+      link.write(lease, sent.get(place).command(), (outcome, failure) -> {
+        replies.put(place, new Reply(sent.get(place), outcome, failure));
+        if (replies.size() == sent.size()) {
+          then.accept(List.copyOf(replies.values()));
+        }
+      });
+    }
+  }
+
+  /** Tells the callers of all commands that are not repeated. */
+  private void settle(List<Reply> replies, Predicate<Reply> repeated, Runnable again) {
+    waiting = replies.stream().filter(repeated).map(Reply::to).toList();
+    (waiting.isEmpty() ? ended : again).run();
+    replies.stream().filter(repeated.negate())
+        .forEach(reply -> link.tell(reply.to().caller(), reply.outcome(), reply.failure()));
+  }
+}
