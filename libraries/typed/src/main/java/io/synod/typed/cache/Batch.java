@@ -1,11 +1,14 @@
 package io.synod.typed.cache;
 
+import io.synod.api.model.InstanceId;
 import io.synod.api.replication.Outcome;
+import io.synod.api.replication.ReadMode;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -22,6 +25,9 @@ final class Batch {
   private final Holder holder;
   private final List<String> keys;
   private final Runnable ended;
+  /** Of the lease that it asks for. */
+  private final String id;
+  private final Turn turn;
   private List<Waiting> waiting;
 
   /** An encoded command that has had no effect so far. */
@@ -48,11 +54,19 @@ final class Batch {
     this.keys = keys;
     this.waiting = commands;
     this.ended = ended;
+    this.id = holder.nextId();
+    this.turn = new Turn(link, holder, id);
   }
 
-  /** Tries without a lease first, which is cheapest if nobody has cached the keys. */
+  /** Asks the node for holders first. That takes one message, where a rejection takes a round. */
+  void sendAfterAsking() {
+    revokeOr(this::sendPlainly);
+  }
+
+  /** Tries without a lease, which is cheapest if nobody has cached the keys. */
   void sendPlainly() {
-    send(Optional.empty(), replies -> settle(replies, Reply::isHeldBack, this::sendRevoking));
+    send(Optional.empty(),
+        replies -> settle(replies, Reply::isHeldBack, () -> revokeOr(this::sendUnderLease)));
   }
 
   /** A command without a known outcome may take effect for as long as its lease exists. */
@@ -64,33 +78,63 @@ final class Batch {
           reply -> reply.isApplied() || reply.isRejected() && !reply.isHeldBack())) {
         holder.release(List.of(lease.id()));
       }
-      settle(replies, Reply::isHeldBack, this::sendRevoking);
+      settle(replies, Reply::isHeldBack, this::sendUnderLease);
     });
   }
 
-  /** The commands follow the request for their lease at once: without holders, one round. */
-  void sendRevoking() {
-    holder.releaseGranted(keys);
-    String lease = holder.nextId();
-    attempt(lease, new Turn(link, holder, lease));
+  private void revokeOr(Runnable withoutHolders) {
+    askForHolders(InstanceId.NONE, (cached, failure) -> {
+      if (failure == null && cached.value()) {
+        revoke(cached.index().next());
+      } else {
+        withoutHolders.run();
+      }
+    });
   }
 
-  private void attempt(String lease, Turn turn) {
+  /**
+   * Asks for the lease, and hears of that as the holders do, but after them. So the commands
+   * usually enter the log right behind the releases, and need no round of their own.
+   */
+  private void revoke(InstanceId next) {
+    CompletableFuture<Void> heard = new CompletableFuture<>();
+    link.submit(request(0), (grant, failure) -> {
+      if (failure != null || !grant.waits()) {
+        sendUnderLease();
+      } else if (heard.isDone()) { // of an earlier entry
+        askForHolders(InstanceId.NONE, (cached, ignored) -> sendUnderLease());
+      } else {
+        heard.thenRun(this::sendUnderLease);
+      }
+    });
+    askForHolders(next, (cached, failure) -> heard.complete(null));
+  }
+
+  private void askForHolders(InstanceId least, BiConsumer<Link.Answer<Boolean>, Throwable> then) {
+    link.read(ReadMode.STALE, least, new LeaseCommands.IsCached(keys), then);
+  }
+
+  private LeaseCommands.Acquire request(int commands) {
+    return new LeaseCommands.Acquire(id, Lease.Kind.BATCH, keys, commands);
+  }
+
+  /** The commands follow the request for their lease at once. */
+  void sendUnderLease() {
+    holder.releaseGranted(keys);
     CompletableFuture<List<Reply>> all = new CompletableFuture<>();
-    link.submit(new LeaseCommands.Acquire(lease, Lease.Kind.BATCH, keys, waiting.size()),
-        (grant, failure) -> all.thenAccept(replies -> {
-          Runnable again = () -> turn.await(Optional.ofNullable(grant), () -> attempt(lease, turn));
-          if (givesNoLeases(failure)) {
-            settle(replies, Reply::isRejected,
-                () -> send(Optional.empty(), plain -> settle(plain, Reply::isHeldBack, again)));
-            return;
-          } else if (replies.stream().noneMatch(Reply::isHeldBack)
-              && !replies.stream().allMatch(Reply::isApplied)) {
-            holder.release(List.of(lease)); // otherwise the last command has ended it
-          }
-          settle(replies, Reply::isHeldBack, again);
-        }));
-    send(Optional.of(lease), all::complete);
+    link.submit(request(waiting.size()), (grant, failure) -> all.thenAccept(replies -> {
+      Runnable again = () -> turn.await(Optional.ofNullable(grant), this::sendUnderLease);
+      if (givesNoLeases(failure)) {
+        settle(replies, Reply::isRejected,
+            () -> send(Optional.empty(), plain -> settle(plain, Reply::isHeldBack, again)));
+        return;
+      } else if (replies.stream().noneMatch(Reply::isHeldBack)
+          && !replies.stream().allMatch(Reply::isApplied)) {
+        holder.release(List.of(id)); // otherwise the last command has ended it
+      }
+      settle(replies, Reply::isHeldBack, again);
+    }));
+    send(Optional.of(id), all::complete);
   }
 
   /** As in a cluster that is not yet fully upgraded. */

@@ -103,6 +103,14 @@ final class LeaseCommands {
     }
   }
 
+  /** Whether a command with these keys would have to wait for holders. */
+  record IsCached(List<String> wanted) implements Housekeeping, Query<Leases.In, Boolean> {
+    @Override
+    public Boolean answer(Leases.In state, Context context) {
+      return state.leases().queue().caches(wanted).findAny().isPresent();
+    }
+  }
+
   record NewsFor(String holder) implements Housekeeping, Query<Leases.In, News> {
     @Override
     public News answer(Leases.In state, Context context) {

@@ -24,7 +24,7 @@ public record Leases(Terms terms, Content content) implements Guard {
       Leases.class, Terms.class, LeaseQueue.class, KeyIndex.class, Lease.class, Lease.Kind.class,
       LeaseCommands.Acquire.class, LeaseCommands.Grant.class, LeaseCommands.Renew.class,
       LeaseCommands.Release.class, LeaseCommands.Write.class, LeaseCommands.NewsFor.class,
-      LeaseCommands.News.class);
+      LeaseCommands.News.class, LeaseCommands.IsCached.class);
 
   static final String LEASED = "clients may have cached what this command changes: submit it with"
       + " a TypedClient or a LeaseClient, which revoke their leases";

@@ -1,8 +1,6 @@
 package io.synod.typed.cache;
 
 import io.synod.api.effect.Timers;
-import io.synod.api.model.InstanceId;
-import io.synod.api.replication.ReadMode;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -38,17 +36,10 @@ final class Turn {
         attempt.run();
       }
     };
-    if (last == 0) {
-      // The holders hear of the request as the writer does. One message later their releases are
-      // usually on the way, and an attempt right behind them saves a round of consensus.
-      link.read(ReadMode.STALE, InstanceId.NONE, new LeaseCommands.NewsFor(lease),
-          (news, failure) -> once.run());
-    } else {
-      Timers.Timer renewal = link.after(grant.get().terms().renewalNanos(), once);
-      holder.awaitGrant(lease, () -> {
-        renewal.cancel();
-        once.run();
-      });
-    }
+    Timers.Timer renewal = link.after(grant.get().terms().renewalNanos(), once);
+    holder.awaitGrant(lease, () -> {
+      renewal.cancel();
+      once.run();
+    });
   }
 }

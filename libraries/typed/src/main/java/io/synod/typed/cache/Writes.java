@@ -7,6 +7,7 @@ import io.synod.typed.TypedClient;
 import io.synod.typed.Types;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -30,7 +31,7 @@ public final class Writes {
   private final SortedMap<String, Group> last = new TreeMap<>();
   private long bytes;
 
-  /** If it {@code expectsHolders}, it asks for a lease even before a command is held back. */
+  /** If it {@code expectsHolders}, it asks for them before it tries a command. */
   Writes(Link link, Holder holder, boolean expectsHolders) {
     this.link = link;
     this.holder = holder;
@@ -99,10 +100,16 @@ public final class Writes {
         return;
       }
       Batch batch = new Batch(link, holder, keys, commands, this::end);
-      // Of several commands without a lease, a later one could pass while one is held back.
-      boolean revokes = commands.size() > 1 || expectsHolders && !keys.isEmpty();
-      holder.owned(keys).ifPresentOrElse(
-          batch::sendAsOwner, revokes ? batch::sendRevoking : batch::sendPlainly);
+      Optional<HeldLease> owned = holder.owned(keys);
+      if (owned.isPresent()) {
+        batch.sendAsOwner(owned.get());
+      } else if (commands.size() > 1) {
+        batch.sendUnderLease(); // without one, a command could pass another that is held back
+      } else if (expectsHolders) {
+        batch.sendAfterAsking();
+      } else {
+        batch.sendPlainly();
+      }
     }
 
     private void end() {
