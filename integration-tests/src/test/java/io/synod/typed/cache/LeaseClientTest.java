@@ -38,8 +38,8 @@ class LeaseClientTest {
     cache(ann, "a");
     cache(ann, "ab");
 
-    assertThat(millisToAdd(bob, "c")).isEqualTo(1);
-    assertThat(millisToAdd(bob, "a")).as("two rounds, and a message between").isEqualTo(3);
+    assertThat(millisToAdd(bob, "c")).as("a question and a round").isEqualTo(2);
+    assertThat(millisToAdd(bob, "a")).as("a question, a round, the news, a round").isEqualTo(4);
     cache(ann, "a");
     assertThat(ann.query(new Counters.Value("a"))).isEqualTo(1);
     assertThat(isCached(ann, "ab")).isTrue();
@@ -63,7 +63,7 @@ class LeaseClientTest {
     cluster.pass(3_000);
 
     assertThat(cluster.entries()).isEqualTo(entries);
-    assertThat(millisToAdd(bob, "a")).isEqualTo(1);
+    assertThat(millisToAdd(bob, "a")).isEqualTo(2);
   }
 
   @Test
@@ -127,7 +127,7 @@ class LeaseClientTest {
     cluster.pass(400);
     assertThat(isCached(ann, "a")).as("an old lease is not renewed").isFalse();
     assertThat(cluster.millis(write)).isGreaterThan(800);
-    assertThat(millisToAdd(bob, "b")).isEqualTo(1);
+    assertThat(millisToAdd(bob, "b")).isEqualTo(2);
   }
 
   @Test
@@ -136,7 +136,7 @@ class LeaseClientTest {
     cluster.cutOff("ann");
 
     assertThat(List.of(isCached(bob, "e"), isCached(bob, "e"))).containsOnly(false);
-    assertThat(millisToAdd(bob, "e")).isEqualTo(1);
+    assertThat(millisToAdd(bob, "e")).isEqualTo(2);
     cluster.pass(1_300);
     cache(bob, "e");
   }

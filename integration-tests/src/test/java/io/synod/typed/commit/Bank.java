@@ -103,7 +103,8 @@ record Bank(List<Long> balances, List<Integer> booked, List<Integer> overdrafts,
   record ForgetEarly(TransactionId id) implements Command<Bank, Void>, Housekeeping {
     @Override
     public Void apply(Bank bank, Context context) {
-      return new Forget(List.of(id.key())).apply(bank, new Context(0, Long.MAX_VALUE, 1));
+      new Forget(List.of(id.key())).apply(bank, new Context(0, Long.MAX_VALUE, 1));
+      return null;
     }
   }
 }

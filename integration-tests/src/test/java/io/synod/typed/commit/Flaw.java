@@ -2,6 +2,7 @@ package io.synod.typed.commit;
 
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.ReadMode;
+import io.synod.typed.Command;
 import io.synod.typed.TypedClient;
 import java.util.List;
 
@@ -20,9 +21,12 @@ enum Flaw {
   void meddle(TypedClient<Bank> group) {
     if (this == TIMEOUT_ABORTS || this == FORGETS_ALONE) {
       group.queryAsync(ReadMode.STALE, InstanceId.NONE, new Due(this == TIMEOUT_ABORTS, 100, ""))
-          .thenAccept(page -> page.forEach(entry -> group.submitAsync(this == TIMEOUT_ABORTS
-              ? new Finish(entry.id(), false) : new Forget(List.of(entry.id().key())))));
+          .thenAccept(page -> page.forEach(entry -> group.submitAsync(alone(entry.id()))));
     }
+  }
+
+  private Command<Transactions.In, ?> alone(TransactionId id) {
+    return this == TIMEOUT_ABORTS ? new Finish(id, false) : new Forget(List.of(id.key()));
   }
 
   void finished(TransactionId id, SimulatedLinks links) {

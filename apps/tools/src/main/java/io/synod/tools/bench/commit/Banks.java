@@ -89,6 +89,13 @@ final class Banks implements AutoCloseable {
     groups.get("a").submit(new Book("single", 1));
   }
 
+  /** What no transaction can beat. */
+  void commandInEach() {
+    Book book = new Book("single", 1);
+    groups.get("a").submitAsync(book).thenCombine(groups.get("b").submitAsync(book), Long::sum)
+        .toCompletableFuture().join();
+  }
+
   CompletableFuture<TransactionResult> transfer(long account) {
     String key = Long.toString(account);
     return client.begin(Map.of("a", new Book(key, -1), "b", new Book(key, 1))).commitAsync()

@@ -57,6 +57,7 @@ public final class CommitCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     if (json) {
       new JsonLine().put("commandMicros", micros.command()).put("outcomeMicros", micros.outcome())
+          .put("pairMicros", micros.pair())
           .put("followingMicros", micros.following()).put("unlockedMicros", micros.unlocked())
           .put("transactionsPerSecond", Math.round(rate)).put("notCommitted", failed).print(out);
       return;
@@ -65,6 +66,7 @@ public final class CommitCommand implements Callable<Integer> {
     BiConsumer<String, Double> row = (what, value) ->
         table.row(what, Numbers.whole(value), Numbers.text(value / micros.command(), 2));
     row.accept("one command", micros.command());
+    row.accept("one command in each group, not atomic", micros.pair());
     row.accept("transaction, until its outcome", micros.outcome());
     row.accept("the same, right after another one", micros.following());
     row.accept("transaction, until its locks end", micros.unlocked());

@@ -22,10 +22,12 @@ final class CommitRun {
   /**
    * Medians in microseconds.
    *
+   * @param pair of one command in each group, at the same time
    * @param unlocked until both groups have also applied their parts
    * @param following of a transaction that begins as soon as another has its outcome
    */
-  record Latencies(double command, double outcome, double unlocked, double following) {}
+  record Latencies(
+      double command, double pair, double outcome, double unlocked, double following) {}
 
   CommitRun(Banks banks, int seconds) {
     this.banks = banks;
@@ -35,6 +37,7 @@ final class CommitRun {
   /** Takes the kinds in turn, so that all meet the same disk and processors. */
   Latencies latencies() {
     List<Double> command = new ArrayList<>();
+    List<Double> pair = new ArrayList<>();
     List<Double> outcome = new ArrayList<>();
     List<Double> unlocked = new ArrayList<>();
     List<Double> following = new ArrayList<>();
@@ -43,6 +46,10 @@ final class CommitRun {
       long began = System.nanoTime();
       banks.command();
       command.add(microsSince(began));
+
+      began = System.nanoTime();
+      banks.commandInEach();
+      pair.add(microsSince(began));
       began = System.nanoTime();
       TransactionResult result = transfer().join();
       outcome.add(microsSince(began));
@@ -54,7 +61,7 @@ final class CommitRun {
       following.add(microsSince(began));
       result.finished().toCompletableFuture().join();
     } while (System.nanoTime() - end < 0);
-    return new Latencies(Numbers.median(command), Numbers.median(outcome),
+    return new Latencies(Numbers.median(command), Numbers.median(pair), Numbers.median(outcome),
         Numbers.median(unlocked), Numbers.median(following));
   }
 

@@ -1,6 +1,7 @@
 package io.synod.tools.bench.leases;
 
 import io.synod.api.node.Node;
+import io.synod.client.SynodClient;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.JsonLine;
@@ -26,7 +27,6 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -52,6 +52,10 @@ public final class LeasesCommand implements Callable<Integer> {
       description = "duration of the warm-up, and of the measurement (default: ${DEFAULT-VALUE})")
   private int seconds;
 
+  @Option(names = "--tcp",
+      description = "gives each client a connection of its own, instead of calling the node")
+  private boolean tcp;
+
   @Option(names = "--json", description = "prints one JSON object as the last line")
   private boolean json;
 
@@ -61,6 +65,8 @@ public final class LeasesCommand implements Callable<Integer> {
   private final Map<String, List<Long>> nanos = new LinkedHashMap<>();
 
   record State(Counters counters, Leases leases) implements Counters.In, Leases.In {}
+
+  private record Way(TypedClient.Submitter submitter, TypedClient.Reader reader, Runnable close) {}
 
   private final Types<State> types =
       Types.of(1, State.class).addAll(100, Counters.TYPES).addAll(200, Leases.TYPES);
@@ -78,10 +84,21 @@ public final class LeasesCommand implements Callable<Integer> {
             () -> new TypedStateMachine<>(types, new State(new Counters(), new Leases())),
             new SynodStarter())) {
       nodes.start();
-      for (String phase : List.of("warming up", "measuring")) {
-        progress.show(phase);
-        nanos.clear();
-        measure(nodes.node(nodes.awaitLeader()));
+      int leader = nodes.awaitLeader();
+      List<Way> ways = Stream.generate(() -> way(nodes, leader)).limit(1L + holders).toList();
+      TypedClient<State> plain =
+          new TypedClient<>(types, ways.get(0).submitter(), ways.get(0).reader());
+      List<LeaseClient<State>> clients = ways.stream()
+          .map(way -> new LeaseClient<>(types, way.submitter(), way.reader())).toList();
+      try {
+        for (String phase : List.of("warming up", "measuring")) {
+          progress.show(phase);
+          nanos.clear();
+          measure(plain, clients.get(0), clients.subList(1, clients.size()));
+        }
+      } finally {
+        clients.forEach(LeaseClient::close);
+        ways.forEach(way -> way.close().run());
       }
     } finally {
       Directories.delete(directory);
@@ -90,25 +107,38 @@ public final class LeasesCommand implements Callable<Integer> {
     return ExitCodes.DONE;
   }
 
-  private void measure(Node node) {
-    TypedClient<State> plain = new TypedClient<>(types, node::submit, node::read);
-    Supplier<LeaseClient<State>> clients = () -> new LeaseClient<>(types, node::submit, node::read);
-    LeaseClient<State> writer = clients.get();
-    List<LeaseClient<State>> caches = Stream.generate(clients).limit(holders).toList();
+  private Way way(LocalCluster nodes, int leader) {
+    if (!tcp) {
+      Node node = nodes.node(leader);
+      return new Way(node::submit, node::read, () -> {});
+    }
+    SynodClient client =
+        SynodClient.builder("bench").nodes(List.of(nodes.addresses(leader).listen())).build();
+    return new Way(client::submit, client::read, client::close);
+  }
+
+  private void measure(
+      TypedClient<State> plain, LeaseClient<State> writer, List<LeaseClient<State>> caches) {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
     do {
       long value = time("read without a lease", 1, () -> plain.query(READ));
       time("write without leases", 1, () -> plain.submit(new Counters.Add("free", 1)));
       time("write of a LeaseClient, no holder", 1,
           () -> writer.submit(new Counters.Add("free", 1)));
-      caches.stream().map(cache -> cache.queryAsync(READ)).toList()
-          .forEach(read -> read.toCompletableFuture().join());
+      fill(caches);
       if (time("cached read", CACHED_READS, () -> caches.get(0).query(READ)) != value) {
         throw new IllegalStateException("a cached read is not " + value);
       }
       time("write with " + holders + " holders", 1,
           () -> writer.submit(new Counters.Add(READ.name(), 1)));
+      fill(caches);
+      time("the same by a TypedClient", 1, () -> plain.submit(new Counters.Add(READ.name(), 1)));
     } while (System.nanoTime() - end < 0);
+  }
+
+  private static void fill(List<LeaseClient<State>> caches) {
+    caches.stream().map(cache -> cache.queryAsync(READ)).toList()
+        .forEach(read -> read.toCompletableFuture().join());
   }
 
   /** Returns the mean of the results. */
@@ -129,7 +159,7 @@ public final class LeasesCommand implements Callable<Integer> {
     medians.forEach((what, median) -> table.row(what, Numbers.whole(median)));
     table.print(out);
     if (json) {
-      new JsonLine().put("holders", holders).put("medianNanos", medians).print(out);
+      new JsonLine().put("holders", holders).put("tcp", tcp).put("medianNanos", medians).print(out);
     }
     out.flush();
   }
