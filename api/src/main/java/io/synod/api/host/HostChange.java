@@ -2,6 +2,7 @@ package io.synod.api.host;
 
 import io.synod.api.MayGrow;
 import io.synod.api.model.NodeId;
+import io.synod.api.replication.StateMachine;
 
 /** A change that the master makes on request. Later releases may add kinds. */
 @MayGrow
@@ -12,8 +13,20 @@ public sealed interface HostChange {
   /**
    * Deletes a group and all its data, for good. The change completes when the hosts that answer
    * have stopped their copies. A host that is down or cut off does so when it returns.
+   *
+   * <p>First the group must apply the command of {@link StateMachine#beforeDeletion}, if it has
+   * one. If it rejects the command, the change fails with an IllegalArgumentException. If no copy
+   * can be asked, or the command has no outcome in time, it fails with an IllegalStateException,
+   * and the command may still be applied. The group stays in both cases. A plan does not ask it.
+   *
+   * @param force deletes the group without asking it, even if other groups still depend on it
    */
-  record Delete(String group) implements HostChange {}
+  record Delete(String group, boolean force) implements HostChange {
+    /** Without force. */
+    public Delete(String group) {
+      this(group, false);
+    }
+  }
 
   /**
    * Makes a new copy at one host, and then removes that at another. With the same host twice, it

@@ -49,7 +49,9 @@ public sealed interface HostMessage extends Message {
       /** Is answered when a certain replica of the receiver knows a leader. */
       AWAIT,
       /** Asks whether the receiver no longer has a certain replica. */
-      GONE
+      GONE,
+      /** Asks a certain replica of the receiver whether its group may be deleted. */
+      CONSENT
     }
 
     @Override

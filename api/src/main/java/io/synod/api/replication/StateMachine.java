@@ -184,6 +184,9 @@ public interface StateMachine {
    * deleted. If {@link #apply} rejects it, the group stays, and the operator gets the reason. The
    * command may be applied more than once, and the deletion may still fail afterwards. Must change
    * nothing. If the method throws, the group stays.
+   *
+   * <p>The replica that is asked may be behind. So whether there is a command must not depend on
+   * the state: check the state in {@code apply}. A forced deletion does not call this method.
    */
   default Optional<byte[]> beforeDeletion() {
     return Optional.empty();

@@ -126,10 +126,26 @@ public final class Administration {
   /** Any change but the creation of a group. */
   public void change(HostChange change, Request<Void> request) {
     begin(request, job -> job.current(() -> {
-      List<Copy> deleted = change instanceof HostChange.Delete delete
-          ? group(delete.group()).layout().all() : List.of();
-      job.order(order(change), () -> awaitEnd(job, deleted));
+      if (change instanceof HostChange.Delete delete) {
+        GroupEntry group = group(delete.group());
+        if (delete.force()) {
+          erase(job, group);
+        } else {
+          new DeletionConsent(group.id(), entries, calls, () -> hosts.get().live())
+              .ask(context.clock(), () -> erase(job, group), job::failed);
+        }
+      } else {
+        job.order(order(change), () -> job.done(null));
+      }
     }));
+  }
+
+  /** While the group was asked, it may have moved, or another may have got its name. */
+  private void erase(Job<Void> job, GroupEntry asked) {
+    GroupId id = asked.id();
+    List<Copy> copies =
+        entries.group(id.name()).filter(now -> now.id().equals(id)).orElse(asked).layout().all();
+    job.order(new Order.Delete(id), () -> awaitEnd(job, copies));
   }
 
   /** Until its hosts hear of it, a deleted group would acknowledge commands that are then lost. */
@@ -147,7 +163,7 @@ public final class Administration {
         answer -> awaitEnd(job, live.subList(1, live.size())));
   }
 
-  /** Deletes that generation, and never a later one of the same name. */
+  /** Deletes that generation without asking it, and never a later one of the same name. */
   public void delete(GroupId id, Request<Void> request) {
     begin(request, job -> job.order(new Order.Delete(id), () -> job.done(null)));
   }

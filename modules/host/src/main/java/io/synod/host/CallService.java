@@ -47,6 +47,7 @@ final class CallService {
       case AWAIT -> await(from, call);
       case GONE -> network.accept(from, named(call).isEmpty() ? done(call.number(), new byte[0])
           : unknown(call.number(), context.self() + " still has it"));
+      case CONSENT -> consent(from, call);
       default -> toMaster(from, call);
     }
   }
@@ -94,9 +95,25 @@ final class CallService {
     }
   }
 
+  private void consent(NodeId from, HostMessage.Call call) {
+    boolean taken = named(call).filter(LocalReplica::hasState).flatMap(replicas::need)
+        .filter(loop -> !loop.isStuck() && loop.offer(
+            replica -> DeletionConsent.answer(replica, call.number(), replyTo(from)),
+            call.payloadBytes()))
+        .isPresent();
+    if (!taken) {
+      network.accept(from,
+          unknown(call.number(), "its state machine does not run at " + context.self()));
+    }
+  }
+
+  /** For the loop of a replica. */
+  private Consumer<HostMessage.Answer> replyTo(NodeId host) {
+    return answer -> context.environment().post(() -> network.accept(host, answer));
+  }
+
   private void toMaster(NodeId from, HostMessage.Call call) {
-    Consumer<HostMessage.Answer> reply =
-        answer -> context.environment().post(() -> network.accept(from, answer));
+    Consumer<HostMessage.Answer> reply = replyTo(from);
     boolean taken = master().flatMap(LocalReplica::running).filter(loop -> !loop.isStuck()
         && loop.offer(replica -> run(call, replica.machine(), reply), call.payloadBytes()))
         .isPresent();

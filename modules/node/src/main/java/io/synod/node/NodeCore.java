@@ -306,6 +306,11 @@ public final class NodeCore implements MessageHandler {
     return replication.replica();
   }
 
+  /** As {@link Replica#beforeDeletion}. */
+  public Optional<byte[]> beforeDeletion() {
+    return replication.replica().beforeDeletion();
+  }
+
   /** The limits of the replicas, and the comparison of their states. */
   public Replication replication() {
     return replication;

@@ -243,6 +243,11 @@ public final class Replica implements ReplicatedStateMachine {
     }
   }
 
+  /** As {@link UserCode#beforeDeletion}. */
+  public Optional<byte[]> beforeDeletion() {
+    return UserCode.beforeDeletion(machine);
+  }
+
   @Override
   public void openSession(long nonce, LongConsumer then) {
     openings.open(nonce, deadline(), then);

@@ -36,7 +36,8 @@ public final class HostChangeRequest {
     });
     return switch (kind) {
       case "create" -> creations(fields);
-      case "delete" -> List.of(new HostChange.Delete(GroupId.checkedName(text(fields, "group"))));
+      case "delete" -> List.of(new HostChange.Delete(
+          GroupId.checkedName(text(fields, "group")), flag(fields, "force")));
       case "move" -> List.of(new HostChange.Move(GroupId.checkedName(text(fields, "group")),
           NodeId.of(text(fields, "from")), NodeId.of(text(fields, "to"))));
       case "drain" -> List.of(new HostChange.Drain(NodeId.of(text(fields, "host"))));
@@ -48,7 +49,7 @@ public final class HostChangeRequest {
   private static List<String> fieldsOf(String kind) {
     return switch (kind) {
       case "create" -> List.of("groups", "variant", "copies", "hosts", "passives");
-      case "delete" -> List.of("group");
+      case "delete" -> List.of("group", "force");
       case "move" -> List.of("group", "from", "to");
       case "drain", "resume", "remove" -> List.of("host");
       default -> throw new IllegalArgumentException(
@@ -80,6 +81,13 @@ public final class HostChangeRequest {
           + " variants'");
     }
     return name;
+  }
+
+  private static boolean flag(ObjectNode fields, String name) {
+    if (fields.has(name) && !fields.path(name).isBoolean()) {
+      throw new IllegalArgumentException("expected true or false as '" + name + "'");
+    }
+    return fields.path(name).booleanValue();
   }
 
   private static String text(ObjectNode fields, String name) {

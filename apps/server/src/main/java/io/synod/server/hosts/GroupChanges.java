@@ -110,9 +110,13 @@ final class GroupChanges {
     @Option(names = "--yes", description = "confirms that its data is no longer needed")
     private boolean confirmed;
 
+    @Option(names = "--force",
+        description = "does not ask its state machine; may break open transactions")
+    private boolean force;
+
     @Override
     ObjectNode change() {
-      return object().put("kind", "delete")
+      return object().put("kind", "delete").put("force", force)
           .put("group", HostConnection.checked(() -> GroupId.checkedName(name)));
     }
 

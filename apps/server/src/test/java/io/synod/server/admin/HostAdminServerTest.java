@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.synod.api.host.GroupStatus.Health;
+import io.synod.api.host.HostChange;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
 import io.synod.server.FakeNode;
@@ -105,6 +106,7 @@ class HostAdminServerTest {
     Map.of("[]", "JSON object", "{'kind':'split'}", "known: create",
         "{'kind':'delete','host':'h1'}", "unknown field", "{'kind':'drain','host':1}", "a text",
         "{'kind':'create','groups':['a','b c']}", "name of a group",
+        "{'kind':'delete','group':'a','force':'yes'}", "true or false",
         "{'kind':'create','groups':[]}", "1 to 200",
         "{'kind':'create','groups':['a'],'copies':1e99}", "whole number",
         "{'kind':'create','groups':['a'],'variant':'own.yaml'}", "not a path")
@@ -120,6 +122,15 @@ class HostAdminServerTest {
       assertThat(run(port.address(), command)).startsWith("2 synod: ");
     }
     assertThat(port.host.changes).isEmpty();
+  }
+
+  @Test
+  void aDeletionIsForcedOnlyOnRequest() {
+    port.send("POST", "/change", "{\"kind\":\"delete\",\"group\":\"a\"}");
+    run(port.address(), "groups delete b --yes");
+    run(port.address(), "groups delete d --yes --force");
+    assertThat(port.host.changes).containsExactly(new HostChange.Delete("a", false),
+        new HostChange.Delete("b", false), new HostChange.Delete("d", true));
   }
 
   @Test

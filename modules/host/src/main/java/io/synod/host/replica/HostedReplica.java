@@ -305,7 +305,12 @@ public final class HostedReplica implements MessageHandler {
     host.report(reported);
   }
 
-  /** Takes the commands and queries for a replica of the master. */
+  /** As {@link NodeCore#beforeDeletion}. */
+  public Optional<byte[]> beforeDeletion() {
+    return core.beforeDeletion();
+  }
+
+  /** Takes the commands and queries of hosts. */
   public ReplicatedStateMachine machine() {
     return core.machine();
   }

@@ -7,6 +7,8 @@ import io.synod.api.storage.StorageException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Calls user code, and describes its exceptions in one sentence for callers, the status and the
@@ -43,6 +45,15 @@ public final class UserCode {
       return admitted == null || admitted.length > command.length ? command : admitted;
     } catch (Throwable e) { // apply() gets the same bytes, and reports what is wrong with them
       return command;
+    }
+  }
+
+  /** If the state machine fails, an IllegalStateException says how. */
+  public static Optional<byte[]> beforeDeletion(StateMachine machine) {
+    try {
+      return Objects.requireNonNull(machine.beforeDeletion(), "the result is null");
+    } catch (Throwable e) { // user code may throw anything
+      throw new IllegalStateException(threw("beforeDeletion()", e), e);
     }
   }
 

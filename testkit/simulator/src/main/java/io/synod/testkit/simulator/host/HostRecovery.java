@@ -47,7 +47,7 @@ final class HostRecovery {
     long deadline = world.simulator.now() + MAX;
     while (!world.hasEnded()) {
       world.groups.values().stream().filter(group -> group.entry().isPresent() && group.isDoomed())
-          .forEach(group -> operator.ask(new HostChange.Delete(group.id().name())));
+          .forEach(group -> operator.ask(new HostChange.Delete(group.id().name(), true)));
       world.runFor(LOOK);
       boolean quiet = world.simulator.now() - lastBusy >= QUIET;
       boolean late = world.simulator.now() >= deadline;
