@@ -145,6 +145,11 @@ public final class MemberChanges {
     return members.status(change, coordinator.concerned());
   }
 
+  /** Whether the store of that node has a vote in the active configuration. */
+  public boolean votes(NodeId id) {
+    return members.votes(id);
+  }
+
   /** Cancels all pending changes of all nodes, as far as this node knows them. */
   public void cancel(Consumer<Cancellation> then) {
     client.cancel(peers.notices().changes(), then);

@@ -2,7 +2,6 @@ package io.synod.host.replica;
 
 import io.synod.api.membership.Change;
 import io.synod.api.membership.ChangeOutcome;
-import io.synod.api.membership.MembershipStatus;
 import io.synod.api.membership.Seat;
 import io.synod.api.message.HostMessage;
 import io.synod.api.model.Configuration;
@@ -120,10 +119,9 @@ final class GroupKeeper {
    * with an old copy from before the replica was made, or was emptied before it first registered.
    */
   private Optional<Member> emptiedMember(Predicate<NodeId> reachable) {
-    MembershipStatus status = core.members().status();
-    Optional<Member> found = status.configuration().members().stream()
+    Optional<Member> found = layers.configurations().activeConfiguration().members().stream()
         .filter(member -> member.role().votes() && reachable.test(member.id())
-            && !status.votes(member.id())).findFirst();
+            && !core.members().votes(member.id())).findFirst();
     withoutVoteSince =
         found.isEmpty() ? OptionalLong.empty() : OptionalLong.of(withoutVoteSince.orElse(now()));
     return found.filter(

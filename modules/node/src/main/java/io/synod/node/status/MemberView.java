@@ -120,20 +120,26 @@ public final class MemberView {
 
   /** The state of another node as far as this one knows it, or of this node. */
   MemberStatus statusOf(NodeId id) {
-    boolean acceptor = active().member(id).filter(m -> m.role().votes()).isPresent();
+    boolean votes = votes(id);
     if (id.equals(context.self())) {
       return new MemberStatus(id, Optional.of(context.incarnation()),
           Optional.of(layers.broadcast().decided()), Optional.of(layers.configurations().active()),
-          Optional.of(Duration.ZERO), acceptor && store.mayParticipate(), false, disks.of(id),
+          Optional.of(Duration.ZERO), votes, false, disks.of(id),
           false, settings.setupOf(id));
     }
     Optional<NodeProgress> report = layers.broadcast().progressOf(id);
     Optional<Duration> silence = layers.broadcast().sinceLastHeard(id).stream()
         .mapToObj(Duration::ofNanos).findFirst();
-    boolean votes = acceptor && active().member(id).filter(eras::isWithoutVote).isEmpty();
     return new MemberStatus(id, report.map(NodeProgress::incarnation),
         report.map(NodeProgress::decided), report.map(NodeProgress::active), silence, votes,
         isInReserve(id), disks.of(id), votes && store.isConfirmedBy(id), settings.setupOf(id));
+  }
+
+  /** Whether the store of that node has a vote in the active configuration. */
+  public boolean votes(NodeId id) {
+    return active().member(id).filter(member -> member.role().votes()
+        && (id.equals(context.self()) ? store.mayParticipate() : !eras.isWithoutVote(member)))
+        .isPresent();
   }
 
   /** Whether this node and the other one exchange no messages now, because one is an auxiliary. */
