@@ -306,6 +306,11 @@ public final class NodeCore implements MessageHandler {
     return replication.replica();
   }
 
+  /** A host adds and removes this node, so its log does not tell the operator to do that. */
+  public void runsInHost() {
+    health.diagnosis().runsInHost();
+  }
+
   /** As {@link Replica#beforeDeletion}. */
   public Optional<byte[]> beforeDeletion() {
     return replication.replica().beforeDeletion();

@@ -88,6 +88,7 @@ public final class HostedReplica implements MessageHandler {
   /** Called once, when the node has started. */
   public void started(NodeCore node, ProtocolStack itsLayers, GroupEntry entry) {
     core = node;
+    node.runsInHost();
     layers = itsLayers;
     activity = node.activity();
     keeper = new GroupKeeper(node, itsLayers, host, entry);

@@ -51,6 +51,7 @@ public final class Diagnosis {
   private InstanceId decided = InstanceId.NONE;
   /** The last time at which commands were decided, or at which they might have been. */
   private long workedAt;
+  private boolean hosted;
 
   Diagnosis(
       ProtocolStack layers, Replica replica, StoreChecks store, ConnectedPeers peers,
@@ -71,6 +72,11 @@ public final class Diagnosis {
 
   public Concerns concerns() {
     return concerns;
+  }
+
+  /** A host adds and removes this node, so the operator has nothing to do about that. */
+  public void runsInHost() {
+    hosted = true;
   }
 
   /** Logs new and lasting findings; called every second. */
@@ -281,10 +287,13 @@ public final class Diagnosis {
         + active.ids();
     boolean voted = store.mayParticipate() || store.admission().isAdmitted()
         || context.initialConfiguration().member(context.self()).isPresent();
+    String advice = hosted ? "Its host deletes it when the move is complete"
+        : "Switch it off, or make it a member again with 'synod members add'";
+    String awaited = hosted ? "the leader to add it" : "'synod members add' or 'replace'";
     return voted ? new Finding(Kind.REMOVED, self + " is no longer a member of the cluster: "
-        + members + ". Switch it off, or make it a member again with 'synod members add'")
-        : new Finding(Kind.NOT_A_MEMBER, self + " is not a member yet and waits for 'synod members"
-            + " add' or 'replace': " + members);
+        + members + ". " + advice)
+        : new Finding(Kind.NOT_A_MEMBER, self + " is not a member yet and waits for " + awaited
+            + ": " + members);
   }
 
   private Finding withoutVote(Member self) {

@@ -37,6 +37,17 @@ class GroupRecoveryTest {
     assertThat(hosts.finish()).isEmpty();
   }
 
+  @Test
+  void aCopyThatHasMovedAwayAsksNothingOfTheOperator() {
+    ScriptedHosts hosts = new ScriptedHosts("multi-paxos", Alteration.NONE);
+    hosts.create();
+    hosts.stop(hosts.host(1)); // so the move cannot be completed
+    hosts.move(hosts.host(2), hosts.spare());
+    hosts.run(15);
+    assertThat(hosts.log).anyMatch(line -> line.contains("Its host deletes it"))
+        .noneMatch(line -> line.contains("Switch it off") || line.contains("synod members add"));
+  }
+
   private static void restoreWhileIdle(
       ScriptedHosts hosts, SimulatedHost host, HostDisk.Image image) {
     hosts.clients().finish();

@@ -25,13 +25,14 @@ final class ScriptedHosts {
   private static final int FOUNDERS = 3;
   private static final int HOSTS = 7;
 
+  final List<String> log = new ArrayList<>();
   private final HostWorld world;
   private final HostOperator operator;
   private final HostRecovery recovery;
 
   ScriptedHosts(String variant, Alteration alteration) {
     HostOptions options = new HostOptions(
-        HOSTS, 1, HostSimulations.variants(List.of(variant)), alteration, Optional.empty());
+        HOSTS, 1, HostSimulations.variants(List.of(variant)), alteration, Optional.of(log::add));
     world = new HostWorld(OptionsAccess.of(HostSimulations.of(options).seed(1)), options,
         Settings.DEFAULTS, FOUNDERS,
         Optional.of(new Workload.Load(6, 200 * EventSimulator.MILLI, true, true)));
