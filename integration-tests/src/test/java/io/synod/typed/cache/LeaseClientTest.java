@@ -162,8 +162,9 @@ class LeaseClientTest {
   @Test
   void aRejectedCommandAndAClosedClientLeaveNoLease() {
     millisToAdd(bob, "a");
+    cache(ann, "a");
     CompletionStage<Long> overflow = bob.submitAsync(new Counters.Add("a", Long.MAX_VALUE));
-    cluster.pass(5);
+    cluster.pass(10);
     assertThatThrownBy(() -> overflow.toCompletableFuture().getNow(0L))
         .hasCauseInstanceOf(CommandFailedException.class).hasMessageContaining("overflow");
     cache(ann, "a");

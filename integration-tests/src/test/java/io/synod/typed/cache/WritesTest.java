@@ -104,11 +104,11 @@ class WritesTest {
     cluster.cutOff("gone");
     List<String> done = new ArrayList<>();
 
-    List.of("a/x", "a", "a/y", "a/x", "b")
+    List.of("a/x", "a", "a/y", "a", "a/x", "b")
         .forEach(name -> submit(new Counters.Add(name, 1)).thenRun(() -> done.add(name)));
     cluster.pass(2_000);
 
-    assertThat(done).containsExactly("b", "a/x", "a", "a/y", "a/x");
+    assertThat(done).containsExactly("b", "a/x", "a", "a/y", "a", "a/x");
   }
 
   @Test

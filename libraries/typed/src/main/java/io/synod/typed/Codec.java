@@ -173,12 +173,21 @@ final class Codec {
 
   /** Whether these bytes would be decoded as an {@link Announcement}, in any encoding. */
   static boolean isAnnouncement(byte[] bytes) {
+    return number(bytes) == ANNOUNCEMENT;
+  }
+
+  /** The record of the application that these bytes would be decoded as; null if there is none. */
+  static Class<?> typeOf(Types<?> types, byte[] bytes) {
+    return types.numbers().get(number(bytes) - FIRST_OF_APPLICATION);
+  }
+
+  private static int number(byte[] bytes) {
     Input in = new Input(bytes);
     in.setPosition(Math.min(VERSION_BYTES, bytes.length));
     try {
-      return in.readVarInt(true) == ANNOUNCEMENT + ABOVE_KRYO;
+      return in.readVarInt(true) - ABOVE_KRYO;
     } catch (KryoException e) {
-      return false;
+      return -1;
     }
   }
 

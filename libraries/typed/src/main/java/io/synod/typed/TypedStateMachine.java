@@ -101,8 +101,9 @@ public final class TypedStateMachine<S> implements StateMachine {
       throw new CommandRejectedException("the command was not applied: it is of no command type");
     }
     Command<S, ?> content = command(Wrapping.content(command(decoded)));
-    if (content instanceof Wrapping<?>) {
-      throw new CommandRejectedException("the command was not applied: it is wrapped twice");
+    if (content instanceof Wrapping<?>
+        || decoded instanceof Wrapping<?> wrapping && wrapping.command() instanceof Retire) {
+      throw new CommandRejectedException("the command was not applied: it cannot be wrapped");
     }
     guards.check(command(decoded), context);
     ReplicatedState next = now.applied(context.tokenFloor());
@@ -252,10 +253,13 @@ public final class TypedStateMachine<S> implements StateMachine {
         : Optional.empty();
   }
 
-  /** A client could activate a version that the replicas do not have, which stops them. */
+  /**
+   * A client could activate a version that the replicas do not have, which stops them, or end the
+   * transactions of a group for good.
+   */
   @Override
   public boolean isForMembers(byte[] command) {
-    return Codec.isAnnouncement(command);
+    return Codec.isAnnouncement(command) || Codec.typeOf(types, command) == Retire.class;
   }
 
   @Override

@@ -14,6 +14,7 @@ import io.synod.typed.Keys;
 import io.synod.typed.QueryFailedException;
 import io.synod.typed.Replica;
 import io.synod.typed.TypedClient;
+import io.synod.typed.TypedStateMachine;
 import io.synod.typed.Types;
 import io.synod.typed.blocks.Counters;
 import java.time.Duration;
@@ -211,6 +212,15 @@ class TransactionsTest {
     assertThat(next.commit()).hasToString("ABORTED (b: the group is being deleted)");
     client.outcome(next.id());
     assertThat(b.query(new Transactions.Count("")).finished()).isZero();
+  }
+
+  @Test
+  void onlyAMemberMayRetireAGroup() {
+    var machine =
+        new TypedStateMachine<>(TYPES, new Store(new Counters(), new Transactions(), new Lease()));
+
+    assertThat(machine.isForMembers(machine.beforeDeletion().orElseThrow())).isTrue();
+    assertThat(machine.isForMembers(TYPES.encode(new Forget(List.of())))).isFalse();
   }
 
   @Test
