@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.api.replication.Outcome;
 import io.synod.typed.CommandFailedException;
+import io.synod.typed.TypedStateMachine;
+import io.synod.typed.Types;
 import io.synod.typed.blocks.Counters;
 import java.io.IOException;
 import java.util.List;
@@ -139,6 +141,28 @@ class LeaseClientTest {
     assertThat(millisToAdd(bob, "e")).isEqualTo(2);
     cluster.pass(1_300);
     cache(bob, "e");
+  }
+
+  @Test
+  void aQueryWithoutKeysIsNotCached() {
+    var query = new LeaseCommands.IsCached(List.of(""));
+    cluster.millis(ann.queryAsync(query));
+
+    assertThat(ann.queryAsync(query)).isNotDone();
+  }
+
+  @Test
+  void aStateWhoseLeasesAreNoFieldOfItselfIsRefused() {
+    record Outer(List<Leases> inner) implements Leases.In {
+      @Override
+      public Leases leases() {
+        return inner.get(0);
+      }
+    }
+
+    assertThatThrownBy(() -> new TypedStateMachine<>(
+        Types.of(1, Outer.class).addAll(100, Leases.TYPES), new Outer(List.of(new Leases()))))
+        .hasMessage("the Leases must be a field of Outer itself");
   }
 
   @Test

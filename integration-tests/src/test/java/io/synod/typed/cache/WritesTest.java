@@ -133,6 +133,23 @@ class WritesTest {
   }
 
   @Test
+  void anOutageFailsTheWaitingCommandsAfterOneTimeOut() {
+    List<CompletableFuture<Outcome>> sent = new ArrayList<>();
+    Writes cutOff = Writes.of(Tally.TYPES, command -> {
+      sent.add(0, new CompletableFuture<>());
+      return sent.get(0);
+    }, null);
+    List<CompletionStage<Outcome>> results =
+        Stream.of("a", "a/b", "a").map(name -> cutOff.submit(new Counters.Add(name, 1))).toList();
+
+    sent.get(0).complete(new Outcome.Indeterminate("no leader"));
+
+    assertThat(sent).hasSize(1);
+    assertThat(results.get(2).toCompletableFuture().getNow(null)).asString()
+        .contains("UNAVAILABLE", "no leader");
+  }
+
+  @Test
   void allThatWaitHearOfAClosedNode() {
     CompletableFuture<Outcome> closed = new CompletableFuture<>();
     Writes late = Writes.of(Tally.TYPES, command -> closed, null);

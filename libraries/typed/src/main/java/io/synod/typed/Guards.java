@@ -4,6 +4,7 @@ import io.synod.api.replication.CommandRejectedException;
 import io.synod.api.replication.StateMachine;
 import io.synod.typed.cache.LeaseTimer;
 import io.synod.typed.cache.Leases;
+import io.synod.typed.commit.Transactions;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -16,12 +17,27 @@ final class Guards {
   /** A guard of a later version has no say yet, because other replicas may lack it. */
   Guards(Types<?> types, ReplicatedState now) {
     ValueCodecs codecs = types.use(Codec::values);
-    all = Stream.of(types.state().getRecordComponents())
-        .map(field -> RecordField.of(field, codecs)).filter(field -> field.since() <= now.version())
+    List<RecordField> fields = Stream.of(types.state().getRecordComponents())
+        .map(field -> RecordField.of(field, codecs)).toList();
+    if (now.state() instanceof Leases.In state) {
+      requireField(fields, state, state.leases());
+    }
+    if (now.state() instanceof Transactions.In state) {
+      requireField(fields, state, state.transactions());
+    }
+    all = fields.stream().filter(field -> field.since() <= now.version())
         .map(field -> field.held(now.state()))
         .filter(Guard.class::isInstance).map(Guard.class::cast).toList();
     leases = all.stream().filter(Leases.class::isInstance).map(Leases.class::cast).findFirst()
         .map(LeaseTimer::new);
+  }
+
+  /** Elsewhere it would give out leases or locks, and protect nothing. */
+  private static void requireField(List<RecordField> fields, Object state, Object guard) {
+    if (fields.stream().noneMatch(field -> field.held(state) == guard)) {
+      throw new IllegalArgumentException("the " + guard.getClass().getSimpleName()
+          + " must be a field of " + state.getClass().getSimpleName() + " itself");
+    }
   }
 
   /** Throws a {@link CommandRejectedException} if a guard holds the command back. */

@@ -84,7 +84,8 @@ public final class TypedClient<S> {
   /**
    * As {@link #submit}, without waiting; the stage fails with the same exception. The commands of
    * one thread take effect in their order. In a state with {@link Leases} this holds for commands
-   * of this client whose keys overlap, and those beyond 64 MiB are rejected as overload.
+   * of this client whose keys overlap. They wait for each other here, so wait for their results
+   * before you close the node or client. Beyond 64 MiB they are rejected as overload.
    */
   public <R> CompletionStage<R> submitAsync(Command<? super S, R> command) {
     return commands.apply(command).thenApply(outcome -> Requests.result(types, command, outcome));
@@ -128,7 +129,7 @@ public final class TypedClient<S> {
    * for example when a key gets another value or a lock has ended. The connected node answers
    * as soon as its log has grown, with no message to others. Of changes that follow each other
    * closely, the listener may see only the last one. Calls come one after the other, on the thread
-   * that completes reads.
+   * that completes reads. Reads that fail are repeated without a report, until it is closed.
    *
    * @return stops the calls when it is closed
    */
@@ -144,7 +145,7 @@ public final class TypedClient<S> {
   public <R> Watch watch(
       Query<? super S, R> query, Duration interval, Consumer<? super R> listener) {
     return new Watch(
-        index -> reader.read(ReadMode.STALE, index, types.encode(query)),
+        (mode, index) -> reader.read(mode, index, types.encode(query)),
         outcome -> listener.accept(Requests.answer(types, query, outcome)), interval);
   }
 

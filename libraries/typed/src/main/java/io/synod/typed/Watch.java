@@ -1,13 +1,14 @@
 package io.synod.typed;
 
 import io.synod.api.model.InstanceId;
+import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * Reports each answer of a query that differs from the one before. Each read waits at the node for
@@ -16,37 +17,40 @@ import java.util.function.Function;
 public final class Watch implements AutoCloseable {
   private static final long RETRY_NANOS = Duration.ofMillis(100).toNanos();
 
-  private final Function<InstanceId, CompletionStage<ReadOutcome>> query;
+  private final BiFunction<ReadMode, InstanceId, CompletionStage<ReadOutcome>> query;
   private final Consumer<ReadOutcome.Answer> changed;
   private final long intervalNanos;
   private volatile boolean closed;
   private byte[] last;
   private InstanceId index = InstanceId.NONE;
 
-  /** {@code query} reads a state that is at least as new as the index that it gets. */
-  Watch(Function<InstanceId, CompletionStage<ReadOutcome>> query,
+  Watch(BiFunction<ReadMode, InstanceId, CompletionStage<ReadOutcome>> query,
       Consumer<ReadOutcome.Answer> changed, Duration interval) {
     this.query = query;
     this.changed = changed;
     this.intervalNanos = TimeUnit.NANOSECONDS.convert(interval); // does not overflow
-    ask(index);
+    ask(ReadMode.STALE, index);
   }
 
-  private void ask(InstanceId least) {
+  private void ask(ReadMode mode, InstanceId least) {
     if (!closed) {
-      query.apply(least).whenComplete((outcome, failure) -> {
-        if (outcome instanceof ReadOutcome.Answer answer) {
+      query.apply(mode, least).whenComplete((outcome, failure) -> {
+        if (!(outcome instanceof ReadOutcome.Answer answer)) {
+          // Nothing has happened for a request time-out, or a later read may succeed.
+          askAfter(Math.max(RETRY_NANOS, intervalNanos), InstanceId.NONE);
+        } else if (mode == ReadMode.STALE && answer.index().before(index)) {
+          // This node is behind, or the log has begun again with a restore.
+          ask(ReadMode.LINEARIZABLE, InstanceId.NONE);
+        } else {
           compare(answer);
           askAfter(intervalNanos, index.next());
-        } else { // nothing has happened for a request time-out, or a later read may succeed
-          askAfter(Math.max(RETRY_NANOS, intervalNanos), index);
         }
       });
     }
   }
 
   private void askAfter(long nanos, InstanceId least) {
-    Delays.after(nanos, () -> ask(least));
+    Delays.after(nanos, () -> ask(ReadMode.STALE, least));
   }
 
   /** The next read begins after this one, so the fields need no lock. */
@@ -68,7 +72,10 @@ public final class Watch implements AutoCloseable {
     }
   }
 
-  /** Stops the calls. One that has begun may still run. */
+  /**
+   * Stops the calls. One that has begun may still run. The last read stays outstanding until the
+   * log grows or it times out.
+   */
   @Override
   public void close() {
     closed = true;

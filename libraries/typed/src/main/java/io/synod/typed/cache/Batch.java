@@ -24,7 +24,7 @@ final class Batch {
   private final Link link;
   private final Holder holder;
   private final List<String> keys;
-  private final Runnable ended;
+  private final Consumer<Optional<String>> ended;
   /** Of the lease that it asks for. */
   private final String id;
   private final Turn turn;
@@ -43,12 +43,23 @@ final class Batch {
       return outcome instanceof Outcome.Applied;
     }
 
+    Optional<String> outage() {
+      if (outcome instanceof Outcome.Indeterminate unknown) {
+        return Optional.of(unknown.detail());
+      }
+      return outcome instanceof Outcome.Rejected rejected
+          && rejected.reason() == Outcome.Rejected.Reason.UNAVAILABLE
+          ? Optional.of(rejected.detail()) : Optional.empty();
+    }
+
     boolean isRejected() {
       return outcome instanceof Outcome.Rejected;
     }
   }
 
-  Batch(Link link, Holder holder, List<String> keys, List<Waiting> commands, Runnable ended) {
+  /** {@code ended} gets the reason if the cluster has not answered. */
+  Batch(Link link, Holder holder, List<String> keys, List<Waiting> commands,
+      Consumer<Optional<String>> ended) {
     this.link = link;
     this.holder = holder;
     this.keys = keys;
@@ -160,7 +171,11 @@ final class Batch {
   /** Tells the callers of all commands that are not repeated. */
   private void settle(List<Reply> replies, Predicate<Reply> repeated, Runnable again) {
     waiting = replies.stream().filter(repeated).map(Reply::to).toList();
-    (waiting.isEmpty() ? ended : again).run();
+    if (waiting.isEmpty()) {
+      ended.accept(replies.get(replies.size() - 1).outage());
+    } else {
+      again.run();
+    }
     replies.stream().filter(repeated.negate())
         .forEach(reply -> link.tell(reply.to().caller(), reply.outcome(), reply.failure()));
   }

@@ -38,8 +38,8 @@ public final class LeaseTimer {
   public void before(Command<?, ?> command, StateMachine.Context log) {
     restoredAt = log.tokenFloor();
     if (command instanceof LeaseCommands.Acquire && log.logFormat() < FIRST_FORMAT_WITH_NOTES) {
-      throw new CommandRejectedException("leases need log format " + FIRST_FORMAT_WITH_NOTES
-          + ": upgrade Synod on all members, and start them");
+      throw new CommandRejectedException("there are no leases until each member has been started"
+          + " with a release of Synod that has log format " + FIRST_FORMAT_WITH_NOTES);
     }
   }
 

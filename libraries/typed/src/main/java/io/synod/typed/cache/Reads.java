@@ -22,6 +22,11 @@ final class Reads {
   }
 
   <R> void query(Query<?, R> query, List<String> keys, CompletableFuture<R> caller) {
+    if (keys.isEmpty()) { // no write would revoke its lease
+      link.read(ReadMode.LINEARIZABLE, InstanceId.NONE, query,
+          (answer, failure) -> link.tell(caller, failure == null ? answer.value() : null, failure));
+      return;
+    }
     holder.covering(keys).findFirst().ifPresentOrElse(lease -> read(query, lease, caller),
         () -> acquire(keys, (lease, failure) -> {
           if (Link.isRejected(failure, Outcome.Rejected.Reason.TOO_LARGE)) { // or not permitted

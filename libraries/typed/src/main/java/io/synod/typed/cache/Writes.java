@@ -5,7 +5,9 @@ import io.synod.typed.Command;
 import io.synod.typed.Keys;
 import io.synod.typed.TypedClient;
 import io.synod.typed.Types;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -112,13 +114,25 @@ public final class Writes {
       }
     }
 
-    private void end() {
+    /** After an outage all behind it fail, or each would wait for a time-out of its own. */
+    private void end(Optional<String> outage) {
+      Deque<Group> free = new ArrayDeque<>(leave());
+      while (outage.isPresent() && !free.isEmpty()) {
+        Group failed = free.remove();
+        Outcome outcome = new Outcome.Rejected(Outcome.Rejected.Reason.UNAVAILABLE,
+            "not sent, because an earlier command on its keys has failed: " + outage.get());
+        failed.commands.forEach(command -> link.tell(command.caller(), outcome, null));
+        free.addAll(failed.leave());
+      }
+      free.forEach(Group::beginIfFirst);
+    }
+
+    /** Returns those that have waited only for this one. */
+    private List<Group> leave() {
       bytes -= size;
       keys.forEach(key -> last.remove(key, this));
-      for (Group next : behind) {
-        next.ahead--;
-        next.beginIfFirst();
-      }
+      behind.forEach(next -> next.ahead--);
+      return behind.stream().filter(next -> next.ahead == 0).toList();
     }
   }
 }

@@ -11,6 +11,9 @@ import java.util.Optional;
 /** Asks a group for its vote. A rejection of this command is no vote. */
 record Prepare(TransactionId id, String group, Part<?, ?> part)
     implements Command<Transactions.In, Vote>, Housekeeping {
+  private static final String TOO_LATE = "has aborted before this part arrived, which may have"
+      + " waited for a leader or for the holder of a lease";
+
   @Override
   public List<String> keys() {
     return part.keys();
@@ -23,7 +26,8 @@ record Prepare(TransactionId id, String group, Part<?, ?> part)
     } else if (Ledger.of(state).isRetired()) {
       throw new CommandRejectedException("the group is being deleted");
     }
-    return Ledger.of(state).phase(id, group, context).map(phase -> Vote.of(phase, ""))
+    return Ledger.of(state).phase(id, group, context)
+        .map(phase -> Vote.of(phase, phase == Phase.ABORTED ? TOO_LATE : ""))
         .orElseGet(() -> vote(state, context));
   }
 

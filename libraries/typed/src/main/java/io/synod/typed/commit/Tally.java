@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** One attempt of a client to collect the votes, and to tell the groups what follows. */
 final class Tally {
@@ -33,9 +33,9 @@ final class Tally {
     this.surroundings = surroundings;
   }
 
-  /** If {@code abandon} returns true, these are the only requests that ever carry the parts. */
+  /** {@code abandon} hears of each group that has not got its part, and says if that aborts. */
   CompletionStage<TransactionResult> prepare(
-      Map<String, Part<?, ?>> parts, BooleanSupplier abandon) {
+      Map<String, Part<?, ?>> parts, Predicate<String> abandon) {
     return collect(group -> {
       CompletableFuture<Vote> vote = vote(new Prepare(id, group, parts.get(group)), abandon);
       return surroundings.ask(() -> vote.thenApply(given -> noted(group, given)))
@@ -47,11 +47,12 @@ final class Tally {
     });
   }
 
-  private CompletableFuture<Vote> vote(Prepare request, BooleanSupplier abandon) {
+  private CompletableFuture<Vote> vote(Prepare request, Predicate<String> abandon) {
     return CompletableFuture.completedFuture(request)
         .thenCompose(groups.get(request.group())::submitAsync).exceptionallyCompose(failure ->
             failure.getCause() instanceof CommandFailedException failed
-                && failed.effect() == CommandFailedException.Effect.NONE && abandon.getAsBoolean()
+                && failed.effect() == CommandFailedException.Effect.NONE
+                && abandon.test(request.group())
                 ? CompletableFuture.completedFuture(Vote.of(Phase.ABORTED, failed.getMessage()))
                 : CompletableFuture.failedFuture(failure));
   }

@@ -1,31 +1,17 @@
 package io.synod.typed.commit;
 
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicReference;
 
 /** A part for each of some groups; see {@link TransactionClient#begin}. Any thread may call. */
 public final class Transaction {
   private final TransactionId id;
   private final Map<String, Part<?, ?>> parts;
   private final TransactionClient client;
-  private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.NEW);
-
-  /**
-   * Only this object sends the parts. If the only request to a group has had no effect, and none
-   * follows, that group never votes yes: the transaction is abandoned, and aborts without it.
-   */
-  private enum Stage {
-    NEW, SENT, REPEATED, ABANDONED;
-
-    Stage sending() {
-      return switch (this) {
-        case NEW -> SENT;
-        case SENT, REPEATED -> REPEATED;
-        case ABANDONED -> ABANDONED;
-      };
-    }
-  }
+  /** For each group, how many of the attempts are known to have had no effect there. */
+  private final Map<String, Integer> withoutEffect = new TreeMap<>();
+  private int attempts;
 
   Transaction(TransactionId id, Map<String, Part<?, ?>> parts, TransactionClient client) {
     this.id = id;
@@ -55,11 +41,27 @@ public final class Transaction {
    */
   public CompletionStage<TransactionResult> commitAsync() {
     Tally tally = client.tally(id);
-    return stage.updateAndGet(Stage::sending) == Stage.ABANDONED ? tally.resolve()
-        : tally.prepare(parts, this::abandon);
+    return beginAttempt() ? tally.prepare(parts, this::hadNoEffect) : tally.resolve();
   }
 
-  private boolean abandon() {
-    return stage.compareAndExchange(Stage.SENT, Stage.ABANDONED) != Stage.REPEATED;
+  private synchronized boolean beginAttempt() {
+    if (isAbandoned()) {
+      return false;
+    }
+    attempts++;
+    return true;
+  }
+
+  private synchronized boolean hadNoEffect(String group) {
+    withoutEffect.merge(group, 1, Integer::sum);
+    return isAbandoned();
+  }
+
+  /**
+   * Only this object sends the parts. If no attempt has had an effect in some group, and none
+   * follows, that group never votes yes. So the transaction can abort without it.
+   */
+  private boolean isAbandoned() {
+    return withoutEffect.containsValue(attempts);
   }
 }

@@ -178,6 +178,7 @@ class TransactionsTest {
   void aLateRejectionEndsTheLocksAndThePartsAreNotSentAgain() {
     CompletableFuture<Outcome> late = new CompletableFuture<>();
     groups.put("b", new TypedClient<>(TYPES, command -> late, null));
+    both.commit();
     assertThat(both.commit().toString()).startsWith("UNKNOWN");
 
     NEVER_SENT.thenAccept(late::complete);

@@ -1,0 +1,51 @@
+package io.synod.typed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.api.model.InstanceId;
+import io.synod.api.replication.ReadMode;
+import io.synod.api.replication.ReadOutcome;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Test;
+
+class WatchTest {
+  private final BlockingQueue<Read> reads = new LinkedBlockingQueue<>();
+  private final BlockingQueue<Long> reported = new LinkedBlockingQueue<>();
+
+  private record Read(ReadMode mode, InstanceId least, CompletableFuture<ReadOutcome> answer) {}
+
+  private CompletionStage<ReadOutcome> read(ReadMode mode, InstanceId least) {
+    Read read = new Read(mode, least, new CompletableFuture<>());
+    reads.add(read);
+    return read.answer();
+  }
+
+  /** A node at that index answers the next read, which has that mode. */
+  private void answer(ReadMode mode, int index) throws InterruptedException {
+    Read read = reads.take();
+    InstanceId at = InstanceId.of(index);
+    assertThat(read.mode()).isEqualTo(mode);
+    read.answer().complete(at.before(read.least()) ? new ReadOutcome.Unavailable("time-out")
+        : new ReadOutcome.Answer(at, new byte[] {1, (byte) index}));
+  }
+
+  @Test
+  void itGoesBackInTheLogOnlyWithALinearizableRead() throws InterruptedException {
+    var watch = new Watch(this::read, got -> reported.add(got.index().number()), Duration.ZERO);
+    try (watch) {
+      answer(ReadMode.STALE, 100);
+      answer(ReadMode.STALE, 2);
+      answer(ReadMode.STALE, 2);
+      answer(ReadMode.LINEARIZABLE, 3);
+      answer(ReadMode.STALE, 4);
+
+      assertThat(List.of(reported.take(), reported.take(), reported.take()))
+          .containsExactly(100L, 3L, 4L);
+    }
+  }
+}
