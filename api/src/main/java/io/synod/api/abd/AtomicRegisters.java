@@ -16,8 +16,6 @@ import java.util.concurrent.CompletionStage;
  * operation waits for as long as no quorum answers. A caller that cannot wait sets a timeout on the
  * stage. After the timeout the result of a write is unknown: it may take effect at any later time,
  * or never.
- *
- * <p>Names that begin with the character U+0000 and {@code snapshot/} are reserved and refused.
  */
 public interface AtomicRegisters {
   /** The longest name of a register, in characters. */

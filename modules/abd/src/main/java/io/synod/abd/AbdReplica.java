@@ -344,9 +344,5 @@ public final class AbdReplica implements MessageHandler {
       throw new IllegalArgumentException("the name of a register has 1 to "
           + AtomicRegisters.MAX_NAME_LENGTH + " characters, not " + name.length());
     }
-    if (name.startsWith(HelpRegister.PREFIX)) {
-      throw new IllegalArgumentException(
-          "names that begin with U+0000 and 'snapshot/' are reserved for snapshots");
-    }
   }
 }

@@ -1,5 +1,6 @@
 package io.synod.abd;
 
+import io.synod.api.abd.AtomicRegisters;
 import io.synod.api.abd.Tag;
 import io.synod.api.message.AbdMessage.Write;
 import io.synod.api.model.NodeId;
@@ -21,8 +22,11 @@ import java.util.TreeSet;
  * write, and a node that has something newer sends that back.
  */
 final class HelpRegister {
-  /** The start of the names of these registers. */
-  static final String PREFIX = "\0snapshot/";
+  /**
+   * With the owner after it, this is longer than any name that a program may use. The messages and
+   * the journals of all releases carry names of any length.
+   */
+  static final String PREFIX = "snapshot".repeat(AtomicRegisters.MAX_NAME_LENGTH / 8) + "/";
 
   private final String name;
   private final NodeId self;

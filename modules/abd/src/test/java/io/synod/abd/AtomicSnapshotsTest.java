@@ -183,6 +183,19 @@ class AtomicSnapshotsTest {
   }
 
   @Test
+  void helpTakesNoNameThatAProgramMayUse() {
+    for (String name : List.of("\0snapshot/n1", "snapshot".repeat(64))) {
+      write(name, "mine");
+      disturb("a");
+      world.run();
+      world.node(N1).restart(Settings.DEFAULTS);
+      world.node(N1).read(name);
+      world.run();
+      assertThat(snapshots()).endsWith("{x=a}", "read mine");
+    }
+  }
+
+  @Test
   void invalidNamesAreRefused() {
     World.Node node = world.node(N1);
     assertThatIllegalArgumentException().isThrownBy(() -> node.snapshot("x", ""));
@@ -191,6 +204,6 @@ class AtomicSnapshotsTest {
         IntStream.range(0, 1025).mapToObj(i -> "r" + i).toArray(String[]::new)));
     assertThatIllegalArgumentException()
         .isThrownBy(() -> node.write(HelpRegister.PREFIX + "n1", "a"))
-        .withMessageContaining("reserved");
+        .withMessageContaining("1 to 512 characters");
   }
 }

@@ -1,6 +1,7 @@
 package io.synod.testkit.mutation;
 
 import io.synod.abd.AbdSettings;
+import io.synod.api.abd.AtomicRegisters;
 import io.synod.api.message.AbdMessage.ReadAck;
 import io.synod.api.message.AbdMessage.Write;
 import io.synod.api.message.AbdMessage.WriteAck;
@@ -68,7 +69,8 @@ final class AbdMutants {
   }
 
   private static Message unlessHelp(Message message) {
-    return message instanceof Write write && write.name().startsWith("\0") ? null : message;
+    return message instanceof Write write
+        && write.name().length() > AtomicRegisters.MAX_NAME_LENGTH ? null : message;
   }
 
   private static Message complete(Message message) {
