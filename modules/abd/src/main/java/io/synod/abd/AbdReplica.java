@@ -75,8 +75,8 @@ public final class AbdReplica implements MessageHandler {
     this.registerCopies = new RegisterCopies(
         context.effects(), context.settings().get(AbdSettings.CHECKPOINT_BYTES));
     this.links = LinkWatch.of(context);
-    this.requests = new QuorumRequests(context, quorums);
     this.settings = new AbdSettingsCheck(context);
+    this.requests = new QuorumRequests(context, quorums, settings);
     String named = context.settings().get(AbdSettings.WRITER);
     this.writer = named.isEmpty() ? Optional.empty() : Optional.of(NodeId.of(named));
     String completion = context.settings().get(AbdSettings.COMPLETION);
@@ -131,6 +131,9 @@ public final class AbdReplica implements MessageHandler {
     highest = Math.max(highest, sequence);
     links.heard(from);
     if (message instanceof AbdMessage.Request request) {
+      if (request instanceof AbdMessage.Read read) {
+        settings.beforeSending(from, registerCopies.value(read.name()).length);
+      }
       registerCopies.onRequest(from, request);
       if (request instanceof AbdMessage.Write write) {
         snapshots.onWrite(from, write);

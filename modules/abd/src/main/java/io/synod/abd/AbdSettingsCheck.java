@@ -6,6 +6,7 @@ import io.synod.api.message.StoreCheckMessage.SettingsEqual;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
+import io.synod.retransmission.LinkWatch;
 import io.synod.retransmission.Retransmission;
 import java.time.Duration;
 import java.util.Map;
@@ -23,6 +24,7 @@ import java.util.stream.Collectors;
 final class AbdSettingsCheck {
   private static final long RESEND_NANOS = Duration.ofMillis(500).toNanos();
   private static final long RESEND_MAX_NANOS = Duration.ofSeconds(10).toNanos();
+  private static final long INTRODUCE_NANOS = Duration.ofMillis(100).toNanos();
   private static final int MAX_SHOWN_LENGTH = 200;
 
   private final NodeContext context;
@@ -30,6 +32,7 @@ final class AbdSettingsCheck {
   private final Set<NodeId> unconfirmed = new TreeSet<>();
   private final Set<NodeId> comparing = new TreeSet<>();
   private final Map<NodeId, String> warned = new TreeMap<>();
+  private final Map<NodeId, Long> introducedNanos = new TreeMap<>();
   private final Retransmission resend;
 
   AbdSettingsCheck(NodeContext context) {
@@ -53,6 +56,23 @@ final class AbdSettingsCheck {
     unconfirmed.forEach(peer -> context.effects().sendNow(peer, new CompareSettings(own)));
     if (unconfirmed.isEmpty()) {
       resend.stop();
+    }
+  }
+
+  /**
+   * A value is about to be sent. {@link LinkWatch} prevents copies of a large one only if each side
+   * knows that the other {@link #takesPart}. The comparison that shows this may be lost, or the
+   * peer may have restarted since. A later one would wait behind the value, so one goes ahead.
+   */
+  void beforeSending(NodeId peer, long bytes) {
+    if (bytes < LinkWatch.LARGE_BYTES || peer.equals(context.self())) {
+      return;
+    }
+    long now = context.clock().nanos();
+    Long last = introducedNanos.get(peer);
+    if (last == null || now - last >= INTRODUCE_NANOS) {
+      introducedNanos.put(peer, now);
+      context.effects().sendNow(peer, new CompareSettings(own));
     }
   }
 

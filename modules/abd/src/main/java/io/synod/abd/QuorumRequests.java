@@ -26,12 +26,14 @@ final class QuorumRequests {
 
   private final NodeContext context;
   private final QuorumSystem quorums;
+  private final AbdSettingsCheck settings;
   private final Map<Long, QuorumRequest<?>> open = new TreeMap<>();
   private long last;
 
-  QuorumRequests(NodeContext context, QuorumSystem quorums) {
+  QuorumRequests(NodeContext context, QuorumSystem quorums, AbdSettingsCheck settings) {
     this.context = context;
     this.quorums = quorums;
+    this.settings = settings;
   }
 
   /** The number of this start is on disk, so no later start will have it. */
@@ -53,7 +55,7 @@ final class QuorumRequests {
 
   /** Sends a copy to one replica, once, when it is on this node's disk. Awaits no answer. */
   void offer(NodeId replica, String name, Tag tag, byte[] value) {
-    context.effects().sendAfterSync(replica, new Write(++last, name, tag, value));
+    sendValue(replica, new Write(++last, name, tag, value));
   }
 
   /**
@@ -77,6 +79,11 @@ final class QuorumRequests {
     send(phase, asked);
   }
 
+  private void sendValue(NodeId replica, Request write) {
+    settings.beforeSending(replica, write.payloadBytes());
+    context.effects().sendAfterSync(replica, write);
+  }
+
   /** A value is sent when this node's own copy is on disk; a read request is sent at once. */
   private void send(QuorumRequest<?> phase, AskedPeers asked) {
     Request request = phase.request();
@@ -85,7 +92,7 @@ final class QuorumRequests {
         continue;
       }
       if (request instanceof Write) {
-        asked.ask(replica, () -> context.effects().sendAfterSync(replica, request));
+        asked.ask(replica, () -> sendValue(replica, request));
       } else {
         asked.ask(replica, () -> context.effects().sendNow(replica, request));
       }

@@ -75,6 +75,26 @@ class AbdReplicaTest {
   }
 
   @Test
+  void aLargeValueCrossesASlowLinkOnceToANodeThatHasJustStarted() {
+    world.advance(5 * RESEND);
+    world.run();
+    world.node(N2).restart(Settings.DEFAULTS);
+    world.node(N1).write("x", "a".repeat(5_000));
+    world.crawl();
+    assertThat(world.large(N1, N2)).hasSize(1);
+  }
+
+  @Test
+  void aLargeValueIsReadOnceOverASlowLinkAfterARestart() {
+    world.node(N1).write("x", "a".repeat(5_000));
+    world.run();
+    world.node(N2).restart(Settings.DEFAULTS);
+    world.node(N2).read("x");
+    world.crawl();
+    assertThat(world.large(N3, N2)).hasSize(1);
+  }
+
+  @Test
   void oneOfThreeNodesMayFail() {
     world.node(N3).crash();
     world.node(N1).write("x", "a");

@@ -3,7 +3,9 @@ package io.synod.abd;
 import io.synod.api.abd.AbdStatistics;
 import io.synod.api.effect.Clock;
 import io.synod.api.effect.Effects;
+import io.synod.api.effect.Links;
 import io.synod.api.effect.Timers;
+import io.synod.api.message.LinkMessage.Arriving;
 import io.synod.api.message.Message;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Incarnation;
@@ -15,6 +17,7 @@ import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
 import io.synod.api.storage.DurableRecord;
 import io.synod.quorum.MajorityPlugin;
+import io.synod.retransmission.LinkWatch;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -98,6 +101,26 @@ final class World {
     }
   }
 
+  /** For a second, the first large message of each link arrives in parts, and later ones wait. */
+  void crawl() {
+    for (int step = 0; step < 50; step++) {
+      deliver(sent -> large(sent.from, sent.to).stream()
+          .allMatch(large -> network.indexOf(sent) < network.indexOf(large)));
+      for (Sent sent : List.copyOf(network)) {
+        if (sent.message.payloadBytes() >= LinkWatch.LARGE_BYTES) {
+          deliver(new Sent(sent.from, sent.to, new Arriving()));
+        }
+      }
+      advance(20_000_000);
+    }
+  }
+
+  /** The large messages that are under way on a link. */
+  List<Sent> large(NodeId from, NodeId to) {
+    return network.stream().filter(sent -> sent.from.equals(from) && sent.to.equals(to)
+        && sent.message.payloadBytes() >= LinkWatch.LARGE_BYTES).toList();
+  }
+
   /** Delivers everything. */
   void run() {
     deliver(sent -> true);
@@ -127,6 +150,7 @@ final class World {
     private boolean forces = true;
     private int dropped;
     private AbdReplica registers;
+    private LinkWatch links;
 
     private record Due(long at, Runnable task) {}
 
@@ -135,6 +159,7 @@ final class World {
     }
 
     void start() {
+      links = new LinkWatch();
       registers = new AbdReplica(context(), quorums);
       disk.forEach(registers::recover);
       registers.start();
@@ -256,6 +281,11 @@ final class World {
       Due entry = new Due(now + delay, task);
       due.add(entry);
       return () -> due.remove(entry);
+    }
+
+    @Override
+    public Links links() {
+      return links;
     }
 
     @Override
