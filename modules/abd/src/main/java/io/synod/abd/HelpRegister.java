@@ -4,6 +4,7 @@ import io.synod.api.abd.AtomicRegisters;
 import io.synod.api.abd.Tag;
 import io.synod.api.message.AbdMessage.Write;
 import io.synod.api.model.NodeId;
+import io.synod.retransmission.AskedPeers;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -36,6 +37,7 @@ final class HelpRegister {
   private final Set<NodeId> told = new TreeSet<>();
   private Set<String> wanted = new TreeSet<>();
   private long sequence;
+  private AskedPeers sent;
 
   HelpRegister(
       NodeId owner, NodeId self, List<NodeId> peers, RegisterCopies copies,
@@ -45,6 +47,7 @@ final class HelpRegister {
     this.peers = peers;
     this.copies = copies;
     this.requests = requests;
+    this.sent = requests.nobodyAsked();
     refresh();
   }
 
@@ -102,13 +105,14 @@ final class HelpRegister {
   }
 
   private void tell(NodeId peer) {
-    requests.offer(peer, name, copies.tag(name), value());
+    sent.ask(peer, () -> requests.offer(peer, name, copies.tag(name), value()));
   }
 
   private void refresh() {
     long stored = copies.tag(name).sequence();
     if (stored != sequence) {
       sequence = stored;
+      sent = requests.nobodyAsked();
       wanted = isQuestion(stored)
           ? NamedValues.decode(value()).map(SortedMap::keySet).orElseGet(TreeSet::new)
           : new TreeSet<>();

@@ -70,9 +70,14 @@ final class QuorumRequests {
     }
   }
 
+  /** For a new message, of which no peer should get a copy while the first is under way. */
+  AskedPeers nobodyAsked() {
+    return new AskedPeers(context.effects().links(), context.clock());
+  }
+
   private void begin(QuorumRequest<?> phase) {
     open.put(phase.request().request(), phase);
-    AskedPeers asked = new AskedPeers(context.effects().links(), context.clock());
+    AskedPeers asked = nobodyAsked();
     phase.begin(new Retransmission(
         context.timers(), context.clock(), context.settings().nanos(RetransmissionSettings.RESEND),
         context.settings().nanos(RetransmissionSettings.RESEND_MAX), () -> send(phase, asked)));

@@ -196,6 +196,20 @@ class AtomicSnapshotsTest {
   }
 
   @Test
+  void aRepeatedQuestionBringsNoCopyOfAnAnswerThatIsUnderWay() {
+    write("y", "b".repeat(5_000));
+    world.run();
+    disturb("a");
+    Sent question = world.network().stream().filter(without(N3))
+        .filter(AtomicSnapshotsTest::isHelp).findFirst().orElseThrow();
+    world.deliver(question);
+    write("x", "b");
+    world.crawl();
+    world.deliver(question);
+    assertThat(world.large(N2, N1)).filteredOn(AtomicSnapshotsTest::isHelp).hasSize(1);
+  }
+
+  @Test
   void invalidNamesAreRefused() {
     World.Node node = world.node(N1);
     assertThatIllegalArgumentException().isThrownBy(() -> node.snapshot("x", ""));

@@ -303,6 +303,7 @@ final class World {
       if (to.equals(id)) {
         own.add(message);
       } else {
+        links.sent(to, message);
         network.add(new Sent(id, to, message));
       }
     }
