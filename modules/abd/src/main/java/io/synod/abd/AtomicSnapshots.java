@@ -15,19 +15,24 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Reads several registers as of one moment, with the two ideas of Afek et al.: a reader uses a
- * {@link DoubleCollect}, and a writer that could disturb it for ever takes the snapshot for it.
- * Here a writer helps only when it is asked, so that other writes cost nothing more.
+ * Reads several registers as of one moment (Afek et al.). A reader uses a {@link DoubleCollect}.
+ * Constant writes could make it retry forever, so writers take the snapshot for the reader.
  *
- * <p>A reader that was disturbed asks in its {@link HelpRegister}. A node that knows the question
- * writes none of these registers until it knows an answer, and meanwhile collects them itself.
+ * <p>A reader whose first try fails puts a question into its {@link HelpRegister}. A node that sees
+ * the question holds back its writes of these registers, and collects them itself. Soon nobody
+ * writes them, and a collect succeeds. Its result is the answer. Any answer is correct, because it
+ * was collected after the reader asked and before the reader returns.
  *
- * <p>An answer is correct, because its collects began after the question and ended before the
- * reader returns. An answer comes, because each node begins only finitely many writes before it
- * learns the question; after these, two collects agree. A write waits only for the questions that
- * were open when it came, and its own node can answer them. So nobody waits for a particular node.
+ * <p>A write waits only for the questions that were open when it came. Its own node can answer
+ * them, so a crashed reader blocks nobody.
+ *
+ * <p>A node of a release without snapshots never holds back. So a helper lets its writes go after
+ * some failed rounds. It waits one round longer each time, so that helpers cannot disturb each
+ * other forever.
  */
 final class AtomicSnapshots {
+  private static final int FIRST_PATIENCE_ROUNDS = 8;
+
   private final BiConsumer<String, Consumer<ReadAck>> read;
   private final long maxBytes;
   private final Map<String, HelpRegister> registers = new TreeMap<>();
@@ -54,6 +59,21 @@ final class AtomicSnapshots {
   }
 
   private record HeldWrite(List<Question> questions, Runnable write) {}
+
+  /** Counts the failed rounds for one question. */
+  private static final class Patience {
+    private long rounds = FIRST_PATIENCE_ROUNDS;
+    private long failed;
+
+    boolean endsWithThisRound() {
+      if (++failed < rounds) {
+        return false;
+      }
+      failed = 0;
+      rounds++;
+      return true;
+    }
+  }
 
   AtomicSnapshots(BiConsumer<String, Consumer<ReadAck>> read, long maxBytes) {
     this.read = read;
@@ -86,14 +106,14 @@ final class AtomicSnapshots {
     }, values -> reader.accept(Optional.of(values).filter(this::fits))).start();
   }
 
-  /** Runs a write of that register when the questions that now name it are answered. */
+  /** Runs a write of that register after helping with the questions that now name it. */
   void afterHelping(String name, Runnable write) {
     List<Question> questions =
         open.isEmpty() ? open : open.stream().filter(each -> each.wants(name)).toList();
     if (questions.isEmpty()) {
       write.run();
     } else {
-      held.add(new HeldWrite(questions, write));
+      held.add(new HeldWrite(new ArrayList<>(questions), write));
       questions.forEach(this::help);
     }
   }
@@ -115,9 +135,14 @@ final class AtomicSnapshots {
       return;
     }
     helped.put(register.name(), question.sequence());
+    Patience patience = new Patience();
     new DoubleCollect(read, List.copyOf(register.wanted()), () -> {
       if (question.isOpen()) {
         register.tellAll();
+        if (patience.endsWithThisRound()) {
+          held.forEach(each -> each.questions().remove(question));
+          releaseWrites();
+        }
       }
       return question.isOpen();
     }, values -> {

@@ -210,6 +210,20 @@ class AtomicSnapshotsTest {
   }
 
   @Test
+  void aWriteEndsBesideConstantWritesOfAReleaseThatDoesNotHelp() {
+    disturb("a");
+    world.node(N1).write("y", "b");
+    for (int round = 0; round < 12; round++) {
+      world.network().removeIf(AtomicSnapshotsTest::isHelp);
+      write("x", "a");
+      collect("x", "y");
+    }
+    assertThat(world.node(N1).said()).containsExactly("wrote b");
+    world.run();
+    assertThat(snapshots()).endsWith("{x=a, y=b}");
+  }
+
+  @Test
   void invalidNamesAreRefused() {
     World.Node node = world.node(N1);
     assertThatIllegalArgumentException().isThrownBy(() -> node.snapshot("x", ""));
