@@ -99,7 +99,7 @@ final class AtomicSnapshots {
       reader.accept(Optional.of(new TreeMap<>()));
       return;
     }
-    new DoubleCollect(read, names, () -> {
+    new DoubleCollect(read, names, maxBytes, () -> {
       queued.computeIfAbsent(names, key -> new ArrayList<>()).add(reader);
       changed();
       return false;
@@ -136,7 +136,7 @@ final class AtomicSnapshots {
     }
     helped.put(register.name(), question.sequence());
     Patience patience = new Patience();
-    new DoubleCollect(read, List.copyOf(register.wanted()), () -> {
+    new DoubleCollect(read, List.copyOf(register.wanted()), maxBytes, () -> {
       if (question.isOpen()) {
         register.tellAll();
         if (patience.endsWithThisRound()) {

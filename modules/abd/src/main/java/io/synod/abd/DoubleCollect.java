@@ -16,12 +16,13 @@ import java.util.function.Consumer;
  *
  * @param read the atomic read of one register
  * @param names at least one, all different
+ * @param maxBytes once the values are larger together, no more are kept: the result is refused
  * @param again asked after each round that found a change; false ends the reading
  * @param then receives the values of the registers that were ever written
  */
 record DoubleCollect(
-    BiConsumer<String, Consumer<ReadAck>> read, List<String> names, BooleanSupplier again,
-    Consumer<SortedMap<String, byte[]>> then) {
+    BiConsumer<String, Consumer<ReadAck>> read, List<String> names, long maxBytes,
+    BooleanSupplier again, Consumer<SortedMap<String, byte[]>> then) {
 
   void start() {
     collect(new TreeMap<>());
@@ -30,10 +31,12 @@ record DoubleCollect(
   private void collect(Map<String, Tag> before) {
     Map<String, Tag> tags = new TreeMap<>();
     SortedMap<String, byte[]> values = new TreeMap<>();
+    long[] kept = {0};
     for (String name : names) {
       read.accept(name, copy -> {
         tags.put(name, copy.tag());
-        if (!copy.tag().equals(Tag.NONE)) {
+        if (!copy.tag().equals(Tag.NONE) && kept[0] <= maxBytes) {
+          kept[0] += copy.value().length;
           values.put(name, copy.value());
         }
         if (tags.size() < names.size()) {

@@ -7,11 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.synod.abd.World.Sent;
+import io.synod.api.abd.Tag;
 import io.synod.api.message.AbdMessage.Read;
 import io.synod.api.message.AbdMessage.ReadAck;
 import io.synod.api.message.AbdMessage.Write;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Settings;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -221,6 +223,15 @@ class AtomicSnapshotsTest {
     assertThat(world.node(N1).said()).containsExactly("wrote b");
     world.run();
     assertThat(snapshots()).endsWith("{x=a, y=b}");
+  }
+
+  @Test
+  void aCollectKeepsOnlyOneValueBeyondTheLimit() {
+    ReadAck copy = new ReadAck(1, new Tag(1, N1), new byte[10], Tag.NONE);
+    List<String> kept = new ArrayList<>();
+    new DoubleCollect((name, then) -> then.accept(copy), List.of("a", "b", "c"), 10, () -> true,
+        values -> kept.addAll(values.keySet())).start();
+    assertThat(kept).containsExactly("a", "b");
   }
 
   @Test
