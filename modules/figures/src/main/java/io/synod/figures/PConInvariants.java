@@ -52,6 +52,10 @@ public final class PConInvariants {
 
   /** At most one value is chosen: 446 to 450. */
   public boolean agreement() {
+    return chosen().size() <= 1;
+  }
+
+  Set<Integer> chosen() {
     Set<Integer> chosen = new TreeSet<>();
     for (int b = 0; b < model.ballots(); b++) {
       for (int v = 0; v < model.values(); v++) {
@@ -62,7 +66,7 @@ public final class PConInvariants {
         }
       }
     }
-    return chosen.size() <= 1;
+    return chosen;
   }
 
   /** PAccInv: 485 to 488. */

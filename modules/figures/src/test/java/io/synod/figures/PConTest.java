@@ -1,6 +1,7 @@
 package io.synod.figures;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.figures.PCon.Phase1b;
 import java.util.ArrayDeque;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
@@ -27,6 +29,7 @@ class PConTest {
   private final Set<PConCode> seen = new HashSet<>();
   private final Deque<PCon> open = new ArrayDeque<>();
   private UnaryOperator<PCon> mutant = state -> state;
+  private BiConsumer<PCon, PCon> onStep = (state, next) -> {};
 
   private static Set<Integer> acceptors(Integer... which) {
     return new TreeSet<>(List.of(which));
@@ -65,7 +68,9 @@ class PConTest {
   }
 
   private PCon take(PCon next, PCon state) {
-    add(mutant.apply(next));
+    PCon taken = mutant.apply(next);
+    onStep.accept(state, taken);
+    add(taken);
     return state.copy();
   }
 
@@ -111,6 +116,42 @@ class PConTest {
     PConModel change = new PConModel(2, 4, List.of(ABC, ABC, acceptors(1, 2, 3)));
     assertThat(explore(begun(change), PConInvariants::violated)).isEmpty();
     assertThat(seen).hasSize(1_547_520);
+  }
+
+  @Test
+  void everyStepRefinesVotingAndChoosesTheSame() {
+    checkRefinement();
+  }
+
+  @Test
+  void acceptorsThatReportNoVotesDoNotRefineVoting() {
+    mutant = PConTest::withoutVotes;
+    assertThatThrownBy(this::checkRefinement).hasMessageStartingWith("No step of Voting");
+  }
+
+  private void checkRefinement() {
+    PCon first = begun(new PConModel(2, 3, List.of(ABC, ABC)));
+    assertThat(new Voting(first).isInitial()).isTrue();
+    onStep = (state, next) -> {
+      Voting after = new Voting(next);
+      if (!new Voting(state).allows(after)) {
+        throw new AssertionError("No step of Voting from " + state + " to " + next);
+      }
+      assertThat(after.chosen()).isEqualTo(new PConInvariants(next).chosen());
+    };
+    explore(first, state -> Optional.empty());
+  }
+
+  @Test
+  void anEarlier1cShowsAValueSafeThatHasNoVote() {
+    PCon s = begun(SMALL);
+    assertThat(s.phase1b(0, 0) && s.phase1b(1, 0) && s.phase1c(0, 0) && s.phase1c(0, 1)).isTrue();
+    assertThat(s.phase2a(0, 0) && s.phase2b(0, 0, 0)).isTrue();
+    assertThat(s.phase1b(1, 1) && s.phase1b(2, 1) && s.phase1b(0, 2) && s.phase1b(1, 2)).isTrue();
+    assertThat(s.phase1c(2, 1)).as("against the vote in ballot 0").isFalse();
+    assertThat(s.phase1c(1, 1)).isTrue();
+    assertThat(s.phase1c(2, 1) && s.phase1c(2, 0)).as("after the 1c of ballot 1").isTrue();
+    assertThat(new PConInvariants(s).violated()).isEmpty();
   }
 
   /** An acceptor that reports no votes in its 1b messages. */
