@@ -56,6 +56,8 @@
  * io.synod.figures.SingleCopyVariable}, {@link io.synod.figures.LockedCopiesRegister} and {@link
  * io.synod.figures.SharedVariableBroadcast}.
  *
+ * <p>Lampson's handout 18: {@code PollingProposer} and {@code RedoLogReplica}.
+ *
  * <p>May use the JDK only.
  */
 @Internal

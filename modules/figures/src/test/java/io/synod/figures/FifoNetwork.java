@@ -29,6 +29,19 @@ final class FifoNetwork<P extends Receiver> {
     return processes;
   }
 
+  /** Breaks the rules: takes messages in any order and loses a tenth. Returns those taken. */
+  List<Object> disturb(Random random, int steps) {
+    List<Object> taken = new ArrayList<>();
+    while (taken.size() < steps && !underWay.isEmpty()) {
+      Sent any = underWay.remove(random.nextInt(underWay.size()));
+      taken.add(any.message());
+      if (random.nextInt(10) > 0) {
+        processes.get(any.to() - 1).receive(any.from(), any.message());
+      }
+    }
+    return taken;
+  }
+
   /** Delivers until nothing is left; returns the number of messages. */
   int run(Random random) {
     int count = 0;
