@@ -15,15 +15,16 @@ import org.junit.jupiter.api.Test;
 class LampsonTest {
   @Test
   void aPollingProposerNeverWritesTwoValuesInOneRound() {
-    for (int seed = 1; seed <= 200; seed++) {
+    for (int seed = 1; seed <= 5000; seed++) {
       Random random = new Random(seed);
       var network = new FifoNetwork<>(3, PollingProposer::new);
       Map<Integer, Object> written = new TreeMap<>();
       List<Object> decided = new ArrayList<>();
-      for (int id = 1; id <= 20; id++) {
-        PollingProposer p = network.processes().get(random.nextInt(3));
+      Register.Outcome then = (commit, v) -> decided.addAll(commit ? List.of(v) : List.of());
+      for (int id = 1; id <= 6; id++) {
+        PollingProposer p = network.processes().get(random.nextInt(1 + seed % 3));
         p.recover();
-        p.propose(id, id, (commit, v) -> decided.addAll(commit ? List.of(v) : List.of()));
+        p.propose(id, id, then);
         for (Object message : network.disturb(random, random.nextInt(25))) {
           if (message instanceof Figure05Register.Write m) {
             written.putIfAbsent(m.k(), m.v());
@@ -31,6 +32,8 @@ class LampsonTest {
           }
         }
       }
+      network.run(random);
+      network.processes().get(2).propose(0, 0, then);
       network.run(random);
       assertThat(decided.stream().distinct()).as("seed %d", seed).hasSize(1);
     }
