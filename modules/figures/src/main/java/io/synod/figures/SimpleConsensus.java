@@ -1,0 +1,45 @@
+package io.synod.figures;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Lampson's "simplest consensus algorithms": processes 1 to {@code voters} each choose once, and a
+ * majority decides. One voter is the fixed leader. A crash or a split vote can block for ever.
+ */
+final class SimpleConsensus implements Receiver {
+  private record Allow(Object v) {}
+
+  private record Vote(Object v) {}
+
+  private final Channels channels;
+  private final int voters;
+  private final Map<Integer, Object> votes = new TreeMap<>();
+  private boolean voted;
+
+  SimpleConsensus(Channels channels, int voters) {
+    this.channels = channels;
+    this.voters = voters;
+  }
+
+  void allow(Object v) {
+    channels.sendToAll(new Allow(v));
+  }
+
+  /** Null while this process knows no outcome. */
+  Object outcome() {
+    return votes.values().stream()
+        .filter(v -> 2 * Collections.frequency(votes.values(), v) > voters).findAny().orElse(null);
+  }
+
+  @Override
+  public void receive(int from, Object message) {
+    if (message instanceof Allow m && channels.self() <= voters && !voted) {
+      voted = true;
+      channels.sendToAll(new Vote(m.v()));
+    } else if (message instanceof Vote m) {
+      votes.put(from, m.v());
+    }
+  }
+}

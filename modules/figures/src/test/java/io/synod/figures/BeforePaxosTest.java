@@ -1,0 +1,44 @@
+package io.synod.figures;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Objects;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** The algorithms with which Lampson and Lynch lead up to Paxos, in seeded schedules. */
+class BeforePaxosTest {
+  @Test
+  void aFixedLeaderOrASimpleMajorityKeepsItsOutcome() {
+    Random random = new Random(1);
+    for (int run = 0; run < 200; run++) {
+      int voters = run % 2 == 0 ? 1 : 3;
+      var network = new FifoNetwork<>(3, channels -> new SimpleConsensus(channels, voters));
+      network.processes().forEach(p -> p.allow(random.nextInt(2)));
+      network.run(random);
+      Object outcome = network.processes().get(0).outcome();
+      assertThat(outcome).isIn(0, 1);
+      network.processes().get(1).allow(2);
+      network.run(random);
+      assertThat(network.processes()).allMatch(p -> outcome.equals(p.outcome()));
+    }
+  }
+
+  @Test
+  void successfulBallotsHaveTheSameValue() {
+    Random random = new Random(1);
+    long most = 0;
+    for (int run = 0; run < 500; run++) {
+      var ballots = new CentralizedBallots(4, 3);
+      for (int step = 0; step < 30; step++) {
+        ballots.abstain(random.nextInt(3), random.nextInt(4), random.nextInt(4));
+        ballots.assignVal(random.nextInt(4), step % 3);
+        ballots.vote(random.nextInt(3), random.nextInt(4));
+      }
+      var decided = IntStream.range(0, 4).mapToObj(ballots::decide).filter(Objects::nonNull);
+      most = Math.max(most, decided.distinct().count());
+    }
+    assertThat(most).isEqualTo(1);
+  }
+}
