@@ -50,13 +50,15 @@
  * in 12 and 13, and 22 is 13 with the fast consensus of 21.
  *
  * <p>"PCon" (Lamport): {@link io.synod.figures.PCon}, its invariants {@link
- * io.synod.figures.PConInvariants} and its constants {@link io.synod.figures.PConModel}.
+ * io.synod.figures.PConInvariants} and its constants {@link io.synod.figures.PConModel}. It refines
+ * {@code Voting}.
  *
  * <p>Lynch's slides, class 23, tested in seeded schedules: {@link
- * io.synod.figures.SingleCopyVariable}, {@link io.synod.figures.LockedCopiesRegister} and {@link
- * io.synod.figures.SharedVariableBroadcast}.
+ * io.synod.figures.SingleCopyVariable}, {@link io.synod.figures.LockedCopiesRegister}, {@link
+ * io.synod.figures.SharedVariableBroadcast} and {@code CentralizedBallots}.
  *
- * <p>Lampson's handout 18: {@code PollingProposer} and {@code RedoLogReplica}.
+ * <p>Lampson's handout 18: {@code SimpleConsensus}, {@code PollingProposer} and {@code
+ * RedoLogReplica}. Bezerra's slides: {@code PreliminarySynod}.
  *
  * <p>May use the JDK only.
  */

@@ -2,12 +2,14 @@ package io.synod.figures;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The algorithms with which Lampson and Lynch lead up to Paxos, in seeded schedules. */
+/** The algorithms with which the papers lead up to Paxos, in seeded schedules. */
 class BeforePaxosTest {
   @Test
   void aFixedLeaderOrASimpleMajorityKeepsItsOutcome() {
@@ -22,6 +24,22 @@ class BeforePaxosTest {
       network.processes().get(1).allow(2);
       network.run(random);
       assertThat(network.processes()).allMatch(p -> outcome.equals(p.outcome()));
+    }
+  }
+
+  @Test
+  void concurrentBallotsOfThePreliminaryProtocolChooseOneValue() {
+    for (int seed = 1; seed <= 500; seed++) {
+      Random random = new Random(seed);
+      List<Object> learned = new ArrayList<>();
+      var network = new FifoNetwork<>(3, channels -> new PreliminarySynod(channels, learned::add));
+      for (int value = 0; value < 6; value++) {
+        network.processes().get(random.nextInt(3)).initiate(value);
+        network.disturb(random, random.nextInt(12));
+      }
+      network.processes().forEach(p -> p.initiate(6));
+      network.run(random);
+      assertThat(learned.stream().distinct()).as("seed %d", seed).hasSize(1);
     }
   }
 
