@@ -89,12 +89,18 @@ final class CounterHosts implements AutoCloseable {
         .stream().map(created -> join(created).name()).toList();
   }
 
-  /** At the first running host that should have a copy. */
+  /** At the first running host that should have a copy with state. */
   Node replica(String group) {
     return await().atMost(PATIENCE).pollDelay(Duration.ZERO).until(() -> any().group(group).stream()
-        .flatMap(info -> info.hosts().stream()).filter(running::containsKey).findFirst()
-        .flatMap(host -> join(running.get(host).replica(group))), Optional::isPresent)
-        .orElseThrow();
+        .flatMap(info -> info.hosts().stream()).filter(running::containsKey)
+        .map(host -> join(running.get(host).replica(group)))
+        .filter(found -> found.filter(CounterHosts::isAuxiliary).isEmpty()).findFirst()
+        .flatMap(found -> found), Optional::isPresent).orElseThrow();
+  }
+
+  private static boolean isAuxiliary(Node replica) {
+    var status = join(replica.status());
+    return status.configuration().isAuxiliary(status.node());
   }
 
   /** Adds one to each counter. */
