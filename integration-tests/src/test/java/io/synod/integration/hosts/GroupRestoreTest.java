@@ -155,8 +155,8 @@ class GroupRestoreTest {
     hosts.machines = group -> new Counter();
     hosts.start(1, 2, 3);
     assertThatThrownBy(() -> join(hosts.host(1).replica("g")))
-        .hasMessageContaining("the restore of g was interrupted");
-    join(hosts.any().change(new HostChange.Delete("g")));
+        .hasMessageContainingAll("the restore of g was interrupted", "delete the group with force");
+    join(hosts.any().change(new HostChange.Delete("g", true)));
     join(restore(GroupSpec.named("g"), backup));
     hosts.assertCountTo(2, List.of("g"));
   }

@@ -118,7 +118,7 @@ public final class Administration {
       } else {
         job.failed(new IllegalStateException("the group " + id.name() + " exists, but has no"
             + " leader: " + Calls.reason(answer) + ". A new group needs all its hosts once; if one"
-            + " is gone, delete the group and create it again"));
+            + " is gone, delete the group with force, and create it again"));
       }
     });
   }

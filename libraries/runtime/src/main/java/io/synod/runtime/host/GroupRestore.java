@@ -85,7 +85,7 @@ final class GroupRestore {
       return refusal(why, cause);
     } catch (CompletionException e) {
       return new IllegalStateException(spec.name() + " cannot be restored: " + why + ". Delete the"
-          + " group if it still exists, because " + e.getCause().getMessage(), cause);
+          + " group with force if it still exists, because " + e.getCause().getMessage(), cause);
     }
   }
 

@@ -70,8 +70,8 @@ public final class GroupBackup {
     });
     if (!found.get()) {
       throw new StorageException("the restore of " + group.name() + " was interrupted, so this"
-          + " copy has no state. Unless another copy serves, delete the group and restore it"
-          + " again");
+          + " copy has no state. Unless another copy serves, delete the group with force, and"
+          + " restore it again");
     }
   }
 }
