@@ -107,14 +107,18 @@ final class FaultRunner {
       healthy = inject(next.remove(next.size() - 1));
       injected++;
       if (healthy && nextUpgrade().isPresent()) {
-        int node = nextUpgrade().get();
-        String upgrade = "upgrade of " + TortureCluster.id(node);
-        timeline.say(upgrade);
-        scene.cluster.upgrade(node);
-        scene.awaitStart(node);
-        healthy = isHealthyAfter(upgrade);
+        healthy = isHealthyAfter(upgrade(nextUpgrade().get()));
       }
     }
+  }
+
+  /** Returns the name of this step. */
+  private String upgrade(int node) throws IOException, InterruptedException {
+    String step = "upgrade of " + TortureCluster.id(node);
+    timeline.say(step);
+    scene.cluster.upgrade(node);
+    scene.awaitStart(node);
+    return step;
   }
 
   /**
@@ -194,9 +198,21 @@ final class FaultRunner {
     return scene.all().stream().allMatch(scene.cluster::isAlive);
   }
 
-  /** Only a fault of its disk may end a node. */
+  /** The log gets its new format as soon as a change removes the last member that lacks it. */
+  private boolean wasRemovedBeforeItsUpgrade(int node) {
+    return scene.cluster.hasEarlierRelease(node)
+        && scene.members().stream().noneMatch(scene.cluster::hasEarlierRelease)
+        && scene.cluster.lastWords(node).contains("the log has format");
+  }
+
+  /** Only a fault of its disk may end a member. */
   private void startAgain(Fault fault, int node) throws IOException, InterruptedException {
     String end = TortureCluster.id(node) + " has stopped: " + scene.cluster.lastWords(node);
+    if (wasRemovedBeforeItsUpgrade(node)) {
+      scene.say(end);
+      upgrade(node);
+      return;
+    }
     if (fault.need() == Need.FILES) {
       scene.say(end);
       new Repair(scene).replaceStore(node);
