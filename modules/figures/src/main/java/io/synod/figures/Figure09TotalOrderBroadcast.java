@@ -127,22 +127,8 @@ public class Figure09TotalOrderBroadcast implements Receiver {
   void committed(int batch) {}
 
   final Consensus consensus(int batch) { // 29
-    return consensus.computeIfAbsent(batch, added -> newConsensus.apply(new Channels() {
-      @Override
-      public int self() {
-        return channels.self();
-      }
-
-      @Override
-      public int n() {
-        return channels.n();
-      }
-
-      @Override
-      public void send(int to, Object message) {
-        channels.send(to, new Box(batch, message));
-      }
-    }));
+    return consensus.computeIfAbsent(
+        batch, added -> newConsensus.apply(channels.wrapping(m -> new Box(batch, m))));
   }
 
   @Override

@@ -1,7 +1,8 @@
 package io.synod.figures;
 
 import io.synod.figures.Answers.Ack;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -20,7 +21,7 @@ final class PreliminarySynod implements Receiver {
   private final Channels channels;
   private final Consumer<Object> learn;
   private final TreeMap<Integer, Object> votes = new TreeMap<>();
-  private final Map<Integer, Answers> conducted = new TreeMap<>();
+  private final List<Answers> conducted = new ArrayList<>();
   private int highestAnswered;
 
   PreliminarySynod(Channels channels, Consumer<Object> learn) {
@@ -32,7 +33,7 @@ final class PreliminarySynod implements Receiver {
   void initiate(Object proposal) {
     int b = conducted.size() * channels.n() + channels.self();
     Answers answers = new Answers();
-    conducted.put(b, answers);
+    conducted.add(answers);
     channels.sendToAll(new NextBallot(b));
     answers.await(new NextBallot(b), channels::majority, () -> {
       Object val = Objects.requireNonNullElse(answers.valueOfHighest(), proposal);
@@ -55,7 +56,7 @@ final class PreliminarySynod implements Receiver {
     } else if (message instanceof Success m) {
       learn.accept(m.val());
     } else {
-      conducted.values().forEach(answers -> answers.receive(from, message));
+      conducted.forEach(answers -> answers.receive(from, message));
     }
   }
 }

@@ -26,13 +26,6 @@ final class RedoLogReplica implements Receiver {
 
   private record InInstance(int n, Object message) {}
 
-  private record Instance(int self, int n, int number, Channels all) implements Channels {
-    @Override
-    public void send(int to, Object message) {
-      all.send(to, new InInstance(number, message));
-    }
-  }
-
   private final Channels channels;
   private final Map<Long, Map<Integer, Update>> log = new TreeMap<>(); // stable
   private final TreeMap<Integer, Commit> commits = new TreeMap<>(); // stable
@@ -116,6 +109,6 @@ final class RedoLogReplica implements Receiver {
 
   private PollingProposer instance(int n) {
     return instances.computeIfAbsent(
-        n, key -> new PollingProposer(new Instance(channels.self(), channels.n(), n, channels)));
+        n, key -> new PollingProposer(channels.wrapping(m -> new InInstance(n, m))));
   }
 }
