@@ -52,8 +52,8 @@ public interface Host extends AutoCloseable {
    * The replica of that group at this host; empty if there is none. It is an ordinary node, but the
    * host owns it: do not close it, and move it with {@link #change}. It stops when the master moves
    * it away. A client reaches a group wherever it is. The stage fails if the replica has stopped.
-   * An auxiliary, which the configuration in its status names, has no state and may know no leader:
-   * send requests to another replica.
+   * Send no requests to an auxiliary: it has no state, and may know no leader. The configuration in
+   * the status of a replica shows its role.
    */
   CompletionStage<Optional<Node>> replica(String group);
 

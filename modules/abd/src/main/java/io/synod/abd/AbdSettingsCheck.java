@@ -60,9 +60,9 @@ final class AbdSettingsCheck {
   }
 
   /**
-   * A value is about to be sent. {@link LinkWatch} prevents copies of a large one only if each side
-   * knows that the other {@link #takesPart}. The comparison that shows this may be lost, or the
-   * peer may have restarted since. A later one would wait behind the value, so one goes ahead.
+   * Sends the settings ahead of a large value. {@link LinkWatch} stops retransmissions only if both
+   * nodes know that the other {@link #takesPart}, which they learn from the settings. The peer may
+   * have missed them or restarted, and settings sent later would wait behind the value.
    */
   void beforeSending(NodeId peer, long bytes) {
     if (bytes < LinkWatch.LARGE_BYTES || peer.equals(context.self())) {

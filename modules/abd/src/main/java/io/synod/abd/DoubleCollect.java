@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  *
  * @param read the atomic read of one register
  * @param names at least one, all different
- * @param maxBytes once the values are larger together, no more are kept: the result is refused
+ * @param maxBytes a round drops further values once it exceeds this; callers refuse that result
  * @param again asked after each round that found a change; false ends the reading
  * @param then receives the values of the registers that were ever written
  */

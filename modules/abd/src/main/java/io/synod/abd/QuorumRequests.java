@@ -70,7 +70,7 @@ final class QuorumRequests {
     }
   }
 
-  /** For a new message, of which no peer should get a copy while the first is under way. */
+  /** Tracks a new message, so that it is not sent again while it is still on its way. */
   AskedPeers nobodyAsked() {
     return new AskedPeers(context.effects().links(), context.clock());
   }

@@ -5,8 +5,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Lampson's "simplest consensus algorithms": processes 1 to {@code voters} each choose once, and a
- * majority decides. One voter is the fixed leader. A crash or a split vote can block for ever.
+ * Lampson's "simplest consensus algorithms". Processes 1 to {@code voters} each vote once, and the
+ * value with a majority wins. If there is only one voter, it acts as a fixed leader. The processes
+ * may never decide if a voter crashes or no value gets a majority.
  */
 final class SimpleConsensus implements Receiver {
   private record Allow(Object v) {}

@@ -198,7 +198,7 @@ final class FaultRunner {
     return scene.all().stream().allMatch(scene.cluster::isAlive);
   }
 
-  /** The log gets its new format as soon as a change removes the last member that lacks it. */
+  /** The cluster raises the log format once a change removes the last member of the old release. */
   private boolean wasRemovedBeforeItsUpgrade(int node) {
     return scene.cluster.hasEarlierRelease(node)
         && scene.members().stream().noneMatch(scene.cluster::hasEarlierRelease)
