@@ -4,6 +4,7 @@ import io.synod.api.model.Release;
 import io.synod.api.storage.Journal;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
+import io.synod.files.RocksManifest;
 import io.synod.storage.file.FileErrorMessages;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import org.rocksdb.CompressionType;
 import org.rocksdb.InfoLogLevel;
@@ -120,6 +122,7 @@ final class Database {
   private static void check(
       Path directory, Options options, StoreIdentity identity, long durable)
       throws StorageException, RocksDBException {
+    refuseDamagedManifest(directory);
     try (RocksDB rocks = RocksDB.openReadOnly(options, directory.toString())) {
       refuseOtherFormat(directory, rocks.get(FORMAT));
       byte[] found = rocks.get(IDENTITY);
@@ -134,6 +137,19 @@ final class Database {
             + ", although all up to"
             + " record " + durable + " was durable", null);
       }
+    }
+  }
+
+  /** RocksDB would forget the later table files, and delete them. */
+  private static void refuseDamagedManifest(Path directory) throws StorageException {
+    Optional<RocksManifest.Damage> damage;
+    try {
+      damage = RocksManifest.damageIn(directory);
+    } catch (IOException e) {
+      throw FileErrorMessages.unreadable(directory, e);
+    }
+    if (damage.isPresent()) {
+      throw FileErrorMessages.of(directory, damage.get().toString(), null);
     }
   }
 

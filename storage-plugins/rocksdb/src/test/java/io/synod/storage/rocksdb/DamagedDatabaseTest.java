@@ -15,8 +15,11 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.RocksDB;
@@ -83,6 +86,38 @@ class DamagedDatabaseTest {
     flip(RocksStores.newest(store, "MANIFEST-*"), 20);
     refused(() -> RocksStores.contents(store), store.resolve("db").toString(), "damaged",
         "MANIFEST");
+  }
+
+  @Test
+  @Tag("slow")
+  void noFlippedBitInAnyFileLosesARecordSilently() throws Exception {
+    for (String record : List.of("five", "six")) { // each start makes a table file
+      RocksStores.create(store, record);
+    }
+    Map<Path, byte[]> sound = new TreeMap<>();
+    try (var files = Files.walk(store)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        sound.put(file, Files.readAllBytes(file));
+      }
+    }
+    List<String> all = RocksStores.contents(store);
+    for (var file : sound.entrySet()) {
+      int step = file.getKey().toString().contains("MANIFEST") ? 1 : file.getValue().length / 5 + 1;
+      for (int at = 0; at < file.getValue().length; at += step) {
+        delete(store);
+        Files.createDirectories(store.resolve("db"));
+        for (var each : sound.entrySet()) {
+          Files.write(each.getKey(), each.getValue());
+        }
+        flip(file.getKey(), at);
+        try {
+          assertThat(RocksStores.contents(store)).as("%s at %s", file.getKey(), at).isEqualTo(all);
+        } catch (StorageException refusal) {
+          assertThat(refusal).hasMessageContaining(store.toString());
+          assertThat(sound.keySet()).as("files after %s", refusal).allMatch(Files::exists);
+        }
+      }
+    }
   }
 
   @Test
