@@ -4,6 +4,7 @@ import io.synod.api.storage.SnapshotContent;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.Set;
 
 /**
  * A state machine that works in a directory, so that its state can be larger than the heap. It
@@ -54,6 +55,21 @@ public interface DiskStateMachine extends StateMachine {
    * not show in the files. If the method throws, the node keeps its log and tries again later.
    */
   Remainder snapshotFiles(Path target) throws IOException;
+
+  /**
+   * Checks that the files of a snapshot are a whole database. The node's hashes show only damage
+   * that happens after the files were made. So open the database for reading here, and verify the
+   * checksums in its new files. Must not change the directory, or use the present state.
+   *
+   * <p>Called on another thread before a new snapshot replaces the log and the snapshot before it,
+   * perhaps also after {@link #close}. Called on the loop, with no new files, before {@link #open}
+   * gets the files of a snapshot; there every exception stops the replica.
+   *
+   * @param newFiles the names of the files that the snapshot before did not have
+   * @throws io.synod.api.storage.StorageException if a file is damaged. The replica stops, and
+   *     keeps its snapshot and its log. After any other exception it tries again later
+   */
+  default void checkSnapshotFiles(Path directory, Set<String> newFiles) throws IOException {}
 
   /**
    * Whether a file of this name is never written again once it is in a snapshot. It may be deleted,

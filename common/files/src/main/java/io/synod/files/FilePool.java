@@ -7,6 +7,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -97,9 +99,24 @@ public record FilePool(Volume volume, Path root) {
     }
   }
 
+  /** Finds damage that is older than the hashes, as far as that needs no state machine. */
+  public void checkContent(Manifest manifest) throws IOException {
+    Map<String, SnapshotFile> files = manifest.byName();
+    Optional<RocksManifest.Damage> damage =
+        RocksManifest.damageIn(files.keySet(), name -> of(files.get(name)));
+    if (damage.isPresent()) {
+      throw damaged(files.get(damage.get().file()),
+          "has a damaged record at offset " + damage.get().offset());
+    }
+  }
+
   StorageException damaged(SnapshotFile file, String how) {
-    return new StorageException("the state on disk is damaged: " + of(file) + " (" + file.name()
-        + ") " + how + ". The disk counts as lost: start the node with an empty directory, as"
-        + " docs/repair.md says under 'Lost disk'");
+    return damaged(of(file) + " (" + file.name() + ") " + how, null);
+  }
+
+  static StorageException damaged(String what, Throwable cause) {
+    return new StorageException("the state on disk is damaged: " + what + ". The disk counts as"
+        + " lost: start the node with an empty directory, as docs/repair.md says under 'Lost disk'."
+        + " If this is a backup, restore another one", cause);
   }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * The list of files with which a snapshot begins. A store has the list and then the stream of the
@@ -110,6 +111,10 @@ public final class Manifest {
 
   public List<SnapshotFile> files() {
     return files;
+  }
+
+  Map<String, SnapshotFile> byName() {
+    return files.stream().collect(Collectors.toMap(SnapshotFile::name, file -> file));
   }
 
   /** Not to be changed. */

@@ -11,9 +11,12 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
@@ -63,6 +66,9 @@ public final class WorkingDirectory {
       for (SnapshotFile file : manifest.files()) {
         checkOut(file);
       }
+      if (!manifest.files().isEmpty()) {
+        checkStored(manifest);
+      }
       machine.open(work);
     } catch (StorageException e) {
       throw e;
@@ -71,7 +77,7 @@ public final class WorkingDirectory {
           + " disk is full, free some space; 'synod log verify' shows damaged files", e);
     }
     opening = new Object();
-    remember(manifest);
+    known = manifest.byName();
   }
 
   private void checkOut(SnapshotFile file) throws IOException {
@@ -84,8 +90,16 @@ public final class WorkingDirectory {
     }
   }
 
-  private void remember(Manifest manifest) {
-    known = manifest.files().stream().collect(Collectors.toMap(SnapshotFile::name, file -> file));
+  private void checkStored(Manifest manifest) throws IOException {
+    pool.checkContent(manifest);
+    try {
+      machine.checkSnapshotFiles(work, Set.of());
+    } catch (StorageException e) {
+      for (SnapshotFile file : manifest.files()) {
+        pool.check(file); // names the file, if the damage is younger than its hash
+      }
+      throw FilePool.damaged(e.getMessage(), e);
+    }
   }
 
   /** On the loop, in the same step as the stream of the snapshot. One at a time. */
@@ -100,9 +114,43 @@ public final class WorkingDirectory {
         files.add(durable(file, file.getFileName().toString()));
       }
       Manifest manifest = Manifest.of(files);
-      remember(manifest);
+      checkStaged(files.stream().filter(file -> !file.equals(known.get(file.name())))
+          .map(SnapshotFile::name).collect(Collectors.toUnmodifiableSet()));
+      known = manifest.byName();
       return new Staged(manifest, staging);
     };
+  }
+
+  /** Follows the hashes, so that damage at any moment is found by one of the two. */
+  private void checkStaged(Set<String> newFiles) throws IOException {
+    Optional<RocksManifest.Damage> damage = RocksManifest.damageIn(staging);
+    if (damage.isPresent()) {
+      throw damagedWork(damage.get().toString(), null);
+    }
+    Set<String> before = stagedVersions();
+    try {
+      machine.checkSnapshotFiles(staging, newFiles);
+    } catch (StorageException e) {
+      throw damagedWork(e.getMessage(), e);
+    }
+    if (!stagedVersions().containsAll(before)) {
+      throw new IOException("checkSnapshotFiles() has changed the files of the snapshot: open them"
+          + " only for reading");
+    }
+  }
+
+  private Set<String> stagedVersions() throws IOException {
+    Set<String> versions = new HashSet<>();
+    for (Path file : Volume.list(staging)) {
+      versions.add(file + " " + Files.size(file) + " " + Files.getLastModifiedTime(file));
+    }
+    return versions;
+  }
+
+  private StorageException damagedWork(String what, Throwable cause) {
+    return new StorageException("the state in " + work + " is damaged: " + what + ". The new"
+        + " snapshot is discarded. Check the disk, and start the node again: it rebuilds the state"
+        + " from the snapshot before and its journal", cause);
   }
 
   private void finish(Object begunIn, DiskStateMachine.Remainder rest) throws IOException {

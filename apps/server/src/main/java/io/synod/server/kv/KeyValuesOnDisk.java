@@ -3,12 +3,14 @@ package io.synod.server.kv;
 import io.synod.api.model.Release;
 import io.synod.api.replication.DiskStateMachine;
 import io.synod.api.storage.SnapshotContent;
+import io.synod.typed.rocksdb.CheckpointCheck;
 import io.synod.typed.rocksdb.RocksStore;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Set;
 
 /**
  * The key-value store with its keys in RocksDB. Leases and the table of ONCE stay in the heap. The
@@ -45,6 +47,11 @@ public final class KeyValuesOnDisk extends KeyValueMachine implements DiskStateM
   @Override
   public Remainder snapshotFiles(Path target) {
     return files.snapshotFiles(target);
+  }
+
+  @Override
+  public void checkSnapshotFiles(Path directory, Set<String> newFiles) throws IOException {
+    CheckpointCheck.run(directory, newFiles);
   }
 
   @Override

@@ -15,6 +15,7 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A {@link TypedStateMachine} whose {@linkplain Table tables} are in RocksDB, in the directory of
@@ -94,6 +95,11 @@ public final class RocksStateMachine<S> extends ForwardingStateMachine implement
   @Override
   public Remainder snapshotFiles(Path target) {
     return store().snapshotFiles(target);
+  }
+
+  @Override
+  public void checkSnapshotFiles(Path directory, Set<String> newFiles) throws IOException {
+    CheckpointCheck.run(directory, newFiles);
   }
 
   @Override

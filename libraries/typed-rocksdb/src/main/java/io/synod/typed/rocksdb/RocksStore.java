@@ -48,7 +48,11 @@ public final class RocksStore implements SortedBytes.Store {
 
   /** See {@link DiskStateMachine#isImmutable}. */
   public static boolean isImmutable(String file) {
-    return file.endsWith(".sst") || file.startsWith("OPTIONS-");
+    return isTable(file) || file.startsWith("OPTIONS-");
+  }
+
+  static boolean isTable(String file) {
+    return file.endsWith(".sst");
   }
 
   @Override

@@ -319,6 +319,7 @@ public final class JournalInspector {
     } catch (IOException e) {
       throw unreadable(snapshot, e);
     }
+    int before = damages;
     for (SnapshotFile file : manifest.files()) {
       try {
         pool.check(file);
@@ -326,6 +327,13 @@ public final class JournalInspector {
         if (Files.exists(snapshot)) { // otherwise a running node has deleted both
           damaged(unreadable(pool.of(file), e), pool.of(file));
         }
+      }
+    }
+    try {
+      pool.checkContent(manifest);
+    } catch (IOException e) {
+      if (damages == before && Files.exists(snapshot)) {
+        damaged(unreadable(snapshot, e), snapshot);
       }
     }
   }

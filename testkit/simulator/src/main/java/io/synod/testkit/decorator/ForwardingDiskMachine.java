@@ -3,6 +3,7 @@ package io.synod.testkit.decorator;
 import io.synod.api.replication.DiskStateMachine;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Set;
 
 /** Forwards all calls to another state machine with files. Subclasses override some of them. */
 public abstract class ForwardingDiskMachine extends ForwardingMachine implements DiskStateMachine {
@@ -22,6 +23,11 @@ public abstract class ForwardingDiskMachine extends ForwardingMachine implements
   @Override
   public Remainder snapshotFiles(Path target) throws IOException {
     return files.snapshotFiles(target);
+  }
+
+  @Override
+  public void checkSnapshotFiles(Path directory, Set<String> newFiles) throws IOException {
+    files.checkSnapshotFiles(directory, newFiles);
   }
 
   @Override
