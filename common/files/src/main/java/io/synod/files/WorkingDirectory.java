@@ -149,8 +149,8 @@ public final class WorkingDirectory {
 
   private StorageException damagedWork(String what, Throwable cause) {
     return new StorageException("the state in " + work + " is damaged: " + what + ". The new"
-        + " snapshot is discarded. Check the disk, and start the node again: it rebuilds the state"
-        + " from the snapshot before and its journal", cause);
+        + " snapshot is discarded. Check the disk, and start the node again, or its host: it"
+        + " rebuilds the state from the snapshot before and its journal", cause);
   }
 
   private void finish(Object begunIn, DiskStateMachine.Remainder rest) throws IOException {

@@ -1,6 +1,7 @@
 package io.synod.server.command;
 
 import io.synod.runtime.config.RuntimeSettings;
+import io.synod.runtime.host.store.HostInspector;
 import io.synod.runtime.store.Stores;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
@@ -71,6 +72,9 @@ public final class LogCommand implements Callable<Integer> {
   private int inspect(Arguments arguments, boolean print) {
     if (arguments.config == null && !arguments.overrides.isEmpty()) {
       throw CommandFailedException.usage("-D needs --config");
+    } else if (print && HostInspector.isHost(arguments.directory)) {
+      throw CommandFailedException.usage("directory " + arguments.directory + " belongs to a host,"
+          + " whose records cannot be printed: check it with 'synod log verify'");
     }
     Map<String, String> keys = new LinkedHashMap<>(arguments.overrides);
     // The names of cluster and node may follow from the store that is inspected.

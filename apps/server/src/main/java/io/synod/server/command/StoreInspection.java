@@ -6,6 +6,7 @@ import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
 import io.synod.api.storage.StorageException;
+import io.synod.runtime.host.store.HostInspector;
 import io.synod.runtime.store.StoreCheck;
 import io.synod.runtime.store.Stores;
 import io.synod.runtime.wiring.NodeAssembly;
@@ -71,11 +72,12 @@ final class StoreInspection {
   }
 
   private static Report byFiles(List<Plugin> plugins, Path directory, RecordPrinter printer)
-      throws StorageException {
+      throws IOException {
+    List<JournalInspector.OtherJournal> others = only(JournalInspector.OtherJournal.class, plugins);
     JournalInspector.Report found;
     try {
-      found = JournalInspector.inspect(
-          directory, only(JournalInspector.OtherJournal.class, plugins), printer);
+      found = HostInspector.isHost(directory) ? HostInspector.inspect(directory, others, printer)
+          : JournalInspector.inspect(directory, others, printer);
     } catch (StorageException e) {
       throw !Files.isDirectory(directory) ? e : new StorageException(e.getMessage()
           + ". If a storage plugin has made this directory, add --config with the node's file", e);

@@ -61,6 +61,11 @@ record FileHeader(
     return header;
   }
 
+  /** The store that a snapshot names as its own. */
+  static StoreIdentity ownerOf(DiskFile snapshot, Path path) throws StorageException {
+    return decode(bytes(snapshot, path), path, SNAPSHOT).identity;
+  }
+
   private static ByteBuffer bytes(DiskFile file, Path path) throws StorageException {
     ByteBuffer in = Frames.buffer(SIZE);
     try {

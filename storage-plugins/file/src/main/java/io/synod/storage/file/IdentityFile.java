@@ -83,8 +83,13 @@ public final class IdentityFile {
 
   /** Whether the file belongs to a store with this kind of journal. */
   static boolean isStore(Path path, String kind) {
+    return hasFormat(path, format(kind));
+  }
+
+  /** Whether {@code format} is the first word of the file. */
+  public static boolean hasFormat(Path path, String format) {
     try (Stream<String> lines = Files.lines(path, StandardCharsets.ISO_8859_1)) {
-      return lines.findFirst().filter(line -> line.startsWith(format(kind) + " ")).isPresent();
+      return lines.findFirst().filter(line -> line.startsWith(format + " ")).isPresent();
     } catch (IOException | UncheckedIOException e) {
       return false; // The error is reported when the file is read.
     }

@@ -95,16 +95,39 @@ public final class JournalInspector {
   private long durable;
   private InstanceId needed = InstanceId.NONE;
 
-  private JournalInspector(Path directory, String kind, Visitor visitor)
-      throws StorageException {
+  private JournalInspector(Path directory, StoreIdentity identity, Visitor visitor) {
     this.files = new StoreFiles(directory);
+    this.identity = identity;
+    this.visitor = visitor;
+    this.scanner = new SegmentScanner(new Frames(identity));
+  }
+
+  private static JournalInspector ofStore(Path directory, String kind, Visitor visitor)
+      throws StorageException {
+    StoreFiles files = new StoreFiles(directory);
     if (!Files.exists(files.identity())) {
       throw new StorageException("directory " + directory
           + " holds no store (there is no file 'identity'): name the data directory of a node");
     }
-    this.identity = IdentityFile.ofStore(files.identity(), kind);
-    this.visitor = visitor;
-    this.scanner = new SegmentScanner(new Frames(identity));
+    return new JournalInspector(directory, IdentityFile.ofStore(files.identity(), kind), visitor);
+  }
+
+  /**
+   * Reads the directory of a replica in a host, which has no journal and no identity file. Empty if
+   * it has no snapshot. Fails if the header of the newest one is damaged.
+   */
+  public static Optional<Report> inspectSnapshots(Path directory, Visitor visitor)
+      throws StorageException {
+    Map.Entry<Long, Path> newest = new StoreFiles(directory).snapshots().lastEntry();
+    if (newest == null) {
+      return Optional.empty();
+    }
+    try (DiskFile file = new OsDisk().read(newest.getValue())) {
+      StoreIdentity owner = FileHeader.ownerOf(file, newest.getValue());
+      return Optional.of(new JournalInspector(directory, owner, visitor).report());
+    } catch (IOException e) {
+      throw unreadable(newest.getValue(), e);
+    }
   }
 
   /**
@@ -116,12 +139,12 @@ public final class JournalInspector {
       throws StorageException {
     for (OtherJournal other : others) {
       if (IdentityFile.isStore(new StoreFiles(directory).identity(), other.name())) {
-        JournalInspector inspector = new JournalInspector(directory, other.name(), visitor);
+        JournalInspector inspector = ofStore(directory, other.name(), visitor);
         inspector.journal(other);
         return inspector.report();
       }
     }
-    JournalInspector inspector = new JournalInspector(directory, FileStorage.KIND, visitor);
+    JournalInspector inspector = ofStore(directory, FileStorage.KIND, visitor);
     inspector.journal();
     return inspector.report();
   }

@@ -33,11 +33,11 @@ record HostDirectory(Path root) {
     return groups().resolve(Long.toString(number));
   }
 
-  private Path groups() {
+  Path groups() {
     return root.resolve("groups");
   }
 
-  private Path identity() {
+  Path identity() {
     return root.resolve("identity");
   }
 

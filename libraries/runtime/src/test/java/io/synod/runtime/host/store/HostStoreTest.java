@@ -19,6 +19,7 @@ import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
+import io.synod.files.Volume;
 import io.synod.runtime.BreakableStorage;
 import io.synod.runtime.Synod;
 import io.synod.runtime.config.ConfigurationInputs;
@@ -27,6 +28,7 @@ import io.synod.runtime.store.Journals;
 import io.synod.runtime.store.OsVolume;
 import io.synod.runtime.store.Stores;
 import io.synod.storage.file.FileStoragePlugin;
+import io.synod.storage.file.JournalInspector;
 import io.synod.storage.memory.MemoryStoragePlugin;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -309,6 +311,23 @@ class HostStoreTest {
     byte[] content = Files.readAllBytes(segment);
     content[new String(content, StandardCharsets.ISO_8859_1).indexOf("promise")]++;
     return Files.write(segment, content);
+  }
+
+  @Test
+  void anInspectionFindsDamageInAJournalAndInTheSnapshotOfAReplica() throws Exception {
+    withARecordInTheColdJournal();
+    restart();
+    snapshot(started(3));
+    store.close();
+    var silent = new JournalInspector.Visitor() {};
+    assertThat(HostInspector.inspect(data, List.of(), silent))
+        .matches(report -> report.damaged() == 0 && report.snapshots() == 1);
+    damagePromiseIn("cold");
+    Path snapshot = Volume.list(data.resolve("groups/3")).get(0);
+    byte[] content = Files.readAllBytes(snapshot);
+    content[content.length - 1]++;
+    Files.write(snapshot, content);
+    assertThat(HostInspector.inspect(data, List.of(), silent).damaged()).isEqualTo(2);
   }
 
   @Test
