@@ -55,6 +55,16 @@ public abstract class ForwardingStateMachine implements StateMachine {
   }
 
   @Override
+  public Optional<byte[]> describeOrigin() {
+    return inner().describeOrigin();
+  }
+
+  @Override
+  public void acceptOrigin(byte[] ofCluster) {
+    inner().acceptOrigin(ofCluster);
+  }
+
+  @Override
   public byte[] query(ByteBuffer query) {
     return inner().query(query);
   }

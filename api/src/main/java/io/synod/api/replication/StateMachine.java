@@ -6,6 +6,7 @@ import io.synod.api.storage.SnapshotContent;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -25,8 +26,8 @@ import java.util.OptionalLong;
  * {@code Node.close()}, which returns at once there; the node stops after the method. To stop the
  * node because of an error, throw an exception instead of calling {@code System.exit()}.
  *
- * <p>An exception stops the replica only in {@code apply}, {@code endOfBatch}, {@code applyNote}
- * and {@code restore}; docs/user-code.md describes what happens in each case.
+ * <p>An exception stops the replica only in {@code apply}, {@code endOfBatch}, {@code applyNote},
+ * {@code restore} and the methods for the origin; docs/user-code.md describes each case.
  */
 public interface StateMachine {
   /** The position of a command in the log, and its time. */
@@ -178,6 +179,27 @@ public interface StateMachine {
    * @param note read-only, and valid during the call only, from position to limit
    */
   default void applyNote(ByteBuffer note) {}
+
+  /**
+   * Describes the state before the first command, for example by a hash of the data that it is
+   * loaded with; empty if replicas need not compare it. The leader writes it into the log. It must
+   * be the same in all releases of the application, and small, like a command. The node may ask at
+   * any time, also after commands. Every exception stops this replica.
+   */
+  default Optional<byte[]> describeOrigin() {
+    return Optional.empty();
+  }
+
+  /**
+   * Gets the first {@linkplain #describeOrigin origin} in the log, unless this replica has restored
+   * a snapshot. It follows commands if the log began without one. Throw if this replica has begun
+   * with another state: every exception stops it. The default compares the bytes.
+   */
+  default void acceptOrigin(byte[] ofCluster) {
+    if (describeOrigin().filter(own -> !Arrays.equals(own, ofCluster)).isPresent()) {
+      throw new IllegalStateException("describeOrigin() differs from that of the cluster");
+    }
+  }
 
   /**
    * A command that a host submits before it deletes this group; empty if the group may always be

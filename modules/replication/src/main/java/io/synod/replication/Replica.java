@@ -164,7 +164,8 @@ public final class Replica implements ReplicatedStateMachine {
 
   /** Sets what tells a new leader that its log may lack the time after a deadline. */
   public void holdFirstReadsWhile(BooleanSupplier timeIsMissing) {
-    readService.holdFirstReadsWhile(timeIsMissing);
+    readService.holdFirstReadsWhile(
+        () -> timeIsMissing.getAsBoolean() || applier.origin().isAwaited());
   }
 
   /** Before the start: applies the log that is delivered, except for its last bytes. */
@@ -411,6 +412,7 @@ public final class Replica implements ReplicatedStateMachine {
 
   public void endOfTurn() {
     limits.endOfTurn();
+    applier.origin().propose(broadcast);
     boolean leads = broadcast.leading();
     if (leads && !led) {
       sendAgain(); // entries from an earlier ballot of this node are lost

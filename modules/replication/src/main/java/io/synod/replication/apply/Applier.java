@@ -56,6 +56,7 @@ public final class Applier implements StateMachine.Context {
   private final StateMachine machine;
   private final SessionTable sessions;
   private final Callers callers;
+  private final OriginCheck origin;
   private final long oldTimeoutMillis;
   private final Batch.Visitor visitor = this::apply;
   private LogKind kind = LogKind.EMPTY;
@@ -96,6 +97,7 @@ public final class Applier implements StateMachine.Context {
     this.machine = machine;
     this.sessions = sessions;
     this.callers = callers;
+    this.origin = new OriginCheck(machine);
   }
 
   @Override
@@ -190,6 +192,10 @@ public final class Applier implements StateMachine.Context {
     return notes;
   }
 
+  public OriginCheck origin() {
+    return origin;
+  }
+
   public SessionTable sessions() {
     return sessions;
   }
@@ -251,6 +257,7 @@ public final class Applier implements StateMachine.Context {
    */
   private void apply(int at, ByteBuffer bytes) {
     if (!EntryCheck.isValid(bytes, format)) {
+      origin.read(bytes);
       return;
     }
     index = at;
@@ -470,6 +477,7 @@ public final class Applier implements StateMachine.Context {
     old = kind == LogKind.OLD ? head.log() : null;
     sessions.clear(kind == LogKind.OLD ? 0 : head.log().sweptAt());
     UserCode.restore(machine, in, applied);
+    origin.restored(format);
     return head.eras();
   }
 
@@ -483,6 +491,7 @@ public final class Applier implements StateMachine.Context {
       throw new IOException("the snapshot is damaged: " + e.getMessage(), e);
     }
     UserCode.restore(machine, in, applied);
+    origin.restored(format);
     return eras;
   }
 

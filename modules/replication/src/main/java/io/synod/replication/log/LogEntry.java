@@ -17,6 +17,7 @@ import java.util.Optional;
  * format      version (4 bytes)
  * too large   session, sequence, answered, the largest command that the leader accepts
  * note        the bytes of the state machine
+ * origin      the bytes by which the state machine describes its initial state
  * verify      a random number, by which the node that has asked recognizes the entry
  * </pre>
  *
@@ -30,6 +31,7 @@ public final class LogEntry {
   public static final byte SKIP = 4;
   public static final byte FORMAT = 5;
   public static final byte TOO_LARGE = 6;
+  public static final byte ORIGIN = 20;
   public static final byte NOTE = 11;
   public static final byte VERIFY = 10;
 
@@ -49,6 +51,10 @@ public final class LogEntry {
     System.arraycopy(payload, 0, entry, COMMAND_HEADER, payload.length);
     ByteBuffer.wrap(entry).put(COMMAND).putLong(session).putLong(sequence).putLong(answered);
     return entry;
+  }
+
+  public static byte[] origin(byte[] description) {
+    return ByteBuffer.allocate(1 + description.length).put(ORIGIN).put(description).array();
   }
 
   /** The bytes that a client has submitted; empty if the entry is not a command. */

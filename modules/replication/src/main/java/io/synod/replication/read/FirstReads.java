@@ -10,7 +10,8 @@ import java.util.function.LongConsumer;
 
 /**
  * Holds back the first read indices of a leader until its log has the current time. Otherwise these
- * reads would show keys and leases that ended while the cluster was down. Loop thread only.
+ * reads would show keys and leases that ended while the cluster was down. They also wait for
+ * the origin of the state. Loop thread only.
  */
 final class FirstReads {
   /** Reads must go on if the leader cannot write. */

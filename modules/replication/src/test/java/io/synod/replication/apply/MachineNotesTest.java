@@ -50,6 +50,11 @@ class MachineNotesTest {
       replicas = StandardCharsets.UTF_8.decode(note).toString();
     }
 
+    @Override
+    public Optional<byte[]> describeOrigin() {
+      return Optional.of(bytes("own"));
+    }
+
     private void check() {
       if (broken) {
         throw new IllegalArgumentException("broken");
@@ -142,5 +147,26 @@ class MachineNotesTest {
     assertThat(sent(LogEntry.COMMAND).stream().map(entry -> StandardCharsets.UTF_8
         .decode(LogEntry.payload(ByteBuffer.wrap(entry)).orElseThrow()).toString()))
         .containsExactly("a", "c", "");
+  }
+
+  @Test
+  void eachLeadershipProposesTheOriginUntilTheLogHasOne() {
+    byte[] own = LogEntry.origin(bytes("own"));
+    for (int leadership = 0; leadership < 2; leadership++) {
+      assertThat(sent(LogEntry.ORIGIN)).containsExactly(own);
+      assertThat(sent(LogEntry.ORIGIN)).isEmpty();
+      broadcast.leading(false);
+      replica.endOfTurn();
+      broadcast.leading(true);
+    }
+    decide(own);
+    decide(LogEntry.origin(bytes("only the first one counts")));
+    assertThat(sent(LogEntry.ORIGIN)).isEmpty();
+  }
+
+  @Test
+  void anotherOriginStopsTheReplica() {
+    assertThatThrownBy(() -> decide(LogEntry.origin(bytes("other"))))
+        .hasMessageContaining("another initial state than its cluster");
   }
 }
