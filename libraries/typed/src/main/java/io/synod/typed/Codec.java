@@ -12,6 +12,7 @@ import java.lang.reflect.TypeVariable;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -99,6 +100,10 @@ final class Codec {
 
   ValueCodecs values() {
     return values;
+  }
+
+  List<RecordField> fieldsOf(Class<?> record) {
+    return ((RecordSerializer) kryo.getSerializer(record)).fields();
   }
 
   /** For encoders and decoders of a whole state. */
@@ -263,8 +268,17 @@ final class Codec {
 
   /** Throws a {@link ResultNotEncodedException} if there is no result. */
   Object decodeResult(Object request, byte[] bytes) {
-    kryo.setMaxDepth(MAX_DEPTH);
-    Decoder in = new Decoder(kryo, bytes);
+    return readResult(request, new Decoder(forState(), bytes));
+  }
+
+  /** Whether an answer that can be decoded has the mark of {@link ContextUse}. */
+  boolean dependsOnContext(Object query, byte[] answer) {
+    Decoder in = new Decoder(forState(), answer);
+    readResult(query, in);
+    return !in.isAtEnd();
+  }
+
+  private Object readResult(Object request, Decoder in) {
     try {
       switch (in.readByte()) {
         case NULL:

@@ -50,6 +50,10 @@ final class RecordSerializer extends Serializer<Object> {
     constructor.setAccessible(true);
   }
 
+  List<RecordField> fields() {
+    return fields;
+  }
+
   /** The version that added a type, field or constant. */
   static int since(AnnotatedElement element) {
     Since since = element.getAnnotation(Since.class);

@@ -3,6 +3,9 @@ package io.synod.typed;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.typed.CommandFailedException.Effect;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
 
 /** Decodes commands and outcomes for clients. Any thread may call. */
 public final class Requests {
@@ -45,5 +48,23 @@ public final class Requests {
       throw new QueryFailedException(true, unavailable.detail());
     }
     throw new QueryFailedException(false, ((ReadOutcome.Failed) outcome).detail());
+  }
+
+  /** Whether the query has read its {@link Context} for this answer, which must have a value. */
+  public static boolean dependsOnContext(
+      Types<?> types, Query<?, ?> query, ReadOutcome.Answer answer) {
+    return types.use(codec -> codec.dependsOnContext(query, answer.result()));
+  }
+
+  /** Whether a query or an answer contains no collection, map or array. */
+  public static boolean isImmutable(Types<?> types, Object value) {
+    if (value instanceof Optional<?> optional) {
+      return isImmutable(types, optional.orElse(null));
+    } else if (value instanceof Record) {
+      return types.use(codec -> codec.fieldsOf(value.getClass())).stream()
+          .allMatch(field -> isImmutable(types, field.held(value)));
+    }
+    return !(value instanceof Collection<?> || value instanceof Map<?, ?>
+        || value instanceof byte[]);
   }
 }

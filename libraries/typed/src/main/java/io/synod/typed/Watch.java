@@ -4,7 +4,6 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
@@ -56,7 +55,8 @@ public final class Watch implements AutoCloseable {
   /** The next read begins after this one, so the fields need no lock. */
   private void compare(ReadOutcome.Answer answer) {
     index = answer.index();
-    if (!closed && !Codec.isHeldBack(answer.result()) && !Arrays.equals(last, answer.result())) {
+    if (!closed && !Codec.isHeldBack(answer.result())
+        && (last == null || !ContextUse.isSameAnswer(last, answer.result()))) {
       last = answer.result();
       report(answer);
     }

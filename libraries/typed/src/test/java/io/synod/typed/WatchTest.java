@@ -48,4 +48,16 @@ class WatchTest {
           .containsExactly(100L, 3L, 4L);
     }
   }
+
+  @Test
+  void theMarkForTheUseOfTheContextIsNoChange() throws InterruptedException {
+    var watch = new Watch(this::read, got -> reported.add(got.index().number()), Duration.ZERO);
+    try (watch) {
+      int index = 0;
+      for (byte[] answer : new byte[][] {{1, 5}, {1, 5, 0}, {1, 6, 0}}) {
+        reads.take().answer().complete(new ReadOutcome.Answer(InstanceId.of(++index), answer));
+      }
+      assertThat(List.of(reported.take(), reported.take())).containsExactly(1L, 3L);
+    }
+  }
 }

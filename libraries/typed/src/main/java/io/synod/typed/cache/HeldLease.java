@@ -1,7 +1,6 @@
 package io.synod.typed.cache;
 
 import io.synod.typed.Keys;
-import io.synod.typed.Query;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +10,7 @@ import java.util.Set;
 /** A lease as its holder knows it, from the request on. Only {@link #use} needs no step. */
 final class HeldLease {
   private final LeaseCommands.Acquire request;
-  private final Set<Query<?, ?>> cached = new LinkedHashSet<>();
+  private final Set<Object> cached = new LinkedHashSet<>();
   private Optional<LeaseCommands.Grant> grant = Optional.empty();
   private int writes;
   /** Rises with each write of the holder. */
@@ -31,7 +30,7 @@ final class HeldLease {
     return request.id();
   }
 
-  Set<Query<?, ?>> cached() {
+  Set<Object> cached() {
     return cached;
   }
 

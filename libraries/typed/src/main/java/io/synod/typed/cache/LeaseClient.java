@@ -9,6 +9,7 @@ import io.synod.typed.Requests;
 import io.synod.typed.TypedClient;
 import io.synod.typed.Types;
 import io.synod.typed.commit.LockWait;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -21,8 +22,8 @@ import java.util.function.Consumer;
  *
  * <p>Answers are linearizable while no monotonic clock of a client or node drifts more than
  * {@link Leases.Terms#driftPercent}. A paused process is safe. <b>A suspended machine is not</b>,
- * because its clock stops. Queries must not depend on their {@link Context}. Neither a query nor
- * its answer may be changed later, because they are kept.
+ * because its clock stops. An answer for which the query has read its {@link Context} is not
+ * cached. One that contains a collection or an array is copied for each caller.
  *
  * <p>Any thread may call. Methods that return no stage may block, also if the thread is
  * interrupted; do not call them in callbacks of the node or client. Stages complete on the thread
@@ -89,7 +90,8 @@ public final class LeaseClient<S extends Leases.In> implements AutoCloseable {
   @SuppressWarnings("unchecked") // an equal query has had this answer
   public <R> R query(Query<? super S, R> query) {
     Answers.Cached cached = current(query);
-    return cached != null ? (R) cached.value() : LockWait.repeat(() -> join(queryAsync(query)));
+    return cached != null ? (R) cached.value().get()
+        : LockWait.repeat(() -> join(queryAsync(query)));
   }
 
   /** As {@link #query}, without waiting; the stage fails with the same exceptions. */
@@ -97,13 +99,23 @@ public final class LeaseClient<S extends Leases.In> implements AutoCloseable {
   public <R> CompletionStage<R> queryAsync(Query<? super S, R> query) {
     Answers.Cached cached = current(query);
     if (cached != null) {
-      return CompletableFuture.completedFuture((R) cached.value());
+      return CompletableFuture.completedFuture((R) cached.value().get());
+    }
+    Link.Question<R> question;
+    try {
+      question = new Link.Question<>(query, link.types().encode(query));
+    } catch (RuntimeException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+    cached = current(ByteBuffer.wrap(question.encoded()));
+    if (cached != null) {
+      return CompletableFuture.completedFuture((R) cached.value().get());
     }
     List<String> keys = Lease.keysFor(query);
-    return begin(caller -> reads.query(query, keys, caller));
+    return begin(caller -> reads.query(question, keys, caller));
   }
 
-  private Answers.Cached current(Query<?, ?> query) {
+  private Answers.Cached current(Object query) {
     Answers.Cached cached = answers.get(query);
     return cached != null && cached.lease().use(link.now()) ? cached : null;
   }

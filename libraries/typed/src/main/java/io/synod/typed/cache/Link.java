@@ -36,8 +36,14 @@ final class Link {
   private final Timers timers;
   private Deque<Runnable> afterwards;
 
-  /** {@code bytes} is the size of query and answer. */
-  record Answer<R>(R value, InstanceId index, long bytes) {}
+  /** A query, and its bytes at the moment of the call. The caller may change it afterwards. */
+  record Question<R>(Query<?, R> query, byte[] encoded) {}
+
+  record Answer<R>(R value, ReadOutcome.Answer encoded) {
+    InstanceId index() {
+      return encoded.index();
+    }
+  }
 
   /** In real time. */
   Link(Types<?> types, TypedClient.Submitter submitter, TypedClient.Reader reader) {
@@ -94,14 +100,17 @@ final class Link {
 
   <R> void read(ReadMode mode, InstanceId minIndex, Query<?, R> query,
       BiConsumer<Answer<R>, Throwable> then) {
-    call(() -> {
-      byte[] encoded = types.encode(query);
-      return reader.read(mode, minIndex, encoded).thenApply(outcome -> {
-        R value = Requests.answer(types, query, outcome);
-        ReadOutcome.Answer answer = (ReadOutcome.Answer) outcome;
-        return new Answer<>(value, answer.index(), (long) encoded.length + answer.result().length);
-      });
-    }, then);
+    call(() -> ask(mode, minIndex, new Question<>(query, types.encode(query))), then);
+  }
+
+  /** A linearizable read for the application. */
+  <R> void read(Question<R> question, BiConsumer<Answer<R>, Throwable> then) {
+    call(() -> ask(ReadMode.LINEARIZABLE, InstanceId.NONE, question), then);
+  }
+
+  private <R> CompletionStage<Answer<R>> ask(ReadMode mode, InstanceId least, Question<R> asked) {
+    return reader.read(mode, least, asked.encoded()).thenApply(outcome ->
+        new Answer<>(Requests.answer(types, asked.query(), outcome), (ReadOutcome.Answer) outcome));
   }
 
   private <R> void call(Supplier<CompletionStage<R>> request, BiConsumer<R, Throwable> then) {

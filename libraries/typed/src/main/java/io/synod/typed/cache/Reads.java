@@ -1,9 +1,7 @@
 package io.synod.typed.cache;
 
-import io.synod.api.model.InstanceId;
 import io.synod.api.replication.Outcome;
-import io.synod.api.replication.ReadMode;
-import io.synod.typed.Query;
+import io.synod.typed.Requests;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -21,9 +19,9 @@ final class Reads {
     this.answers = answers;
   }
 
-  <R> void query(Query<?, R> query, List<String> keys, CompletableFuture<R> caller) {
+  <R> void query(Link.Question<R> query, List<String> keys, CompletableFuture<R> caller) {
     if (keys.isEmpty()) { // no write would revoke its lease
-      link.read(ReadMode.LINEARIZABLE, InstanceId.NONE, query,
+      link.read(query,
           (answer, failure) -> link.tell(caller, failure == null ? answer.value() : null, failure));
       return;
     }
@@ -60,13 +58,14 @@ final class Reads {
     });
   }
 
-  private <R> void read(Query<?, R> query, HeldLease lease, CompletableFuture<R> caller) {
+  private <R> void read(Link.Question<R> query, HeldLease lease, CompletableFuture<R> caller) {
     OptionalLong before = lease.steadyVersion();
     lease.use(link.now());
-    link.read(ReadMode.LINEARIZABLE, InstanceId.NONE, query, (answer, failure) -> {
+    link.read(query, (answer, failure) -> {
       if (failure == null && holder.has(lease) && before.isPresent()
-          && before.equals(lease.steadyVersion())) {
-        answers.put(query, answer, lease);
+          && before.equals(lease.steadyVersion())
+          && !Requests.dependsOnContext(link.types(), query.query(), answer.encoded())) {
+        answers.put(link.types(), query, answer, lease);
       }
       link.tell(caller, failure == null ? answer.value() : null, failure);
     });
