@@ -177,6 +177,65 @@ class StateOnDiskTest {
   }
 
   @Test
+  void initialEntriesOutlastTheMoveToDiskWithAndWithoutASnapshot() throws Exception {
+    try (Warehouses all = new Warehouses(directory)) {
+      all.stock.put("item 0", 1_000L);
+      all.machines = () -> Warehouses.inHeap(Map.of("item 0", 1_000L));
+      all.start();
+      all.restock(0, 2);
+      all.snapshot(0);
+      all.machines = Warehouse::machine;
+      for (int node = 0; node < 3; node++) {
+        all.nodes.stop(node);
+        all.nodes.start(node);
+        all.assertComplete(node);
+      }
+    }
+  }
+
+  @Test
+  void aReplicaWithAnotherInitialStateStopsUntilItGetsTheRightOne() throws Exception {
+    try (Warehouses all = new Warehouses(directory)) {
+      all.machines = Warehouses::inHeap;
+      all.start();
+      all.restock(2, 1);
+      all.nodes.stop(2);
+      all.machines = () -> Warehouses.inHeap(Map.of("item 0", 5L));
+      assertThatThrownBy(() -> {
+        all.nodes.start(2);
+        join(all.nodes.node(2).stopped());
+      }).hasMessageContainingAll("another initial state", "Inventory.free");
+      if (all.nodes.running().contains(2)) {
+        all.nodes.kill(2);
+      }
+      all.machines = Warehouses::inHeap;
+      all.nodes.start(2);
+      all.assertComplete(2);
+    }
+  }
+
+  @Test
+  void aDamagedCheckpointStopsItsNodeWhichHasAllDataAfterARestart() throws Exception {
+    try (Warehouses all = new Warehouses(directory)) {
+      all.start();
+      all.restock(2, 1);
+      all.snapshot(2);
+      all.restock(2, ITEMS);
+      for (Path file : Volume.list(all.nodes.data(2).resolve("synod-state/work"))) {
+        if (file.toString().contains("MANIFEST")) {
+          Files.write(file, new byte[4], StandardOpenOption.WRITE);
+        }
+      }
+      assertThatThrownBy(() -> join(all.nodes.node(2).backup()).close());
+      assertThatThrownBy(() -> join(all.nodes.node(2).stopped()))
+          .hasMessageContainingAll("MANIFEST", "start the node again");
+      all.nodes.kill(2);
+      all.nodes.start(2);
+      all.snapshot(2);
+    }
+  }
+
+  @Test
   void anIoErrorInApplyStopsOneReplicaAndLosesNothing() throws Exception {
     try (Warehouses all = new Warehouses(directory)) {
       all.nodes.start(0);

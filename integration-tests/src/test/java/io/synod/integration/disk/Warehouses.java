@@ -52,8 +52,12 @@ final class Warehouses implements AutoCloseable {
 
   /** The same inventory with maps. */
   static StateMachine inHeap() {
+    return inHeap(Map.of());
+  }
+
+  static StateMachine inHeap(Map<String, Long> free) {
     return new TypedStateMachine<>(io.synod.examples.embedding.Inventory.TYPES,
-        new io.synod.examples.embedding.Inventory(Map.of(), Map.of()));
+        new io.synod.examples.embedding.Inventory(free, Map.of()));
   }
 
   static TypedClient<Inventory> shop(Node node) {

@@ -9,6 +9,7 @@ import io.synod.typed.TypedStateMachine;
 import io.synod.typed.Types;
 import io.synod.typed.blocks.Counters;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
@@ -197,5 +198,33 @@ class LeaseClientTest {
     cluster.pass(5);
     assertThat(addPlainly("a")).isInstanceOf(Outcome.Applied.class);
     assertThatThrownBy(() -> ann.query(new Counters.Value("a"))).hasMessageContaining("closed");
+  }
+
+  @Test
+  void anAnswerIsCachedOnlyIfItsQueryHasNotReadTheContext() {
+    for (int part = 0; part <= 4; part++) {
+      cluster.millis(ann.queryAsync(new Tally.FromContext(part)));
+      assertThat(cluster.millis(ann.queryAsync(new Tally.FromContext(part))) == 0)
+          .as("part %s is cached", part).isEqualTo(part == 4);
+    }
+  }
+
+  @Test
+  void aCallerThatChangesAnAnswerDoesNotChangeTheCache() {
+    Tally.Values values = new Tally.Values(List.of("a"));
+    cluster.millis(ann.queryAsync(values).thenAccept(List::clear));
+    assertThat(cluster.millis(ann.queryAsync(values).thenAccept(List::clear))).isZero();
+    assertThat(ann.query(values)).containsExactly(0L);
+  }
+
+  @Test
+  void aQueryThatIsChangedLaterDoesNotGetItsEarlierAnswer() {
+    millisToAdd(ann, "BB");
+    Tally.Values values = new Tally.Values(new ArrayList<>(List.of("Aa")));
+    cluster.millis(ann.queryAsync(values));
+    values.names().set(0, "BB"); // has the same hash code
+    CompletionStage<List<Long>> second = ann.queryAsync(values);
+    cluster.millis(second);
+    assertThat(second).isCompletedWithValue(List.of(1L));
   }
 }

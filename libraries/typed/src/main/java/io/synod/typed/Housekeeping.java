@@ -11,4 +11,9 @@ public interface Housekeeping extends Keyed {
   default List<String> keys() {
     return List.of();
   }
+
+  /** Whether it runs code of the application whose effects an abort could not undo. */
+  default boolean prepares() {
+    return false;
+  }
 }

@@ -8,10 +8,14 @@ import java.util.Optional;
 public final class StoredTables {
   private StoredTables() {}
 
-  /** A state machine whose tables are in that store, and not in the stream of its snapshots. */
+  /**
+   * A state machine whose tables are in that store, and not in the stream of its snapshots. Only a
+   * new store gets the entries of {@code initial}.
+   */
   public static <S> TypedStateMachine<S> machine(
-      Types<S> types, S initial, SortedBytes.Store store) {
-    return new TypedStateMachine<>(types, initial, Optional.of(store));
+      Types<S> types, S initial, SortedBytes.Store store, boolean isNew) {
+    return new TypedStateMachine<>(
+        types, initial, Optional.of(store), isNew ? Tables.Source.INITIAL : Tables.Source.STORE);
   }
 
   /** The tables of that machine in a view of its store, in the form that replicas compare. */

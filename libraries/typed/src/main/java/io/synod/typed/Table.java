@@ -1,5 +1,6 @@
 package io.synod.typed;
 
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,7 +25,7 @@ import java.util.function.BinaryOperator;
  * @param <V> any type that {@link Types} allows for a field
  */
 public final class Table<K, V> {
-  /** The entries that a snapshot has brought, until the table gets its place. */
+  /** The entries of a snapshot or the initial state, until the table gets its place. */
   private Map<?, ?> unplaced;
   private Tables.Place place;
 
@@ -35,6 +36,11 @@ public final class Table<K, V> {
   /** For the initial state. It cannot be used itself: the state machine works with a copy. */
   public static <K, V> Table<K, V> empty() {
     return new Table<>(Map.of());
+  }
+
+  /** As {@link #empty}, for an initial state in which the table has these entries. */
+  public static <K, V> Table<K, V> of(Map<K, V> entries) {
+    return new Table<>(new LinkedHashMap<>(entries));
   }
 
   /** The value of that key, if it has one. */

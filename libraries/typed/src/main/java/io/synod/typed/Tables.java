@@ -1,6 +1,7 @@
 package io.synod.typed;
 
 import com.esotericsoftware.kryo.kryo5.io.Output;
+import io.synod.api.replication.CommandRejectedException;
 import io.synod.typed.bytes.HeapBytes;
 import io.synod.typed.bytes.Overlay;
 import io.synod.typed.bytes.SortedBytes;
@@ -29,13 +30,22 @@ final class Tables {
   private final Types<?> types;
   private final SortedBytes.Store store;
   private final boolean onDisk;
+  private final Source source;
   private final Overlay ofCommand;
-  private boolean inCommand;
+  private Access access = Access.READ;
+  private boolean used;
   /** The highest version of the application that an entry has needed since the last restore. */
   private int version = 1;
 
-  /** Gives the tables of a state their places, and moves entries from a snapshot there. */
-  Tables(Types<?> types, Object state, Optional<SortedBytes.Store> disk) {
+  /** What the code that runs may do. */
+  enum Access { READ, PREPARE, WRITE }
+
+  /** Where the entries come from: the state, which is initial or restored, or only the store. */
+  enum Source { INITIAL, SNAPSHOT, STORE }
+
+  /** Gives the tables of a state their places. */
+  Tables(Types<?> types, Object state, Optional<SortedBytes.Store> disk, Source source) {
+    this.source = source;
     this.types = types;
     this.store = disk.orElseGet(HeapBytes::new);
     this.onDisk = disk.isPresent();
@@ -46,12 +56,35 @@ final class Tables {
         ValueCodecs codecs = types.use(Codec::values);
         Place place = new Place(i, fields[i], codecs);
         places.add(place);
-        ((Table<?, ?>) RecordField.of(fields[i], codecs).held(state)).moveTo(place)
-            .forEach((key, value) -> store.put(place.key(key), place.encode(value)));
+        Map<?, ?> entries =
+            ((Table<?, ?>) RecordField.of(fields[i], codecs).held(state)).moveTo(place);
+        if (source != Source.STORE) {
+          fill(i, entries);
+        }
       } else {
         requireNoEntries(i, fields[i]);
       }
     }
+  }
+
+  /** Adds entries to the table in that field, outside of a command. */
+  void fill(int field, Map<?, ?> entries) {
+    Place place = places.stream().filter(one -> one.number == field).findFirst().orElseThrow();
+    entries.forEach((key, value) -> store.put(place.key(key), place.encode(value)));
+  }
+
+  /** Before a snapshot without files is imported: it may lack entries of the initial state. */
+  void dropInitialEntries() {
+    if (onDisk && source == Source.INITIAL) {
+      List<byte[]> keys = new ArrayList<>();
+      places.forEach(one -> store.scan(one.first(), one.end(), (key, value) -> keys.add(key)));
+      keys.forEach(key -> store.put(key, null));
+    }
+  }
+
+  /** Whether a command has run, even if it was rejected. */
+  boolean wereUsed() {
+    return used;
   }
 
   /** A map has the layout of a table, but a snapshot with files would leave it empty. */
@@ -71,9 +104,10 @@ final class Tables {
   }
 
   /** Runs a command. Its changes reach the store only if it returns. */
-  <T> T change(Supplier<T> command) {
+  <T> T change(Access allowed, Supplier<T> command) {
     int versionBefore = version;
-    inCommand = true;
+    access = allowed;
+    used = true;
     try {
       T result = command.get();
       ofCommand.drain(0, store::put);
@@ -82,7 +116,7 @@ final class Tables {
       version = versionBefore;
       throw e;
     } finally {
-      inCommand = false;
+      access = Access.READ;
       ofCommand.discard();
     }
   }
@@ -133,8 +167,11 @@ final class Tables {
 
     /** A null value deletes the key. */
     void put(Object key, Object value) {
-      if (!inCommand) {
+      if (access == Access.READ) {
         throw new IllegalStateException("only a command may change the table " + name);
+      } else if (access == Access.PREPARE) {
+        throw new CommandRejectedException("prepare() may not change the table " + name
+            + ", because the transaction can still abort: make the change in commit()");
       }
       ofCommand.put(key(key), value == null ? null : encode(value));
       if (value != null && version < types.version()) {

@@ -10,6 +10,7 @@ import io.synod.api.replication.OlderReleaseException;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.typed.bytes.SortedBytes;
+import io.synod.typed.cache.Leases;
 import io.synod.typed.commit.Retire;
 import io.synod.typed.commit.Transactions;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Replicates one record as the state of an application; see {@link Types}. All replicas reject
@@ -35,11 +37,14 @@ import java.util.TreeMap;
  * @param <S> the state
  */
 public final class TypedStateMachine<S> implements StateMachine {
+  /** The log format from which all replicas refuse a write to a table in {@code prepare}. */
+  private static final int PREPARE_ONLY_READS_SINCE = 4;
   private static final String NEW_CHECKS = "Start this node with a release that accepts what was"
       + " accepted before; a new check belongs into apply(), from a new version on";
 
   private final Types<S> types;
   private final Layout layout;
+  private final InitialState origin;
   private final SnapshotFormat snapshots;
   private final Optional<SortedBytes.Store> disk;
   private Tables tables;
@@ -53,24 +58,37 @@ public final class TypedStateMachine<S> implements StateMachine {
   private String firstRefusal = "";
 
   /**
-   * Begins with {@code initial}, which must be equal at all replicas. The state machine uses a
-   * copy, whose collections can be changed even if those of {@code initial} cannot.
+   * Begins with {@code initial}, which must be equal at all replicas: one that applies the log to
+   * another state stops. The state machine uses a copy, whose collections can be changed even if
+   * those of {@code initial} cannot.
    *
    * @throws IllegalArgumentException if a type has no number, or a field has an unknown type
    */
   public TypedStateMachine(Types<S> types, S initial) {
-    this(types, initial, Optional.empty());
+    this(types, initial, Optional.empty(), Tables.Source.INITIAL);
   }
 
-  TypedStateMachine(Types<S> types, S initial, Optional<SortedBytes.Store> disk) {
+  TypedStateMachine(
+      Types<S> types, S initial, Optional<SortedBytes.Store> disk, Tables.Source entries) {
     this.disk = disk;
     this.types = types;
     this.layout = Layout.of(types);
     this.snapshots = new SnapshotFormat(types);
     byte[] copy = types.encode(new ReplicatedState(0, 1, new TreeMap<>(), initial));
     this.now = types.decode(ReplicatedState.class, copy, 1);
-    this.tables = new Tables(types, now.state(), disk);
+    this.origin = new InitialState(types, layout, now.state());
+    this.tables = new Tables(types, now.state(), disk, entries);
     this.guards = new Guards(types, now);
+  }
+
+  @Override
+  public Optional<byte[]> describeOrigin() {
+    return Optional.of(origin.describe());
+  }
+
+  @Override
+  public void acceptOrigin(byte[] ofCluster) {
+    origin.accept(ofCluster, tables);
   }
 
   /**
@@ -107,13 +125,19 @@ public final class TypedStateMachine<S> implements StateMachine {
     }
     guards.check(command(decoded), context);
     ReplicatedState next = now.applied(context.tokenFloor());
-    Object result = tables.change(() -> apply(content, next, context));
+    Object result = tables.change(access(content, context), () -> apply(content, next, context));
     if (decoded instanceof Wrapping<?>) {
       apply(command(decoded), next, context);
     }
     now = next;
     emit(content, result, context);
     return result(content, result);
+  }
+
+  private static Tables.Access access(Command<?, ?> command, Context log) {
+    return command instanceof Housekeeping step && step.prepares()
+        && log.logFormat() >= PREPARE_ONLY_READS_SINCE
+        ? Tables.Access.PREPARE : Tables.Access.WRITE;
   }
 
   private <R> R apply(Command<S, R> command, ReplicatedState next, Context log) {
@@ -278,8 +302,9 @@ public final class TypedStateMachine<S> implements StateMachine {
     if (obstacle.isPresent()) {
       return types.use(codec -> codec.encodeHeldBack(obstacle.get()));
     }
-    Object answer = query(decoded).answer(state(), now.context(context.timeMillis()));
-    return result(decoded, answer);
+    Supplier<byte[]> answer =
+        () -> result(decoded, query(decoded).answer(state(), now.context(context.timeMillis())));
+    return now.state() instanceof Leases.In ? ContextUse.marking(answer) : answer.get();
   }
 
   @Override
@@ -323,7 +348,8 @@ public final class TypedStateMachine<S> implements StateMachine {
       SnapshotFormat.Head head = snapshots.head(content);
       requireFit(head.version(), head.agreement());
       advance(snapshots.decode(content), head.agreement());
-      tables = new Tables(types, now.state(), disk);
+      tables.dropInitialEntries();
+      tables = new Tables(types, now.state(), disk, Tables.Source.SNAPSHOT);
       guards = new Guards(types, now);
     } catch (RuntimeException e) {
       throw new IOException("cannot read the snapshot: " + e.getMessage()

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 public final class Replica<S> {
   private final TypedStateMachine<S> machine;
   private final TypedClient<S> client;
+  private int logFormat = 1;
   private long instance;
 
   /** A replica that has applied nothing. */
@@ -25,6 +26,12 @@ public final class Replica<S> {
         (mode, index, query) -> CompletableFuture.completedStage(
             new ReadOutcome.Answer(
                 InstanceId.of(instance), machine.query(context(), ByteBuffer.wrap(query)))));
+  }
+
+  /** Later commands have this format of the log. */
+  public Replica<S> inFormat(int version) {
+    logFormat = version;
+    return this;
   }
 
   /** Submits to this replica only. */
@@ -65,6 +72,11 @@ public final class Replica<S> {
       @Override
       public long timeMillis() {
         return now * 1000;
+      }
+
+      @Override
+      public int logFormat() {
+        return logFormat;
       }
     };
   }

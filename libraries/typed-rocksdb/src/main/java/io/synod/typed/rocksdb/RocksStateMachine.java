@@ -58,7 +58,7 @@ public final class RocksStateMachine<S> extends ForwardingStateMachine implement
       } else if (format[0] != FORMAT) {
         throw new IOException(Release.current().cannotRead(directory, format[0], FORMAT));
       }
-      typed = StoredTables.machine(types, initial, store);
+      typed = StoredTables.machine(types, initial, store, format == null);
     } catch (IOException | RuntimeException e) {
       store.close();
       throw e;

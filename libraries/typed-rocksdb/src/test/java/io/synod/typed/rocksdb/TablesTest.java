@@ -222,6 +222,25 @@ class TablesTest {
     to.restore(new ByteArrayInputStream(out.toByteArray()));
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anInitialEntryThatASnapshotLacksDoesNotComeBack(boolean withFiles) throws IOException {
+    var seeded =
+        new RocksStateMachine<>(TYPES, new State(Table.of(Map.of(KEY, 7L)), Table.empty()));
+    Path files = Files.createDirectory(directory.resolve("snapshot"));
+    if (withFiles) {
+      disk.snapshotFiles(files).finish();
+    }
+    seeded.open(files);
+    try {
+      assertThat(client(seeded).query(new Rows(false))).hasSize(withFiles ? 0 : 1);
+      copy(withFiles ? disk : new TypedStateMachine<>(TYPES, EMPTY), seeded);
+      assertThat(client(seeded).query(new Rows(false))).isEmpty();
+    } finally {
+      seeded.close();
+    }
+  }
+
   @Test
   void aTableOnDiskCannotBecomeAnEmptyMap() throws IOException {
     client(disk).submit(new Put(KEY, 1));

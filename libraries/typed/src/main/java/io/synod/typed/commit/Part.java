@@ -20,7 +20,7 @@ import java.util.List;
 public interface Part<S, R> extends Command<S, R>, Keyed {
   /**
    * Checks that {@link #commit} is possible, and returns a value for the caller, or null. Must
-   * change nothing.
+   * change nothing. In a transaction, a write to a table is refused, and aborts it.
    *
    * @throws CommandRejectedException to abort the transaction. Every other exception stops the
    *     replica

@@ -20,6 +20,11 @@ record Prepare(TransactionId id, String group, Part<?, ?> part)
   }
 
   @Override
+  public boolean prepares() {
+    return true;
+  }
+
+  @Override
   public Vote apply(Transactions.In state, Context context) {
     if (!id.groups().contains(group)) {
       throw new CommandRejectedException("the group is none of " + id.groups());

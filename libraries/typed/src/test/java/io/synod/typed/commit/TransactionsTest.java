@@ -13,6 +13,7 @@ import io.synod.typed.Guard;
 import io.synod.typed.Keys;
 import io.synod.typed.QueryFailedException;
 import io.synod.typed.Replica;
+import io.synod.typed.Table;
 import io.synod.typed.TypedClient;
 import io.synod.typed.TypedStateMachine;
 import io.synod.typed.Types;
@@ -29,6 +30,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Groups of one replica, in which each command takes 1 s of log time. */
 class TransactionsTest {
@@ -298,5 +301,39 @@ class TransactionsTest {
     finisher.leadershipLost();
     still.timers.remove().run();
     assertThat(still.timers).isEmpty();
+  }
+
+  record Till(Table<String, Long> cash, Transactions transactions) implements Transactions.In {}
+
+  /** Writes too early. */
+  record Take(long amount) implements Part<Till, Long> {
+    @Override
+    public List<String> keys() {
+      return List.of("cash");
+    }
+
+    @Override
+    public Long prepare(Till till, Context context) {
+      long left = till.cash.merge("coins", -amount, Long::sum);
+      if (left < 0) {
+        throw new CommandRejectedException("too much");
+      }
+      return left;
+    }
+
+    @Override
+    public void commit(Till till, Context context) {}
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4, 500, 100", "4, 30, 100", "3, 30, 70"})
+  void anAbortedPartChangesNoTableOnceAllReplicasHaveThatRule(int format, long amount, long left) {
+    TypedClient<Till> till = new Replica<>(
+        Types.of(1, Till.class).add(2, Take.class).addAll(100, Transactions.TYPES),
+        new Till(Table.of(Map.of("coins", 100L)), new Transactions())).inFormat(format).client();
+    Vote vote = till.submit(new Prepare(both.id(), "a", new Take(amount)));
+    till.submit(new Finish(both.id(), false));
+    assertThat(till.submit(new Take(0))).as("alone, it may write").isEqualTo(left);
+    assertThat(vote).asString().contains(format < 4 ? "PREPARED" : "make the change in commit()");
   }
 }
