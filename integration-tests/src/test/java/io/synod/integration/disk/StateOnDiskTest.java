@@ -247,6 +247,7 @@ class StateOnDiskTest {
         }
       };
       all.nodes.start(2);
+      all.awaitVotes();
       all.restock(0, ITEMS);
       assertThatThrownBy(() -> join(all.nodes.node(2).stopped()))
           .hasMessageContaining("No space left").hasMessageContaining("do not skip the command");

@@ -67,6 +67,10 @@ final class Warehouses implements AutoCloseable {
   /** Starts the members, and waits until they have met, so that one may fail. */
   void start() {
     nodes.start();
+    awaitVotes();
+  }
+
+  void awaitVotes() {
     await().atMost(PATIENCE).until(() -> nodes.running().stream().allMatch(node ->
         !nodes.seat(node).role().votes() || join(nodes.node(node).status()).voting()));
   }

@@ -412,7 +412,7 @@ public final class Replica implements ReplicatedStateMachine {
 
   public void endOfTurn() {
     limits.endOfTurn();
-    applier.origin().propose(broadcast);
+    applier.origin().propose(context, broadcast);
     boolean leads = broadcast.leading();
     if (leads && !led) {
       sendAgain(); // entries from an earlier ballot of this node are lost

@@ -1,7 +1,9 @@
 package io.synod.replication.apply;
 
 import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.plugin.NodeContext;
 import io.synod.api.replication.StateMachine;
+import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.LogEntry;
 import java.nio.ByteBuffer;
 import java.util.Objects;
@@ -22,7 +24,7 @@ public final class OriginCheck {
 
   private final StateMachine machine;
   private Stage stage = Stage.UNCOMPARED;
-  private boolean proposed;
+  private Proposal proposal = Proposal.DUE;
 
   private enum Stage {
     /** The state comes from this replica's own initial state. */
@@ -32,23 +34,36 @@ public final class OriginCheck {
     IN_LOG
   }
 
+  /** In the present leadership of this node. */
+  private enum Proposal { DUE, MADE, IMPOSSIBLE }
+
   OriginCheck(StateMachine machine) {
     this.machine = machine;
   }
 
   /** Called before this node's own commands of the turn. */
-  public void propose(TotalOrderBroadcast broadcast) {
+  public void propose(NodeContext context, TotalOrderBroadcast broadcast) {
     if (!broadcast.leading()) {
-      proposed = false;
-    } else if (stage != Stage.IN_LOG && !proposed) {
-      proposed = own().map(LogEntry::origin).map(broadcast::broadcast)
-          .map(TotalOrderBroadcast.SubmitResult.ACCEPTED::equals).orElse(true);
+      proposal = Proposal.DUE;
+    } else if (stage != Stage.IN_LOG && proposal == Proposal.DUE) {
+      proposal = own().map(own -> offer(own, context, broadcast)).orElse(Proposal.IMPOSSIBLE);
     }
+  }
+
+  /** An entry that fits into no message would block the log. */
+  private static Proposal offer(byte[] own, NodeContext context, TotalOrderBroadcast broadcast) {
+    if (own.length > context.settings().get(ReplicationSettings.MAX_COMMAND)) {
+      context.log().warn("the replicas do not compare their initial states, because the description"
+          + " has " + own.length + " bytes: raise " + ReplicationSettings.MAX_COMMAND.key());
+      return Proposal.IMPOSSIBLE;
+    }
+    return broadcast.broadcast(LogEntry.origin(own)) == TotalOrderBroadcast.SubmitResult.ACCEPTED
+        ? Proposal.MADE : Proposal.DUE;
   }
 
   /** Whether a read at the present end of the log could show a state that nobody has compared. */
   public boolean isAwaited() {
-    return stage == Stage.UNCOMPARED && own().isPresent();
+    return stage == Stage.UNCOMPARED && proposal != Proposal.IMPOSSIBLE && own().isPresent();
   }
 
   private Optional<byte[]> own() {

@@ -35,6 +35,7 @@ class MachineNotesTest {
   /** Keeps the names of the replicas. */
   private static final class Roll implements StateMachine {
     private String replicas = "";
+    private byte[] origin = bytes("own");
     private boolean broken;
 
     @Override
@@ -52,7 +53,7 @@ class MachineNotesTest {
 
     @Override
     public Optional<byte[]> describeOrigin() {
-      return Optional.of(bytes("own"));
+      return Optional.of(origin);
     }
 
     private void check() {
@@ -168,5 +169,12 @@ class MachineNotesTest {
   void anotherOriginStopsTheReplica() {
     assertThatThrownBy(() -> decide(LogEntry.origin(bytes("other"))))
         .hasMessageContaining("another initial state than its cluster");
+  }
+
+  @Test
+  void anOriginAboveTheLimitForCommandsIsNotProposed() {
+    machine.origin =
+        new byte[context.settings().get(ReplicationSettings.MAX_COMMAND).intValue() + 1];
+    assertThat(sent(LogEntry.ORIGIN)).isEmpty();
   }
 }
