@@ -17,7 +17,9 @@ import io.synod.typed.blocks.ReplicatedMap;
 import io.synod.typed.blocks.WorkQueue;
 import io.synod.typed.rocksdb.RocksStateMachine;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,9 +45,21 @@ class ImportToDiskTest {
     }
   }
 
-  record Items() implements Query<State, Map<String, Item>> {
-    @Override public Map<String, Item> answer(State state, Context context) {
-      return state.items.scan(Integer.MAX_VALUE);
+  record Items() implements Query<State, SortedMap<String, Item>> {
+    @Override public SortedMap<String, Item> answer(State state, Context context) {
+      return new TreeMap<>(state.items.scan(Integer.MAX_VALUE));
+    }
+  }
+
+  record Version() implements Query<State, Integer> {
+    @Override public Integer answer(State state, Context context) {
+      return context.version();
+    }
+  }
+
+  record Tasks() implements Query<State, List<String>> {
+    @Override public List<String> answer(State state, Context context) {
+      return state.queue.entries().values().stream().map(WorkQueue.Entry::task).toList();
     }
   }
 
@@ -59,7 +73,7 @@ class ImportToDiskTest {
 
   private static final Types<State> TYPES = Types.of(1, State.class)
       .add(2, Warehouse.Colour.class).add(3, Warehouse.Place.class).add(4, Item.class)
-      .add(5, Store.class).add(6, Items.class)
+      .add(5, Store.class).add(6, Items.class).add(7, Version.class).add(9, Tasks.class)
       .addAll(100, Counters.TYPES).addAll(200, Locks.TYPES)
       .addAll(300, ReplicatedMap.TYPES).addAll(400, WorkQueue.TYPES)
       .version(2).add(8, Discard.class);
