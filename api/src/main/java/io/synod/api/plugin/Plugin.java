@@ -26,6 +26,17 @@ public interface Plugin {
   }
 
   /**
+   * What one of its {@link #settings} concerns. By default, the keys of a storage, a transport or a
+   * passive acceptor concern the process, and all others each log.
+   */
+  default KeyScope scope(Setting<?> setting) {
+    return switch (slot()) {
+      case STORAGE, TRANSPORT, PASSIVE -> KeyScope.PROCESS;
+      default -> KeyScope.EACH_LOG;
+    };
+  }
+
+  /**
    * The reasons why this option cannot work with these settings, with the names of the keys; empty
    * if it can. Called before anything is created.
    */

@@ -30,7 +30,8 @@ import java.util.function.Function;
 /**
  * Configures and starts hosts, each of which runs many groups. Not for use by several threads at
  * once. A host reads the keys of a node: {@code synod.node} is its name, and {@code synod.members}
- * lists the first hosts. The other keys apply to all its groups.
+ * lists the first hosts. The other keys apply to all its groups, except those that concern
+ * {@linkplain io.synod.api.plugin.KeyScope#ONE_LOG one particular log}.
  */
 public final class HostBuilder {
   private static final int MAX_LABELS = 16;

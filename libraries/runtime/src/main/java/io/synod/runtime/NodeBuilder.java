@@ -17,6 +17,7 @@ import io.synod.api.plugin.Slot;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.TransportException;
+import io.synod.replication.limits.SkippedCommand;
 import io.synod.runtime.config.ConfigurationInputs;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
@@ -202,6 +203,10 @@ public final class NodeBuilder {
       throw new InvalidConfigurationException(List.of(
           "synod.variant = abd keeps atomic registers and replicates no state machine: choose"
               + " another variant, or start the registers with startRegisters()"));
+    }
+    Optional<String> skip = SkippedCommand.errorAtNode(config.settings());
+    if (skip.isPresent()) {
+      throw new InvalidConfigurationException(List.of(skip.get()));
     }
     return NodeStarter.start(assembly, machine, executor, observers);
   }

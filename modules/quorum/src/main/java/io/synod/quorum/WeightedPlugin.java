@@ -2,6 +2,7 @@ package io.synod.quorum;
 
 import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
+import io.synod.api.plugin.KeyScope;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
@@ -31,6 +32,11 @@ public final class WeightedPlugin implements Plugins.Quorum {
   @Override
   public String description() {
     return "acceptors with more than half of the weight read and write";
+  }
+
+  @Override
+  public KeyScope scope(Setting<?> setting) {
+    return KeyScope.ONE_LOG;
   }
 
   @Override

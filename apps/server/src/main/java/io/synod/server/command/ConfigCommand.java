@@ -2,6 +2,7 @@ package io.synod.server.command;
 
 import io.synod.api.plugin.Setting;
 import io.synod.runtime.config.Catalog;
+import io.synod.runtime.config.KeyScopes;
 import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.JsonLine;
 import io.synod.server.cli.Table;
@@ -9,6 +10,7 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -52,7 +54,8 @@ public final class ConfigCommand implements Callable<Integer> {
     List<Map<String, Object>> keys = new ArrayList<>();
     Table common = table();
     Table advanced = table();
-    for (Setting<?> setting : ConfigurationLoader.catalog().keys().values()) {
+    Catalog catalog = ConfigurationLoader.catalog();
+    for (Setting<?> setting : catalog.keys().values()) {
       String type = Catalog.typeName(setting);
       String byDefault = Catalog.defaultText(setting);
       boolean often = isCommon(setting);
@@ -71,6 +74,7 @@ public final class ConfigCommand implements Callable<Integer> {
       fields.put("range", setting.range());
       fields.put("meaning", setting.meaning());
       fields.put("common", often);
+      fields.put("scope", scope(setting, catalog));
       keys.add(fields);
     }
     PrintWriter out = spec.commandLine().getOut();
@@ -82,6 +86,11 @@ public final class ConfigCommand implements Callable<Integer> {
     out.println();
     print("Advanced settings", advanced, out);
     return ExitCodes.DONE;
+  }
+
+  /** What the key concerns, in words. */
+  public static String scope(Setting<?> setting, Catalog catalog) {
+    return KeyScopes.of(setting, catalog).name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 
   /** Whether most clusters set this key. */

@@ -3,6 +3,7 @@ package io.synod.server.command;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
+import io.synod.replication.limits.SkippedCommand;
 import io.synod.runtime.config.RuntimeSettings;
 import io.synod.security.SecuritySettings;
 import io.synod.server.ServerSettings;
@@ -13,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Checks the ports in the configuration of a server. */
+/** Checks the ports in the configuration of a server, and what depends on its being a host. */
 final class ServerChecks {
   private static final Set<String> ALL_INTERFACES = Set.of("0.0.0.0", "::", "[::]");
 
@@ -35,6 +36,8 @@ final class ServerChecks {
       checks.errors.add(ServerSettings.RESP_LISTEN.key() + ": with "
           + ServerSettings.KV_SHARDS.key() + " the port cannot be 0, because other hosts name it");
     }
+    (ServerSettings.isHost(settings) ? SkippedCommand.errorAtHost(settings)
+        : SkippedCommand.errorAtNode(settings)).ifPresent(checks.errors::add);
     return checks.errors;
   }
 

@@ -2,6 +2,7 @@ package io.synod.tools.reference;
 
 import io.synod.api.plugin.Setting;
 import io.synod.client.ClientSettings;
+import io.synod.runtime.config.Catalog;
 import io.synod.server.command.ConfigCommand;
 import io.synod.server.command.ConfigurationLoader;
 import java.util.Comparator;
@@ -21,26 +22,27 @@ final class KeyReference {
 
   static Markdown markdown() {
     List<Setting<?>> settings = settings();
+    Catalog catalog = ConfigurationLoader.catalog();
     Markdown page = new Markdown();
     for (KeyTopic topic : KeyTopic.values()) {
       page.heading(3, topic.heading);
       if (!topic.introduction.isEmpty()) {
         page.paragraph(topic.introduction);
       }
-      page.table(List.of("key", "default", "range", "meaning"), settings.stream()
+      page.table(List.of("key", "default", "range", "scope", "meaning"), settings.stream()
           .filter(setting -> KeyTopic.of(setting.key()) == topic)
           .sorted(Comparator.<Setting<?>>comparingInt(setting -> topic.position(setting.key()))
               .thenComparingInt(setting -> setting.key().split("\\.").length))
-          .map(KeyReference::row).toList());
+          .map(setting -> row(setting, catalog)).toList());
     }
     return page;
   }
 
-  private static List<String> row(Setting<?> setting) {
+  private static List<String> row(Setting<?> setting, Catalog catalog) {
     String key = Markdown.code(setting.key());
     String byDefault = KeyValues.byDefault(setting);
     return List.of(ConfigCommand.isCommon(setting) ? "**" + key + "**" : key,
         byDefault.isEmpty() ? "" : Markdown.code(byDefault), KeyValues.range(setting),
-        Markdown.plain(setting.meaning()));
+        ConfigCommand.scope(setting, catalog), Markdown.plain(setting.meaning()));
   }
 }

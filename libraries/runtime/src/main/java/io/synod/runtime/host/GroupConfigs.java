@@ -48,12 +48,14 @@ final class GroupConfigs {
   private static final Duration TIMEOUT_MAX = Duration.ofSeconds(4);
 
   private final NodeConfig host;
+  private final InheritedKeys inherited;
   private final HostInputs.Configurations configurations;
   private final Map<String, Map<Slot, Plugin>> variants = new HashMap<>();
   private final Map<Shape, NodeConfig> templates = new HashMap<>();
 
   GroupConfigs(NodeConfig host, HostInputs.Configurations configurations) {
     this.host = host;
+    this.inherited = new InheritedKeys(host);
     this.configurations = configurations;
   }
 
@@ -70,6 +72,17 @@ final class GroupConfigs {
     }
     Shape full = shape(spec, usual);
     return hosts -> hosts >= usual ? full : bySize.get(hosts - 1).get();
+  }
+
+  /** As {@link #shapes}, with the checks that a group which exists need not pass. */
+  IntFunction<Shape> shapesOfNew(GroupSpec spec) {
+    IntFunction<Shape> shapes = shapes(spec);
+    try {
+      inherited.requireUnchanged(template(shapes.apply(GroupSpec.MAX_COPIES)).variant());
+    } catch (InvalidConfigurationException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+    return shapes;
   }
 
   private Supplier<Shape> shapeOrRefusal(GroupSpec spec, int copies) {
@@ -119,32 +132,42 @@ final class GroupConfigs {
     return is(variant, Slot.RECONFIG, "master");
   }
 
-  private synchronized boolean is(String variant, Slot slot, String plugin) {
+  private synchronized Map<Slot, Plugin> plugins(String variant)
+      throws InvalidConfigurationException {
+    if (!variants.containsKey(variant)) {
+      variants.put(variant, configurations.chosen(Map.of(RuntimeSettings.VARIANT.key(), variant)));
+    }
+    return variants.get(variant);
+  }
+
+  private boolean is(String variant, Slot slot, String plugin) {
+    Plugin chosen;
     try {
-      if (!variants.containsKey(variant)) {
-        variants.put(
-            variant, configurations.chosen(Map.of(RuntimeSettings.VARIANT.key(), variant)));
-      }
+      chosen = plugins(variant).get(slot);
     } catch (InvalidConfigurationException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
-    Plugin chosen = variants.get(variant).get(slot);
     return chosen != null && chosen.name().equals(plugin);
   }
 
   NodeConfig of(ReplicaPlan plan) throws InvalidConfigurationException {
     GroupEntry group = plan.group();
     NodeConfig template = template(group.shape().first(group.founders().size()));
+    Settings settings = inherited.of(plan, template.settings());
     return new NodeConfig(plan.copy().id(), group.id().name() + "." + group.id().generation(),
         Collections.emptySortedMap(), plan.initial(template.initialConfiguration()),
-        template.listen(), template.data(), template.variant(), template.settings(),
+        template.listen(), template.data(), template.variant(), settings,
         template.modules(), template.quorums(), template.passives(), template.values(), List.of(),
         template.file());
   }
 
   synchronized NodeConfig template(Shape shape) throws InvalidConfigurationException {
     if (!templates.containsKey(shape)) {
-      NodeConfig config = configurations.resolve(keys(shape));
+      List<Plugin> plugins = new ArrayList<>(host.modules().values());
+      plugins.addAll(plugins(shape.variant()).values());
+      Map<String, String> keys = new HashMap<>(inherited.withheld(plugins));
+      keys.putAll(keys(shape));
+      NodeConfig config = configurations.resolve(keys);
       templates.put(shape, new NodeConfig(config.node(), config.cluster(), config.members(),
           config.initialConfiguration(), config.listen(), config.data(), config.variant(),
           hosted(config), config.modules(), config.quorums(), config.passives(), config.values(),

@@ -43,7 +43,7 @@ final class GroupRestore {
       throw refusal("a restored group cannot have passive acceptors", null);
     }
     ReplicaParts parts = host.parts();
-    IntFunction<Shape> shapes = parts.configs().shapes(spec);
+    IntFunction<Shape> shapes = parts.configs().shapesOfNew(spec);
     GroupBackup backup = open(shapes.apply(GroupSpec.MAX_COPIES));
     Administration.NewGroup group =
         new Administration.NewGroup(spec, shapes, parts.commons().random().nextLong(), true);

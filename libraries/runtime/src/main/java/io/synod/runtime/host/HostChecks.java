@@ -4,6 +4,7 @@ import io.synod.api.model.Role;
 import io.synod.api.transport.PeerAddress;
 import io.synod.host.HostSettings;
 import io.synod.host.directory.HostEntry;
+import io.synod.replication.limits.SkippedCommand;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.RuntimeSettings;
@@ -33,6 +34,7 @@ final class HostChecks {
       errors.add(RuntimeSettings.NODE.key() + ": the name of a host has at most "
           + HostEntry.Profile.MAX_NAME + " characters");
     }
+    SkippedCommand.errorAtHost(config.settings()).ifPresent(errors::add);
     PeerAddress address = config.members().getOrDefault(config.node(), config.listen());
     try {
       String given = config.get(HostSettings.ADDRESS);

@@ -53,9 +53,10 @@ final class HostHandle implements Host {
   private CompletionStage<Administration.NewGroup> prepared(GroupSpec group) {
     Objects.requireNonNull(group, "group");
     ReplicaParts parts = host.parts();
-    return CompletableFuture.supplyAsync(() -> new Administration.NewGroup(
-        group, parts.configs().shapes(group), parts.commons().random().nextLong(), false),
-        parts.background());
+    return CompletableFuture.supplyAsync(() -> new Administration.NewGroup(group,
+        group(group.name()).isPresent()
+            ? parts.configs().shapes(group) : parts.configs().shapesOfNew(group),
+        parts.commons().random().nextLong(), false), parts.background());
   }
 
   @Override

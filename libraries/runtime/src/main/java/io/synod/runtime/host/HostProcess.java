@@ -104,6 +104,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
     NodeConfig config = inputs.configurations().resolve(Map.of());
     PeerAddress address = HostChecks.address(config);
     config.warnings().forEach(LOG::warn);
+    new InheritedKeys(config).warnings().forEach(LOG::warn);
     NodeStarter.warmUp();
     HostProcess host = new HostProcess(config, inputs, address);
     host.run();

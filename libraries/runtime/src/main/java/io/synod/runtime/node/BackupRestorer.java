@@ -16,6 +16,7 @@ import io.synod.files.DamagedCopyException;
 import io.synod.files.SnapshotCopy;
 import io.synod.node.SurvivorState;
 import io.synod.replication.apply.UserCode;
+import io.synod.replication.limits.ReplicationSettings;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.Variant;
@@ -96,6 +97,10 @@ public final class BackupRestorer {
       errors.add("the backup is of cluster '" + header.cluster() + "': give the new"
           + " cluster another name (synod.cluster), otherwise old members could join it");
     }
+    ReplicationSettings.skipped(config.settings()).stream()
+        .filter(skip -> header.last().before(skip.instance())).forEach(skip -> errors.add(
+            ReplicationSettings.SKIP.key() + ": the backup ends before " + skip + ", so the new"
+                + " cluster will have another command there. Remove the key from all files"));
     List<NodeId> members = config.initialConfiguration().ids();
     if (!members.equals(List.of(config.node()))) {
       errors.add("synod.members names " + members + ", but must name only "

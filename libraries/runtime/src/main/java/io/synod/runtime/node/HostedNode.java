@@ -21,6 +21,7 @@ import io.synod.host.HostContext;
 import io.synod.host.ReplicaPlan;
 import io.synod.host.replica.HostedReplica;
 import io.synod.node.LayerPlugins;
+import io.synod.replication.apply.ApplyFailedException;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.node.io.Commons;
@@ -110,7 +111,8 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     Transport network = new ReplicaTransport(replica, plan.link());
     threads.callbacks().watchdog().add(threads.loop());
     threads.loop().start(this, network, () -> boot(network), failure -> {
-      ended(failure);
+      ended(failure.map(cause ->
+          cause instanceof ApplyFailedException failed ? failed.in(plan.skipName()) : cause));
       then.run();
     });
   }
@@ -187,7 +189,9 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
 
   @Override
   public String current() {
-    return turn == null ? "" : turn.current();
+    String current = turn == null ? "" : turn.current();
+    return current.isEmpty() ? ""
+        : current + "To skip it, write " + plan.skipName() + ": before its position. ";
   }
 
   @Override

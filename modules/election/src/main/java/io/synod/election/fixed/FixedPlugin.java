@@ -4,6 +4,7 @@ import io.synod.api.election.LeaderSupport;
 import io.synod.api.election.WeakLeaderElection;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
+import io.synod.api.plugin.KeyScope;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Setting;
@@ -33,6 +34,11 @@ public final class FixedPlugin implements Plugins.Election {
   @Override
   public String description() {
     return "the configured member leads; there is no failover";
+  }
+
+  @Override
+  public KeyScope scope(Setting<?> setting) {
+    return setting.equals(LEADER) ? KeyScope.ONE_LOG : KeyScope.EACH_LOG;
   }
 
   @Override

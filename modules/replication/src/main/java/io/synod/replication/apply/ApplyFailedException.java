@@ -2,6 +2,7 @@ package io.synod.replication.apply;
 
 import io.synod.api.replication.OlderReleaseException;
 import io.synod.replication.limits.ReplicationSettings;
+import io.synod.replication.limits.SkippedCommand;
 import io.synod.replication.log.LogPosition;
 import java.io.UncheckedIOException;
 
@@ -16,9 +17,19 @@ public final class ApplyFailedException extends RuntimeException {
   private final String position;
 
   ApplyFailedException(LogPosition at, Throwable cause) {
-    super("the state machine failed at command " + at.described() + ": "
+    this(new SkippedCommand("", at), cause);
+  }
+
+  private ApplyFailedException(SkippedCommand at, Throwable cause) {
+    super("the state machine failed at command " + at.position().described() + ": "
         + UserCode.threw("apply()", cause) + ". " + advice(at, cause), cause);
-    this.position = at.toString();
+    this.position = at.position().toString();
+  }
+
+  /** The same failure with the advice for a host; see {@link SkippedCommand#group()}. */
+  public ApplyFailedException in(String group) {
+    return new ApplyFailedException(
+        new SkippedCommand(group, LogPosition.parse(position)), getCause());
   }
 
   /** The position of the command, in the form of the setting {@code synod.replication.skip}. */
@@ -26,8 +37,9 @@ public final class ApplyFailedException extends RuntimeException {
     return position;
   }
 
-  private static String advice(LogPosition at, Throwable cause) {
-    String skip = "if no replica has applied the command, start all nodes with "
+  private static String advice(SkippedCommand at, Throwable cause) {
+    String skip = "if no replica has applied the command, start all "
+        + (at.group().isEmpty() ? "nodes" : "hosts of the group") + " with "
         + ReplicationSettings.SKIP.key() + " = " + at + " (docs/repair.md)";
     if (cause instanceof StackOverflowError) {
       return "If other replicas have applied the command, this node needs a larger stack"

@@ -5,7 +5,6 @@ import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Limits;
 import io.synod.replication.log.LogPosition;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -87,7 +86,7 @@ public final class ReplicationSettings {
   public static final Setting<String> SKIP = Setting.text(
       "synod.replication.skip", "",
       "commands that no replica can apply and that all replicas must skip, as instance:position,"
-          + " separated by commas; see docs/repair.md");
+          + " separated by commas; at a host as group@id:instance:position; see docs/repair.md");
 
   /** How long a request may wait. */
   public static final Setting<Duration> REQUEST_TIMEOUT = Setting.duration(
@@ -103,11 +102,10 @@ public final class ReplicationSettings {
 
   private ReplicationSettings() {}
 
-  /** The commands that {@link #SKIP} names; refuses text of another form. */
+  /** The commands that {@link #SKIP} names without a group; refuses text of another form. */
   public static List<LogPosition> skipped(Settings settings) {
-    String text = settings.get(SKIP);
-    return text.isBlank() ? List.of()
-        : Arrays.stream(text.split(",")).map(LogPosition::parse).toList();
+    return SkippedCommand.allOf(settings).stream().filter(skip -> skip.group().isEmpty())
+        .map(SkippedCommand::position).toList();
   }
 
   /** The error in the positions that {@link #SKIP} names; empty if there is none. */

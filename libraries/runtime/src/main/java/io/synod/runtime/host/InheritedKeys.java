@@ -1,0 +1,95 @@
+package io.synod.runtime.host;
+
+import io.synod.api.plugin.KeyScope;
+import io.synod.api.plugin.Plugin;
+import io.synod.api.plugin.Quorums;
+import io.synod.api.plugin.Setting;
+import io.synod.api.plugin.Settings;
+import io.synod.api.plugin.Slot;
+import io.synod.host.ReplicaPlan;
+import io.synod.replication.limits.ReplicationSettings;
+import io.synod.replication.limits.SkippedCommand;
+import io.synod.runtime.config.Catalog;
+import io.synod.runtime.config.KeyScopes;
+import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.config.Origin;
+import io.synod.runtime.config.RuntimeSettings;
+import io.synod.runtime.config.Variant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Decides which keys of a host reach its groups. Immutable. */
+final class InheritedKeys {
+  /** The master needs this much for its orders, and for a page of the directory. */
+  private static final long MASTER_BYTES = 1L << 20;
+  /** The host itself reads these. */
+  private static final List<Setting<?>> OF_THE_HOST =
+      List.of(RuntimeSettings.MEMBERS, RuntimeSettings.VARIANT, ReplicationSettings.SKIP);
+
+  private final NodeConfig host;
+
+  InheritedKeys(NodeConfig host) {
+    this.host = host;
+  }
+
+  private Stream<NodeConfig.Value> given() {
+    return host.values().stream()
+        .filter(value -> value.origin().kind().compareTo(Origin.Kind.VARIANT) > 0);
+  }
+
+  private Stream<Setting<?>> ofOneLog(Collection<Plugin> plugins) {
+    return given().<Setting<?>>map(NodeConfig.Value::setting)
+        .filter(setting -> KeyScopes.of(setting, plugins) == KeyScope.ONE_LOG);
+  }
+
+  /** The defaults that take the place of the host's values in a group with these plugins. */
+  Map<String, String> withheld(Collection<Plugin> plugins) {
+    return ofOneLog(plugins).collect(Collectors.toMap(Setting::key, Catalog::defaultText));
+  }
+
+  /** One sentence for each key of the host that has no effect. */
+  List<String> warnings() {
+    return ofOneLog(host.modules().values()).filter(setting -> !OF_THE_HOST.contains(setting))
+        .map(setting -> setting.key() + " has no effect: it concerns one particular log, so the"
+            + " groups of a host do not inherit it. Remove the key").toList();
+  }
+
+  /** Refuses a group that would bear the name of a variant without tolerating what that does. */
+  void requireUnchanged(Variant variant) {
+    Map<String, String> usual = host.variant().defaults();
+    for (Slot slot : List.of(Slot.QUORUM, Slot.RECONFIG)) {
+      String own = variant.defaults().getOrDefault(slot.key(), usual.get(slot.key()));
+      String chosen = host.modules().get(slot).name();
+      if (!own.equals(usual.get(slot.key())) && !Quorums.name(own).equals(chosen)
+          && given().anyMatch(value -> value.setting().key().equals(slot.key()))) {
+        throw new IllegalArgumentException(variant.name() + " needs " + slot.key() + " = " + own
+            + ", but this host sets it to " + chosen + " for all groups. Remove the key from the"
+            + " files of all hosts and restart them, or choose another variant");
+      }
+    }
+  }
+
+  /** The settings of one replica. Nearly all replicas of a shape share the same object. */
+  Settings of(ReplicaPlan plan, Settings shared) {
+    String skipped = SkippedCommand.allOf(host.settings()).stream()
+        .filter(skip -> skip.group().equals(plan.skipName()))
+        .map(skip -> skip.position().toString()).collect(Collectors.joining(","));
+    Settings own = skipped.isEmpty() ? shared : shared.with(ReplicationSettings.SKIP, skipped);
+    return plan.group().isMaster() ? ofMaster(own) : own;
+  }
+
+  /** Limits that are meant for the application must not keep the master from working. */
+  private Settings ofMaster(Settings inherited) {
+    Settings settings = inherited;
+    for (Setting<Long> limit
+        : List.of(ReplicationSettings.MAX_COMMAND, ReplicationSettings.MAX_RESULT)) {
+      if (given().anyMatch(value -> value.setting().equals(limit))) {
+        settings = settings.with(limit, Math.max(MASTER_BYTES, settings.get(limit)));
+      }
+    }
+    return settings;
+  }
+}
