@@ -29,14 +29,15 @@ class DirectoryFuzzTest {
   private static final GroupId GROUP = new GroupId("g", 8);
   private static final List<byte[]> ORDERS = Stream.of(
       new Order.Register(new HostEntry.Profile(HOSTS.get(0), 1, new PeerAddress("h", 1), "z", 9,
-          new TreeMap<>(Map.of("k", "v"))), 0, 1, 0, HOSTS),
+          new TreeMap<>(Map.of("k", "v"))).ofThisRelease(), 0, 1, 0, HOSTS),
       new Order.Create("g", new Shape("v", List.of(Role.ACCEPTOR), List.of(), true), List.of(),
-          HOSTS, 2, false),
+          HOSTS, 2, true, 5),
       new Order.Settle(GROUP, List.of(9L)),
       new Order.Swap(GROUP, new byte[0], MasterState.initial(
           new Configuration(List.of(Member.initial("9-h1", "h:1")), "all")).encode()),
       new Order.Place(GROUP, 10, HOSTS, 0, 0, true),
       new Order.Assign(HOSTS.get(0), 6, HostEntry.Duty.DRAINING), new Order.Mark(1, 2),
+      new Order.Define(new TreeMap<>(Map.of("k", "v"))),
       new Order.Follow(0), new Order.Delete(GROUP)).map(Order::encode).toList();
 
   private static Directory after(int orders) {

@@ -83,7 +83,8 @@ public interface StateMachine {
     /**
      * Every fencing token that is issued now must be above this number: the same at every replica.
      * It is 0 until the cluster is created from a backup or from one survivor. Then it is above the
-     * tokens that the earlier cluster has issued, which the state may not know.
+     * tokens that the earlier cluster has issued, which the state may not know. The same goes for
+     * a group that is created with the name of a deleted one.
      */
     default long tokenFloor() {
       return 0;

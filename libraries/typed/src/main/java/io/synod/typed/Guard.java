@@ -10,8 +10,9 @@ public interface Guard {
   /**
    * Called before each command.
    *
-   * @param restoredAt 0, unless this cluster was made from a backup or a survivor. Then each
-   *     {@link Context#number} up to this one is of the earlier cluster
+   * @param restoredAt 0, unless this cluster was made from a backup or a survivor, or is a
+   *     group with the name of a deleted one. Then each {@link Context#number} up to this one is
+   *     of the earlier cluster
    * @throws CommandRejectedException to reject it. Every other exception stops the replica
    */
   void check(Command<?, ?> command, long restoredAt) throws CommandRejectedException;

@@ -16,6 +16,7 @@ import io.synod.host.directory.Order;
 import io.synod.host.directory.Placer;
 import io.synod.host.directory.Shape;
 import io.synod.host.directory.Wire;
+import io.synod.replication.apply.TokenFloor;
 import java.io.DataInputStream;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -100,7 +101,30 @@ public final class Administration {
           + " so " + context.self() + " must be its first host");
     }
     return new Order.Create(spec.name(), shape, first, List.copyOf(hosts.get().live()),
-        group.token(), group.restored());
+        group.token(), group.restored(), tokenFloor(group));
+  }
+
+  /** A restored group needs none, because its first snapshot has a floor in every release. */
+  private long tokenFloor(NewGroup group) {
+    String name = group.spec().name();
+    List<NodeId> earlier = entries.hostsOfEarlierReleases();
+    if (earlier.isEmpty()) {
+      return TokenFloor.at(context.clock().wallMillis());
+    } else if (!group.restored() && entries.last(name).filter(GroupEntry::isDeleted).isPresent()) {
+      throw new IllegalArgumentException(name + " would repeat the fencing tokens of the deleted"
+          + " group of that name, because " + earlier + " have not started with this release."
+          + " Upgrade or remove them first, restore a backup, or choose another name");
+    }
+    return 0;
+  }
+
+  /** Carries out the order; false, without asking the master, until all hosts can read it. */
+  public void define(Order.Define order, Request<Boolean> request) {
+    if (entries.hostsOfEarlierReleases().isEmpty()) {
+      begin(request, job -> job.order(order, () -> job.done(true)));
+    } else {
+      request.done(false);
+    }
   }
 
   private void awaitLeader(Job<GroupId> job, GroupId id) {

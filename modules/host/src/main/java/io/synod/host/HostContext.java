@@ -30,6 +30,10 @@ public record HostContext(
     Clock clock, Timers timers, RandomGenerator random, EventLog log, Settings settings,
     Environment environment) {
 
+  public HostContext {
+    profile = profile.ofThisRelease();
+  }
+
   public NodeId self() {
     return profile.name();
   }
@@ -64,6 +68,9 @@ public record HostContext(
 
     /** The host's copy of the directory has this entry now. */
     default void changed(GroupEntry group) {}
+
+    /** The host's copy of the directory has these constants now. */
+    default void defined(Map<String, String> constants) {}
 
     /** What the host knows about the hosts has changed. */
     default void changed(List<HostInfo> hosts) {}

@@ -77,7 +77,8 @@ public final class HostCore {
     Entries entries = records.entries();
     GroupEntry master = GroupEntry.master(List.copyOf(context.founders().keySet()));
     replicas.start();
-    entries.groups().forEach(context.environment()::changed);
+    context.environment().defined(entries.constants());
+    entries.all().groups().forEach(context.environment()::changed);
     if (entries.last(master.id().name()).isEmpty()) {
       Changes founding = new Changes(0, 0, List.of(), List.of(master));
       records.merge(founding, () -> onChanges(founding));
@@ -148,6 +149,7 @@ public final class HostCore {
   }
 
   private void onChanges(Changes changes) {
+    context.environment().defined(records.entries().constants());
     for (GroupEntry changed : changes.groups()) {
       GroupEntry group = records.entries().last(changed.id().name()).orElseThrow();
       replicas.changed(group);

@@ -256,7 +256,7 @@ final class HostPeers {
 
   List<HostInfo> infos() {
     return entries.hosts().stream().map(host -> new HostInfo(host.name(), host.profile().address(),
-        host.profile().zone(), host.profile().labels(),
+        host.profile().zone(), host.profile().ownLabels(),
         liveness.of(host.name()) instanceof Liveness.Up, host.duty() == HostEntry.Duty.DRAINING,
         entries.loads().copies(host.name()), entries.loads().leaders(host.name()))).toList();
   }

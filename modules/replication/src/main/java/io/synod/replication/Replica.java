@@ -36,6 +36,7 @@ import io.synod.replication.apply.Applier;
 import io.synod.replication.apply.CommandSkipper;
 import io.synod.replication.apply.LimitsUpdate;
 import io.synod.replication.apply.MachineNotes;
+import io.synod.replication.apply.TokenFloor;
 import io.synod.replication.apply.UserCode;
 import io.synod.replication.feed.AppliedLog;
 import io.synod.replication.feed.LogFeed;
@@ -132,6 +133,7 @@ public final class Replica implements ReplicatedStateMachine {
     this.callers = new WaitingCallers(openings, own, clients, progress);
     this.applier = new Applier(machine, sessions, callers,
         settings.get(ReplicationSettings.SESSION_TIMEOUT).toMillis());
+    applier.raiseTokens(settings.get(TokenFloor.FIRST));
     this.keepAlive = new KeepAlive(applier, forwarder, now);
     this.limits = new LimitsUpdate(context, broadcast, applier, forwarder);
     this.machine = machine;
@@ -514,6 +516,7 @@ public final class Replica implements ReplicatedStateMachine {
   /** The state becomes that of a new cluster, whose fencing tokens exceed all earlier ones. */
   public void beginCluster() {
     applier.beginCluster(context.clock().wallMillis());
+    applier.raiseTokens(context.settings().get(TokenFloor.FIRST));
   }
 
   /** The fencing token of the leader whose first instance this is; it must be applied. */

@@ -17,6 +17,7 @@ import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Shape;
 import io.synod.reconfig.change.Suspension;
 import io.synod.reconfig.master.MasterSettings;
+import io.synod.replication.apply.TokenFloor;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.runtime.config.HeapShare;
 import io.synod.runtime.config.InvalidConfigurationException;
@@ -154,6 +155,9 @@ final class GroupConfigs {
     GroupEntry group = plan.group();
     NodeConfig template = template(group.shape().first(group.founders().size()));
     Settings settings = inherited.of(plan, template.settings());
+    if (group.tokenFloor() > 0) {
+      settings = settings.with(TokenFloor.FIRST, group.tokenFloor());
+    }
     return new NodeConfig(plan.copy().id(), group.id().name() + "." + group.id().generation(),
         Collections.emptySortedMap(), plan.initial(template.initialConfiguration()),
         template.listen(), template.data(), template.variant(), settings,

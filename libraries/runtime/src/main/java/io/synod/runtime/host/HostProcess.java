@@ -248,6 +248,11 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   }
 
   @Override
+  public void defined(Map<String, String> constants) {
+    known.defined(constants);
+  }
+
+  @Override
   public void onMessage(NodeId from, Message message) {
     core.onMessage(from, message);
   }

@@ -13,12 +13,11 @@ import java.util.concurrent.atomic.AtomicLong;
 final class KnownGroups {
   private final Map<String, GroupEntry> groups = new ConcurrentHashMap<>();
   private final AtomicLong changes = new AtomicLong();
+  private volatile Map<String, String> constants = Map.of();
   private volatile List<HostInfo> hosts = List.of();
 
   void changed(GroupEntry group) {
-    if (group.isDeleted()) {
-      groups.remove(group.id().name());
-    } else if (!group.isMaster()) {
+    if (!group.isMaster()) {
       groups.put(group.id().name(), group);
     }
     changes.incrementAndGet();
@@ -30,10 +29,23 @@ final class KnownGroups {
   }
 
   Optional<GroupInfo> group(String name) {
-    return Optional.ofNullable(groups.get(name)).map(GroupEntry::info);
+    return entry(name).map(GroupEntry::info);
+  }
+
+  void defined(Map<String, String> all) {
+    constants = all;
+  }
+
+  Optional<String> constant(String name) {
+    return Optional.ofNullable(constants.get(name));
   }
 
   Optional<GroupEntry> entry(String name) {
+    return last(name).filter(group -> !group.isDeleted());
+  }
+
+  /** Also if it is deleted. */
+  Optional<GroupEntry> last(String name) {
     return Optional.ofNullable(groups.get(name));
   }
 

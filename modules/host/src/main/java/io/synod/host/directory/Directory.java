@@ -9,6 +9,7 @@ import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.reconfig.change.Suspension;
 import io.synod.reconfig.master.MasterState;
+import io.synod.replication.apply.TokenFloor;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -109,6 +110,9 @@ public final class Directory implements StateMachine {
       marks.reached(o.store(), o.mark());
     } else if (order instanceof Order.Create o) {
       return Wire.number(create(o).version());
+    } else if (order instanceof Order.Define o) {
+      requireLatestFormat();
+      o.constants().forEach(entries::define);
     } else if (order instanceof Order.Delete o) {
       delete(o.group());
     } else if (order instanceof Order.Place o) {
@@ -131,6 +135,8 @@ public final class Directory implements StateMachine {
     refuseIf(order.known() > entries.version(), "the master has forgotten changes that "
         + host.name() + " knows, so its hosts run with old or empty directories. Stop them, and"
         + " start them with their latest ones");
+    refuseIf(!host.readsLatestFormat() && entries.needsLatestFormat(), host.name() + " cannot read"
+        + " format " + Wire.FORMAT + " of the directory. Start it with the release of the others");
     if (entries.host(host.name()).filter(known -> known.profile().equals(host)).isEmpty()
         && order.known() < entries.versionOf(host.name())) {
       return false;
@@ -169,6 +175,7 @@ public final class Directory implements StateMachine {
               + " copies of " + shape.variant());
       return last.get();
     }
+    long floor = tokenFloor(order, last);
     List<NodeId> hosts = new HostChoice(entries, entries.loads(), order.live())
         .forNewGroup(order.first(), order.shape().roles().size());
     GroupId id = new GroupId(order.name(), entries.next());
@@ -176,9 +183,26 @@ public final class Directory implements StateMachine {
     boolean grows = order.restored() && copies.size() > 1;
     GroupEntry group = new GroupEntry(id, entries.next(), order.shape(),
         grows ? copies.subList(0, 1) : copies, order.token(), order.restored(),
-        new Layout(copies, List.of(), 0, grows, !grows && hosts.equals(order.first()), false));
+        new Layout(copies, List.of(), 0, grows, !grows && hosts.equals(order.first()), false),
+        floor);
     entries.put(group);
     return group;
+  }
+
+  /** The first group of a name counts from 1, unless it continues a backup. */
+  private long tokenFloor(Order.Create order, Optional<GroupEntry> last) {
+    if (order.tokenFloor() == 0) {
+      return 0;
+    }
+    requireLatestFormat();
+    return last.map(earlier -> TokenFloor.above(earlier.tokenFloor(), order.tokenFloor()))
+        .orElse(order.restored() ? order.tokenFloor() : 0);
+  }
+
+  /** A replica of an earlier release refuses such an order too, so all keep the same state. */
+  private void requireLatestFormat() {
+    List<NodeId> earlier = entries.hostsOfEarlierReleases();
+    refuseIf(!earlier.isEmpty(), earlier + " have not started with this release: upgrade them");
   }
 
   private Copy newCopy(NodeId host) {

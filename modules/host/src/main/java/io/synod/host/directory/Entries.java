@@ -6,12 +6,14 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The hosts and groups, as the master has them and as each host copies them. */
 public final class Entries {
   private final SortedMap<NodeId, HostEntry> hosts = new TreeMap<>();
   private final SortedMap<String, GroupEntry> groups = new TreeMap<>();
   private final NavigableMap<Long, GroupEntry> byVersion = new TreeMap<>();
+  private final SortedMap<String, String> constants = new TreeMap<>();
   private final Loads loads = new Loads();
   private long origin;
   private long version;
@@ -67,6 +69,30 @@ public final class Entries {
     return Optional.ofNullable(groups.get(name));
   }
 
+  /** A copy; see {@link Order.Define}. */
+  public SortedMap<String, String> constants() {
+    return new TreeMap<>(constants);
+  }
+
+  void define(String name, String value) {
+    if (constants.putIfAbsent(name, value) == null) {
+      next();
+    }
+  }
+
+  /** The hosts that have not said that they read the latest format, also unregistered founders. */
+  public List<NodeId> hostsOfEarlierReleases() {
+    Stream<NodeId> masters =
+        group(GroupEntry.MASTER.name()).stream().flatMap(all -> all.layout().hosts().stream());
+    return Stream.concat(hosts().stream().map(HostEntry::name), masters).distinct()
+        .filter(name -> host(name).filter(host -> host.profile().readsLatestFormat()).isEmpty())
+        .toList();
+  }
+
+  boolean needsLatestFormat() {
+    return !constants.isEmpty() || groups.values().stream().anyMatch(one -> one.tokenFloor() > 0);
+  }
+
   /** Whether the host of that copy still has the store in which it was made. */
   public boolean exists(Copy copy) {
     return host(copy.host()).map(host -> copy.isIn(host.name(), host.profile().store()))
@@ -105,14 +131,15 @@ public final class Entries {
     List<GroupEntry> changed =
         byVersion.tailMap(known, false).values().stream().limit(maxGroups).toList();
     long upTo = changed.size() < maxGroups ? version : changed.get(maxGroups - 1).version();
-    return new Changes(
-        origin, upTo, hosts.values().stream().filter(h -> h.version() > known).toList(), changed);
+    return new Changes(origin, upTo,
+        hosts.values().stream().filter(h -> h.version() > known).toList(), changed, constants());
   }
 
   /** Changes that are known already have no effect. */
   public void merge(Changes changes) {
     origin = origin == 0 ? changes.origin() : origin;
     version = Math.max(version, changes.version());
+    constants.putAll(changes.constants());
     changes.hosts().forEach(this::put);
     changes.groups().forEach(this::put);
   }

@@ -21,9 +21,10 @@ import java.util.stream.IntStream;
  * @param founders the members of era 0
  * @param token of the request that has created it
  * @param restored whether its only founder begins with a backup
+ * @param tokenFloor above the fencing tokens of earlier groups of this name; 0 for the first one
  */
 public record GroupEntry(GroupId id, long version, Shape shape, List<Copy> founders, long token,
-    boolean restored, Layout layout) {
+    boolean restored, Layout layout, long tokenFloor) {
   public static final GroupId MASTER = new GroupId("synod.master", 0);
   /** More members would only make the master slower. */
   public static final int MAX_MASTERS = 5;
@@ -34,6 +35,12 @@ public record GroupEntry(GroupId id, long version, Shape shape, List<Copy> found
     if (Math.max(founders.size(), layout.copies().size()) > shape.roles().size()) {
       throw new IllegalArgumentException("the group " + id + " has more copies than roles");
     }
+  }
+
+  /** The first group of its name. */
+  public GroupEntry(GroupId id, long version, Shape shape, List<Copy> founders, long token,
+      boolean restored, Layout layout) {
+    this(id, version, shape, founders, token, restored, layout, 0);
   }
 
   /** The master as these hosts found it. It grows to three copies when there are enough hosts. */
@@ -56,7 +63,7 @@ public record GroupEntry(GroupId id, long version, Shape shape, List<Copy> found
   }
 
   GroupEntry with(long newVersion, Layout other) {
-    return new GroupEntry(id, newVersion, shape, founders, token, restored, other);
+    return new GroupEntry(id, newVersion, shape, founders, token, restored, other, tokenFloor);
   }
 
   /** The members that the group should have, besides passive acceptors. */
@@ -80,10 +87,12 @@ public record GroupEntry(GroupId id, long version, Shape shape, List<Copy> found
     out.writeLong(token);
     out.writeBoolean(restored);
     layout.writeTo(out);
+    Wire.floor(tokenFloor, out);
   }
 
   static GroupEntry readFrom(DataInputStream in) throws IOException {
     return new GroupEntry(Wire.group(in), in.readLong(), Shape.readFrom(in),
-        Wire.list(in, Copy::readFrom), in.readLong(), in.readBoolean(), Layout.readFrom(in));
+        Wire.list(in, Copy::readFrom), in.readLong(), in.readBoolean(), Layout.readFrom(in),
+        Wire.floor(in));
   }
 }

@@ -6,7 +6,6 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Collections;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -29,6 +28,8 @@ public record HostEntry(Profile profile, long version, Duty duty) {
       SortedMap<String, String> labels) {
     /** Leaves room for the number in the name of a replica. */
     public static final int MAX_NAME = 40;
+    /** A label, because a master of any release keeps those. */
+    private static final String READS_FORMAT = "synod.reads-format-" + Wire.FORMAT;
 
     public Profile {
       labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
@@ -38,28 +39,36 @@ public record HostEntry(Profile profile, long version, Duty duty) {
       }
     }
 
+    /** The same for a host that reads the latest format of the directory. */
+    public Profile ofThisRelease() {
+      SortedMap<String, String> all = new TreeMap<>(labels);
+      all.put(READS_FORMAT, "");
+      return new Profile(name, store, address, zone, capacity, all);
+    }
+
+    boolean readsLatestFormat() {
+      return labels.containsKey(READS_FORMAT);
+    }
+
+    /** The labels that the application has set. */
+    public SortedMap<String, String> ownLabels() {
+      SortedMap<String, String> own = new TreeMap<>(labels);
+      own.remove(READS_FORMAT);
+      return own;
+    }
+
     void writeTo(DataOutputStream out) throws IOException {
       Wire.name(name, out);
       out.writeLong(store);
       out.writeUTF(address.toString());
       out.writeUTF(zone);
       out.writeInt(capacity);
-      Wire.list(labels.entrySet(), (label, to) -> {
-        to.writeUTF(label.getKey());
-        to.writeUTF(label.getValue());
-      }, out);
+      Wire.texts(labels, out);
     }
 
     static Profile readFrom(DataInputStream in) throws IOException {
       return new Profile(Wire.name(in), in.readLong(), PeerAddress.parse(in.readUTF()),
-          in.readUTF(), in.readInt(), readLabels(in));
-    }
-
-    private static SortedMap<String, String> readLabels(DataInputStream in) throws IOException {
-      SortedMap<String, String> labels = new TreeMap<>();
-      Wire.list(in, from -> Map.entry(from.readUTF(), from.readUTF()))
-          .forEach(label -> labels.put(label.getKey(), label.getValue()));
-      return labels;
+          in.readUTF(), in.readInt(), Wire.texts(in));
     }
   }
 

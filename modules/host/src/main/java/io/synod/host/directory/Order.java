@@ -3,6 +3,7 @@ package io.synod.host.directory;
 import io.synod.api.host.GroupId;
 import io.synod.api.model.NodeId;
 import java.util.List;
+import java.util.SortedMap;
 
 /** A command or a query for the {@link Directory}. Each may arrive twice, or late. */
 public sealed interface Order {
@@ -28,9 +29,14 @@ public sealed interface Order {
    *
    * @param first hosts that must have the first copies
    * @param live hosts among which the master may choose the others
+   * @param tokenFloor by the clock of the sender, in case the name has been used before; 0 while
+   *     some hosts run a release without floors
    */
   record Create(String name, Shape shape, List<NodeId> first, List<NodeId> live, long token,
-      boolean restored) implements Order {}
+      boolean restored, long tokenFloor) implements Order {}
+
+  /** Stores facts for the life of the cluster. A name that has a value keeps it. */
+  record Define(SortedMap<String, String> constants) implements Order {}
 
   /** Deletes that life of a group. */
   record Delete(GroupId group) implements Order {}

@@ -28,6 +28,10 @@ final class OrderFormat {
       Wire.list(o.live(), Wire::name, out);
       out.writeLong(o.token());
       out.writeBoolean(o.restored());
+      Wire.floor(o.tokenFloor(), out);
+    } else if (order instanceof Order.Define o) {
+      out.writeByte('N');
+      Wire.constants(o.constants(), out);
     } else if (order instanceof Order.Assign o) {
       out.writeByte('A');
       Wire.name(o.host(), out);
@@ -85,7 +89,8 @@ final class OrderFormat {
           in.readLong(), names(in));
       case 'M' -> new Order.Mark(in.readLong(), in.readLong());
       case 'C' -> new Order.Create(GroupId.checkedName(in.readUTF()), Shape.readFrom(in), names(in),
-          names(in), in.readLong(), in.readBoolean());
+          names(in), in.readLong(), in.readBoolean(), Wire.floor(in));
+      case 'N' -> new Order.Define(Wire.constants(in));
       case 'A' -> new Order.Assign(
           Wire.name(in), in.readLong(), Wire.constant(in, HostEntry.Duty.class));
       case 'F' -> new Order.Follow(in.readLong());

@@ -13,12 +13,21 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
-/** The bytes of the directory and of its orders. All are stored, so each begins with a version. */
+/**
+ * The bytes of the directory and of its orders. All are stored, so each begins with a version.
+ * Format 2 adds floors of fencing tokens and constants. A value without them is written in format
+ * 1, which hosts of every release read.
+ */
 public final class Wire {
-  private static final int FORMAT = 1;
+  /** The latest format. */
+  static final int FORMAT = 2;
 
   private Wire() {}
 
@@ -32,6 +41,75 @@ public final class Wire {
     T read(DataInputStream in) throws IOException;
   }
 
+  private static final class Out extends DataOutputStream {
+    private final int format;
+    private int needed = 1;
+
+    Out(OutputStream bytes, int format) throws IOException {
+      super(bytes);
+      this.format = format;
+      writeByte(format);
+    }
+  }
+
+  private static final class In extends DataInputStream {
+    private final int format;
+
+    In(InputStream bytes) throws IOException {
+      super(bytes);
+      this.format = readUnsignedByte();
+    }
+  }
+
+  /** Writes a field of format 2. If each has the value {@code absent}, format 1 is written. */
+  static <T> void added(T value, T absent, Writer<T> writer, DataOutputStream stream)
+      throws IOException {
+    Out out = (Out) stream;
+    if (out.format == FORMAT) {
+      writer.write(value, out);
+    } else if (!value.equals(absent)) {
+      out.needed = FORMAT;
+    }
+  }
+
+  static <T> T added(DataInputStream in, T absent, Reader<T> reader) throws IOException {
+    return ((In) in).format == FORMAT ? reader.read(in) : absent;
+  }
+
+  static void floor(long floor, DataOutputStream out) throws IOException {
+    added(floor, 0L, (same, to) -> to.writeLong(same), out);
+  }
+
+  static long floor(DataInputStream in) throws IOException {
+    long floor = added(in, 0L, DataInputStream::readLong);
+    if (floor < 0 || floor > Long.MAX_VALUE / 2) {
+      throw new IOException(floor + " is no floor of fencing tokens");
+    }
+    return floor;
+  }
+
+  static void constants(SortedMap<String, String> all, DataOutputStream out) throws IOException {
+    added(all, Collections.<String, String>emptySortedMap(), Wire::texts, out);
+  }
+
+  static SortedMap<String, String> constants(DataInputStream in) throws IOException {
+    return added(in, Collections.emptySortedMap(), Wire::texts);
+  }
+
+  static void texts(SortedMap<String, String> texts, DataOutputStream out) throws IOException {
+    list(texts.entrySet(), (text, to) -> {
+      to.writeUTF(text.getKey());
+      to.writeUTF(text.getValue());
+    }, out);
+  }
+
+  static SortedMap<String, String> texts(DataInputStream in) throws IOException {
+    SortedMap<String, String> texts = new TreeMap<>();
+    list(in, from -> Map.entry(from.readUTF(), from.readUTF()))
+        .forEach(text -> texts.put(text.getKey(), text.getValue()));
+    return texts;
+  }
+
   public static <T> byte[] encode(T value, Writer<T> writer) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try {
@@ -43,8 +121,9 @@ public final class Wire {
   }
 
   static <T> void write(T value, Writer<T> writer, OutputStream bytes) throws IOException {
-    DataOutputStream out = new DataOutputStream(bytes);
-    out.writeByte(FORMAT);
+    Out trial = new Out(OutputStream.nullOutputStream(), 1);
+    writer.write(value, trial);
+    Out out = new Out(bytes, trial.needed);
     writer.write(value, out);
     out.flush();
   }
@@ -60,10 +139,9 @@ public final class Wire {
   }
 
   static <T> T read(InputStream bytes, Reader<T> reader) throws IOException {
-    DataInputStream in = new DataInputStream(bytes);
-    int format = in.readUnsignedByte();
-    if (format != FORMAT) {
-      throw new IOException(Release.current().cannotRead("it", format, FORMAT));
+    In in = new In(bytes);
+    if (in.format < 1 || in.format > FORMAT) {
+      throw new IOException(Release.current().cannotRead("it", in.format, FORMAT));
     }
     T value = reader.read(in);
     if (in.read() >= 0) {

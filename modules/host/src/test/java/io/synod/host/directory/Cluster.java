@@ -45,7 +45,7 @@ final class Cluster {
   }
 
   Order.Create creation(String name, Shape shape) {
-    return new Order.Create(name, shape, List.of(), List.copyOf(live), ++tokens, false);
+    return new Order.Create(name, shape, List.of(), List.copyOf(live), ++tokens, false, 0);
   }
 
   GroupEntry create(String name, Shape shape) {

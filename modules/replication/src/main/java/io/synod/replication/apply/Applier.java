@@ -149,6 +149,13 @@ public final class Applier implements StateMachine.Context {
     old = null;
   }
 
+  /** Before the first entry of a log, or of a restored one; the same at every replica. */
+  public void raiseTokens(long floor) {
+    if (floor > tokens.value()) {
+      tokens = new TokenFloor(floor, applied);
+    }
+  }
+
   /** Calls {@code listener} at each entry that asks for a hash of the state, with its number. */
   public void onVerify(LongConsumer listener) {
     verifier = listener;

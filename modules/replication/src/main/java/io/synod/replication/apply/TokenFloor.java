@@ -1,6 +1,7 @@
 package io.synod.replication.apply;
 
 import io.synod.api.model.InstanceId;
+import io.synod.api.plugin.Setting;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -16,6 +17,10 @@ import java.io.IOException;
  * @param since the last instance before this floor
  */
 public record TokenFloor(long value, InstanceId since) {
+  /** The floor with which a log begins. No file can set it: a host gives it to each replica. */
+  public static final Setting<Long> FIRST = new Setting<>("synod.group.token-floor", Long.class, 0L,
+      "above the tokens of earlier groups of the same name", "from 0", floor -> floor >= 0);
+
   /** For a cluster that has no predecessor. */
   static final TokenFloor NONE = new TokenFloor(0, InstanceId.NONE);
 
@@ -31,9 +36,17 @@ public record TokenFloor(long value, InstanceId since) {
 
   /** The floor of a new cluster whose log continues after {@code last}. */
   TokenFloor next(long wallMillis, InstanceId last) {
-    long byClock = Math.multiplyExact(wallMillis, TOKENS_PER_MILLI);
-    long reached = tokenOf(last);
-    return new TokenFloor(byClock > reached ? byClock : reached + STEP_WITHOUT_CLOCK, last);
+    return new TokenFloor(above(tokenOf(last), at(wallMillis)), last);
+  }
+
+  /** The floor by a clock that shows this time. */
+  public static long at(long wallMillis) {
+    return Math.multiplyExact(wallMillis, TOKENS_PER_MILLI);
+  }
+
+  /** The floor after a predecessor that is known to have reached that token. */
+  public static long above(long reached, long byClock) {
+    return byClock > reached ? byClock : reached + STEP_WITHOUT_CLOCK;
   }
 
   /**
