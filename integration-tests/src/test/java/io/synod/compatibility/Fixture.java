@@ -26,6 +26,7 @@ interface Fixture {
         new PassiveMembersFixture(), new MasterFixture(), new BackupFixture(), new TypedFixture(),
         new AbdFixture(), new PluginFixture(), new KeysFixture(), new MessagesFixture(),
         new ValuesFixture(), new DiskStateFixture(), new HostFixture(), new GuardsFixture()));
+    all.add(new ShardsFixture());
     all.addAll(AcceptorFixture.all());
     return all;
   }

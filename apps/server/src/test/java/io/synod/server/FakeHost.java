@@ -6,13 +6,13 @@ import io.synod.api.host.GroupInfo;
 import io.synod.api.host.GroupSpec;
 import io.synod.api.host.GroupStatus;
 import io.synod.api.host.GroupStatus.Health;
-import io.synod.api.host.Host;
 import io.synod.api.host.HostChange;
 import io.synod.api.host.HostInfo;
 import io.synod.api.host.Overview;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
 import io.synod.api.transport.PeerAddress;
+import io.synod.runtime.host.ServerHost;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -28,13 +28,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
 /** The host h1 of three, which shows the groups that a test gives it, and only notes changes. */
-public final class FakeHost implements Host {
+public class FakeHost implements ServerHost {
   public final List<HostChange> changes = new CopyOnWriteArrayList<>();
   public final List<String> problems = new CopyOnWriteArrayList<>();
   /** The bytes of the first backup that it was given. */
   public final CompletableFuture<Long> restored = new CompletableFuture<>();
 
   private final Map<String, GroupStatus> groups = new ConcurrentSkipListMap<>();
+  private final Map<String, String> constants = new ConcurrentSkipListMap<>();
   private volatile Optional<RuntimeException> failure = Optional.empty();
 
   /** A group at h1 and h2. It is moving from h3 if {@code moving} is true. */
@@ -78,6 +79,29 @@ public final class FakeHost implements Host {
         throw new UncheckedIOException(e);
       }
     }).thenCompose(bytes -> create(group));
+  }
+
+  @Override
+  public CompletionStage<GroupId> restore(
+      String name, Optional<String> variant, int copies, InputStream backup) {
+    GroupSpec usual = GroupSpec.named(name).copies(copies);
+    return restore(variant.map(usual::variant).orElse(usual), backup);
+  }
+
+  @Override
+  public Optional<GroupId> lastGroup(String name) {
+    return group(name).map(GroupInfo::id);
+  }
+
+  @Override
+  public Optional<String> constant(String name) {
+    return Optional.ofNullable(constants.get(name));
+  }
+
+  @Override
+  public CompletionStage<Boolean> define(String name, String value) {
+    constants.putIfAbsent(name, value);
+    return answer(true);
   }
 
   @Override

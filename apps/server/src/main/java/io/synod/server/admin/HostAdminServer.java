@@ -1,8 +1,8 @@
 package io.synod.server.admin;
 
-import io.synod.api.host.Host;
 import io.synod.api.transport.PeerAddress;
 import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.host.ServerHost;
 import io.synod.runtime.node.monitor.CertificateWatch;
 import io.synod.server.ServerSettings;
 import io.synod.server.http.HttpPort;
@@ -22,13 +22,14 @@ public final class HostAdminServer implements AutoCloseable {
   private final HttpPort port;
   private volatile Optional<PeerAddress> address = Optional.empty();
 
-  private HostAdminServer(Host host, NodeConfig config, Supplier<Optional<String>> portProblem) {
+  private HostAdminServer(ServerHost host, NodeConfig config,
+      Supplier<Optional<String>> portProblem, Supplier<Optional<String>> warning) {
     CertificateWatch certificate = new CertificateWatch(config);
     certificate.followUntil(closed);
     RecentOverview recent = new RecentOverview(
         host::overview, this::onPort, System::nanoTime, overview ->
-            new HostView(host.name(), overview, portProblem.get(), config.data().toFile(),
-                certificate));
+            new HostView(host.name(), overview, portProblem.get(), warning.get(),
+                config.data().toFile(), certificate));
     this.metrics = new HostMetrics(recent);
     this.port = new HttpPort(new HostApi(host, recent, metrics).routes(), config.settings(),
         new PortSecurity(host, config.settings()));
@@ -39,16 +40,17 @@ public final class HostAdminServer implements AutoCloseable {
    *
    * @throws IOException if the address is not available
    */
-  public static HostAdminServer start(Host host, NodeConfig config) throws IOException {
-    return start(host, config, Optional::empty);
+  public static HostAdminServer start(ServerHost host, NodeConfig config) throws IOException {
+    return start(host, config, Optional::empty, Optional::empty);
   }
 
   /** The same; {@code portProblem} says why another port rejects what the host would take. */
-  public static HostAdminServer start(
-      Host host, NodeConfig config, Supplier<Optional<String>> portProblem) throws IOException {
+  public static HostAdminServer start(ServerHost host, NodeConfig config,
+      Supplier<Optional<String>> portProblem, Supplier<Optional<String>> warning)
+      throws IOException {
     Optional<PeerAddress> wanted = Optional.of(config.get(ServerSettings.ADMIN_LISTEN))
         .filter(text -> !text.isEmpty()).map(PeerAddress::parse);
-    HostAdminServer server = new HostAdminServer(host, config, portProblem);
+    HostAdminServer server = new HostAdminServer(host, config, portProblem, warning);
     try {
       if (wanted.isPresent()) {
         server.address =

@@ -5,10 +5,10 @@ import io.synod.api.host.CopyMove;
 import io.synod.api.host.GroupId;
 import io.synod.api.host.GroupInfo;
 import io.synod.api.host.GroupSpec;
-import io.synod.api.host.Host;
 import io.synod.api.host.HostChange;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
+import io.synod.runtime.host.ServerHost;
 import io.synod.server.http.AdminRequest;
 import io.synod.server.http.AdminResponse;
 import io.synod.server.http.HttpRoutes;
@@ -35,11 +35,11 @@ final class HostApi {
   private static final String NO_NODE = "this is a host, whose master decides on the members and"
       + " leaders of its groups: use 'synod hosts' and 'synod groups'";
 
-  private final Host host;
+  private final ServerHost host;
   private final RecentOverview recent;
   private final HostMetrics metrics;
 
-  HostApi(Host host, RecentOverview recent, HostMetrics metrics) {
+  HostApi(ServerHost host, RecentOverview recent, HostMetrics metrics) {
     this.host = host;
     this.recent = recent;
     this.metrics = metrics;
@@ -137,11 +137,11 @@ final class HostApi {
   }
 
   private CompletionStage<AdminResponse> restore(AdminRequest request, InputStream backup) {
-    GroupSpec usual = GroupSpec.named(name(request));
-    GroupSpec group = usual.copies(request.number("copies", 0, GroupSpec.MAX_COPIES)).variant(
-        request.optional("variant").map(HostChangeRequest::variant).orElse(usual.variant()));
-    return outcome(host.restore(group, backup)
-        .thenApply(id -> Map.of("name", id.name(), "generation", id.generation())));
+    String name = GroupSpec.named(name(request)).name();
+    return outcome(host.restore(name, request.optional("variant").map(HostChangeRequest::variant),
+            request.number("copies", 0, GroupSpec.MAX_COPIES), backup)
+        .thenApply(id -> Map.of("name", id.name(), "generation", id.generation(),
+            "variant", host.group(name).map(GroupInfo::variant).orElse(""))));
   }
 
   private CompletionStage<AdminResponse> outcome(CompletionStage<Map<String, ?>> change) {

@@ -30,14 +30,15 @@ final class HostView {
   private final Map<NodeId, Integer> leaving = new HashMap<>();
   private final Map<NodeId, Integer> leading = new HashMap<>();
 
-  HostView(NodeId self, Overview overview, Optional<String> portProblem, File data,
-      CertificateWatch certificate) {
+  HostView(NodeId self, Overview overview, Optional<String> portProblem,
+      Optional<String> portWarning, File data, CertificateWatch certificate) {
     this.self = self;
     this.overview = overview;
     this.portProblem = portProblem;
     this.diskFree = data.getUsableSpace();
     this.certificateEnd = certificate.end();
-    this.warning = certificate.warning();
+    this.warning = Stream.concat(portWarning.stream(), certificate.warning().stream())
+        .reduce((one, other) -> one + ". " + other);
     all().forEach(group -> {
       places(group.info()).forEach(host -> held.merge(host, 1, Integer::sum));
       group.info().leaving().forEach(host -> leaving.merge(host, 1, Integer::sum));

@@ -7,12 +7,15 @@ import io.synod.runtime.HostBuilder;
 import io.synod.runtime.Synod;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.host.ServerHost;
 import io.synod.server.ServerSettings;
 import io.synod.server.admin.HostAdminServer;
 import io.synod.server.kv.KeyValueMachine;
 import io.synod.server.resp.RespServer;
+import io.synod.server.resp.ShardSlots;
 import io.synod.server.shards.HostLabels;
 import io.synod.server.shards.ShardKeeper;
+import io.synod.server.shards.Shards;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -24,14 +27,14 @@ import java.util.concurrent.Future;
  * in the background. If one port cannot be opened, none is.
  */
 public final class RunningHost implements StartedServer {
-  private final Host host;
+  private final ServerHost host;
   private final ShardKeeper keeper;
   private final RespServer resp;
   private final ServerPorts ports;
   private final Future<Void> stopped;
   private volatile Optional<HostAdminServer> admin = Optional.empty();
 
-  private RunningHost(NodeConfig config, Host host) {
+  private RunningHost(NodeConfig config, ServerHost host) {
     this.keeper = new ShardKeeper(host, config.settings());
     this.host = host;
     this.resp = new RespServer(host, keeper, config.settings());
@@ -43,11 +46,13 @@ public final class RunningHost implements StartedServer {
   public static RunningHost start(Path file, Map<String, String> overrides)
       throws InvalidConfigurationException, StorageException, TransportException {
     NodeConfig config = ConfigurationLoader.resolve(file, overrides);
+    Shards shards = new Shards(config.get(ServerSettings.KV_SHARDS));
     HostBuilder builder = Synod.host().configuration(file).settings(ServerSettings.all())
-        .machines(group -> KeyValueMachine.of(config.settings()));
+        .machines(
+            group -> KeyValueMachine.of(config.settings(), ShardSlots.of(group.name(), shards)));
     overrides.forEach(builder::set);
     HostLabels.of(config).forEach(builder::label);
-    RunningHost server = new RunningHost(config, builder.start());
+    RunningHost server = new RunningHost(config, (ServerHost) builder.start());
     try {
       server.ports.listen(ServerSettings.RESP_LISTEN, "resp", server.resp::start);
       server.ports.listen(ServerSettings.ADMIN_LISTEN, "admin", address -> server.admin(config));
@@ -60,7 +65,8 @@ public final class RunningHost implements StartedServer {
 
   private int admin(NodeConfig config) throws IOException {
     admin = Optional.of(HostAdminServer.start(host, config, () -> keeper.isAgreed() ? resp.problem()
-        : Optional.of("this host serves no key until it knows the shards" + keeper.problem())));
+        : Optional.of("this host serves no key until it knows the shards" + keeper.problem()),
+        keeper::warning));
     return admin.get().address().orElseThrow().port();
   }
 

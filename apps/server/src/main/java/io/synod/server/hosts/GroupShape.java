@@ -1,13 +1,14 @@
 package io.synod.server.hosts;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.synod.runtime.config.Variant;
 import java.util.List;
 import picocli.CommandLine.Option;
 
 /** The options that say what a new group is like. */
 final class GroupShape {
-  @Option(names = "--variant", paramLabel = "NAME", defaultValue = "multi-paxos",
-      description = "a name of 'synod variants' (default: ${DEFAULT-VALUE})")
+  @Option(names = "--variant", paramLabel = "NAME",
+      description = "a name of 'synod variants' (default: multi-paxos; restore keeps the former)")
   private String variant;
 
   @Option(names = "--copies", paramLabel = "N",
@@ -15,6 +16,11 @@ final class GroupShape {
   private Integer copies;
 
   String variant() {
+    return variant == null ? Variant.DEFAULT : variant;
+  }
+
+  /** Null if none is given. */
+  String givenVariant() {
     return variant;
   }
 
@@ -24,7 +30,7 @@ final class GroupShape {
   }
 
   ObjectNode creation(List<String> names, int hosts) {
-    ObjectNode change = ChangeCommand.object().put("kind", "create").put("variant", variant)
+    ObjectNode change = ChangeCommand.object().put("kind", "create").put("variant", variant())
         .put("copies", copies(hosts));
     names.forEach(change.putArray("groups")::add);
     return change;

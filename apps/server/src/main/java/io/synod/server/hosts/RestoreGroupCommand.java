@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,7 +21,9 @@ import picocli.CommandLine.Spec;
 /** {@code synod groups restore}. */
 @Command(name = "restore", sortOptions = false, mixinStandardHelpOptions = true,
     description = {"Creates a group from the backup of a group or of a single node.",
-      "The group begins with one copy at the asked host, and gets the others in the background."},
+      "The group begins with one copy at the asked host, and gets the others in the background.",
+      "It keeps the variant and the copies of a deleted group of that name, or else the variant in",
+      "the backup. A shard takes only a backup of its own slots."},
     footer = {"", "Example: synod groups restore --server 127.0.0.1:8371 orders monday.gz"})
 final class RestoreGroupCommand implements Callable<Integer> {
   @Spec
@@ -47,23 +48,24 @@ final class RestoreGroupCommand implements Callable<Integer> {
     }
     JsonNode created;
     try (InputStream in = Files.newInputStream(backup); Progress progress = host.progress()) {
-      refuseEarly(host.plan(shape.creation(List.of(name), 0)));
+      refuseEarly(host.plan(ChangeCommand.object().put("kind", "delete").put("group", name)));
       progress.show("sending " + Sizes.text(Files.size(backup)));
       created = host.client().upload(HostConnection.request(
-          "/restore", "group", name, "variant", shape.variant(), "copies", shape.copies(0)),
+          "/restore", "group", name, "variant", shape.givenVariant(), "copies", shape.copies(0)),
           () -> in);
     } catch (IOException e) {
       throw CommandFailedException.usage("cannot read " + backup + ": " + IoErrors.reason(e), e);
     }
-    host.print(created, name + " is restored; 'synod groups show " + name + "' shows its copies");
+    host.print(created, name + " is restored as " + created.path("variant").asText("a new group")
+        + "; 'synod groups show " + name + "' shows its copies");
     return ExitCodes.DONE;
   }
 
-  /** Before a large file is sent in vain. */
-  private void refuseEarly(JsonNode plan) {
-    if (plan.path("moves").isEmpty()) {
-      throw CommandFailedException.failed(plan.path("refusals").path(0)
-          .asText("the group " + name + " exists: choose another name, or delete it"));
+  /** Before a large file is sent in vain. Only a group that exists could be deleted. */
+  private void refuseEarly(JsonNode deletion) {
+    if (deletion.path("refusals").isEmpty()) {
+      throw CommandFailedException.failed(
+          "the group " + name + " exists: choose another name, or delete it");
     }
   }
 }

@@ -5,10 +5,14 @@ import io.synod.api.replication.Limits;
 import io.synod.api.replication.LogicalState;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
+import io.synod.api.storage.StorageException;
+import io.synod.runtime.node.BackupHeader;
+import io.synod.runtime.node.Partition;
 import io.synod.server.ServerSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -19,16 +23,43 @@ import java.util.OptionalLong;
  * replies and of all data. Time is the log's time, also for queries. All methods run on the node's
  * loop, but another thread writes the content of snapshots.
  */
-public sealed class KeyValueMachine implements StateMachine permits KeyValuesOnDisk {
+public sealed class KeyValueMachine implements StateMachine, Partition permits KeyValuesOnDisk {
   private static final int LARGE_PART_OF_HEAP = 8;
+  private static final int REPLACED = 0xfffd;
 
   private KeyValueStore store = new KeyValueStore();
   private IdempotencyTable once = new IdempotencyTable();
   private CommandRunner runner = new CommandRunner(store, once);
+  private Optional<KeyRange> range = Optional.empty();
 
   /** The machine that these settings choose. */
   public static KeyValueMachine of(Settings settings) {
     return ServerSettings.isOnDisk(settings) ? new KeyValuesOnDisk() : new KeyValueMachine();
+  }
+
+  /** The same for a group that may be a shard. */
+  public static KeyValueMachine of(Settings settings, Optional<KeyRange> range) {
+    KeyValueMachine machine = of(settings);
+    machine.range = range;
+    return machine;
+  }
+
+  @Override
+  public String part() {
+    return range.map(KeyRange::name).orElse("");
+  }
+
+  @Override
+  public void requireOwn(BackupHeader backup) throws StorageException {
+    Optional<String> refusal = range.flatMap(own -> own.refusal(backup, each -> {
+      store.entries().forEach((key, entry) -> each.accept(key.content()));
+      // A name that was no UTF-8 has lost its bytes, and with them its slot.
+      store.leases().grants().keySet().stream().filter(name -> name.indexOf(REPLACED) < 0)
+          .forEach(resource -> each.accept(resource.getBytes(StandardCharsets.UTF_8)));
+    }));
+    if (refusal.isPresent()) {
+      throw new StorageException(refusal.get());
+    }
   }
 
   @Override

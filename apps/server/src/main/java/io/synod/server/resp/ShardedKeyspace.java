@@ -87,7 +87,7 @@ final class ShardedKeyspace implements Keyspace {
     List<ShardMap.Server> servers = known.orElse(List.of());
     if (servers.isEmpty()) {
       String why = known.isPresent() ? "no host with a copy of " + Shards.name(shard) + " is up"
-          : Shards.name(shard) + " does not exist" + keeper.problem();
+          : keeper.absence(shard);
       return new Refused(slot -> "CLUSTERDOWN Hash slot not served: " + why,
           keeper.isCreating() ? START_NANOS : PATIENCE_NANOS);
     }

@@ -1,13 +1,14 @@
 package io.synod.server.shards;
 
 import io.synod.api.host.GroupSpec;
-import io.synod.api.host.Host;
 import io.synod.api.host.HostChange;
 import io.synod.api.host.HostInfo;
 import io.synod.api.plugin.Settings;
 import io.synod.runtime.config.InvalidConfigurationException;
+import io.synod.runtime.host.ServerHost;
 import io.synod.security.SafeLog;
 import io.synod.server.ServerSettings;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -17,16 +18,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * Makes sure that this host has the cluster's number of shards, and creates those that are missing
- * at its start. The last shard is created first, so its name tells the number. One that is deleted
- * later stays away, so that an operator can restore it. Works in the background. Thread-safe.
+ * Makes sure that this host has the number of shards that the master stores, and creates those that
+ * have never existed. One that is deleted stays away until an operator restores or creates it.
+ * Works in the background. Thread-safe.
  */
 public final class ShardKeeper {
   private static final SafeLog LOG = SafeLog.of(ShardKeeper.class);
   private static final String KEY = ServerSettings.KV_SHARDS.key();
+  private static final String REPAIR =
+      ": restore its backup with 'synod groups restore', or begin empty with 'synod groups create'";
   private static final int PAUSE_MILLIS = 1_000;
 
-  private final Host host;
+  private final ServerHost host;
   private final Settings settings;
   private final int count;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -43,7 +46,7 @@ public final class ShardKeeper {
     }
   }
 
-  public ShardKeeper(Host host, Settings settings) {
+  public ShardKeeper(ServerHost host, Settings settings) {
     this.host = host;
     this.settings = settings;
     this.count = settings.get(ServerSettings.KV_SHARDS);
@@ -77,14 +80,28 @@ public final class ShardKeeper {
     return problem.isEmpty() ? "" : ": " + problem;
   }
 
+  /** Why that shard does not exist, and what to do. */
+  public String absence(int shard) {
+    return Shards.name(shard) + (isDeleted(shard) ? " is deleted" + REPAIR
+        : " does not exist" + problem());
+  }
+
+  /** Names the shards that are deleted, if there are any. */
+  public Optional<String> warning() {
+    return IntStream.range(0, count).filter(this::isDeleted).mapToObj(Shards::name)
+        .reduce((one, other) -> one + ", " + other)
+        .map(names -> "no key of a deleted shard is served (" + names + ")" + REPAIR);
+  }
+
   private void check() {
     if (ended.isDone()) {
       return;
     }
     CompletableFuture.completedFuture(null).thenCompose(any -> agree())
-        .thenCompose(any -> create(IntStream.range(0, count))).whenComplete((done, failure) -> {
+        .thenCompose(any -> create(IntStream.range(0, count))).thenCompose(any -> store())
+        .whenComplete((stored, failure) -> {
           report(failure instanceof CompletionException ? failure.getCause() : failure);
-          if (failure != null) {
+          if (failure != null || !stored) {
             CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run)
                 .execute(this::check);
           }
@@ -107,12 +124,12 @@ public final class ShardKeeper {
 
   /** After a restart this needs no master. */
   private CompletionStage<Void> agree() {
-    if (agreed || existing() >= count) {
+    if (agreed || IntStream.range(0, count).allMatch(this::hasExisted)) {
       return CompletableFuture.completedFuture(null).thenRun(this::compare);
     }
     // A plan completes when this host is registered, and knows all earlier changes.
     return host.plan(new HostChange.Resume(host.name())).thenCompose(moves -> {
-      if (existing() > 0) {
+      if (known() > 0) {
         return CompletableFuture.completedFuture(null);
       }
       host.hosts().stream().filter(HostInfo::live).forEach(this::compareWith);
@@ -120,24 +137,49 @@ public final class ShardKeeper {
     }).thenRun(this::compare);
   }
 
-  private int existing() {
-    return IntStream.iterate(Shards.MAX, n -> n > 0, n -> n - 1)
-        .filter(n -> exists(n - 1)).findFirst().orElse(0);
+  /** False while some hosts run a release that cannot store the number. */
+  private CompletionStage<Boolean> store() {
+    return (host.constant(KEY).isPresent() ? CompletableFuture.completedFuture(true)
+        : host.define(KEY, "" + count)).thenApply(stored -> {
+          compare();
+          return stored;
+        });
   }
 
-  private boolean exists(int shard) {
-    return host.group(Shards.name(shard)).isPresent();
+  /** The cluster's number of shards; 0 if it has none yet. */
+  private int known() {
+    return host.constant(KEY).map(Integer::parseInt).orElseGet(this::byNames);
+  }
+
+  /**
+   * Until the number is stored. Every release creates the last shard first, so the oldest name is
+   * that of a shard. Any other deleted name above this host's number may have been a mistake.
+   */
+  private int byNames() {
+    List<Integer> named = IntStream.range(0, Shards.MAX).filter(this::hasExisted).boxed()
+        .sorted(Comparator.comparingLong(
+            shard -> host.lastGroup(Shards.name(shard)).orElseThrow().generation())).toList();
+    return named.stream()
+        .filter(shard -> shard < count || shard.equals(named.get(0)) || !isDeleted(shard))
+        .mapToInt(shard -> shard + 1).max().orElse(0);
+  }
+
+  private boolean hasExisted(int shard) {
+    return host.lastGroup(Shards.name(shard)).isPresent();
+  }
+
+  private boolean isDeleted(int shard) {
+    return hasExisted(shard) && host.group(Shards.name(shard)).isEmpty();
   }
 
   private void compare() {
-    int existing = agreed ? count : existing();
-    if (existing != count) {
-      throw new RefusedException(KEY + " = " + count + ", but this cluster has " + existing
-          + " shards, up to " + Shards.name(existing - 1) + ". The number is fixed for the life of"
-          + " a cluster: set " + KEY + " = " + existing + (existing > count ? "" : ". If "
-          + Shards.name(count - 1) + " was deleted, restore or create it at a running host"));
+    int known = agreed && host.constant(KEY).isEmpty() ? count : known();
+    agreed = known == count;
+    if (!agreed) {
+      throw new RefusedException(KEY + " = " + count + ", but this cluster has " + known
+          + " shards, up to " + Shards.name(known - 1) + ". The number is fixed for the life of"
+          + " a cluster: set " + KEY + " = " + known);
     }
-    agreed = true;
   }
 
   /** Of two hosts that begin at the same time, at least one sees the other. */
@@ -150,7 +192,7 @@ public final class ShardKeeper {
   }
 
   private CompletionStage<Void> create(IntStream shards) {
-    List<CompletableFuture<?>> created = shards.filter(shard -> !exists(shard))
+    List<CompletableFuture<?>> created = shards.filter(shard -> !hasExisted(shard))
         .<CompletableFuture<?>>mapToObj(shard -> host.create(GroupSpec.named(Shards.name(shard))
             .variant(settings.get(ServerSettings.KV_SHARD_VARIANT))
             .copies(settings.get(ServerSettings.KV_SHARD_COPIES))).toCompletableFuture()).toList();

@@ -1,5 +1,7 @@
 package io.synod.server.shards;
 
+import java.util.Optional;
+
 /** So many groups, named shard-0, shard-1, …, each with a range of the slots of Redis Cluster. */
 public record Shards(int count) {
   public static final int SLOTS = 16_384;
@@ -14,6 +16,12 @@ public record Shards(int count) {
   /** The name of its group. */
   public static String name(int shard) {
     return "shard-" + shard;
+  }
+
+  /** The inverse of {@link #name}; empty for any other group. */
+  public static Optional<Integer> numberOf(String group) {
+    return Optional.of(group).filter(name -> name.matches("shard-(0|[1-9][0-9]{0,3})"))
+        .map(name -> Integer.parseInt(name.substring(name.indexOf('-') + 1)));
   }
 
   /** The shard with this slot. Stored data depends on this rule. */

@@ -90,7 +90,7 @@ class HostCommandsTest {
     assertThat(run(1, "groups restore g-0 pair.gz")).contains("exists");
     Files.writeString(directory.resolve("other.gz"), "no backup");
     assertThat(run(1, "groups restore again other.gz")).contains("backup");
-    run(0, "groups restore again pair.gz --copies 1");
+    assertThat(run(0, "groups restore again pair.gz --copies 1")).contains("as vertical-paxos");
     assertThat(json("limits show --group again").path("maxData").asLong()).isEqualTo(5 << 20);
     run(0, "groups delete again --yes");
     assertThat(run(1, "groups show again")).contains("no group is named again");

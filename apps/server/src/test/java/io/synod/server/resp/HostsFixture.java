@@ -51,7 +51,7 @@ final class HostsFixture implements AutoCloseable {
     return running.get(host).host();
   }
 
-  private String replication(int host) {
+  String replication(int host) {
     return FreePorts.HOST + ":" + ports.get(host);
   }
 

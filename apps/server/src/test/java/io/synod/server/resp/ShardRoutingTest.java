@@ -2,25 +2,20 @@ package io.synod.server.resp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.api.host.CopyMove;
 import io.synod.api.host.GroupId;
 import io.synod.api.host.GroupInfo;
-import io.synod.api.host.GroupSpec;
-import io.synod.api.host.Host;
-import io.synod.api.host.HostChange;
 import io.synod.api.host.HostInfo;
-import io.synod.api.host.Overview;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
 import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Outcome;
 import io.synod.api.transport.PeerAddress;
+import io.synod.server.FakeHost;
 import io.synod.server.FakeNode;
 import io.synod.server.ServerSettings;
 import io.synod.server.shards.HostLabels;
 import io.synod.server.shards.ShardKeeper;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
@@ -55,7 +50,7 @@ class ShardRoutingTest {
   void start() throws IOException {
     Settings settings = RespFixture.with(ServerSettings.KV_SHARDS, 2)
         .with(ServerSettings.RESP_TIMEOUT, Duration.ofSeconds(1));
-    Host host = new Placed();
+    Placed host = new Placed();
     ShardKeeper keeper = new ShardKeeper(host, settings);
     keeper.start();
     server = new RespServer(host, keeper, settings);
@@ -132,13 +127,8 @@ class ShardRoutingTest {
     }
   }
 
-  private final class Placed implements Host {
+  private final class Placed extends FakeHost {
     private final List<String> names = List.of("shard-0", "shard-1");
-
-    @Override
-    public NodeId name() {
-      return H1;
-    }
 
     @Override
     public CompletionStage<Optional<Node>> replica(String group) {
@@ -158,38 +148,5 @@ class ShardRoutingTest {
           "", new TreeMap<>(Map.of(HostLabels.REDIS, name + ":6379")),
           name.equals(H1) || otherIsUp, false, 0, 0)).toList();
     }
-
-    @Override
-    public CompletionStage<GroupId> create(GroupSpec group) {
-      return new CompletableFuture<>();
-    }
-
-    @Override
-    public CompletionStage<GroupId> restore(GroupSpec group, InputStream backup) {
-      return new CompletableFuture<>();
-    }
-
-    @Override
-    public CompletionStage<Void> change(HostChange change) {
-      return new CompletableFuture<>();
-    }
-
-    @Override
-    public CompletionStage<List<CopyMove>> plan(HostChange change) {
-      return new CompletableFuture<>();
-    }
-
-    @Override
-    public CompletionStage<Overview> overview() {
-      return new CompletableFuture<>();
-    }
-
-    @Override
-    public CompletionStage<Void> stopped() {
-      return new CompletableFuture<>();
-    }
-
-    @Override
-    public void close() {}
   }
 }

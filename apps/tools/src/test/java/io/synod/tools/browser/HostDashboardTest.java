@@ -7,13 +7,13 @@ import io.synod.api.host.GroupId;
 import io.synod.api.host.GroupInfo;
 import io.synod.api.host.GroupStatus;
 import io.synod.api.host.GroupStatus.Health;
-import io.synod.api.host.Host;
 import io.synod.api.host.HostInfo;
 import io.synod.api.host.Overview;
 import io.synod.api.model.NodeId;
 import io.synod.api.transport.PeerAddress;
 import io.synod.runtime.config.ConfigurationInputs;
 import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.host.ServerHost;
 import io.synod.server.admin.HostAdminServer;
 import io.synod.server.command.ConfigurationLoader;
 import java.lang.reflect.Proxy;
@@ -66,8 +66,9 @@ class HostDashboardTest {
         new PeerAddress("10.0.0." + i, 7371), MARKUP, new TreeMap<>(), i < 4, i == 2, 0, 0))
         .toList(), IntStream.range(0, 10_000).mapToObj(HostDashboardTest::group).toList(),
         Optional.of(group(0)), List.of());
-    Host host = (Host) Proxy.newProxyInstance(Host.class.getClassLoader(),
-        new Class<?>[] {Host.class}, (self, method, arguments) -> method.getName().equals("name")
+    ServerHost host = (ServerHost) Proxy.newProxyInstance(ServerHost.class.getClassLoader(),
+        new Class<?>[] {ServerHost.class},
+        (self, method, arguments) -> method.getName().equals("name")
             ? host(0) : CompletableFuture.completedFuture(overview));
     return HostAdminServer.start(host, NodeConfig.resolve(ConfigurationLoader.catalog(),
         ConfigurationInputs.of(Map.of("synod.node", "h1", "synod.members", "h1@127.0.0.1:7371",

@@ -24,6 +24,7 @@ import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.PassiveMembers;
 import io.synod.runtime.config.RuntimeSettings;
+import io.synod.runtime.node.GroupBackup;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -165,6 +166,14 @@ final class GroupConfigs {
         template.file());
   }
 
+  boolean canBeRestored(Shape shape) {
+    try {
+      return GroupBackup.fits(template(shape));
+    } catch (InvalidConfigurationException e) {
+      return true; // the attempt then reports the error
+    }
+  }
+
   synchronized NodeConfig template(Shape shape) throws InvalidConfigurationException {
     if (!templates.containsKey(shape)) {
       List<Plugin> plugins = new ArrayList<>(host.modules().values());
@@ -197,6 +206,9 @@ final class GroupConfigs {
   private static Settings hosted(NodeConfig config) {
     // The addresses of its members are only names.
     Settings settings = HeapShare.limited(config).with(RuntimeSettings.ADVERTISE_MEMBERS, false);
+    if (GroupBackup.fits(config)) {
+      settings = settings.with(GroupBackup.VARIANT, config.get(RuntimeSettings.VARIANT));
+    }
     if (!settings.has(BroadcastSettings.PROGRESS)) {
       settings = settings.with(BroadcastSettings.PROGRESS, HEARTBEAT);
     }

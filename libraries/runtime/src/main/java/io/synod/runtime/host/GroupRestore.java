@@ -4,14 +4,21 @@ import io.synod.api.host.GroupId;
 import io.synod.api.host.GroupSpec;
 import io.synod.api.storage.StorageException;
 import io.synod.host.Administration;
+import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Shape;
+import io.synod.node.variant.VariantText;
 import io.synod.runtime.config.InvalidConfigurationException;
+import io.synod.runtime.config.Variant;
+import io.synod.runtime.node.BackupHeader;
 import io.synod.runtime.node.GroupBackup;
+import io.synod.runtime.node.backup.BackupReader;
 import java.io.InputStream;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 
 /**
@@ -20,31 +27,58 @@ import java.util.function.IntFunction;
  */
 final class GroupRestore {
   private final HostProcess host;
-  private final GroupSpec spec;
+  private final String name;
   private final InputStream stream;
 
-  GroupRestore(HostProcess host, GroupSpec spec, InputStream stream) {
+  GroupRestore(HostProcess host, String name, InputStream stream) {
     this.host = host;
-    this.spec = spec;
+    this.name = name;
     this.stream = stream;
   }
 
   /** On a thread of its own, because the stream of the caller may be slow. */
-  CompletionStage<GroupId> start() {
-    return CompletableFuture.supplyAsync(this::run, task -> {
+  CompletionStage<GroupId> start(Function<BackupHeader, GroupSpec> spec) {
+    return CompletableFuture.supplyAsync(() -> run(spec), task -> {
       Thread thread = new Thread(task, "synod-" + host.config().node() + "-restore");
       thread.setDaemon(true);
       thread.start();
     });
   }
 
-  private GroupId run() {
+  /** See {@link ServerHost#restore(String, Optional, int, InputStream)}. */
+  GroupSpec asBefore(BackupHeader header, Optional<String> wanted, int copies) {
+    Optional<Shape> before = host.known().last(name).map(GroupEntry::shape)
+        .filter(host.parts().configs()::canBeRestored);
+    String variant = wanted.or(() -> before.map(Shape::variant)).orElseGet(() -> variantIn(header));
+    int hosts = (int) host.known().hosts().stream()
+        .filter(other -> other.live() && !other.draining()).count();
+    return GroupSpec.named(name).variant(variant).copies(copies > 0 ? copies
+        : before.filter(shape -> shape.variant().equals(variant))
+            .map(shape -> shape.roles().size()).filter(former -> former <= hosts).orElse(0));
+  }
+
+  /** A backup must not make a host read a file of its author's choice. */
+  private String variantIn(BackupHeader header) {
+    if (VariantText.mayHavePath(header.variant())) {
+      throw refusal("the variant of the backup is a file: name one with --variant", null);
+    }
+    return header.variant().isEmpty() ? Variant.DEFAULT : header.variant();
+  }
+
+  private GroupId run(Function<BackupHeader, GroupSpec> chosen) {
+    BackupReader reader;
+    try {
+      reader = BackupReader.open(stream);
+    } catch (StorageException e) {
+      throw refusal(e.getMessage(), e);
+    }
+    GroupSpec spec = chosen.apply(reader.header());
     if (!spec.passives().isEmpty()) {
       throw refusal("a restored group cannot have passive acceptors", null);
     }
     ReplicaParts parts = host.parts();
     IntFunction<Shape> shapes = parts.configs().shapesOfNew(spec);
-    GroupBackup backup = open(shapes.apply(GroupSpec.MAX_COPIES));
+    GroupBackup backup = open(shapes.apply(GroupSpec.MAX_COPIES), reader);
     Administration.NewGroup group =
         new Administration.NewGroup(spec, shapes, parts.commons().random().nextLong(), true);
     parts.backups().put(group.token(), backup);
@@ -62,13 +96,13 @@ final class GroupRestore {
       throw deleted(written.group(), written.failure().get());
     }
     ended.join();
-    return host.replica(spec.name()).thenApply(started -> written.group()).toCompletableFuture()
+    return host.replica(name).thenApply(started -> written.group()).toCompletableFuture()
         .join();
   }
 
-  private GroupBackup open(Shape shape) {
+  private GroupBackup open(Shape shape, BackupReader reader) {
     try {
-      return new GroupBackup(host.parts().configs().template(shape.first(1)), stream);
+      return new GroupBackup(host.parts().configs().template(shape.first(1)), reader);
     } catch (InvalidConfigurationException e) {
       throw refusal("it would begin with one copy: " + e.getMessage(), e);
     } catch (StorageException e) {
@@ -84,12 +118,12 @@ final class GroupRestore {
           .toCompletableFuture().join();
       return refusal(why, cause);
     } catch (CompletionException e) {
-      return new IllegalStateException(spec.name() + " cannot be restored: " + why + ". Delete the"
+      return new IllegalStateException(name + " cannot be restored: " + why + ". Delete the"
           + " group with force if it still exists, because " + e.getCause().getMessage(), cause);
     }
   }
 
   private IllegalArgumentException refusal(String why, Throwable cause) {
-    return new IllegalArgumentException(spec.name() + " cannot be restored: " + why, cause);
+    return new IllegalArgumentException(name + " cannot be restored: " + why, cause);
   }
 }

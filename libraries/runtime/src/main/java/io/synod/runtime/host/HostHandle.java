@@ -4,24 +4,27 @@ import io.synod.api.host.CopyMove;
 import io.synod.api.host.GroupId;
 import io.synod.api.host.GroupInfo;
 import io.synod.api.host.GroupSpec;
-import io.synod.api.host.Host;
 import io.synod.api.host.HostChange;
 import io.synod.api.host.HostInfo;
 import io.synod.api.host.Overview;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
 import io.synod.host.Administration;
+import io.synod.host.directory.GroupEntry;
+import io.synod.host.directory.Order;
 import io.synod.runtime.node.HostedNode;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
 /** Passes the calls of the embedding program to the loop of a host. */
-final class HostHandle implements Host {
+final class HostHandle implements ServerHost {
   private final HostProcess host;
   private final CompletionStage<Void> stopped;
 
@@ -45,8 +48,32 @@ final class HostHandle implements Host {
 
   @Override
   public CompletionStage<GroupId> restore(GroupSpec group, InputStream backup) {
-    return forCaller(new GroupRestore(host, Objects.requireNonNull(group, "group"),
-        Objects.requireNonNull(backup, "backup")).start());
+    Objects.requireNonNull(group, "group");
+    Objects.requireNonNull(backup, "backup");
+    return forCaller(new GroupRestore(host, group.name(), backup).start(header -> group));
+  }
+
+  @Override
+  public CompletionStage<GroupId> restore(
+      String name, Optional<String> variant, int copies, InputStream backup) {
+    GroupRestore restore = new GroupRestore(host, name, backup);
+    return forCaller(restore.start(header -> restore.asBefore(header, variant, copies)));
+  }
+
+  @Override
+  public Optional<GroupId> lastGroup(String name) {
+    return host.known().last(name).map(GroupEntry::id);
+  }
+
+  @Override
+  public Optional<String> constant(String name) {
+    return host.known().constant(name);
+  }
+
+  @Override
+  public CompletionStage<Boolean> define(String name, String value) {
+    Order.Define order = new Order.Define(new TreeMap<>(Map.of(name, value)));
+    return forCaller(host.ask(request -> host.core().administration().define(order, request)));
   }
 
   /** The first group of a variant reads files. */

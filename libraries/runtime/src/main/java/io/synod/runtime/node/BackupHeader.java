@@ -14,13 +14,21 @@ import java.io.InputStream;
  *
  * @param cluster the name of the cluster that the data comes from
  * @param last the last log entry that the snapshot contains
+ * @param variant that of the group; empty for a single node, for a variant that cannot be restored,
+ *     and in the backups of releases up to a43e2825
+ * @param part the slots, if the group is a shard of the server; otherwise empty, as in those
+ *     releases
  */
 @MayGrow
-public record BackupHeader(String cluster, InstanceId last) {
+public record BackupHeader(String cluster, InstanceId last, String variant, String part) {
+  /** The header for a single node. */
+  public BackupHeader(String cluster, InstanceId last) {
+    this(cluster, last, "", "");
+  }
+
   /** Reads the header of a backup that is not compressed, and nothing more. */
   public static BackupHeader read(InputStream backup) throws StorageException {
-    BackupFormat.readVersion(backup);
-    return BackupFormat.readRest(backup);
+    return BackupFormat.readRest(backup, BackupFormat.readVersion(backup));
   }
 
   /**

@@ -128,6 +128,9 @@ public final class BackupRestorer {
       storage.journal().replay((position, bytes) -> {});
       SurvivorState state = new SurvivorState(assembled.layers());
       InstanceId last = replay(state, backup);
+      if (machine instanceof Partition partition) {
+        partition.requireOwn(backup.header());
+      }
       Configuration alone = alone(config, storage);
       NewStore.write(
           storage, config, environment, last, state.snapshot(alone), state.checkpoint(alone));

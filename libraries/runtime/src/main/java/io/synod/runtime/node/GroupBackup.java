@@ -1,6 +1,7 @@
 package io.synod.runtime.node;
 
 import io.synod.api.host.GroupId;
+import io.synod.api.plugin.Setting;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.Storage;
@@ -9,7 +10,6 @@ import io.synod.api.transport.MessageCodec;
 import io.synod.codec.KryoCodec;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.node.backup.BackupReader;
-import java.io.InputStream;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -17,23 +17,40 @@ import java.util.function.Supplier;
 
 /** A backup on its way from a caller to the first replica of a new group in a host. */
 public final class GroupBackup {
+  /** For {@link BackupHeader#variant}. No file can set it: a host gives it to each replica. */
+  public static final Setting<String> VARIANT =
+      Setting.text("synod.group.variant", "", "the variant that backups name");
+  /** The same for {@link BackupHeader#part}. */
+  static final Setting<String> PART =
+      Setting.text("synod.group.part", "", "the part of the data that backups name");
+
   private final BackupReader reader;
   private final CompletableFuture<Written> written = new CompletableFuture<>();
 
   /** After a failure, the replica does not start. */
   public record Written(GroupId group, Optional<Throwable> failure) {}
 
-  /**
-   * Reads the header; blocks.
-   *
-   * @param config that of a replica of the group
-   */
-  public GroupBackup(NodeConfig config, InputStream backup) throws StorageException {
+  /** Whether a replica with this configuration would start from a restored log. */
+  public static boolean fits(NodeConfig config) {
+    return BackupRestorer.keepsLog(config) && config.initialConfiguration().passive().isEmpty();
+  }
+
+  /** {@code config} is that of a replica of the group. */
+  public GroupBackup(NodeConfig config, BackupReader backup) throws StorageException {
     if (!BackupRestorer.keepsLog(config)) {
       throw new StorageException("a replica of " + config.variant().name() + " in this host keeps"
           + " no log on disk, so it would not start from a restored one");
     }
-    this.reader = BackupReader.open(backup);
+    this.reader = backup;
+  }
+
+  /** The configuration with which the backups of a replica name its part of the data. */
+  static NodeConfig naming(StateMachine machine, NodeConfig config) {
+    return !(machine instanceof Partition partition) || partition.part().isEmpty() ? config
+        : new NodeConfig(config.node(), config.cluster(), config.members(),
+            config.initialConfiguration(), config.listen(), config.data(), config.variant(),
+            config.settings().with(PART, partition.part()), config.modules(), config.quorums(),
+            config.passives(), config.values(), config.warnings(), config.file());
   }
 
   /** Completed when a replica that has taken the backup no longer reads it. */

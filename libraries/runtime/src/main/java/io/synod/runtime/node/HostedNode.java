@@ -136,7 +136,8 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
         ? replica.register(plan.group().id()) : CompareAndSetRegister.NONE;
     Layers layers = new Layers(
         plan.beginsWithBackup() ? plan.used() : plan, config, network, replica.timers(), master);
-    LogNode node = LogNode.open(config, layers, parts.machine(plan),
+    StateMachine machine = parts.machine(plan);
+    LogNode node = LogNode.open(GroupBackup.naming(machine, config), layers, machine,
         Measurements.NONE, threads, parts.certificate(), parts.commons());
     shutdown = new Shutdown(toString(), threads, node.resources());
     NodeStarter.boot(config, node, replay -> {});

@@ -204,8 +204,8 @@ final class NodeHandle implements Node {
   private void backup(LoopQuery<InputStream> query) {
     boolean begun = snapshot(query, written -> snapshots.open(
         (info, content) ->
-            query.answer(BackupFormat.pack(
-                new BackupHeader(config.cluster(), info.last()), content)),
+            query.answer(BackupFormat.pack(new BackupHeader(config.cluster(), info.last(),
+                config.get(GroupBackup.VARIANT), config.get(GroupBackup.PART)), content)),
         failure -> query.refuse(new IllegalStateException(
             "the snapshot cannot be read: " + failure.getMessage(), failure))));
     if (!begun) {

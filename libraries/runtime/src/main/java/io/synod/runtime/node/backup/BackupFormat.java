@@ -16,7 +16,9 @@ import java.io.UncheckedIOException;
 /** The bytes of a backup: magic number, version, {@link BackupHeader}, then the frames. */
 public final class BackupFormat {
   private static final long MAGIC = 0x53594e4f_44424b50L;
-  private static final int VERSION = 2;
+  private static final int VERSION = 3;
+  /** Written for a single node, so that earlier releases can read it. */
+  private static final int WITHOUT_GROUP = 2;
   /** The snapshot follows the header as it is, without checksums. */
   static final int WITHOUT_FRAMES = 1;
 
@@ -40,10 +42,12 @@ public final class BackupFormat {
     return version;
   }
 
-  public static BackupHeader readRest(InputStream backup) throws StorageException {
+  public static BackupHeader readRest(InputStream backup, int version) throws StorageException {
     DataInputStream in = new DataInputStream(backup);
     try {
-      return new BackupHeader(in.readUTF(), InstanceId.of(in.readLong()));
+      boolean ofGroup = version > WITHOUT_GROUP;
+      return new BackupHeader(in.readUTF(), InstanceId.of(in.readLong()),
+          ofGroup ? in.readUTF() : "", ofGroup ? in.readUTF() : "");
     } catch (IOException | IllegalArgumentException e) {
       throw noBackup(e);
     }
@@ -63,10 +67,15 @@ public final class BackupFormat {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(bytes);
     try {
+      boolean ofGroup = !header.variant().isEmpty() || !header.part().isEmpty();
       out.writeLong(MAGIC);
-      out.writeInt(VERSION);
+      out.writeInt(ofGroup ? VERSION : WITHOUT_GROUP);
       out.writeUTF(header.cluster());
       out.writeLong(header.last().number());
+      if (ofGroup) {
+        out.writeUTF(header.variant());
+        out.writeUTF(header.part());
+      }
     } catch (IOException e) {
       throw new UncheckedIOException("an array takes all bytes", e);
     }

@@ -26,7 +26,7 @@ public final class BackupReader {
   public static BackupReader open(InputStream backup) throws StorageException {
     InputStream plain = uncompressed(backup);
     int version = BackupFormat.readVersion(plain);
-    BackupHeader header = BackupFormat.readRest(plain);
+    BackupHeader header = BackupFormat.readRest(plain, version);
     return new BackupReader(header, version == BackupFormat.WITHOUT_FRAMES
         ? plain : BackupFrames.unpack(BackupFormat.bytes(header), plain));
   }

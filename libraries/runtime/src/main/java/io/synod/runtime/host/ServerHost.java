@@ -1,0 +1,31 @@
+package io.synod.runtime.host;
+
+import io.synod.api.host.GroupId;
+import io.synod.api.host.Host;
+import java.io.InputStream;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/** What Synod's own server needs of a host, beyond the API. Every started host implements it. */
+public interface ServerHost extends Host {
+  /** The last group of that name, also if it is deleted, as far as this host knows. */
+  Optional<GroupId> lastGroup(String name);
+
+  /** A fact that the master stores for the life of the cluster, as far as this host knows. */
+  Optional<String> constant(String name);
+
+  /**
+   * Stores a constant, unless it has a value. Completes with true when this host knows the value,
+   * and with false if nothing can be stored because some hosts run an earlier release.
+   */
+  CompletionStage<Boolean> define(String name, String value);
+
+  /**
+   * As {@link #restore(GroupSpec, InputStream)}, but what is not given stays as it was.
+   *
+   * @param variant by default that of the deleted group of this name, or else that of the backup
+   * @param copies 0 for those of the deleted group if it had the variant, or else the usual number
+   */
+  CompletionStage<GroupId> restore(
+      String name, Optional<String> variant, int copies, InputStream backup);
+}
