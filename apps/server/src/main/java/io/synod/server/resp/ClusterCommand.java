@@ -21,13 +21,15 @@ import java.util.stream.Stream;
  */
 final class ClusterCommand {
   private final ShardedKeyspace keyspace;
+  private final ClientMap client;
   private final boolean resp3;
 
   /** Adjacent slots of one host. */
   private record Range(int first, int last, NodeId host, PeerAddress redis) {}
 
-  ClusterCommand(ShardedKeyspace keyspace, boolean resp3) {
+  ClusterCommand(ShardedKeyspace keyspace, ClientMap client, boolean resp3) {
     this.keyspace = keyspace;
+    this.client = client;
     this.resp3 = resp3;
   }
 
@@ -39,6 +41,8 @@ final class ClusterCommand {
     } else if (words.count() != (sub.equals("KEYSLOT") ? 3 : 2)) {
       return Reply.error("ERR wrong number of arguments for 'cluster|"
           + sub.toLowerCase(Locale.ROOT) + "' command");
+    } else if (List.of("SLOTS", "SHARDS", "NODES").contains(sub)) {
+      client.fetch();
     }
     return switch (sub) {
       case "SLOTS" -> Reply.array(ranges().stream().map(this::slots).toList());

@@ -119,8 +119,8 @@ final class LocalCommands {
       case CONFIG -> config(words);
       case CLIENT -> client(words);
       case SCRIPT -> server.scripts().manage(words);
-      case CLUSTER -> new ClusterCommand(
-          server.keyspace().cluster().orElseThrow(), session.usesResp3()).answer(words);
+      case CLUSTER -> new ClusterCommand(server.keyspace().cluster().orElseThrow(),
+          senders.clientMap(), session.usesResp3()).answer(words);
       case READONLY, READWRITE, ASKING -> Reply.ok(); // each copy takes all commands anyway
       default -> throw new IllegalStateException("no answer to " + command);
     };

@@ -5,6 +5,7 @@ import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeStatus;
+import io.synod.host.directory.Copy;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -21,6 +22,7 @@ final class ServiceState {
   private volatile String noData;
   private volatile String problem = "";
   private volatile int logFormat = 1;
+  private volatile Optional<NodeId> leader = Optional.empty();
   private volatile boolean led;
   private volatile long ledSince;
 
@@ -40,6 +42,7 @@ final class ServiceState {
         problem = status.problem().map(text -> ": " + text).orElse("");
         logFormat = status.logFormat();
         lagging = status.localProblem() && status.problem().isPresent();
+        leader = status.leader();
         known = true;
         if (!led && status.leader().isPresent()) {
           ledSince = System.nanoTime();
@@ -98,6 +101,11 @@ final class ServiceState {
   /** Whether the node has a problem of its own, so that others may serve better. */
   boolean isLagging() {
     return lagging;
+  }
+
+  /** Whether the leader of this group is a copy at that host. */
+  boolean isLedFrom(NodeId host) {
+    return leader.flatMap(Copy::named).map(Copy::host).equals(Optional.of(host));
   }
 
   /** The error for commands on data, if there is one. */

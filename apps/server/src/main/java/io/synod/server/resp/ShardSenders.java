@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The {@link BatchSender}s of one connection, one for each shard that it uses. They work in
@@ -23,6 +24,8 @@ final class ShardSenders {
   private final List<BatchSender> busy = new ArrayList<>();
   /** Requests that arrive together go the same way, so that none overtakes a redirected one. */
   private final Map<Integer, Keyspace.Route> routes = new HashMap<>();
+  /** Present at a host. */
+  private final Optional<ClientMap> client;
   private ReadMode mode = ReadMode.LINEARIZABLE;
   private int inFlight;
 
@@ -30,12 +33,20 @@ final class ShardSenders {
     this.connection = connection;
     this.server = server;
     this.writes = writes;
+    this.client = server.keyspace().cluster().map(ClientMap::new);
   }
 
+  /** Only at a host. */
+  ClientMap clientMap() {
+    return client.orElseThrow();
+  }
+
+  /** For a request with a key. */
   Keyspace.Route route(int shard) {
     Keyspace.Route route = routes.get(shard);
     if (route == null) {
       route = server.keyspace().route(shard);
+      route = client.isPresent() ? client.get().route(shard, route) : route;
       routes.put(shard, route);
     }
     return route;

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -20,7 +21,7 @@ import java.util.stream.IntStream;
  */
 final class ShardedKeyspace implements Keyspace {
   /** Enough for a replica that is just starting; and hosts that all lack it redirect slowly. */
-  private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
+  static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
   /** The first requests to a new cluster wait for its shards. */
   private static final long START_NANOS = TimeUnit.SECONDS.toNanos(4);
 
@@ -29,12 +30,14 @@ final class ShardedKeyspace implements Keyspace {
   private final ShardKeeper keeper;
   private final ShardMap map;
   private final List<LocalShard> locals;
+  private final Handovers handovers;
 
   ShardedKeyspace(Host host, Shards shards, ShardKeeper keeper) {
     this.host = host;
     this.shards = shards;
     this.keeper = keeper;
     this.map = new ShardMap(host);
+    this.handovers = new Handovers(shards.count());
     this.locals = IntStream.range(0, shards.count())
         .mapToObj(shard -> new LocalShard(host, Shards.name(shard))).toList();
   }
@@ -70,24 +73,54 @@ final class ShardedKeyspace implements Keyspace {
     return servers(shard).flatMap(servers -> servers.stream().findFirst());
   }
 
-  /** The shards for which this host is announced. Commands without a key concern these. */
-  List<Integer> own() {
-    return IntStream.range(0, shards.count()).boxed().filter(shard -> announced(shard)
+  /** The shards for which this host is announced. Brings {@link #handovers} up to date. */
+  synchronized List<Integer> own() {
+    List<Integer> own = IntStream.range(0, shards.count()).boxed().filter(shard -> announced(shard)
         .filter(server -> server.host().equals(host.name())).isPresent()).toList();
+    handovers.observe(own);
+    return own;
   }
 
-  /** Whether this host knows all shards, and so knows which are its own. */
-  boolean isComplete() {
-    return IntStream.range(0, shards.count()).allMatch(shard -> servers(shard).isPresent());
+  Handovers handovers() {
+    return handovers;
+  }
+
+  /** Whether this host has a copy of the shard that stays. */
+  boolean keeps(int shard) {
+    return servers(shard).orElse(List.of()).stream()
+        .anyMatch(server -> server.host().equals(host.name()) && !server.leaving());
+  }
+
+  /** A text that changes when any shard is announced at another host, or is replaced. */
+  String mapText() {
+    return IntStream.range(0, shards.count()).mapToObj(shard ->
+        host.group(Shards.name(shard)).map(group -> group.id().generation()).orElse(0L) + "@"
+            + announced(shard).map(server -> server.host().name()).orElse(""))
+        .collect(Collectors.joining(","));
+  }
+
+  /** Why some shard is announced at no host; empty if all are. */
+  Optional<String> gap() {
+    return IntStream.range(0, shards.count()).filter(shard -> announced(shard).isEmpty())
+        .mapToObj(this::whyUnserved).findFirst();
+  }
+
+  private String whyUnserved(int shard) {
+    return servers(shard).isPresent()
+        ? "no host with a copy of " + Shards.name(shard) + " is up" : keeper.absence(shard);
+  }
+
+  /** The redirection to the announced host, if that is another one. */
+  Optional<Route> toAnnounced(int shard) {
+    return announced(shard).filter(server -> !server.host().equals(host.name()))
+        .map(server -> moved(server, 0));
   }
 
   @Override
   public Route route(int shard) {
-    Optional<List<ShardMap.Server>> known = servers(shard);
-    List<ShardMap.Server> servers = known.orElse(List.of());
+    List<ShardMap.Server> servers = servers(shard).orElse(List.of());
     if (servers.isEmpty()) {
-      String why = known.isPresent() ? "no host with a copy of " + Shards.name(shard) + " is up"
-          : keeper.absence(shard);
+      String why = whyUnserved(shard);
       return new Refused(slot -> "CLUSTERDOWN Hash slot not served: " + why,
           keeper.isCreating() ? START_NANOS : PATIENCE_NANOS);
     }
@@ -120,6 +153,7 @@ final class ShardedKeyspace implements Keyspace {
 
   @Override
   public void update() {
+    own();
     for (int shard = 0; shard < shards.count(); shard++) {
       if (position(servers(shard).orElse(List.of())) >= 0) {
         locals.get(shard).update();

@@ -116,6 +116,70 @@ class ShardRoutingTest {
     assertThat(client.ask("CLUSTER", "SLOTS")).startsWith("*1 *3 :0 :16383 *4 $2 h1 :6379");
   }
 
+  private void fillAndHandOver(NodeId... hosts) throws IOException {
+    client.ask("SET", FIRST, "1");
+    client.ask("SET", SECOND, "2");
+    wanted = List.of(hosts);
+    assertThat(client.ask("INFO")).contains("synod_own_shards:" + (hosts[0].equals(H1) ? 2 : 0));
+  }
+
+  private static String cursor(String reply) {
+    return reply.split(" ", -1)[2];
+  }
+
+  @Test
+  void aClientThatHasMissedAHandoverStillListsAndDeletesAllKeys() throws IOException {
+    fillAndHandOver(H2, H1);
+    assertThat(client.ask("KEYS", "*")).contains(FIRST, SECOND);
+    String first = client.ask("SCAN", "0");
+    assertThat(first + client.ask("SCAN", cursor(first))).contains(FIRST, SECOND);
+    assertThat(client.ask("DBSIZE")).startsWith("-CLUSTERDOWN");
+    assertThat(client.ask("FLUSHDB")).isEqualTo("+OK");
+    wanted = List.of(H1, H2);
+    assertThat(client.ask("DBSIZE")).isEqualTo(":0");
+  }
+
+  @Test
+  void aClientThatHasFetchedTheNewMapGetsNoKeyTwice() throws IOException {
+    fillAndHandOver(H2, H1);
+    assertThat(client.ask("KEYS", "*")).contains(FIRST);
+    client.ask("CLUSTER", "SLOTS");
+    assertThat(client.ask("KEYS", "*")).isEqualTo("*0");
+    assertThat(client.ask("DBSIZE")).isEqualTo(":0");
+  }
+
+  @Test
+  void aHandoverRedirectsAClientButOneThatComesBackIsServed() throws IOException {
+    fillAndHandOver(H2, H1);
+    assertThat(client.ask("GET", FIRST)).isEqualTo("-MOVED 5061 h2:6379");
+    assertThat(client.ask("KEYS", "*")).isEqualTo("*0");
+    Awaitility.await().until(() -> client.ask("GET", FIRST).equals("$1 1"));
+  }
+
+  @Test
+  void afterTheCopyHasLeftEachCommandWithoutAKeyFailsOnce() throws IOException {
+    fillAndHandOver(H2);
+    for (String request : List.of("KEYS *", "SCAN 0", "DBSIZE", "FLUSHALL", "FLUSHDB")) {
+      assertThat(client.ask(request.split(" "))).startsWith("-CLUSTERDOWN nothing was done");
+      assertThat(client.ask(request.split(" "))).doesNotStartWith("-");
+    }
+  }
+
+  @Test
+  void aScanFailsIfTheMapChangesUnderIt() throws IOException {
+    fillAndHandOver(H1, H2);
+    String cursor = cursor(client.ask("SCAN", "0"));
+    wanted = List.of(H2, H1);
+    assertThat(client.ask("SCAN", cursor)).startsWith("-ERR invalid cursor: shards have moved");
+  }
+
+  @Test
+  void noKeysAreListedWhileAShardHasNoLiveCopy() throws IOException {
+    fillAndHandOver(H2);
+    otherIsUp = false;
+    assertThat(client.ask("KEYS", "*")).startsWith("-CLUSTERDOWN not all shards are served");
+  }
+
   @Test
   void onlyAHostKnowsTheCommandsOfRedisCluster() throws IOException {
     assertThat(client.ask("INFO")).contains("cluster_enabled:1");
