@@ -109,6 +109,15 @@ class RestoreTest {
   }
 
   @Test
+  void aSkipOfAnotherLogIsRefused() throws Exception {
+    byte[] backup = backup();
+    assertThatThrownBy(() -> node("new").set("synod.replication.skip", "999:0")
+        .restore(new ByteArrayInputStream(backup))).hasMessageContaining("ends before 999:0");
+    assertThatThrownBy(() -> node("old").set("synod.replication.skip", "g@0123abcd:2:0").start())
+        .hasMessageContaining("this is a single node");
+  }
+
+  @Test
   void aDamagedBackupIsRefusedAndLeavesNothing() throws Exception {
     byte[] backup = backup();
     byte[] flipped = backup.clone();

@@ -20,6 +20,9 @@ public final class KeyScopes {
       RuntimeSettings.MEMBERS, RuntimeSettings.VARIANT, ReplicationSettings.SKIP,
       ReplicationSettings.NEW_INCARNATION, LeaderPreference.PREFER, MasterSettings.SERVERS,
       MasterSettings.KEY, AbdSettings.WRITER);
+  /** Keys of the process that stand among those of a layer. */
+  private static final List<Setting<?>> PROCESS =
+      List.of(MasterSettings.USER, MasterSettings.PASSWORD, MasterSettings.KEYS);
   private static final List<Setting<?>> EACH_LOG = Stream.of(
       ReplicationSettings.all(), ChangeSettings.all(), LeaderPreference.all(), AbdSettings.all(),
       List.<Setting<?>>of(RuntimeSettings.QUEUE_BYTES)).flatMap(List::stream).toList();
@@ -30,6 +33,8 @@ public final class KeyScopes {
   public static KeyScope of(Setting<?> setting, Collection<Plugin> plugins) {
     if (ONE_LOG.contains(setting)) {
       return KeyScope.ONE_LOG;
+    } else if (PROCESS.contains(setting)) {
+      return KeyScope.PROCESS;
     } else if (EACH_LOG.contains(setting) || choosesLayer(setting)) {
       return KeyScope.EACH_LOG;
     }
