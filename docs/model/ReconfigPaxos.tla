@@ -7,7 +7,8 @@ CONSTANTS Scenario, \* stores, ballots, configurations and proposals: see Scenar
           Broken    \* the rule that is switched off, or "none"
 
 Rules == {"firstReconfigure", "countStores", "closeBallot", "carryWindow", "depose", "readDecidedEras", "readVotedEras",
-          "fetchDeleted", "decidedBelow", "durablePrefix", "handOver", "forgetEndedEras", "reportActive", "readAgain"}
+          "fetchDeleted", "decidedBelow", "durablePrefix", "handOver", "forgetEndedEras", "reportActive", "readAgain",
+          "awaitNextEra", "endLease"}
 ASSUME Broken \in Rules \cup {"none"}
 Holds(rule) == Broken # rule
 

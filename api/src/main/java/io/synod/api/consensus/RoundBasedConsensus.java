@@ -101,7 +101,8 @@ public interface RoundBasedConsensus {
   /**
    * Confirms with a quorum that this proposer's ballot is still the highest. Returns the number of
    * the request; {@link ConsensusEvent.LeadershipConfirmed} reports this number or a later one,
-   * unless the proposer is deposed. Only while READY.
+   * unless the proposer is deposed. Only while READY. After the proposer has written a change that
+   * ends its era, a read quorum of that era is not enough.
    */
   long confirm();
 

@@ -65,7 +65,8 @@ public interface RoundBasedRegister {
 
   /**
    * Asks a quorum whether the ballot is still the highest one, and reports
-   * {@link RegisterEvent.LeadershipConfirmed}.
+   * {@link RegisterEvent.LeadershipConfirmed}. This shows nothing about later eras that the log has
+   * made.
    *
    * @param request the number of the request; a later request has a higher one, in all ballots
    */

@@ -1,5 +1,7 @@
 package io.synod.consensus;
 
+import io.synod.api.model.Era;
+import io.synod.api.model.Reconfigure;
 import io.synod.api.register.RoundBasedRegister;
 
 /**
@@ -11,12 +13,19 @@ import io.synod.api.register.RoundBasedRegister;
  * acceptors had promised a higher one. A request that is made during the read needs a confirmation
  * of its own, because promises that are already on their way do not show what was promised and
  * decided since.
+ *
+ * <p>Once the proposer has written a change that ends its era, another leader may decide values in
+ * the next era, unknown to a read quorum of this one. So requests then wait for the next era.
  */
 final class LeadershipChecks {
   private boolean stored;
   private long last;
   private long lastBeforeRead;
   private long lastConfirmed;
+  /** The era of the last 1c. */
+  private Era era = Era.ZERO;
+  /** Whether a change that ends this era is written, in any ballot since the proposer leads. */
+  private boolean eraEnds;
 
   /** Adds a request and returns its number. */
   long add(RoundBasedRegister register) {
@@ -30,14 +39,21 @@ final class LeadershipChecks {
    * values.
    */
   private void ask(RoundBasedRegister register) {
-    if (stored && lastConfirmed < last) {
+    if (stored && !eraEnds && lastConfirmed < last) {
       register.confirm(last);
     }
   }
 
-  /** The 1c of the current ballot has been sent. */
-  void phase1cSent() {
+  /** The 1c of the current ballot has been sent in that era. */
+  void phase1cSent(Era in) {
     stored = false;
+    eraEnds &= in.equals(era);
+    era = in;
+  }
+
+  /** The change is written in the current ballot, whose era the log can end. */
+  void written(Reconfigure change) {
+    eraEnds |= change.hasEffectAfter(era);
   }
 
   /** A write quorum has stored that 1c. */
@@ -71,6 +87,7 @@ final class LeadershipChecks {
   /** The proposer has stopped, so no request waits any more. */
   void clear() {
     lastConfirmed = last;
+    eraEnds = false;
     stored = false;
   }
 }

@@ -333,7 +333,8 @@ final class Proposer implements RoundBasedConsensus {
 
   private void sendPhase1c() {
     phase = new Writing();
-    confirms.phase1cSent();
+    confirms.phase1cSent(era);
+    written.forEach(this::onWritten);
     Configuration configuration = configurations.configuration(era);
     openedIn = era;
     mode = modeOf(era);
@@ -445,6 +446,13 @@ final class Proposer implements RoundBasedConsensus {
       Value value = waiting.poll();
       register.write(undecided.plus(written.size()), value);
       written.add(value);
+      onWritten(value);
+    }
+  }
+
+  private void onWritten(Value value) {
+    if (value.kind() == Value.Kind.RECONFIGURE && isFollowedByLog(era)) {
+      confirms.written(Reconfigure.decode(value));
     }
   }
 

@@ -425,4 +425,38 @@ class ProposerEraTest {
     proposer.lead(InstanceId.FIRST);
     assertThat(register.take()).containsExactly("read (5,n1,0) from 1");
   }
+
+  /** Other nodes may know first that the change is decided, and go on in the next era. */
+  @Test
+  void aLeaderThatHasWrittenAChangeIsConfirmedOnlyInTheNextEra() {
+    Proposer proposer = ready(ConsensusMode.FAST);
+    proposer.propose(change(Era.ZERO, NEW));
+    proposer.confirm();
+    register.committed(FIRST, 1);
+    assertThat(register.take()).doesNotContain("confirm 1");
+    register.stored(FIRST.nextForSameLeader());
+    assertThat(register.take()).containsExactly("confirm 1");
+  }
+
+  @Test
+  void aClassicRoundThatOutlastsItsEraConfirmsNothing() {
+    Proposer proposer = ready(ConsensusMode.CLASSIC);
+    proposer.propose(change(Era.ZERO, NEW));
+    proposer.propose(value(2));
+    register.commitRead();
+    Ballot round = FIRST.nextForSameLeader();
+    register.committed(round, 1);
+    register.silent(round);
+    register.stored(round.nextForSameLeader());
+    proposer.confirm();
+    assertThat(register.take()).contains("1c (1,n1,2) from 2 [v2]").doesNotContain("confirm 1");
+  }
+
+  @Test
+  void aChangeWithoutEffectHoldsNoReadBack() {
+    Proposer proposer = ready(ConsensusMode.FAST);
+    proposer.propose(change(TWO, NEW));
+    proposer.confirm();
+    assertThat(register.take()).contains("confirm 1");
+  }
 }

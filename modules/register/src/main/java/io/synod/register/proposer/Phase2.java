@@ -472,8 +472,9 @@ final class Phase2 {
   }
 
   /**
-   * Before another leader can decide anything, it needs a read quorum and a write quorum. Each of
-   * them shares an acceptor with the quorum that confirms.
+   * Before another leader can decide anything in this era, it needs a read quorum and a write
+   * quorum. One of them shares an acceptor with the quorum that confirms. The proposer does not ask
+   * if the log may have made a later era.
    */
   private boolean confirmedByQuorum(long atLeast) {
     Set<NodeId> those = acceptorsWhere(stream -> stream.confirmed() >= atLeast);
