@@ -48,10 +48,11 @@ public final class PreviousRelease {
           Files.createFile(sources.resolve("built"));
         }
       }
+      Path server = sources.resolve(server(sources));
       List<Path> jars = new ArrayList<>();
-      for (String directory : List.of("server/target/quick", "server/target/quick/lib")) {
+      for (String directory : List.of("target/quick", "target/quick/lib")) {
         try (DirectoryStream<Path> found =
-            Files.newDirectoryStream(sources.resolve(directory), "*.jar")) {
+            Files.newDirectoryStream(server.resolve(directory), "*.jar")) {
           found.forEach(jars::add);
         }
       }
@@ -61,6 +62,10 @@ public final class PreviousRelease {
     }
   }
 
+  private static String server(Path sources) {
+    return Files.exists(sources.resolve("apps/server")) ? "apps/server" : "server";
+  }
+
   private static void build(String commit, Path sources) throws IOException {
     Path log = sources.resolve("build.log");
     String archive = sources.resolve("sources.tar").toString();
@@ -68,7 +73,7 @@ public final class PreviousRelease {
         && run(Examples.root(), log, "git", "archive", "--output", archive, commit),
         "the git history does not have the release " + commit + ": nothing was tested");
     if (!run(sources, log, "tar", "-xf", archive) || !run(sources, log,
-        "mvn", "-B", "-ntp", "-q", "-Dquick", "package", "-pl", "server", "-am")) {
+        "mvn", "-B", "-ntp", "-q", "-Dquick", "package", "-pl", server(sources), "-am")) {
       throw new IllegalStateException(
           "the release cannot be built in " + sources + ":\n" + Files.readString(log));
     }

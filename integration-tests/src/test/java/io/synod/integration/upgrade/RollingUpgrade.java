@@ -8,6 +8,7 @@ import io.synod.integration.harness.Cluster;
 import io.synod.integration.harness.CountingClient;
 import io.synod.integration.harness.Incrementers;
 import io.synod.integration.harness.PreviousRelease;
+import io.synod.replication.log.LogFormatUpgrade;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -82,6 +83,11 @@ final class RollingUpgrade implements AutoCloseable {
   void end() throws Exception {
     restart(last(), this::startNew);
     lead(last());
+    for (int node : cluster.members()) {
+      eventually(() -> assertThat(cluster.status(node).path("logFormat").asInt())
+          .isEqualTo(LogFormatUpgrade.SUPPORTED));
+    }
+    serve();
     for (String address : addresses()) {
       try (ReleaseClient later = new ReleaseClient(commit, NAME, List.of(address))) {
         later.run();
@@ -110,10 +116,7 @@ final class RollingUpgrade implements AutoCloseable {
   private void restart(int node, IntConsumer start) {
     List<Integer> others = cluster.members().stream().filter(i -> i != node).toList();
     awaitAllVote();
-    ChildProcess.Result stopped = cluster.node(node).terminate();
-    assertThat(stopped.exit()).as(stopped.err()).isZero();
-    assertThat(stopped.err()).as("each release gets only what it can read")
-        .doesNotContain("not a valid Message", "not a valid DurableRecord", "rejected a message");
+    stop(cluster, node);
     serve();
     endBallot(others);
     others.forEach(other -> post(other, "/snapshot"));
@@ -121,6 +124,13 @@ final class RollingUpgrade implements AutoCloseable {
     cluster.node(node).awaitReady();
     eventually(() -> assertThat(cluster.node(node).log()).contains("caught up with a snapshot"));
     awaitAllVote();
+  }
+
+  static void stop(Cluster cluster, int node) {
+    ChildProcess.Result stopped = cluster.node(node).terminate();
+    assertThat(stopped.exit()).as(stopped.err()).isZero();
+    assertThat(stopped.err()).as("each release gets only what it can read")
+        .doesNotContain("not a valid Message", "not a valid DurableRecord", "rejected a message");
   }
 
   /** Within its ballot, a leader would send the missed proposals again instead of a snapshot. */

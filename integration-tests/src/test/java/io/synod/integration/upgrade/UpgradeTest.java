@@ -8,6 +8,7 @@ import io.synod.integration.harness.ChildProcess;
 import io.synod.integration.harness.Cluster;
 import io.synod.integration.harness.Incrementers;
 import io.synod.integration.harness.PreviousRelease;
+import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.LogFormatUpgrade;
 import io.synod.testkit.cluster.FreePorts;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import redis.clients.jedis.Jedis;
 
@@ -82,6 +84,25 @@ class UpgradeTest {
       master.launch(0, alone).awaitReady();
       upgrade.restartFirstNode();
       upgrade.end();
+    }
+  }
+
+  @Test
+  void aStateOnDiskIsUpgraded() throws Exception {
+    try (RollingUpgrade upgrade = new RollingUpgrade(directory, Release.newest().commit(), 3, "",
+        // Without log files, a node that was down copies the files of the other release.
+        Map.of("synod.kv.state", "disk", ReplicationSettings.KEEP_BYTES.key(), "0"))) {
+      upgrade.begin();
+      upgrade.end();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"multi-paxos, disk", "vertical-paxos, heap"})
+  void hostsAreUpgraded(String variant, String state) {
+    try (HostsUpgrade upgrade = new HostsUpgrade(directory, Release.newest().commit(),
+        Map.of("synod.kv.shard-variant", variant, "synod.kv.state", state))) {
+      upgrade.run();
     }
   }
 
