@@ -49,8 +49,8 @@ class CustomQuorumsTest {
   }
 
   private ChildProcess.Result simulate(String source) throws IOException {
-    try (ChildProcess child = ChildProcess.start(directory, List.of(jar(source)), "sim", "-D",
-        "synod.quorum=half", "--nodes", "4", "--seeds", "1-10", "--sim-seconds", "2",
+    try (ChildProcess child = ChildProcess.start(directory, List.of(jar(source)), "sim",
+        "--variant", "half", "--nodes", "4", "--seeds", "1-10", "--sim-seconds", "2",
         "--shrink-runs", "0", "--diagram", "run.html", "--json")) {
       return child.result();
     }
@@ -70,7 +70,7 @@ class CustomQuorumsTest {
     ChildProcess.Result result = simulate(documented().replace(TIE, ""));
     assertThat(result.exit()).as(result.out() + result.err()).isEqualTo(1);
     assertThat(result.out())
-        .contains("replay: synod sim --variant multi-paxos", "-D synod.quorum=half --nodes 4");
+        .contains("replay: synod sim --variant half", "--nodes 4");
     assertThat(directory.resolve("run.html")).content().contains("violation");
   }
 }

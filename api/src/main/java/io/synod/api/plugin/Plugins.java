@@ -53,6 +53,8 @@ public final class Plugins {
 
     /**
      * The name of the quorum system with these settings in a configuration; see {@link Quorums}.
+     * Synod adds the {@link #settings} that it leaves out, so override this and {@link #with} only
+     * for shorter names of parameters.
      */
     default String spec(Settings settings) {
       return name();
@@ -64,12 +66,14 @@ public final class Plugins {
         return settings;
       }
       throw new IllegalArgumentException(
-          "quorums '" + name() + "' take no parameters, but there are " + parameters.keySet());
+          "quorums '" + name() + "' take " + (settings().isEmpty() ? "no parameters"
+              : "the parameters " + settings().stream().map(Setting::key).toList())
+              + ", but there are " + parameters.keySet());
     }
 
     /**
-     * Creates the system for these acceptors, in the order of ids; refuses quorums that do not
-     * intersect.
+     * Creates the system for these acceptors, in the order of ids. The settings have only the
+     * plugin's own keys, with the values of the era. Synod refuses quorums that do not intersect.
      */
     QuorumSystem create(List<NodeId> acceptors, Settings settings);
 

@@ -20,7 +20,7 @@ import java.util.function.Function;
 /**
  * The plugins that create the layers of a node, from the bottom to the top.
  *
- * @param quorums the quorum system of a configuration; refuses one that does not intersect
+ * @param quorums the quorum system of a configuration; a change checks that it intersects
  */
 public record LayerPlugins(
     Function<Configuration, QuorumSystem> quorums, Plugins.Reconfig reconfig,

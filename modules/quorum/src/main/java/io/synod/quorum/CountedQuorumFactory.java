@@ -1,5 +1,6 @@
 package io.synod.quorum;
 
+import io.synod.api.model.IntersectionCheck;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
 import java.util.List;
@@ -15,8 +16,8 @@ final class CountedQuorumFactory {
       return IntersectionCheck.require(system, keys);
     }
     if (read + write <= size) {
-      throw IntersectionCheck.refusal(keys, new IntersectionCheck.DisjointPair(
-          acceptors.subList(0, read), acceptors.subList(size - write, size)));
+      throw new IntersectionCheck.DisjointPair(
+          acceptors.subList(0, read), acceptors.subList(size - write, size)).refusal(keys);
     }
     return system;
   }

@@ -79,7 +79,7 @@ public final class ExplicitPlugin implements Plugins.Quorum {
     String keys = READS.key() + " = " + settings.get(READS)
         + (writing == READS ? "" : " and " + WRITES.key() + " = " + settings.get(WRITES));
     system.disjoint().ifPresent(pair -> {
-      throw IntersectionCheck.refusal(keys, pair);
+      throw pair.refusal(keys);
     });
     return system;
   }

@@ -1,7 +1,7 @@
 package io.synod.quorum;
 
+import io.synod.api.model.IntersectionCheck.DisjointPair;
 import io.synod.api.model.NodeId;
-import io.synod.quorum.IntersectionCheck.DisjointPair;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;

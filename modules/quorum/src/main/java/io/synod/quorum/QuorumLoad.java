@@ -1,5 +1,6 @@
 package io.synod.quorum;
 
+import io.synod.api.model.IntersectionCheck;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
 import java.util.ArrayList;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.synod.api.membership.Seat;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Incarnation;
+import io.synod.api.model.IntersectionCheck;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;

@@ -3,10 +3,13 @@ package io.synod.quorum;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.api.model.ForwardingQuorumSystem;
+import io.synod.api.model.IntersectionCheck;
+import io.synod.api.model.IntersectionCheck.DisjointPair;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
-import io.synod.quorum.IntersectionCheck.DisjointPair;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -47,11 +50,26 @@ class IntersectionCheckTest {
   }
 
   @Test
-  void aLargerSystemIsRefused() {
-    QuorumSystem system = new CountedQuorums(ReferenceQuorums.ids(17), 9, 9);
-    assertThatThrownBy(() -> IntersectionCheck.find(system))
-        .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("at most 16 acceptors, not 17");
+  void halvesOfManyAcceptorsAreFound() {
+    QuorumSystem halves = new CountedQuorums(ReferenceQuorums.ids(40), 20, 20);
+    shows(IntersectionCheck.find(halves).orElseThrow(), halves);
+    assertThat(IntersectionCheck.find(new CountedQuorums(halves.acceptors(), 21, 20))).isEmpty();
+  }
+
+  @Test
+  void aWatermarkThatNeedsTooFewVotesIsFound() {
+    QuorumSystem majority = new CountedQuorums(ReferenceQuorums.ids(3), 2, 2);
+    assertThat(IntersectionCheck.find(new ForwardingQuorumSystem(majority) {
+      @Override
+      protected QuorumSystem around(QuorumSystem other) {
+        return other;
+      }
+
+      @Override
+      public long quorumWatermark(long[] reached) {
+        return Arrays.stream(reached).max().orElseThrow();
+      }
+    })).isPresent();
   }
 
   @Test

@@ -3,7 +3,7 @@ package io.synod.reconfig.change;
 import io.synod.api.model.Authority;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.ConsensusMode;
-import io.synod.api.model.Invariant;
+import io.synod.api.model.IntersectionCheck;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
 import java.util.Optional;
@@ -43,12 +43,21 @@ public record ConfigurationRules(Function<Configuration, QuorumSystem> quorums, 
     try {
       system = quorums.apply(wanted);
     } catch (IllegalArgumentException e) {
-      return Optional.of(!wanted.quorum().equals(before.quorum()) ? e.getMessage()
-          : "the quorums " + wanted.quorum() + " do not fit the new members (" + e.getMessage()
-              + "): change both in one step with 'synod members set … --quorum SPEC'");
+      return Optional.of(withAdvice(e.getMessage(), before, wanted));
+    } catch (RuntimeException e) { // a request must not stop the leader
+      return Optional.of(withAdvice("the quorum plugin throws " + e, before, wanted));
     }
-    Invariant.check(system.acceptors().equals(wanted.acceptors()),
-        "quorums of %s for %s", wanted.quorum(), wanted.acceptors());
+    return IntersectionCheck.validationError(system, wanted)
+        .map(error -> withAdvice(error, before, wanted)).or(() -> auxiliaryError(system, wanted));
+  }
+
+  private static String withAdvice(String error, Configuration before, Configuration wanted) {
+    return !wanted.quorum().equals(before.quorum()) ? error
+        : "the quorums " + wanted.quorum() + " do not fit the new members (" + error
+            + "): change both in one step with 'synod members set … --quorum SPEC'";
+  }
+
+  private static Optional<String> auxiliaryError(QuorumSystem system, Configuration wanted) {
     Set<NodeId> mains = new TreeSet<>(wanted.acceptors());
     mains.removeAll(wanted.auxiliaries());
     return system.isWriteQuorum(mains) ? Optional.empty() : Optional.of("auxiliaries keep no"

@@ -16,4 +16,4 @@ import io.synod.api.model.InstanceId;
  */
 public record PlanInput(
     MembershipStatus status, InstanceId decided, InstanceId retained, InstanceId snapshot,
-    long snapshotBytes, long logBytes, boolean hasMaster) {}
+    long snapshotBytes, long logBytes, boolean hasMaster, int logFormat) {}

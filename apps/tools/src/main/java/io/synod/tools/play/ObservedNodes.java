@@ -35,6 +35,6 @@ record ObservedNodes(AcceptorBoard board, MessageCounts messages, Disturbances d
   }
 
   static QuorumSystem quorums(NodeConfig config, Configuration configuration) {
-    return new Quorums(config::quorum).apply(configuration);
+    return new Quorums(config::quorum).unchecked(configuration);
   }
 }

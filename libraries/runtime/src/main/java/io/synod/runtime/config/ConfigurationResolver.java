@@ -173,8 +173,13 @@ final class ConfigurationResolver {
    * The quorum's name, with its parameters if the settings are valid; otherwise errors are reported
    * elsewhere.
    */
-  private static String spec(Plugins.Quorum quorum, Settings settings) {
-    return quorum.validate(settings).isEmpty() ? quorum.spec(settings) : quorum.name();
+  private String spec(Plugins.Quorum quorum, Settings settings) {
+    try {
+      return quorum.validate(settings).isEmpty() ? Quorums.spec(quorum, settings) : quorum.name();
+    } catch (IllegalArgumentException e) {
+      errors.add(Slot.QUORUM.key() + " = " + quorum.name() + ": " + e.getMessage());
+      return quorum.name();
+    }
   }
 
   private void takeFile() throws InvalidConfigurationException {

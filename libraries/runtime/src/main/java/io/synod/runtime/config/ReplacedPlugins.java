@@ -3,6 +3,7 @@ package io.synod.runtime.config;
 import io.synod.api.model.Configuration;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Plugins;
+import io.synod.api.plugin.Quorums;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import io.synod.api.plugin.Slot;
@@ -98,7 +99,7 @@ public record ReplacedPlugins(List<Plugin> plugins) {
     for (Plugin plugin : plugins) {
       if (plugin instanceof Plugins.Quorum quorum && quorum.validate(settings).isEmpty()
           && !quorum.name().equals(config.modules().get(Slot.QUORUM).name())) {
-        initial = initial.quorum(quorum.spec(settings));
+        initial = initial.quorum(Quorums.spec(quorum, settings));
       } else if (plugin instanceof Plugins.Consensus consensus) {
         initial = new Configuration(initial.members(), initial.quorum(), consensus.mode());
       }

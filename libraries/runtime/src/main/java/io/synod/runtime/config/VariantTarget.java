@@ -3,6 +3,7 @@ package io.synod.runtime.config;
 import io.synod.api.model.ConsensusMode;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Plugins;
+import io.synod.api.plugin.Quorums;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import io.synod.api.plugin.Slot;
@@ -79,7 +80,7 @@ public record VariantTarget(
         ((Plugins.Consensus) plugin(catalog, variant, Slot.CONSENSUS)).mode();
     List.of(RuntimeSettings.VARIANT.key(), Slot.QUORUM.key(), Slot.CONSENSUS.key(),
         Slot.RECONFIG.key(), Slot.REGISTER.key()).forEach(rest::remove);
-    return new VariantTarget(variant, quorum.spec(settings), mode, rest);
+    return new VariantTarget(variant, Quorums.spec(quorum, settings), mode, rest);
   }
 
   private static <T> Settings with(Settings settings, Setting<T> setting, String text) {

@@ -265,7 +265,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     }
 
     private LayerPlugins plugins() {
-      return new LayerPlugins(new Quorums(config::quorum),
+      return new LayerPlugins(new Quorums(config::quorum)::unchecked,
           config.module(Slot.RECONFIG, Plugins.Reconfig.class),
           config.module(Slot.REGISTER, Plugins.Register.class),
           config.module(Slot.CONSENSUS, Plugins.Consensus.class),

@@ -50,7 +50,7 @@ final class NodeModule extends AbstractModule {
       @InUse Plugins.Quorum quorum, @InUse Plugins.Reconfig reconfig) {
     Quorums quorums =
         new Quorums(name -> name.equals(quorum.name()) ? quorum : config.quorum(name));
-    return new LayerPlugins(quorums, reconfig, register, consensus, election, broadcast);
+    return new LayerPlugins(quorums::unchecked, reconfig, register, consensus, election, broadcast);
   }
 
   @Provides

@@ -29,7 +29,7 @@ public final class QuorumKeys {
       String spec, Collection<Plugin> plugins, Function<String, Optional<String>> beside) {
     String plain = VariantNames.plugin(Slot.QUORUM, spec.replaceAll("\\s", ""));
     Plugins.Quorum plugin = plugin(Quorums.name(plain), plugins);
-    Settings settings = plugin.with(Settings.DEFAULTS, Quorums.parameters(plain));
+    Settings settings = Quorums.settings(plugin, plain);
     Map<String, Object> keys = new TreeMap<>();
     keys.put(Slot.QUORUM.key(), plugin.name());
     for (Setting<?> setting : plugin.settings()) {

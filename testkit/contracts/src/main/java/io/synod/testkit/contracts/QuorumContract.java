@@ -3,11 +3,11 @@ package io.synod.testkit.contracts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.api.model.IntersectionCheck;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
-import io.synod.quorum.IntersectionCheck;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -57,8 +57,16 @@ public record Variant(
     return quorums().apply(configuration);
   }
 
-  Quorums quorums() {
-    return new Quorums(named -> named.equals(quorum.name()) ? quorum : otherQuorums.apply(named));
+  /** As in a real node. Wrong quorums of era 0 are left to the oracles. */
+  Function<Configuration, QuorumSystem> quorums() {
+    Quorums all =
+        new Quorums(named -> named.equals(quorum.name()) ? quorum : otherQuorums.apply(named));
+    return all::unchecked;
+  }
+
+  /** The quorums as a configuration names them. */
+  public String quorumSpec() {
+    return Quorums.spec(quorum, settings);
   }
 
   /** A copy with another register. */

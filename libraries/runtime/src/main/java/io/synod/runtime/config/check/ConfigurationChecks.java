@@ -2,10 +2,13 @@ package io.synod.runtime.config.check;
 
 import io.synod.abd.AbdSettings;
 import io.synod.api.model.Configuration;
+import io.synod.api.model.IntersectionCheck;
 import io.synod.api.model.Member;
 import io.synod.api.model.Phase1c;
+import io.synod.api.model.QuorumSystem;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Plugins;
+import io.synod.api.plugin.Quorums;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import io.synod.api.plugin.Slot;
@@ -141,7 +144,11 @@ public final class ConfigurationChecks {
       return; // the chosen quorums do not fit a single member, and are not used
     }
     try {
-      quorum.create(initial, settings);
+      QuorumSystem system = quorum.validate(settings).isEmpty()
+          ? new Quorums(name -> quorum).unchecked(initial) : quorum.create(initial, settings);
+      IntersectionCheck.validationError(system, initial).ifPresent(error ->
+          errors.add(Slot.QUORUM.key() + ": " + error + ". If the cluster exists already, start"
+              + " with " + Slot.QUORUM.key() + " = majority, and run 'synod members quorum'"));
     } catch (IllegalArgumentException e) {
       errors.add(Slot.QUORUM.key() + " = " + quorum.name() + " over "
           + initial.ids() + ": " + e.getMessage());

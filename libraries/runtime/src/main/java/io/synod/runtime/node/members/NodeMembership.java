@@ -69,7 +69,13 @@ public final class NodeMembership implements Membership {
     if (change instanceof Change.Variant variant) {
       return lookUp(variant).thenCompose(found -> facts().thenCompose(f -> plan(found.get(), f)));
     }
-    return facts().thenApply(f -> planner(f).plan(change.applyTo(f.status().configuration())));
+    return facts().thenApply(f -> planner(f)
+        .plan(completed(change, change.applyTo(f.status().configuration()), f.logFormat())));
+  }
+
+  private Configuration completed(Change change, Configuration wanted, int logFormat) {
+    return RequestedQuorums.areNamedBy(change)
+        ? RequestedQuorums.completed(wanted, services.config, logFormat) : wanted;
   }
 
   private CompletionStage<PlanInput> facts() {
@@ -95,7 +101,8 @@ public final class NodeMembership implements Membership {
 
   private CompletionStage<ChangePlan> plan(VariantChange change, PlanInput facts) {
     Configuration before = facts.status().configuration();
-    Configuration after = change.applyTo(before);
+    Configuration after =
+        RequestedQuorums.completed(change.applyTo(before), services.config, facts.logFormat());
     return caller.<List<String>>ask(
         query -> core.members().coordinator().inspection().check(after, query::answer))
         .thenApply(why -> planner(facts).also(why, change.warnings(before, after)).plan(after));
@@ -122,14 +129,14 @@ public final class NodeMembership implements Membership {
     Objects.requireNonNull(progress, "progress");
     if (change instanceof Change.Variant variant) {
       return lookUp(variant).thenCompose(found -> status().thenCompose(
-          status -> changeVariant(expected, variant.text(), found, status, progress)));
+          status -> changeVariant(expected, variant, found, status, progress)));
     }
-    return request(expected, change.text(), change::applyTo, progress);
+    return request(expected, change, change::applyTo, progress);
   }
 
   /** A leader of an earlier release could not say why it refuses, so this node checks first. */
   private CompletionStage<ChangeOutcome> changeVariant(
-      Optional<Era> expected, String what, Supplier<VariantChange> found, MembershipStatus status,
+      Optional<Era> expected, Change what, Supplier<VariantChange> found, MembershipStatus status,
       Consumer<String> progress) {
     try {
       VariantChange change = found.get();
@@ -149,10 +156,11 @@ public final class NodeMembership implements Membership {
   }
 
   private CompletionStage<ChangeOutcome> request(
-      Optional<Era> expected, String what, UnaryOperator<Configuration> change,
+      Optional<Era> expected, Change asked, UnaryOperator<Configuration> change,
       Consumer<String> progress) {
     return caller.ask(query ->
-        core.members().client().change(expected, what, change,
+        core.members().client().change(expected, asked.text(),
+        before -> completed(asked, change.apply(before), core.report().status().logFormat()),
         new ReconfigurationClient.Listener() {
           @Override
           public void doing(String what) {

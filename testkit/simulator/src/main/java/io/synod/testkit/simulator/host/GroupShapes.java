@@ -86,6 +86,6 @@ final class GroupShapes {
         .map(seat -> new Member(seat.id(), Incarnation.FIRST_STORE, seat.acceptor(), seat.role()))
         .toList();
     return new Configuration(
-        members, variant.quorum().spec(variant.settings()), variant.consensus().mode());
+        members, variant.quorumSpec(), variant.consensus().mode());
   }
 }

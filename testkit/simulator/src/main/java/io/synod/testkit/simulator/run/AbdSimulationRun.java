@@ -147,7 +147,7 @@ public final class AbdSimulationRun {
   private Configuration members(int count) {
     List<Member> members = ClusterBuilder.ids(count).stream()
         .map(id -> Member.initial(id.name(), id + ":1")).toList();
-    return new Configuration(members, variant.quorum().spec(variant.settings()));
+    return new Configuration(members, variant.quorumSpec());
   }
 
   private ClusterSpec spec(Configuration members, FaultCounts counts) {

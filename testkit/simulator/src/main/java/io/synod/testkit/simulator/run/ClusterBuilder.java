@@ -69,7 +69,7 @@ public final class ClusterBuilder {
     List<Member> members = seats.stream().map(seat -> new Member(
         seat.id(), Incarnation.FIRST_STORE, seat.acceptor(), seat.role())).toList();
     return new Configuration(
-        members, variant.quorum().spec(variant.settings()), variant.consensus().mode());
+        members, variant.quorumSpec(), variant.consensus().mode());
   }
 
   /** Adds all nodes without starting them. */

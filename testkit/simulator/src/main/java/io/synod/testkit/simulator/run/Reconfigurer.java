@@ -204,7 +204,7 @@ final class Reconfigurer implements ReconfigurationClient.Listener {
     seats.stream().filter(seat -> seat.role().votes()).forEach(seat -> acceptors.add(seat.id()));
     Change.SetWithQuorum wanted = new Change.SetWithQuorum(seats, quorums(acceptors));
     Change.SetWithQuorum own =
-        new Change.SetWithQuorum(seats, variant.quorum().spec(variant.settings()));
+        new Change.SetWithQuorum(seats, variant.quorumSpec());
     return bears(wanted) ? wanted
         : VariantTraits.of(variant).mayHaveOneLeft() || VariantTraits.of(variant).countsCrashes()
         || bears(own) ? own
@@ -235,7 +235,7 @@ final class Reconfigurer implements ReconfigurationClient.Listener {
       case 2 -> "weighted:" + members.stream()
           .map(id -> id + "=" + (1 + random.nextInt(3))).collect(Collectors.joining(","));
       default -> systems.nextInt(3) > 0
-          ? variant.quorum().spec(variant.settings()) : RandomQuorums.draw(systems, members);
+          ? variant.quorumSpec() : RandomQuorums.draw(systems, members);
     };
   }
 

@@ -1,0 +1,45 @@
+package io.synod.node.settings;
+
+import io.synod.api.model.Configuration;
+import io.synod.api.model.IntersectionCheck;
+import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.plugin.Quorums;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Warns while the quorums of the active era protect less than the operator believes. A change is
+ * checked before it is decided, but a jar or a file may have changed since. The node goes on,
+ * because only a running cluster can change its quorums.
+ */
+final class ActiveQuorums {
+  private final ProtocolStack layers;
+  private Configuration checked;
+  private Optional<String> warning = Optional.empty();
+
+  ActiveQuorums(ProtocolStack layers) {
+    this.layers = layers;
+  }
+
+  Optional<String> warning() {
+    Configuration active = layers.configurations().activeConfiguration();
+    if (!active.equals(checked)) {
+      checked = active;
+      warning = IntersectionCheck.validationError(layers.quorums().apply(active), active)
+          .map(error -> "acknowledged commands can be lost with the " + error
+              + ". Run 'synod members quorum majority' while all members are up")
+          .or(() -> ignoredKeys(active.quorum()));
+    }
+    return warning;
+  }
+
+  private Optional<String> ignoredKeys(String decided) {
+    String ofFile = layers.context().initialConfiguration().quorum();
+    boolean ignored = !ofFile.equals(decided) && Quorums.name(ofFile).equals(Quorums.name(decided))
+        && Stream.of(ofFile, decided).flatMap(spec -> Quorums.parameters(spec).keySet().stream())
+            .anyMatch(parameter -> parameter.startsWith("synod."));
+    return !ignored ? Optional.empty() : Optional.of("the keys of this node ask for the quorums "
+        + ofFile + ", but the cluster uses " + decided + ". Run 'synod members quorum " + ofFile
+        + "' at this node, or correct its keys");
+  }
+}
