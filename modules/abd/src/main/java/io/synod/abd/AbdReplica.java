@@ -54,6 +54,7 @@ public final class AbdReplica implements MessageHandler {
   private final QuorumRequests requests;
   private final AtomicSnapshots snapshots;
   private final LinkWatch links;
+  private final AbdStoredSettings stored;
   private final AbdSettingsCheck settings;
   private final Optional<NodeId> writer;
   private final boolean counting;
@@ -75,7 +76,8 @@ public final class AbdReplica implements MessageHandler {
     this.registerCopies = new RegisterCopies(
         context.effects(), context.settings().get(AbdSettings.CHECKPOINT_BYTES));
     this.links = LinkWatch.of(context);
-    this.settings = new AbdSettingsCheck(context);
+    this.stored = new AbdStoredSettings(context.effects());
+    this.settings = new AbdSettingsCheck(context, stored);
     this.requests = new QuorumRequests(context, quorums, settings);
     String named = context.settings().get(AbdSettings.WRITER);
     this.writer = named.isEmpty() ? Optional.empty() : Optional.of(NodeId.of(named));
@@ -101,12 +103,13 @@ public final class AbdReplica implements MessageHandler {
     if (record instanceof DurableRecord.RegisterCopy copy) {
       highest = Math.max(highest, copy.tag().sequence());
     }
+    stored.recover(record);
     registerCopies.recover(record);
   }
 
   /** Starts to take part. Sends the first request when the number of this start is on disk. */
   public void start() {
-    settings.start();
+    settings.start(highest > 0);
     links.start(context, settings::takesPart);
     epoch++;
     context.effects().persist(new DurableRecord.EpochStarted(epoch));
@@ -123,6 +126,9 @@ public final class AbdReplica implements MessageHandler {
   /** Handles a message of a peer, or of this node to itself. */
   @Override
   public void onMessage(NodeId from, Message message) {
+    if (message instanceof AbdMessage && settings.excludes(from)) {
+      return;
+    }
     long sequence = sequence(message);
     if (sequence - highest > MAX_WRITES_AHEAD) {
       reject(from, sequence);
@@ -183,7 +189,7 @@ public final class AbdReplica implements MessageHandler {
         }
       }
     }
-    registerCopies.rewriteIfGrown(epoch, space);
+    registerCopies.rewriteIfGrown(epoch, space, stored);
   }
 
   /**
@@ -246,7 +252,7 @@ public final class AbdReplica implements MessageHandler {
       throw new NotTheWriterException(name, other, context.self());
     });
     whenStarted(() -> {
-      if (writer.isPresent()) {
+      if (writer.isPresent() && !settings.isWriterDisputed()) {
         store(name, Tag.NONE, value, then);
       } else {
         requests.read(name, copies -> store(name, newest(copies).tag(), value, then));

@@ -9,7 +9,9 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.retransmission.LinkWatch;
 import io.synod.retransmission.Retransmission;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -17,43 +19,88 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Warns if another node has other members, other quorums or another writer: reads could then miss
- * writes. A node that starts tells its values to each peer until that one has the same. Loop thread
- * only.
+ * Keeps out nodes with other members, other quorums or another store than their first: with them,
+ * reads could miss writes. This only drops messages, which the algorithm tolerates. A node that
+ * starts tells its values to each peer until that one has the same. Loop thread only.
  */
 final class AbdSettingsCheck {
   private static final long RESEND_NANOS = Duration.ofMillis(500).toNanos();
   private static final long RESEND_MAX_NANOS = Duration.ofSeconds(10).toNanos();
   private static final long INTRODUCE_NANOS = Duration.ofMillis(100).toNanos();
   private static final int MAX_SHOWN_LENGTH = 200;
+  private static final String MEMBERS = "synod.members";
+  private static final String QUORUM = "synod.quorum";
+  private static final String NEW_CLUSTER = "copy the registers into a new cluster";
 
   private final NodeContext context;
   private final SortedMap<String, String> own = new TreeMap<>();
+  private final AbdStoredSettings stored;
   private final Set<NodeId> unconfirmed = new TreeSet<>();
   private final Set<NodeId> comparing = new TreeSet<>();
+  private final Set<NodeId> excluded = new TreeSet<>();
   private final Map<NodeId, String> warned = new TreeMap<>();
   private final Map<NodeId, Long> introducedNanos = new TreeMap<>();
   private final Retransmission resend;
+  private boolean writerDisputed;
 
-  AbdSettingsCheck(NodeContext context) {
+  AbdSettingsCheck(NodeContext context, AbdStoredSettings stored) {
+    this.stored = stored;
     this.context = context;
     this.resend = new Retransmission(
-        context.timers(), context.clock(), RESEND_NANOS, RESEND_MAX_NANOS, this::tell);
+        context.timers(), context.clock(), RESEND_NANOS, RESEND_MAX_NANOS, this::tellUnconfirmed);
     Configuration members = context.initialConfiguration();
-    own.put("synod.members",
+    own.put(MEMBERS,
         members.ids().stream().map(NodeId::name).collect(Collectors.joining(",")));
-    own.put("synod.quorum", members.quorum());
+    own.put(QUORUM, members.quorum());
     own.put(AbdSettings.WRITER.key(), context.settings().get(AbdSettings.WRITER));
   }
 
-  void start() {
+  /** Throws if the values of the store were written with other settings. */
+  void start(boolean hasValues) {
+    if (hasValues) {
+      own.forEach(this::refuseChange);
+    }
+    stored.put(storeKey(context.self()), context.incarnation().toString());
     unconfirmed.addAll(context.initialConfiguration().ids());
     unconfirmed.remove(context.self());
+    recordIfAgreed();
     resend.start();
+    tellUnconfirmed();
   }
 
-  private void tell() {
-    unconfirmed.forEach(peer -> context.effects().sendNow(peer, new CompareSettings(own)));
+  private void refuseChange(String key, String value) {
+    // Writers that read first do not depend on who has written before.
+    boolean harmless = key.equals(AbdSettings.WRITER.key()) && value.isEmpty();
+    String before = stored.get(key).orElse(value);
+    if (!before.equals(value) && !harmless) {
+      throw new IllegalStateException("the registers of " + context.self() + " were written with "
+          + key + " = '" + before + "', so with '" + value + "' reads could miss writes. They are"
+          + " unchanged: start with the former value. For another one, " + NEW_CLUSTER);
+    }
+  }
+
+  /** Wrong values must not be recorded, because they would refuse the right ones. */
+  private void recordIfAgreed() {
+    if (2 * unconfirmed.size() < context.initialConfiguration().ids().size()) {
+      own.forEach(stored::put);
+    }
+  }
+
+  private static String storeKey(NodeId id) {
+    return "store." + id;
+  }
+
+  /** With the stores of both nodes, as this one knows them. Earlier releases ignore those. */
+  private void tell(NodeId peer) {
+    SortedMap<String, String> values = new TreeMap<>(own);
+    for (String key : List.of(storeKey(context.self()), storeKey(peer))) {
+      stored.get(key).ifPresent(store -> values.put(key, store));
+    }
+    context.effects().sendNow(peer, new CompareSettings(values));
+  }
+
+  private void tellUnconfirmed() {
+    unconfirmed.forEach(this::tell);
     if (unconfirmed.isEmpty()) {
       resend.stop();
     }
@@ -72,7 +119,7 @@ final class AbdSettingsCheck {
     Long last = introducedNanos.get(peer);
     if (last == null || now - last >= INTRODUCE_NANOS) {
       introducedNanos.put(peer, now);
-      context.effects().sendNow(peer, new CompareSettings(own));
+      tell(peer);
     }
   }
 
@@ -80,6 +127,7 @@ final class AbdSettingsCheck {
     if (message instanceof SettingsEqual) {
       comparing.add(from);
       unconfirmed.remove(from);
+      recordIfAgreed();
     } else if (message instanceof CompareSettings theirs) {
       comparing.add(from);
       compare(from, theirs.values());
@@ -91,19 +139,64 @@ final class AbdSettingsCheck {
     return comparing.contains(peer);
   }
 
+  /** Whether the requests and answers of that peer must be ignored. */
+  boolean excludes(NodeId peer) {
+    return excluded.contains(peer);
+  }
+
+  /** Whether a peer has named another writer or none since the start, so that it may write. */
+  boolean isWriterDisputed() {
+    return writerDisputed;
+  }
+
   private void compare(NodeId peer, Map<String, String> theirs) {
-    String differences = own.keySet().stream().filter(key -> !own.get(key).equals(theirs.get(key)))
+    Optional<String> ownLoss = lostStore(context.self(), theirs);
+    // A store that a majority has accepted does not stop at the word of one peer.
+    if (ownLoss.isPresent() && stored.get(MEMBERS).isEmpty()) {
+      throw new IllegalStateException(ownLoss.get());
+    }
+    Optional<String> loss = lostStore(peer, theirs).or(() -> ownLoss);
+    writerDisputed |= differs(AbdSettings.WRITER.key(), theirs);
+    if (loss.isPresent() || differs(MEMBERS, theirs) || differs(QUORUM, theirs)) {
+      excluded.add(peer);
+    } else {
+      excluded.remove(peer);
+    }
+    Optional<String> reason = loss.or(() -> differences(peer, theirs));
+    if (reason.isEmpty()) {
+      warned.remove(peer);
+      if (theirs.containsKey(storeKey(peer)) && stored.get(storeKey(peer)).isEmpty()
+          && context.initialConfiguration().member(peer).isPresent()) {
+        stored.put(storeKey(peer), shown(theirs.get(storeKey(peer))));
+        tell(peer); // it was probably not up when this node started
+      }
+      context.effects().sendNow(peer, new SettingsEqual());
+    } else if (!reason.get().equals(warned.put(peer, reason.get()))) {
+      context.log().warn((excludes(peer) ? peer + " is ignored, because " : "") + reason.get());
+      tell(peer);
+    } else if (unconfirmed.add(peer)) {
+      resend.start(); // it may have restarted; an answer at once would go back and forth
+    }
+  }
+
+  private boolean differs(String key, Map<String, String> theirs) {
+    return !own.get(key).equals(theirs.get(key));
+  }
+
+  private Optional<String> lostStore(NodeId id, Map<String, String> theirs) {
+    return stored.get(storeKey(id))
+        .filter(known -> !known.equals(theirs.getOrDefault(storeKey(id), known)))
+        .map(known -> id + " has lost its store, and with it acknowledged values. Start it with its"
+            + " former directory. If that is gone, leave it stopped, and " + NEW_CLUSTER);
+  }
+
+  private Optional<String> differences(NodeId peer, Map<String, String> theirs) {
+    String differences = own.keySet().stream().filter(key -> differs(key, theirs))
         .map(key -> key + " is '" + own.get(key) + "' at " + context.self() + " and '"
             + shown(theirs.getOrDefault(key, "")) + "' at " + peer)
         .collect(Collectors.joining("; "));
-    if (differences.isEmpty()) {
-      warned.remove(peer);
-      context.effects().sendNow(peer, new SettingsEqual());
-    } else if (!differences.equals(warned.put(peer, differences))) {
-      context.log().warn("the members have different settings: " + differences
-          + ". Reads may miss writes: restart each member with the same values");
-      context.effects().sendNow(peer, new CompareSettings(own));
-    }
+    return differences.isEmpty() ? Optional.empty() : Optional.of("the members have different"
+        + " settings: " + differences + ". Restart each member with the same values");
   }
 
   private static String shown(String value) {

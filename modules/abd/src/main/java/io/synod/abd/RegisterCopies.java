@@ -95,7 +95,7 @@ final class RegisterCopies {
    * Writes all copies to the journal again when most of the journal is outdated, or the disk has
    * no space for more of it.
    */
-  void rewriteIfGrown(long epoch, JournalSpace space) {
+  void rewriteIfGrown(long epoch, JournalSpace space, AbdStoredSettings settings) {
     boolean grown = journaled >= Math.max(checkpointBytes, 2 * live);
     if (rewriting || !grown && !space.isShort(journaled - live, live)) {
       return;
@@ -103,6 +103,7 @@ final class RegisterCopies {
     rewriting = true;
     journaled = 0;
     effects.persist(new DurableRecord.AbdRewriteStart(epoch));
+    settings.rewrite();
     copies.forEach((name, copy) -> persist(name, copy.tag, copy.value));
     effects.afterSync(() -> {
       rewriting = false;

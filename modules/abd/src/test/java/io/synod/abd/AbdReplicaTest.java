@@ -10,6 +10,7 @@ import io.synod.abd.World.Sent;
 import io.synod.api.abd.AbdStatistics;
 import io.synod.api.abd.NotTheWriterException;
 import io.synod.api.abd.Tag;
+import io.synod.api.message.AbdMessage;
 import io.synod.api.message.AbdMessage.Complete;
 import io.synod.api.message.AbdMessage.Read;
 import io.synod.api.message.AbdMessage.ReadAck;
@@ -302,6 +303,7 @@ class AbdReplicaTest {
     world.node(N1).forces(false);
     world.node(N1).start();
     world.node(N1).read("x");
+    world.network().removeIf(sent -> !(sent.message() instanceof AbdMessage));
     assertThat(world.network()).isEmpty();
 
     world.node(N1).forces(true);

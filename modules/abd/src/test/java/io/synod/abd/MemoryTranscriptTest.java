@@ -77,6 +77,7 @@ class MemoryTranscriptTest {
     world.node(N3).crash();
     operation(world, "n3 is away, n1 writes", () -> world.node(N1).write("x", "b"));
     world.node(N3).start();
+    world.run(); // it compares its settings
     operation(world, "n3 reads: its own copy is old, but n1 knows that the new one is complete",
         () -> world.node(N3).read("x"));
     same("several-writers.txt");

@@ -62,6 +62,7 @@ final class World {
       nodes.put(id, new Node(id));
     }
     nodes.values().forEach(Node::start);
+    run(); // they compare their settings
   }
 
   /** Three nodes by majority. */
@@ -147,6 +148,8 @@ final class World {
     private final List<String> said = new ArrayList<>();
     private final List<String> logged = new ArrayList<>();
     private Optional<Settings> file = Optional.empty();
+    private Configuration listed = members;
+    private Incarnation store = new Incarnation(1);
     private boolean forces = true;
     private int dropped;
     private AbdReplica registers;
@@ -262,7 +265,7 @@ final class World {
         }
       };
       return new NodeContext(
-          id, Incarnation.FIRST_STORE, members, this, clock, this::after, new Random(1),
+          id, store, listed, this, clock, this::after, new Random(1),
           logged::add, file.orElse(settings));
     }
 
@@ -270,6 +273,18 @@ final class World {
     void restart(Settings other) {
       file = Optional.of(other);
       crash();
+      start();
+    }
+
+    void restartNamingQuorums(String spec) {
+      listed = members.quorum(spec);
+      restart(settings);
+    }
+
+    void restartEmpty() {
+      crash();
+      disk.clear();
+      store = new Incarnation(store.number() + 1);
       start();
     }
 

@@ -6,7 +6,10 @@ import io.synod.api.message.ClientMessage;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
+import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Quorums;
+import io.synod.api.plugin.Setting;
+import io.synod.api.plugin.Slot;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
@@ -26,6 +29,7 @@ import io.synod.runtime.wiring.NodeAssembly.StoreAndNetwork;
 import io.synod.runtime.wiring.NodeLog;
 import io.synod.security.SafeLog;
 import java.security.SecureRandom;
+import java.util.List;
 
 /** Puts an {@link AbdReplica} into this process. It has none of the layers of a log. */
 final class RegisterNode implements NodeKind<AbdNode>, EventLoop.Turn {
@@ -39,6 +43,8 @@ final class RegisterNode implements NodeKind<AbdNode>, EventLoop.Turn {
   private final AbdReplica registers;
   private final RequestContext requests;
   private boolean holdsLog;
+  private boolean holdsValues;
+  private boolean holdsSettings;
 
   static RegisterNode open(NodeAssembly assembly, NodeThreads threads) throws StorageException {
     StoreAndNetwork parts = assembly.compose();
@@ -106,6 +112,8 @@ final class RegisterNode implements NodeKind<AbdNode>, EventLoop.Turn {
     holdsLog |= record instanceof DurableRecord.StoreConfirmed
         || record instanceof DurableRecord.DecidedUpTo || record instanceof DurableRecord.Learned
         || record instanceof DurableRecord.Checkpoint || record instanceof DurableRecord.Voted;
+    holdsValues |= record instanceof DurableRecord.RegisterCopy;
+    holdsSettings |= record instanceof DurableRecord.StoredSetting;
     registers.recover(record);
   }
 
@@ -115,6 +123,14 @@ final class RegisterNode implements NodeKind<AbdNode>, EventLoop.Turn {
     if (holdsLog) {
       throw new StorageException(config.node() + " has synod.variant = abd, but its store holds a"
           + " log. Its data is unchanged: start it with its former synod.variant");
+    }
+    List<String> keys = Quorums.keysAsParameters(
+        config.module(Slot.QUORUM, Plugins.Quorum.class), config.settings())
+        .stream().map(Setting::key).toList();
+    if (holdsValues && !holdsSettings && !keys.isEmpty()) {
+      throw new StorageException("an earlier release has written the registers of " + config.node()
+          + " with the defaults of " + keys + ", so with other values reads could miss writes."
+          + " They are unchanged: remove these keys");
     }
   }
 
