@@ -33,8 +33,7 @@ public interface AtomicRegisters {
 
   /**
    * Writes a register. When the stage completes, a write quorum has the value on disk, and every
-   * read that begins later returns this value or a newer one. The caller must not change the array
-   * afterwards.
+   * read that begins later returns this value or a newer one. Copies the array.
    *
    * @throws NotTheWriterException in the stage, if another node is the only writer
    * @throws IllegalArgumentException in the stage, for a name that is empty or too long, or a

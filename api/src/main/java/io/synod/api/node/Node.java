@@ -22,8 +22,8 @@ import java.util.function.UnaryOperator;
  */
 public interface Node extends AutoCloseable {
   /**
-   * Submits a command. Commands that one thread submits take effect in that order. The caller must
-   * not change the array afterwards.
+   * Submits a command. Commands that one thread submits take effect in that order. Copies the
+   * array.
    */
   CompletionStage<Outcome> submit(byte[] command);
 

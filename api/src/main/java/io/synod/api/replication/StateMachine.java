@@ -20,6 +20,8 @@ import java.util.OptionalLong;
  * there is one, and applies all later commands again. So a state machine that keeps its data
  * elsewhere, such as in a database or a file, and does not start empty gets these commands twice.
  * Use a {@link DiskStateMachine} for local files, and follow the log for a database server.
+ * Give each node a new instance: a node warns about one that another node has used, and stops if a
+ * command has another result there than at the first time.
  *
  * <p>While a method runs, the node answers no request. The method must return quickly, and must not
  * wait for anything that the node does, such as the outcome of another command. It may call
@@ -45,7 +47,7 @@ public interface StateMachine {
 
     /**
      * Adds an event to this command, for those who follow the log ({@code Node.readLog}). It must
-     * be the same at every replica, and the array must not change later. The events of a rejected
+     * be the same at every replica. The node copies the array. The events of a rejected
      * command are dropped. Has no effect outside {@link StateMachine#apply}.
      */
     default void emit(byte[] event) {}
@@ -119,8 +121,8 @@ public interface StateMachine {
   }
 
   /**
-   * Applies a command and returns its result; null is an empty result. The node keeps the array for
-   * retries, so it must not change later. If the result is larger than {@link Limits#resultBytes},
+   * Applies a command and returns its result; null is an empty result. The node keeps a copy for
+   * retries. If the result is larger than {@link Limits#resultBytes},
    * the command counts as applied and its caller receives {@link Outcome.ResultDropped}.
    *
    * <p>Every exception except {@link CommandRejectedException} stops this replica, because its

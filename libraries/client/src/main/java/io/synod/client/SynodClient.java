@@ -93,7 +93,7 @@ public final class SynodClient implements AutoCloseable {
 
   /**
    * Submits a command. Blocks only if too much is outstanding and
-   * {@code synod.client.when-full = wait}. The caller must not change the array afterwards.
+   * {@code synod.client.when-full = wait}. Copies the array.
    */
   public CompletionStage<Outcome> submit(byte[] command) {
     if (command.length > commandBytes) {
@@ -104,7 +104,8 @@ public final class SynodClient implements AutoCloseable {
       return rejected(Outcome.Rejected.Reason.OVERLOADED, "too much is outstanding: see "
           + "synod.client.outstanding and synod.client.outstanding-bytes");
     }
-    PendingCommand pending = new PendingCommand(command, System.nanoTime() + requestNanos);
+    PendingCommand pending =
+        new PendingCommand(command.clone(), System.nanoTime() + requestNanos);
     if (!offer(pending)) {
       limit.release(1, command.length);
       return rejected(Outcome.Rejected.Reason.CLOSED, ClientCore.CLOSED);
@@ -121,7 +122,7 @@ public final class SynodClient implements AutoCloseable {
       return CompletableFuture.completedStage(new ReadOutcome.Failed(
           query.length + " bytes are more than synod.client.command-bytes = " + commandBytes));
     }
-    return ask(query.length, deadline -> new PendingRead(mode, minIndex, query, deadline));
+    return ask(query.length, deadline -> new PendingRead(mode, minIndex, query.clone(), deadline));
   }
 
   /** Reads from the state machine, linearizably. */

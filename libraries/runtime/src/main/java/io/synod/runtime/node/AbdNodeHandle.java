@@ -70,14 +70,15 @@ final class AbdNodeHandle implements AbdNode {
           + " bytes of writes wait until a quorum answers, the limit is "
           + requests.queueBytes()));
     }
+    byte[] copy = value.clone();
     return ask(query -> {
       try {
-        registers.write(name, value, () -> {
-          writing.addAndGet(-value.length);
+        registers.write(name, copy, () -> {
+          writing.addAndGet(-copy.length);
           query.answer(null);
         });
       } catch (RuntimeException e) {
-        writing.addAndGet(-value.length);
+        writing.addAndGet(-copy.length);
         throw e;
       }
     });

@@ -143,6 +143,7 @@ final class LogNode implements NodeKind<Node> {
   private void addWarnings(Concerns concerns) {
     SwapWarnings.of(config.settings())
         .forEach(text -> concerns.warning(() -> Optional.of(text), ""));
+    concerns.warning(environment::machineWarning, "a snapshot has replaced the state", 0);
     // For the status only: its source logs it.
     concerns.warning(certificate::warning, "certificate", Long.MAX_VALUE);
   }

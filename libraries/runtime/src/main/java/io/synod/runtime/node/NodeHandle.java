@@ -97,7 +97,7 @@ final class NodeHandle implements Node {
     if (refusal.isPresent()) {
       return CompletableFuture.completedFuture(refusal.get());
     }
-    SubmitRequest request = new SubmitRequest(machine, command);
+    SubmitRequest request = new SubmitRequest(machine, command.clone());
     machine.measurements().submitted(request);
     if (!loop.offerQuietly(request, requests.queueBytes())) {
       machine.measurements().dropped(request);
@@ -115,7 +115,7 @@ final class NodeHandle implements Node {
     if (refusal.isPresent()) {
       return CompletableFuture.completedFuture(refusal.get());
     }
-    ReadRequest request = new ReadRequest(machine, mode, minIndex, query);
+    ReadRequest request = new ReadRequest(machine, mode, minIndex, query.clone());
     return loop.offer(request, requests.queueBytes()) ? request.stage
         : CompletableFuture.completedFuture(new ReadOutcome.Unavailable(TOO_MANY));
   }

@@ -348,7 +348,7 @@ public final class Applier implements StateMachine.Context {
       return new Outcome.Applied(instance, EMPTY);
     }
     return result.length <= limits.resultBytes()
-        ? new Outcome.Applied(instance, result)
+        ? new Outcome.Applied(instance, result.clone())
         : new Outcome.ResultDropped(instance, "it had " + result.length + " bytes; the limit is "
             + limits.resultBytes() + ", which 'synod limits set' changes");
   }

@@ -20,7 +20,7 @@ public final class BatchEffects {
   private boolean reachedMachine;
 
   void emit(int index, byte[] event) {
-    events.add(new AppliedValue.Event(index, Objects.requireNonNull(event, "event")));
+    events.add(new AppliedValue.Event(index, Objects.requireNonNull(event, "event").clone()));
   }
 
   void applied(int index) {

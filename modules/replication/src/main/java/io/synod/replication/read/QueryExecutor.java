@@ -56,7 +56,7 @@ public final class QueryExecutor {
       result = EMPTY;
     }
     int max = now.limits().resultBytes();
-    return result.length <= max ? new ReadOutcome.Answer(applied.get(), result)
+    return result.length <= max ? new ReadOutcome.Answer(applied.get(), result.clone())
         : new ReadOutcome.Failed("the result of query() has " + result.length
             + " bytes; the limit is " + max + ": ask for less at a time");
   }

@@ -31,6 +31,7 @@ import io.synod.runtime.node.snapshot.StatePlace;
 import io.synod.runtime.wiring.NodeEnvironment;
 import io.synod.runtime.wiring.NodeLog;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
@@ -40,6 +41,8 @@ import java.util.random.RandomGenerator;
 public final class ProcessEnvironment implements NodeEnvironment {
   private final NodeId self;
   private final StateMachine machine;
+  /** Empty for a state on disk, which comes from its directory at each start. */
+  private final Optional<ReuseCheck> reuse;
   private final EventLoop loop;
   private final LoopTimers timers;
   private final Clock clock;
@@ -63,6 +66,8 @@ public final class ProcessEnvironment implements NodeEnvironment {
     this.measurements = measurements;
     this.self = config.node();
     this.machine = machine;
+    this.reuse = machine instanceof DiskStateMachine
+        ? Optional.empty() : Optional.of(new ReuseCheck(machine));
     this.loop = loop;
     this.timers = timers;
     this.clock = clock;
@@ -91,7 +96,13 @@ public final class ProcessEnvironment implements NodeEnvironment {
 
   @Override
   public StateMachine machine() {
-    return measurements.isOn() ? new MeasuredMachine(machine, measurements) : machine;
+    StateMachine checked = reuse.isPresent() ? reuse.get() : machine;
+    return measurements.isOn() ? new MeasuredMachine(checked, measurements) : checked;
+  }
+
+  /** Why the state machine may not have started empty. Loop thread only. */
+  public Optional<String> machineWarning() {
+    return reuse.flatMap(ReuseCheck::warning);
   }
 
   @Override
