@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.synod.api.host.GroupSpec;
+import io.synod.api.host.Host;
 import io.synod.api.membership.Change;
 import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.membership.Seat;
@@ -175,5 +177,15 @@ class OwnQuorumsTest {
     String spec = Quorums.spec(COPYING, Settings.DEFAULTS.with(SITES, text).with(COPIES, 2));
     assertThat(Quorums.settings(COPYING, spec).get(SITES)).isEqualTo(text);
     assertThat(Quorums.settings(COPYING, spec).get(COPIES)).isEqualTo(2);
+  }
+
+  @Test
+  void aHostCreatesNoGroupWithDisjointQuorums() throws Exception {
+    try (Host host = Synod.host().set("synod.node", "n1").set("synod.members", ONE)
+        .set("synod.transport", "local").set("synod.data", directory.toString())
+        .plugin(HALVES).machines(group -> new Tally()).start()) {
+      assertThatThrownBy(() -> result(host.create(GroupSpec.named("a").copies(2))))
+          .hasMessageContaining(DISJOINT);
+    }
   }
 }

@@ -5,7 +5,6 @@ import io.synod.api.model.IntersectionCheck;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.plugin.Quorums;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Warns while the quorums of the active era protect less than the operator believes. A change is
@@ -14,10 +13,12 @@ import java.util.stream.Stream;
  */
 final class ActiveQuorums {
   private final ProtocolStack layers;
+  private final boolean hosted;
   private Configuration checked;
   private Optional<String> warning = Optional.empty();
 
-  ActiveQuorums(ProtocolStack layers) {
+  ActiveQuorums(ProtocolStack layers, boolean hosted) {
+    this.hosted = hosted;
     this.layers = layers;
   }
 
@@ -27,7 +28,7 @@ final class ActiveQuorums {
       checked = active;
       warning = IntersectionCheck.validationError(layers.quorums().apply(active), active)
           .map(error -> "acknowledged commands can be lost with the " + error
-              + ". Run 'synod members quorum majority' while all members are up")
+              + ". " + howToGet("majority"))
           .or(() -> ignoredKeys(active.quorum()));
     }
     return warning;
@@ -35,11 +36,19 @@ final class ActiveQuorums {
 
   private Optional<String> ignoredKeys(String decided) {
     String ofFile = layers.context().initialConfiguration().quorum();
-    boolean ignored = !ofFile.equals(decided) && Quorums.name(ofFile).equals(Quorums.name(decided))
-        && Stream.of(ofFile, decided).flatMap(spec -> Quorums.parameters(spec).keySet().stream())
-            .anyMatch(parameter -> parameter.startsWith("synod."));
+    boolean ignored = !ofFile.equals(decided) && (hasKeys(ofFile)
+        || hasKeys(decided) && Quorums.name(ofFile).equals(Quorums.name(decided)));
     return !ignored ? Optional.empty() : Optional.of("the keys of this node ask for the quorums "
-        + ofFile + ", but the cluster uses " + decided + ". Run 'synod members quorum " + ofFile
-        + "' at this node, or correct its keys");
+        + ofFile + ", but the cluster uses " + decided + ". " + howToGet(ofFile)
+        + ", or correct the keys");
+  }
+
+  private static boolean hasKeys(String spec) {
+    return Quorums.parameters(spec).keySet().stream().anyMatch(name -> name.startsWith("synod."));
+  }
+
+  private String howToGet(String quorums) {
+    return hosted ? "Copy the data of this group into a new one with the quorums " + quorums
+        : "Run 'synod members quorum " + quorums + "' at this node while all members are up";
   }
 }

@@ -81,7 +81,8 @@ public final class SettingsAgreement {
   public void reportTo(Concerns concerns) {
     if (own != null) {
       concerns.warning(this::warning, OVER, REMIND_NANOS);
-      concerns.warning(new ActiveQuorums(layers)::warning, "the quorums are as they should be");
+      concerns.warning(new ActiveQuorums(layers, !own.listsMembers())::warning,
+          "the quorums are as they should be");
       concerns.cause(this::warning);
       concerns.cause(this::notCompared);
     }
