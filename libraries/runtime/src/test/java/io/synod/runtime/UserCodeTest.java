@@ -94,10 +94,14 @@ class UserCodeTest {
   }
 
   private Node start() throws Exception {
+    return start(machine);
+  }
+
+  private Node start(CountingMachine replicated) throws Exception {
     Node node = Synod.node()
         .set("synod.node", "n1").set("synod.members", "n1@local:1")
         .set("synod.transport", "local").set("synod.data", directory.resolve("data").toString())
-        .stateMachine(machine).start();
+        .stateMachine(replicated).start();
     started.add(node);
     assertApplies(node);
     return node;
@@ -169,8 +173,7 @@ class UserCodeTest {
     assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(8));
     assertThatThrownBy(() -> get(hanging)).hasMessageContaining("stopped");
     assertNothingIsHalfWritten();
-    next = GOOD;
-    start();
+    start(new CountingMachine());
   }
 
   @Test
