@@ -11,15 +11,23 @@ import java.util.Optional;
  *
  * @param master the group of the master; empty until this host has heard of it
  * @param problems what keeps the asked host from working fully, each with the next step
+ * @param warnings what needs an operator although the asked host works, each with the next step
  */
 @MayGrow
 public record Overview(
     List<HostInfo> hosts, List<GroupStatus> groups, Optional<GroupStatus> master,
-    List<String> problems) {
+    List<String> problems, List<String> warnings) {
+  /** An overview without warnings. */
+  public Overview(List<HostInfo> hosts, List<GroupStatus> groups, Optional<GroupStatus> master,
+      List<String> problems) {
+    this(hosts, groups, master, problems, List.of());
+  }
+
   /** Copies the lists. */
   public Overview {
     hosts = List.copyOf(hosts);
     groups = List.copyOf(groups);
     problems = List.copyOf(problems);
+    warnings = List.copyOf(warnings);
   }
 }

@@ -11,7 +11,8 @@ import io.synod.api.MayGrow;
 @MayGrow
 public sealed interface Message
     permits RegisterMessage, ElectionMessage, BroadcastMessage, ReplicationMessage,
-        StoreCheckMessage, ReconfigMessage, AbdMessage, PluginMessage, LinkMessage, HostMessage {
+        StoreCheckMessage, ReconfigMessage, AbdMessage, PluginMessage, LinkMessage, HostMessage,
+        Labeled {
 
   /** The bytes of the values, commands or parts of a snapshot in it; 0 if it has none. */
   default long payloadBytes() {

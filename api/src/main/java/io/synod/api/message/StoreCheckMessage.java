@@ -1,6 +1,7 @@
 package io.synod.api.message;
 
 import io.synod.api.MayGrow;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.LogPoint;
 import io.synod.api.model.NodeId;
@@ -57,6 +58,15 @@ public sealed interface StoreCheckMessage extends Message {
    * is sent.
    */
   record KnownStore(Incarnation asked, Incarnation known) implements StoreCheckMessage {}
+
+  /**
+   * Tells a node that does not know it which cluster the sender's store belongs to; log format 4.
+   *
+   * @param recognized the receiver's store, if the sender knows that it is of this cluster;
+   *     otherwise a placeholder
+   */
+  record AnnounceCluster(ClusterId cluster, Incarnation store, Incarnation recognized)
+      implements StoreCheckMessage {}
 
   /** Messages about the settings of running nodes; log format 3. Later releases may add kinds. */
   @MayGrow

@@ -2,6 +2,7 @@ package io.synod.api.node;
 
 import io.synod.api.MayGrow;
 import io.synod.api.model.Ballot;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.Incarnation;
@@ -32,6 +33,7 @@ import java.util.Optional;
  *     progress now: new writes are on one disk only, or an auxiliary cannot help
  * @param logFormat the version of the log format; it rises when all replicas run a release that
  *     supports the next version
+ * @param clusterId equal at all nodes of a cluster; {@link ClusterId#NONE} until the node knows it
  */
 @MayGrow
 public record NodeStatus(
@@ -39,7 +41,19 @@ public record NodeStatus(
     boolean voting, Ballot promised, Era era, Configuration configuration, InstanceId decided,
     InstanceId applied, long commands, InstanceId firstIndex, InstanceId snapshot,
     Optional<String> snapshotProblem, long pendingCommands, Optional<String> problem,
-    boolean localProblem, Optional<String> warning, int logFormat) {
+    boolean localProblem, Optional<String> warning, int logFormat, ClusterId clusterId) {
+  /** The status of a node that does not know the id of its cluster. */
+  public NodeStatus(
+      NodeId node, Incarnation incarnation, long epoch, Optional<NodeId> leader, boolean leading,
+      boolean voting, Ballot promised, Era era, Configuration configuration, InstanceId decided,
+      InstanceId applied, long commands, InstanceId firstIndex, InstanceId snapshot,
+      Optional<String> snapshotProblem, long pendingCommands, Optional<String> problem,
+      boolean localProblem, Optional<String> warning, int logFormat) {
+    this(node, incarnation, epoch, leader, leading, voting, promised, era, configuration, decided,
+        applied, commands, firstIndex, snapshot, snapshotProblem, pendingCommands, problem,
+        localProblem, warning, logFormat, ClusterId.NONE);
+  }
+
   /** @deprecated Use the constructor with all components. This one reports no problem. */
   @Deprecated
   public NodeStatus(

@@ -1,5 +1,6 @@
 package io.synod.api.passive;
 
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
@@ -114,6 +115,15 @@ public final class ConditionalAcceptor implements PassiveAcceptorStore {
   @Override
   public List<DurableRecord> own() {
     return value.content().records();
+  }
+
+  @Override
+  public ClusterId claim(ClusterId cluster) throws StorageException {
+    if (cluster.isKnown()
+        && store.create(StoredClusterId.NAME, StoredClusterId.encode(cluster)).isPresent()) {
+      return cluster;
+    }
+    return StoredClusterId.decode(store.read(StoredClusterId.NAME).map(VersionedValue::bytes));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.synod.api.passive;
 
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
 import io.synod.api.storage.DurableRecord;
@@ -53,6 +54,16 @@ public interface PassiveAcceptorStore extends AutoCloseable {
    */
   default Optional<ProcessNote> note() {
     return Optional.empty();
+  }
+
+  /**
+   * Gives the acceptor to that cluster unless it has one, and returns the one that it has then. Of
+   * two calls that race, one wins, and its id is durable when it returns. With
+   * {@link ClusterId#NONE} it only reads. The default keeps no id and returns {@code cluster}; such
+   * an acceptor can tell clusters only by their names.
+   */
+  default ClusterId claim(ClusterId cluster) throws StorageException {
+    return cluster;
   }
 
   @Override

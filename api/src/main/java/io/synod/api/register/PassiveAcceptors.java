@@ -1,5 +1,7 @@
 package io.synod.api.register;
 
+import io.synod.api.model.ClusterId;
+import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
@@ -35,6 +37,13 @@ public interface PassiveAcceptors {
   default Optional<String> failure(NodeId id) {
     return Optional.empty();
   }
+
+  /**
+   * Sets the id of the node's cluster, and the stores that it knows to belong to this cluster. The
+   * node must not use a passive acceptor of another one. Called before {@link #members}, and again
+   * later.
+   */
+  default void cluster(ClusterId id, List<Incarnation> stores) {}
 
   /** Sets the passive acceptors that the node must reach from now on, in the order of ids. */
   void members(List<Member> known);

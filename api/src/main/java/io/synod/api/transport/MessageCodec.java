@@ -2,6 +2,7 @@ package io.synod.api.transport;
 
 import io.synod.api.message.ClientMessage;
 import io.synod.api.message.Message;
+import io.synod.api.model.ClusterId;
 import io.synod.api.storage.DurableRecord;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -11,6 +12,15 @@ import java.util.List;
  * everything: any input results in a valid record or a {@link MalformedException}.
  */
 public interface MessageCodec {
+  /**
+   * The id with which this codec labels the messages of its node; it changes at most once, from
+   * {@link ClusterId#NONE}. Any thread; does not block. A transport that does not encode messages
+   * passes it to {@link io.synod.api.message.Labeled} itself.
+   */
+  default ClusterId cluster() {
+    return ClusterId.NONE;
+  }
+
   /**
    * Encodes a message; the buffer is valid until the next call on this codec.
    */

@@ -4,11 +4,14 @@ import com.esotericsoftware.kryo.kryo5.Kryo;
 import com.esotericsoftware.kryo.kryo5.KryoException;
 import com.esotericsoftware.kryo.kryo5.Registration;
 import io.synod.api.message.ClientMessage;
+import io.synod.api.message.Labeled;
 import io.synod.api.message.Message;
+import io.synod.api.model.ClusterId;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.transport.MessageCodec;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * The codec of all transports and stores: writes the number of the type, then its fields. An
@@ -24,9 +27,16 @@ public final class KryoCodec implements MessageCodec {
   private final Kryo kryo = new Kryo(new RegisteredTypesResolver(), null);
   private final WireOutput out = new WireOutput();
   private final WireInput in = new WireInput();
+  private final Supplier<ClusterId> cluster;
 
   /** Registers all types of the API. */
   public KryoCodec() {
+    this(() -> ClusterId.NONE);
+  }
+
+  /** For the transport of a node; {@code cluster} may be called on any thread. */
+  public KryoCodec(Supplier<ClusterId> cluster) {
+    this.cluster = cluster;
     kryo.setRegistrationRequired(true);
     kryo.setReferences(false);
     TypeRegistry registry = new TypeRegistry(kryo);
@@ -37,18 +47,23 @@ public final class KryoCodec implements MessageCodec {
   }
 
   @Override
+  public ClusterId cluster() {
+    return cluster.get();
+  }
+
+  @Override
   public ByteBuffer encode(Message message) {
-    return write(message);
+    return write(Labeled.sentBy(cluster(), message));
   }
 
   @Override
   public List<ByteBuffer> encodeInParts(Message message) {
-    return writeParts(message);
+    return writeParts(Labeled.sentBy(cluster(), message));
   }
 
   @Override
   public Message decode(ByteBuffer bytes) throws MalformedException {
-    return read(Message.class, bytes);
+    return Labeled.receivedBy(cluster(), read(Message.class, bytes));
   }
 
   @Override

@@ -52,6 +52,7 @@ final class PeerMessages {
     ReconfigMessages.register(registry);
     AbdMessages.register(registry);
     LinkMessages.register(registry);
+    ClusterMessages.register(registry);
     HostMessages.register(registry);
     restart(registry);
     registry.add(WireIds.PLUGIN_MESSAGE, PluginMessage.class,

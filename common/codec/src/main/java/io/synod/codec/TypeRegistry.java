@@ -3,6 +3,7 @@ package io.synod.codec;
 import com.esotericsoftware.kryo.kryo5.Kryo;
 import com.esotericsoftware.kryo.kryo5.KryoException;
 import com.esotericsoftware.kryo.kryo5.Registration;
+import io.synod.api.message.Labeled;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
@@ -28,11 +29,11 @@ final class TypeRegistry {
     kryo.writeClassAndObject(out, inner);
   }
 
-  /** Reads it. It is never of the {@code outer} kind, so that no bytes can exhaust the stack. */
+  /** Reads it. It is no label and not of the {@code outer} kind, so no bytes exhaust the stack. */
   <T> T readInner(WireInput in, Class<T> family, Class<?> outer) {
     Registration announced = kryo.readClass(in);
     Class<?> type = announced == null ? Void.class : announced.getType();
-    if (!family.isAssignableFrom(type) || outer.isAssignableFrom(type)) {
+    if (!family.isAssignableFrom(type) || outer.isAssignableFrom(type) || type == Labeled.class) {
       throw new KryoException("a " + type.getSimpleName() + " in a " + outer.getSimpleName());
     }
     return family.cast(kryo.readObject(in, type, announced.getSerializer()));

@@ -148,5 +148,8 @@ final class WireIds {
   static final int CALL = 193;
   static final int ANSWER = 194;
 
+  static final int LABELED = 200;
+  static final int ANNOUNCE_CLUSTER = 201;
+
   private WireIds() {}
 }

@@ -33,6 +33,7 @@ import io.synod.api.message.ElectionMessage.LeaseReleased;
 import io.synod.api.message.ElectionMessage.Recovered;
 import io.synod.api.message.ElectionMessage.RequestLease;
 import io.synod.api.message.HostMessage;
+import io.synod.api.message.Labeled;
 import io.synod.api.message.LinkMessage;
 import io.synod.api.message.Message;
 import io.synod.api.message.PluginMessage;
@@ -67,6 +68,7 @@ import io.synod.api.message.ReplicationMessage.RequestTime;
 import io.synod.api.message.ReplicationMessage.Skip;
 import io.synod.api.message.ReplicationMessage.StateHash;
 import io.synod.api.message.ReplicationMessage.TimeReply;
+import io.synod.api.message.StoreCheckMessage;
 import io.synod.api.message.StoreCheckMessage.AnnounceStore;
 import io.synod.api.message.StoreCheckMessage.CommonHeartbeat;
 import io.synod.api.message.StoreCheckMessage.CompareSettings;
@@ -82,6 +84,7 @@ import io.synod.api.message.StoreCheckMessage.StartRecorded;
 import io.synod.api.message.StoreCheckMessage.StoreLost;
 import io.synod.api.model.Authority;
 import io.synod.api.model.Ballot;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.ConsensusMode;
 import io.synod.api.model.Era;
@@ -156,6 +159,8 @@ final class Samples {
 
   private static List<Message> ofStores() {
     return List.of(
+        new Labeled(new ClusterId(-3), new AnnounceStore(STORE)),
+        new StoreCheckMessage.AnnounceCluster(new ClusterId(-3), STORE, STORE),
         new AnnounceStore(STORE), new KnownStore(STORE, STORE),
         new KnownStore(STORE, new Incarnation(Long.MIN_VALUE)), new StoreLost(STORE),
         new CompareSettings(new TreeMap<>()), new SettingsEqual(),

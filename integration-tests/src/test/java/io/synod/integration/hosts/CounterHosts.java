@@ -31,12 +31,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Hosts h1, h2, … in this process, with sockets and files. The first three are the founders. */
+/** Hosts h1, h2, … in this process, with sockets and files. The first ones are the founders. */
 final class CounterHosts implements AutoCloseable {
   static final Duration PATIENCE = Duration.ofSeconds(60);
 
   final Map<String, String> keys = new TreeMap<>(Map.of("synod.storage.file.segment", "256K"));
   volatile Function<GroupId, StateMachine> machines = group -> new Counter();
+  int founders = 3;
   private final Path directory;
   private final List<NodeAddresses> addresses = NodeAddresses.free(5);
   private final SortedMap<NodeId, Host> running = new TreeMap<>();
@@ -60,7 +61,7 @@ final class CounterHosts implements AutoCloseable {
   void start(int... hosts) throws Exception {
     for (int host : hosts) {
       HostBuilder builder = Synod.host().set("synod.node", name(host).name())
-          .set("synod.members", IntStream.rangeClosed(1, 3)
+          .set("synod.members", IntStream.rangeClosed(1, founders)
               .mapToObj(i -> name(i) + "@" + addresses.get(i - 1).listen())
               .collect(Collectors.joining(",")))
           .set("synod.listen", addresses.get(host - 1).listen().toString())

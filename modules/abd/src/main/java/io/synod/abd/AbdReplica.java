@@ -7,8 +7,10 @@ import io.synod.api.abd.Tag;
 import io.synod.api.effect.MessageHandler;
 import io.synod.api.message.AbdMessage;
 import io.synod.api.message.AbdMessage.ReadAck;
+import io.synod.api.message.Labeled;
 import io.synod.api.message.LinkMessage;
 import io.synod.api.message.Message;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
 import io.synod.api.plugin.NodeContext;
@@ -125,8 +127,9 @@ public final class AbdReplica implements MessageHandler {
 
   /** Handles a message of a peer, or of this node to itself. */
   @Override
-  public void onMessage(NodeId from, Message message) {
-    if (message instanceof AbdMessage && settings.excludes(from)) {
+  public void onMessage(NodeId from, Message received) {
+    Message message = Labeled.contentOf(received);
+    if (message instanceof AbdMessage && !settings.admits(from, received)) {
       return;
     }
     long sequence = sequence(message);
@@ -258,6 +261,11 @@ public final class AbdReplica implements MessageHandler {
         requests.read(name, copies -> store(name, newest(copies).tag(), value, then));
       }
     });
+  }
+
+  /** The label for the messages of this node. */
+  public ClusterId cluster() {
+    return settings.cluster();
   }
 
   /** Counts the operations since the start. */

@@ -1,8 +1,10 @@
 package io.synod.abd;
 
+import io.synod.api.message.Labeled;
 import io.synod.api.message.Message;
 import io.synod.api.message.StoreCheckMessage.CompareSettings;
 import io.synod.api.message.StoreCheckMessage.SettingsEqual;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
@@ -38,10 +40,13 @@ final class AbdSettingsCheck {
   private final Set<NodeId> unconfirmed = new TreeSet<>();
   private final Set<NodeId> comparing = new TreeSet<>();
   private final Set<NodeId> excluded = new TreeSet<>();
+  /** The peers that have passed a comparison, and have not shown the id of the cluster since. */
+  private final Set<NodeId> recognized = new TreeSet<>();
   private final Map<NodeId, String> warned = new TreeMap<>();
   private final Map<NodeId, Long> introducedNanos = new TreeMap<>();
   private final Retransmission resend;
   private boolean writerDisputed;
+  private ClusterId cluster = ClusterId.NONE;
 
   AbdSettingsCheck(NodeContext context, AbdStoredSettings stored) {
     this.stored = stored;
@@ -60,7 +65,7 @@ final class AbdSettingsCheck {
     if (hasValues) {
       own.forEach(this::refuseChange);
     }
-    stored.put(storeKey(context.self()), context.incarnation().toString());
+    recordStore(context.self(), context.incarnation().toString());
     unconfirmed.addAll(context.initialConfiguration().ids());
     unconfirmed.remove(context.self());
     recordIfAgreed();
@@ -84,6 +89,24 @@ final class AbdSettingsCheck {
     if (2 * unconfirmed.size() < context.initialConfiguration().ids().size()) {
       own.forEach(stored::put);
     }
+  }
+
+  /**
+   * There is no log that could decide an id, but the members never change. So the id follows from
+   * all their stores. An earlier release names no store, so no node gets a label too early.
+   */
+  private void recordStore(NodeId member, String store) {
+    stored.put(storeKey(member), store);
+    List<Optional<String>> all =
+        context.initialConfiguration().ids().stream().map(id -> stored.get(storeKey(id))).toList();
+    if (all.stream().allMatch(Optional::isPresent)) {
+      cluster = new ClusterId(all.stream().flatMapToInt(text -> text.orElseThrow().chars())
+          .asLongStream().reduce(0, (hash, digit) -> 31 * hash + digit) | 1);
+    }
+  }
+
+  ClusterId cluster() {
+    return cluster;
   }
 
   private static String storeKey(NodeId id) {
@@ -127,6 +150,7 @@ final class AbdSettingsCheck {
     if (message instanceof SettingsEqual) {
       comparing.add(from);
       unconfirmed.remove(from);
+      recognized.add(from);
       recordIfAgreed();
     } else if (message instanceof CompareSettings theirs) {
       comparing.add(from);
@@ -139,9 +163,19 @@ final class AbdSettingsCheck {
     return comparing.contains(peer);
   }
 
-  /** Whether the requests and answers of that peer must be ignored. */
-  boolean excludes(NodeId peer) {
-    return excluded.contains(peer);
+  /** Whether that request or answer is taken. One with another label needs a comparison first. */
+  boolean admits(NodeId peer, Message message) {
+    if (!(message instanceof Labeled labeled) || labeled.cluster().equals(cluster)) {
+      if (cluster.isKnown()) {
+        recognized.remove(peer);
+      }
+    } else if (!recognized.contains(peer)) {
+      if (unconfirmed.add(peer)) {
+        resend.start();
+      }
+      return false;
+    }
+    return !excluded.contains(peer);
   }
 
   /** Whether a peer has named another writer or none since the start, so that it may write. */
@@ -161,18 +195,20 @@ final class AbdSettingsCheck {
       excluded.add(peer);
     } else {
       excluded.remove(peer);
+      recognized.add(peer);
     }
     Optional<String> reason = loss.or(() -> differences(peer, theirs));
     if (reason.isEmpty()) {
       warned.remove(peer);
       if (theirs.containsKey(storeKey(peer)) && stored.get(storeKey(peer)).isEmpty()
           && context.initialConfiguration().member(peer).isPresent()) {
-        stored.put(storeKey(peer), shown(theirs.get(storeKey(peer))));
+        recordStore(peer, shown(theirs.get(storeKey(peer))));
         tell(peer); // it was probably not up when this node started
       }
       context.effects().sendNow(peer, new SettingsEqual());
     } else if (!reason.get().equals(warned.put(peer, reason.get()))) {
-      context.log().warn((excludes(peer) ? peer + " is ignored, because " : "") + reason.get());
+      context.log().warn(
+          (excluded.contains(peer) ? peer + " is ignored, because " : "") + reason.get());
       tell(peer);
     } else if (unconfirmed.add(peer)) {
       resend.start(); // it may have restarted; an answer at once would go back and forth
@@ -186,7 +222,7 @@ final class AbdSettingsCheck {
   private Optional<String> lostStore(NodeId id, Map<String, String> theirs) {
     return stored.get(storeKey(id))
         .filter(known -> !known.equals(theirs.getOrDefault(storeKey(id), known)))
-        .map(known -> id + " has lost its store, and with it acknowledged values. Start it with its"
+        .map(known -> id + " has lost its store, or has that of another cluster. Start it with its"
             + " former directory. If that is gone, leave it stopped, and " + NEW_CLUSTER);
   }
 

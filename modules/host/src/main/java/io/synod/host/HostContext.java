@@ -5,6 +5,7 @@ import io.synod.api.effect.EventLog;
 import io.synod.api.effect.Timers;
 import io.synod.api.host.HostInfo;
 import io.synod.api.message.HostMessage;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Settings;
 import io.synod.api.storage.Journal;
@@ -13,6 +14,7 @@ import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.HostEntry;
 import io.synod.host.replica.HostedReplica;
 import io.synod.host.replica.Liveness;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -48,6 +50,14 @@ public record HostContext(
 
     /** Runs a task on the loop of the host, in order. Any thread. An exception stops the host. */
     void post(Runnable task);
+
+    /** How long the network may wait before it calls a lost host again. */
+    default Duration longestPause() {
+      return Duration.ZERO;
+    }
+
+    /** The host belongs to that cluster, and shows it in its handshakes. */
+    default void joined(ClusterId cluster) {}
 
     /** Whether many replicas wait for a thread, so that what can wait should. */
     default boolean isBusy() {

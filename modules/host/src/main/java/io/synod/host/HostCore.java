@@ -31,6 +31,7 @@ public final class HostCore {
   private final HostRecords records;
   private final DiskWatch disk;
   private final HostPeers peers;
+  private final Bootstrap bootstrap;
   private final Calls calls;
   private final Registration registration;
   private final ReplicaTable replicas;
@@ -52,9 +53,10 @@ public final class HostCore {
     records = new HostRecords(context);
     disk = new DiskWatch(context, records);
     peers = new HostPeers(context, records.entries(), this::send);
+    bootstrap = new Bootstrap(context, records, peers);
     calls = new Calls(context, peers, records.entries(), this::send);
     registration = new Registration(context, records, calls, this::onRegistered);
-    replicas = new ReplicaTable(context, records, new Replicas(), registration::isConfirmed,
+    replicas = new ReplicaTable(context, records, new Replicas(), this::mayStart,
         () -> master.apply(new Directory(this::onMasterVersion)));
     service = new CallService(context, records.entries(), replicas, this::send);
     follower = new DirectoryFollower(records, peers, calls, this::onChanges);
@@ -88,6 +90,14 @@ public final class HostCore {
     tick();
   }
 
+  private boolean mayStart(GroupEntry group) {
+    return bootstrap.allows(group) && (!group.shape().mastered() || registration.isConfirmed());
+  }
+
+  private void stopReplicas() {
+    replicas.all().forEach(replica -> replica.running().ifPresent(HostContext.Running::stop));
+  }
+
   private void tick() {
     long interval = context.settings().nanos(HostSettings.TIMEOUT) / HostPeers.BEATS_PER_TIMEOUT;
     context.timers().after(interval, this::tick);
@@ -107,8 +117,11 @@ public final class HostCore {
       return;
     } else if (message instanceof HostMessage.Heartbeat m) {
       peers.onHeartbeat(from, m);
+      if (bootstrap.findsConflict(from)) {
+        stopReplicas();
+      }
       follower.check();
-    } else if (peers.heard(from)) {
+    } else if (peers.heard(from, message)) {
       route(from, message);
     }
   }
@@ -210,7 +223,9 @@ public final class HostCore {
         .max(Comparator.comparing(LocalReplica::hasState)
             .thenComparing(replica -> replica.lastReport().hasLeader()));
     Optional<HostContext.Running> loop = best.flatMap(replicas::need);
-    if (best.isEmpty() || loop.isPresent()) {
+    if (bootstrap.problem().isPresent()) {
+      request.failed(new IllegalStateException(bootstrap.problem().get()));
+    } else if (best.isEmpty() || loop.isPresent()) {
       request.done(loop);
     } else {
       request.failed(new IllegalStateException(best.get().isWaiting()
@@ -221,8 +236,10 @@ public final class HostCore {
 
   /** Asks all live hosts. */
   public void overview(Consumer<Overview> then) {
-    List<String> problems = new ArrayList<>(peers.problems());
-    disk.problem().or(registration::problem).ifPresent(problems::add);
+    // A host that its master has confirmed is not the stranger, and stays in service.
+    List<String> problems =
+        new ArrayList<>(registration.isConfirmed() ? List.of() : peers.strangers());
+    bootstrap.problem().or(disk::problem).or(registration::problem).ifPresent(problems::add);
     new Overviews(records.entries()).collect(peers, calls, problems, then);
   }
 
@@ -271,7 +288,7 @@ public final class HostCore {
         String why = "the directory of " + context.self() + " is an old copy, which has forgotten"
             + " votes of " + replica.group().id().name() + ". Start the host with its latest"
             + " directory, or with an empty one";
-        replicas.all().forEach(other -> other.running().ifPresent(HostContext.Running::stop));
+        stopReplicas();
         records.oldCopy(why, () -> {
           throw new HostStoppedException(why, null);
         });

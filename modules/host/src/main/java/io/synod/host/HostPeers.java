@@ -2,6 +2,8 @@ package io.synod.host;
 
 import io.synod.api.host.HostInfo;
 import io.synod.api.message.HostMessage;
+import io.synod.api.message.Message;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.NodeId;
 import io.synod.api.transport.PeerAddress;
 import io.synod.host.directory.Entries;
@@ -52,7 +54,6 @@ final class HostPeers {
     private HostMessage.Heartbeat last;
     private long silence;
     private long untilSteady;
-    private boolean foreign;
   }
 
   HostPeers(HostContext context, Entries entries, BiConsumer<NodeId, HostMessage> network) {
@@ -78,6 +79,7 @@ final class HostPeers {
 
   /** The directory may name other hosts or addresses. A heartbeat is newer than both. */
   void directoryChanged() {
+    context.environment().joined(new ClusterId(entries.origin()));
     Map<NodeId, PeerAddress> named = new TreeMap<>(context.founders());
     named.keySet().removeIf(entries::isRemoved);
     entries.hosts().forEach(host -> named.put(host.name(), host.profile().address()));
@@ -137,8 +139,12 @@ final class HostPeers {
       return;
     }
     Peer peer = peers.computeIfAbsent(from, name -> new Peer());
-    peer.foreign =
-        beat.origin() != 0 && entries.origin() != 0 && beat.origin() != entries.origin();
+    boolean foreign = isForeign(beat);
+    if (foreign && peer.last != null && !isDown(peer) && !address.get().equals(peer.address)) {
+      return; // it has the name of a host that runs
+    } else if (foreign && !isForeign(from)) {
+      context.log().warn(aboutStranger(from, beat));
+    }
     peer.address = address.get();
     boolean returns = peer.last == null || isDown(peer) || peer.last.run() != beat.run();
     if (returns && peer.last != null) {
@@ -146,13 +152,29 @@ final class HostPeers {
     }
     boolean same = !returns && peer.last.hearsYou() == beat.hearsYou();
     peer.last = beat;
-    peer.silence = peer.foreign ? Math.max(timeout, peer.silence) : 0;
-    if (!same || peer.foreign) {
+    peer.silence = foreign ? Math.max(timeout, peer.silence) : 0;
+    if (!same || foreign) {
       publish();
     }
-    if (returns && !peer.foreign) {
+    if (returns && !foreign) {
       beat(from, peer);
     }
+  }
+
+  private boolean isForeign(HostMessage.Heartbeat beat) {
+    return new ClusterId(beat.origin()).contradicts(new ClusterId(entries.origin()));
+  }
+
+  /** Whether the last heartbeat of that host was of another cluster. */
+  boolean isForeign(NodeId name) {
+    Peer peer = peers.get(name);
+    return peer != null && peer.last != null && isForeign(peer.last);
+  }
+
+  /** Whether this host, or one that has called it, belongs to a cluster. */
+  boolean knowsCluster() {
+    return entries.origin() != 0
+        || peers.values().stream().anyMatch(peer -> peer.last != null && peer.last.origin() != 0);
   }
 
   private static Optional<PeerAddress> address(HostMessage.Heartbeat beat) {
@@ -165,11 +187,13 @@ final class HostPeers {
 
   /**
    * Another message, or a part of one, has arrived. Returns whether its sender belongs to this
-   * cluster: the replicas of another master have the same numbers.
+   * cluster: the replicas of another master have the same numbers. A heartbeat says that only for
+   * its own run, because the next one may have another directory.
    */
-  boolean heard(NodeId from) {
+  boolean heard(NodeId from, Message message) {
     Peer peer = peers.get(from);
-    if (peer == null || peer.last == null || peer.foreign) {
+    if (peer == null || peer.last == null || isForeign(peer.last)
+        || message instanceof HostMessage.Envelope envelope && envelope.run() != peer.last.run()) {
       return false;
     }
     if (!isDown(peer)) {
@@ -246,12 +270,17 @@ final class HostPeers {
     return leadsMaster;
   }
 
-  List<String> problems() {
-    return peers.keySet().stream().filter(name -> peers.get(name).foreign)
-        .map(name -> name + " has another master than " + context.self() + ", so they ignore each"
-            + " other. One of them was started with an empty directory and has founded a new"
-            + " cluster: empty it again, and name running hosts, not itself, in its synod.members")
-        .toList();
+  /** The hosts of other clusters that have called, each with what to do. */
+  List<String> strangers() {
+    return peers.keySet().stream().filter(this::isForeign)
+        .map(name -> aboutStranger(name, peers.get(name).last)).toList();
+  }
+
+  private String aboutStranger(NodeId name, HostMessage.Heartbeat beat) {
+    return name + " belongs to another cluster with the same name (its cluster id is "
+        + new ClusterId(beat.origin()) + ", that of " + context.self() + " is "
+        + new ClusterId(entries.origin()) + "), so they ignore each other. Start the wrong one"
+        + " with its own directory, or with an empty one";
   }
 
   List<HostInfo> infos() {

@@ -37,7 +37,8 @@ final class Overviews {
       if (--awaited == 0) {
         then.accept(new Overview(peers.infos(),
             entries.groups().stream().filter(group -> !group.isMaster()).map(this::status).toList(),
-            entries.group(GroupEntry.MASTER.name()).map(this::status), problems));
+            entries.group(GroupEntry.MASTER.name()).map(this::status), problems,
+            peers.strangers().stream().filter(text -> !problems.contains(text)).toList()));
       }
     }));
   }

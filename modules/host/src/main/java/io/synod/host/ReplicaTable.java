@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -33,7 +33,7 @@ final class ReplicaTable {
   private final HostContext context;
   private final HostRecords records;
   private final LocalReplica.Owner owner;
-  private final BooleanSupplier isRegistered;
+  private final Predicate<GroupEntry> mayStart;
   private final Supplier<StateMachine> masters;
   private final Map<Long, LocalReplica> byNumber = new LinkedHashMap<>();
   private final Map<String, List<LocalReplica>> byGroup = new LinkedHashMap<>();
@@ -43,11 +43,11 @@ final class ReplicaTable {
   private final Set<LocalReplica> untold = new LinkedHashSet<>();
 
   ReplicaTable(HostContext context, HostRecords records, LocalReplica.Owner owner,
-      BooleanSupplier isRegistered, Supplier<StateMachine> masters) {
+      Predicate<GroupEntry> mayStart, Supplier<StateMachine> masters) {
     this.context = context;
     this.records = records;
     this.owner = owner;
-    this.isRegistered = isRegistered;
+    this.mayStart = mayStart;
     this.masters = masters;
   }
 
@@ -141,7 +141,7 @@ final class ReplicaTable {
   }
 
   private boolean mayStart(LocalReplica replica) {
-    return !replica.group().shape().mastered() || isRegistered.getAsBoolean();
+    return mayStart.test(replica.group());
   }
 
   void reported(LocalReplica replica) {

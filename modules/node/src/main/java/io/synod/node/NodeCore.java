@@ -13,6 +13,7 @@ import io.synod.api.message.AbdMessage;
 import io.synod.api.message.BroadcastMessage;
 import io.synod.api.message.BroadcastMessage.NodeProgress;
 import io.synod.api.message.ElectionMessage;
+import io.synod.api.message.Labeled;
 import io.synod.api.message.LinkMessage;
 import io.synod.api.message.Message;
 import io.synod.api.message.PluginMessage;
@@ -83,13 +84,15 @@ public final class NodeCore implements MessageHandler {
     replication = new Replication(layers, questions::hasLostStore, around.refusedLimits());
     Replica replica = replication.replica();
     store = new StoreChecks(layers, replica, replication.digests(), events, around.passives(),
-        around.equalAtFounders(), around.network()::willAnswer);
+        around.equalAtFounders(), around.network());
     peers = Peers.of(layers, around.network(), around.space(), around.passives(), questions);
     register = new RegisterMessages(layers, store, peers.eras(), around.passives());
     settings = new SettingsAgreement(
         layers, election, replication.formats(), store, peers.connected(), around.settings());
     health = new Health(layers, replica, store, peers, settings, around.passives());
     members = new MemberChanges(layers, replication, peers, store, settings, health, events);
+    members.coordinator().explainSilenceWith(
+        id -> around.passives().failure(id).or(() -> peers.connected().incompatibility(id)));
     plugins = PluginHost.of(context);
     links = LinkWatch.of(context);
     succession = new Succession(layers, plugins, peers, store::mayLead, questions::isBusy);
@@ -127,6 +130,7 @@ public final class NodeCore implements MessageHandler {
   /** All records are replayed: restores the newest snapshot, then takes part. */
   public void start(boolean freshStore) {
     settings.checkStore();
+    store.cluster().recovered();
     plugins.start(layers.context(),
         peer -> replication.formats().peerReads(peer, PluginHost.SINCE_FORMAT),
         state.snapshots()::applied);
@@ -166,6 +170,14 @@ public final class NodeCore implements MessageHandler {
   @Override
   public void onMessage(NodeId from, Message message) {
     events.dispatch(); // of timers
+    boolean isLocal = !(message instanceof Labeled)
+        && (from.equals(layers.context().self()) || peers.eras().isPassive(from));
+    if (isLocal || store.cluster().admits(from, message)) {
+      handle(from, Labeled.contentOf(message));
+    }
+  }
+
+  private void handle(NodeId from, Message message) {
     if (accepts(from, message)) {
       replication.observe(from, message);
       route(from, message);
@@ -215,7 +227,7 @@ public final class NodeCore implements MessageHandler {
     } else if (message instanceof ElectionMessage m) {
       layers.election().onMessage(from, m);
     } else if (message instanceof StoreCheckMessage m) {
-      store.onMessage(from, m).forEach(waited -> onMessage(from, waited));
+      store.onMessage(from, m).forEach(waited -> handle(from, waited));
     } else if (message instanceof ReconfigMessage m) {
       members.onMessage(from, m);
     } else if (message instanceof PluginMessage m) {
@@ -234,7 +246,7 @@ public final class NodeCore implements MessageHandler {
     layers.broadcast().onMessage(from, progress);
     members.coordinator().onProgress();
     register.onProgress();
-    store.heard(from);
+    store.heard(from, progress);
   }
 
   private void onFormat(NodeId from, LogFormat format) {
@@ -274,9 +286,10 @@ public final class NodeCore implements MessageHandler {
 
   private void everySecond() {
     layers.context().timers().after(WATCH_NANOS, this::everySecond);
+    store.cluster().check();
     settings.check();
     health.diagnosis().check();
-    peers.connected().check();
+    peers.connected().check(store.admission().isWaiting());
     if (peers.connected().lacksLeader()) {
       peers.eras().askMaster(events.to(members::onActivated));
     }
@@ -298,6 +311,7 @@ public final class NodeCore implements MessageHandler {
     replication.time().endOfTurn();
     settings.endOfTurn();
     events.dispatch();
+    store.cluster().endOfTurn();
     replication.serveConsumers();
   }
 
@@ -369,7 +383,12 @@ public final class NodeCore implements MessageHandler {
 
     @Override
     public boolean awaits(NodeId id) {
-      return members.awaits(id);
+      return members.awaits(id) || store.cluster().answers(id);
+    }
+
+    @Override
+    public Optional<String> whyStranger(NodeId id) {
+      return store.strangers().about(id);
     }
 
     boolean hasLostStore(Member member) {

@@ -51,7 +51,7 @@ public final class Replication {
     this.feed = replica.feed(applied);
     this.verifier = replica.verifier(layers.machine(), layers.snapshots());
     this.formats = new LogFormatUpgrade(layers.context(), layers.configurations()::eras,
-        layers.broadcast(), replica::format, LogFormatUpgrade.SUPPORTED);
+        layers.broadcast(), replica::format, replica::cluster, LogFormatUpgrade.SUPPORTED);
     this.time = new LogTime(layers, replica::timeMillis, hasLostStore);
     replica.limits().refusalReason(refusedLimits);
     replica.holdFirstReadsWhile(time::isMissingInLog);

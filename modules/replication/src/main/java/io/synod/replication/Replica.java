@@ -14,6 +14,7 @@ import io.synod.api.message.ReplicationMessage.ReadIndex;
 import io.synod.api.message.ReplicationMessage.ReadIndexReply;
 import io.synod.api.message.ReplicationMessage.Skip;
 import io.synod.api.model.Ballot;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Invariant;
 import io.synod.api.model.KnownConfigurations;
@@ -111,6 +112,7 @@ public final class Replica implements ReplicatedStateMachine {
   private Optional<LogFeed> feed = Optional.empty();
   private Ballot readyIn = Ballot.BOTTOM;
   private boolean led;
+  private Optional<String> refusal = Optional.empty();
 
   /** {@code now} estimates the current log time. */
   public Replica(
@@ -236,7 +238,8 @@ public final class Replica implements ReplicatedStateMachine {
 
   @Override
   public void submit(byte[] command, Consumer<Outcome> then) {
-    Optional<Outcome> rejection = own.rejection(command.length);
+    Optional<Outcome> rejection = refusal.isEmpty() ? own.rejection(command.length)
+        : Optional.of(new Outcome.Rejected(Reason.UNAVAILABLE, refusal.get()));
     if (rejection.isPresent()) {
       then.accept(rejection.get());
     } else {
@@ -259,6 +262,10 @@ public final class Replica implements ReplicatedStateMachine {
   @Override
   public void submit(
       long session, long sequence, long answered, List<byte[]> commands, SessionListener then) {
+    if (refusal.isPresent()) {
+      then.refused(sequence, false);
+      return;
+    }
     List<byte[]> admitted = new ArrayList<>(commands.size());
     for (int i = 0; i < commands.size(); i++) {
       Invariant.check(
@@ -285,7 +292,9 @@ public final class Replica implements ReplicatedStateMachine {
   @Override
   public void read(
       ReadMode mode, InstanceId minIndex, byte[] query, Reader then) {
-    if (mode == ReadMode.STALE && !members.get().contains(context.self())) {
+    if (refusal.isPresent()) {
+      then.accept(new ReadOutcome.Unavailable(refusal.get()));
+    } else if (mode == ReadMode.STALE && !members.get().contains(context.self())) {
       then.accept(new ReadOutcome.Unavailable(context.self() + " receives no commands, so its"
           + " state may be of any age: it is an auxiliary, or not a member. Read at one of "
           + members.get()));
@@ -311,7 +320,9 @@ public final class Replica implements ReplicatedStateMachine {
 
   @Override
   public void readLog(String cluster, Position after, int maxBytes, LogReader then) {
-    if (appliesLog()) {
+    if (refusal.isPresent()) {
+      then.accept(new LogOutcome.Unavailable(refusal.get()));
+    } else if (appliesLog()) {
       feed.orElseThrow().read(cluster, after, maxBytes, then);
     } else {
       then.accept(new LogOutcome.Unavailable(context.self() + " receives no commands: it is an"
@@ -522,6 +533,16 @@ public final class Replica implements ReplicatedStateMachine {
   /** The fencing token of the leader whose first instance this is; it must be applied. */
   public long leaderToken(InstanceId first) {
     return applier.tokens().tokenOf(first);
+  }
+
+  /** The id that the applied log has given the cluster. */
+  public ClusterId cluster() {
+    return applier.cluster();
+  }
+
+  /** Sets why all commands and reads are refused from now on; empty to serve them. */
+  public void refuse(Optional<String> reason) {
+    refusal = reason;
   }
 
   /** The version of the log format. */

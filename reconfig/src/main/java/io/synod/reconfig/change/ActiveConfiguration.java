@@ -110,6 +110,11 @@ public final class ActiveConfiguration {
     passiveAcceptors = those;
   }
 
+  /** Whether that name is of a passive acceptor that this node uses. */
+  public boolean isPassive(NodeId id) {
+    return hasPassive() && passive.stream().anyMatch(member -> member.id().equals(id));
+  }
+
   /** Whether an era in use has passive acceptors. */
   public boolean hasPassive() {
     return !passive.isEmpty();

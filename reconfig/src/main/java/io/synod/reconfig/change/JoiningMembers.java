@@ -142,12 +142,12 @@ final class JoiningMembers {
     return late;
   }
 
-  /** Members that have not sent a message within that time, with their addresses. */
-  List<String> unheard(long withinNanos) {
+  /** Members that have not sent a message within that time. */
+  List<Member> unheard(long withinNanos) {
     return wanted.members().stream()
         .filter(m -> wanted(m) && (takesPresent(m) || isNew(m.id()))
             && !tracker.isAlive(m.id(), withinNanos))
-        .map(m -> m.id() + " at " + m.displayAddress()).toList();
+        .toList();
   }
 
   /** The members that are not ready, and the reasons. */

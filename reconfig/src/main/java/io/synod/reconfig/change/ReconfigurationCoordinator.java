@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Runs changes of configuration at the leader, one at a time: new members catch up first, then the
@@ -51,6 +53,7 @@ public final class ReconfigurationCoordinator {
   private final NodeContext context;
   private final ProtocolStack layers;
   private final ActiveConfiguration tracker;
+  private Function<NodeId, Optional<String>> whySilent = id -> Optional.empty();
   private final DecidedChanges decided;
   private final MasterInspection inspection;
   private Change running;
@@ -307,12 +310,10 @@ public final class ReconfigurationCoordinator {
     }
     String lacks = whatLacks(change);
     change.doing = lacks.isEmpty() ? awaited : lacks;
-    List<String> unheard = change.since() < UNHEARD_NANOS
+    List<Member> unheard = change.since() < UNHEARD_NANOS
         ? List.of() : change.joiningMembers.unheard(UNHEARD_NANOS);
     if (!unheard.isEmpty()) {
-      end(change, new ChangeOutcome.Refused("no message from " + String.join(", ", unheard)
-          + " for " + UNHEARD_NANOS / 1_000_000_000 + " s: a new member, or one with a new store,"
-          + " must be running before the change; is it, as a node of this cluster?"));
+      end(change, refusal(unheard));
     } else if (lacks.isEmpty() && changesNothing(change)) {
       refuseSame(change);
     } else if (change.doing.isEmpty()) {
@@ -491,5 +492,20 @@ public final class ReconfigurationCoordinator {
       return "change of members not finished: " + unknown.reason();
     }
     return "change of members to era " + era + " is left to the next leader";
+  }
+
+  /** Sets what says why a node that runs cannot be heard. Set once, before the start. */
+  public void explainSilenceWith(Function<NodeId, Optional<String>> reasons) {
+    whySilent = reasons;
+  }
+
+  private ChangeOutcome refusal(List<Member> unheard) {
+    String places = unheard.stream().map(member -> member.id() + " at " + member.displayAddress())
+        .collect(Collectors.joining(", "));
+    String why = unheard.stream().flatMap(member -> whySilent.apply(member.id()).stream())
+        .findFirst().orElse("a new member, or one with a new store, must be running before the"
+            + " change; is it, as a node of this cluster?");
+    return new ChangeOutcome.Refused(
+        "no message from " + places + " for " + UNHEARD_NANOS / 1_000_000_000 + " s: " + why);
   }
 }

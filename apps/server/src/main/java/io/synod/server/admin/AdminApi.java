@@ -187,6 +187,7 @@ final class AdminApi {
     fields.put("applied", status.applied().number());
     fields.put("lag", status.decided().minus(status.applied()));
     fields.put("logFormat", status.logFormat());
+    fields.put("clusterId", status.clusterId().isKnown() ? status.clusterId().toString() : null);
     fields.put("retained", status.firstIndex().number());
     fields.put("snapshot", status.snapshot().number());
     fields.put("snapshotProblem", status.snapshotProblem().orElse(null));

@@ -37,7 +37,8 @@ final class HostView {
     this.portProblem = portProblem;
     this.diskFree = data.getUsableSpace();
     this.certificateEnd = certificate.end();
-    this.warning = Stream.concat(portWarning.stream(), certificate.warning().stream())
+    this.warning = Stream.concat(overview.warnings().stream(),
+            Stream.concat(portWarning.stream(), certificate.warning().stream()))
         .reduce((one, other) -> one + ". " + other);
     all().forEach(group -> {
       places(group.info()).forEach(host -> held.merge(host, 1, Integer::sum));

@@ -1,5 +1,6 @@
 package io.synod.tools.play;
 
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
 import io.synod.api.passive.BlockUpdate;
@@ -89,6 +90,11 @@ record ObservedPassive(Plugins.Passive inner, ObservedNodes nodes) implements Pl
         }
       }
       return seen;
+    }
+
+    @Override
+    public ClusterId claim(ClusterId cluster) throws StorageException {
+      return inner.claim(cluster);
     }
 
     @Override

@@ -22,7 +22,8 @@ public final class KeyScopes {
       MasterSettings.KEY, AbdSettings.WRITER);
   /** Keys of the process that stand among those of a layer. */
   private static final List<Setting<?>> PROCESS =
-      List.of(MasterSettings.USER, MasterSettings.PASSWORD, MasterSettings.KEYS);
+      List.of(MasterSettings.USER, MasterSettings.PASSWORD, MasterSettings.KEYS,
+          ReplicationSettings.BOOTSTRAP);
   private static final List<Setting<?>> EACH_LOG = Stream.of(
       ReplicationSettings.all(), ChangeSettings.all(), LeaderPreference.all(), AbdSettings.all(),
       List.<Setting<?>>of(RuntimeSettings.QUEUE_BYTES)).flatMap(List::stream).toList();

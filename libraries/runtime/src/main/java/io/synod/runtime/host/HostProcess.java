@@ -6,6 +6,7 @@ import io.synod.api.host.Host;
 import io.synod.api.host.HostInfo;
 import io.synod.api.message.HostMessage;
 import io.synod.api.message.Message;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Plugins;
@@ -14,7 +15,7 @@ import io.synod.api.storage.StorageException;
 import io.synod.api.transport.PeerAddress;
 import io.synod.api.transport.Transport;
 import io.synod.api.transport.TransportException;
-import io.synod.codec.KryoCodec;
+import io.synod.codec.ClusterLabel;
 import io.synod.host.HostContext;
 import io.synod.host.HostCore;
 import io.synod.host.HostSettings;
@@ -30,12 +31,14 @@ import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.host.store.HostStore;
 import io.synod.runtime.node.HostedNode;
 import io.synod.runtime.node.NodeStarter;
+import io.synod.runtime.node.io.TransportNetwork;
 import io.synod.runtime.node.loop.EventLoop;
 import io.synod.runtime.node.loop.LoopTimers;
 import io.synod.runtime.node.loop.SystemClock;
 import io.synod.runtime.wiring.NodeLog;
 import io.synod.security.SafeLog;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,6 +63,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   private final EventLoop loop;
   private final HostStore store;
   private final ReplicaParts parts;
+  private final ClusterLabel label = new ClusterLabel();
   private final Transport transport;
   private final HostCore core;
   private final HostClients clients;
@@ -82,7 +86,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
       Incarnation incarnation = store.identity().incarnation();
       this.transport = config.module(Slot.TRANSPORT, Plugins.TransportPlugin.class).node(
           new Plugins.LocalEndpoint(config.cluster(), config.node(), incarnation, config.listen()),
-          KryoCodec::new, HeapShare.limited(config), log);
+          label::codec, HeapShare.limited(config), log);
       int capacity = (int) Math.min(
           config.get(HostSettings.MAX_COPIES), Runtime.getRuntime().maxMemory() / HEAP_PER_COPY);
       this.core = new HostCore(new HostContext(
@@ -203,6 +207,16 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   @Override
   public void post(Runnable task) {
     loop.post(task::run);
+  }
+
+  @Override
+  public Duration longestPause() {
+    return TransportNetwork.longestPause(config);
+  }
+
+  @Override
+  public void joined(ClusterId cluster) {
+    label.set(cluster);
   }
 
   @Override

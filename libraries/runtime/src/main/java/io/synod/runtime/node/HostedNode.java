@@ -17,6 +17,7 @@ import io.synod.api.storage.StorageException;
 import io.synod.api.transport.ClientReceiver;
 import io.synod.api.transport.Transport;
 import io.synod.callbacks.CallbackExecutor;
+import io.synod.codec.ClusterLabel;
 import io.synod.host.HostContext;
 import io.synod.host.ReplicaPlan;
 import io.synod.host.replica.HostedReplica;
@@ -255,7 +256,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
             config.initialConfiguration(), environment.effects(storage, network),
             environment.clock(), timers, environment.random(), new Log(),
             environment.settings(config.settings()));
-        return new AssembledNode(storage, network, plugins().create(context,
+        return new AssembledNode(storage, network, new ClusterLabel(), plugins().create(context,
             new LayerPlugins.LayerInputs(
                 storage.durable(), master, environment.machine(), environment.snapshots(storage))));
       } catch (StorageException | RuntimeException | Error e) {

@@ -110,7 +110,7 @@ final class LogNode implements NodeKind<Node> {
         new Capacity(config.node(), environment.space(), environment.commons().heap());
     long requestBytes = config.get(ReplicationSettings.MAX_COMMAND);
     queueBytes = HeapShare.limited(config).get(RuntimeSettings.QUEUE_BYTES);
-    network = new TransportNetwork(assembled.transport(), config.members(), measurements, running);
+    network = new TransportNetwork(assembled, config, threads.shared(), measurements, running);
     passives = new PassiveAcceptorThreads(
         config, layers.context(), this::fromPassive, this::inbox, measurements);
     // A host watches its disk for all replicas. Else one stall would move thousands of leaders.
@@ -227,7 +227,7 @@ final class LogNode implements NodeKind<Node> {
 
   @Override
   public Transport.PeerReceiver peers() {
-    return measurements.measured(inbox(core));
+    return measurements.measured(assembled.label().before(inbox(core)));
   }
 
   @Override

@@ -103,6 +103,7 @@ final class RegisterNode implements NodeKind<AbdNode>, EventLoop.Turn {
 
   @Override
   public void end() throws StorageException {
+    parts.label().set(registers.cluster());
     output.effects().endTurn(registers);
     threads.completions().handOver();
   }
@@ -136,7 +137,7 @@ final class RegisterNode implements NodeKind<AbdNode>, EventLoop.Turn {
 
   @Override
   public Transport.PeerReceiver peers() {
-    return threads.loop().receiver(registers, queueBytes);
+    return parts.label().before(threads.loop().receiver(registers, queueBytes));
   }
 
   @Override

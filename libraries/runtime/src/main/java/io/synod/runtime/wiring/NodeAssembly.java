@@ -10,6 +10,7 @@ import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.Transport;
+import io.synod.codec.ClusterLabel;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.TwoTransportsPlugin;
 import io.synod.runtime.injection.ApplicationBindings;
@@ -28,7 +29,7 @@ public final class NodeAssembly {
   private final PluginInjector plugins;
 
   /** An open store, and a transport that is not started. */
-  public record StoreAndNetwork(Storage storage, Transport transport) {}
+  public record StoreAndNetwork(Storage storage, Transport transport, ClusterLabel label) {}
 
   NodeAssembly(NodeConfig config, PluginInjector plugins) {
     this.config = config;
@@ -79,13 +80,14 @@ public final class NodeAssembly {
   public AssembledNode compose(NodeEnvironment environment) throws StorageException {
     return create(List.of(new LayersModule(config, environment)), injector -> new AssembledNode(
         injector.getInstance(Storage.class), injector.getInstance(Transport.class),
-        injector.getInstance(ProtocolStack.class)));
+        injector.getInstance(ClusterLabel.class), injector.getInstance(ProtocolStack.class)));
   }
 
   /** The same for a node without layers. */
   public StoreAndNetwork compose() throws StorageException {
     return create(List.of(), injector -> new StoreAndNetwork(
-        injector.getInstance(Storage.class), injector.getInstance(Transport.class)));
+        injector.getInstance(Storage.class), injector.getInstance(Transport.class),
+        injector.getInstance(ClusterLabel.class)));
   }
 
   private <T> T create(List<Module> more, Function<Injector, T> parts) throws StorageException {

@@ -9,7 +9,7 @@ import io.synod.api.plugin.Slot;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.Transport;
-import io.synod.codec.KryoCodec;
+import io.synod.codec.ClusterLabel;
 import io.synod.node.LayerPlugins;
 import io.synod.runtime.config.HeapShare;
 import io.synod.runtime.config.NodeConfig;
@@ -63,11 +63,17 @@ final class NodeModule extends AbstractModule {
 
   @Provides
   @Singleton
-  Transport transport(@InUse Plugins.TransportPlugin plugin, Storage storage) {
+  ClusterLabel label() {
+    return new ClusterLabel();
+  }
+
+  @Provides
+  @Singleton
+  Transport transport(@InUse Plugins.TransportPlugin plugin, Storage storage, ClusterLabel label) {
     Plugins.LocalEndpoint endpoint = new Plugins.LocalEndpoint(
         config.cluster(), config.node(), storage.identity().incarnation(), config.listen());
     return plugin.node(
-        endpoint, KryoCodec::new, HeapShare.limited(config), NodeLog.of(config.node(), line -> {}));
+        endpoint, label::codec, HeapShare.limited(config), NodeLog.of(config.node(), line -> {}));
   }
 
   /** The opened store, which must be closed if the rest of the node cannot be created. */

@@ -20,6 +20,7 @@ public record Finding(Kind kind, String text, String over, long graceNanos) {
     NEW_CLUSTER("this node has its vote now: it has met the other initial members"),
     NO_VOTE("this node has its vote"),
     BEHIND("this node has caught up"),
+    OTHER_CLUSTER("a quorum belongs to the cluster of this node again"),
     LOGS_DIFFER("a quorum has the same log again"),
     NO_LEADER("there is a leader again"),
     NO_QUORUM("a quorum answers again"),

@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 
 /**
  * Decides which nodes this node sends messages to and accepts messages from. A node that is not a
@@ -39,23 +38,22 @@ public final class ConnectedPeers {
   private final Map<NodeId, long[]> heardAt = new LinkedHashMap<>();
   private final PeerNetwork network;
   private final Suspicions suspicions;
-  private final Predicate<NodeId> awaited;
+  private final Peers.Questions node;
   private Optional<NodeId> lastLeader = Optional.empty();
 
-  /** {@code awaited} knows the nodes that must still be asked, also by a node that has left. */
   ConnectedPeers(ProtocolStack layers, ActiveConfiguration eras, PeerNetwork network,
-      Suspicions suspicions, Predicate<NodeId> awaited) {
+      Suspicions suspicions, Peers.Questions node) {
     this.suspicions = suspicions;
     this.context = layers.context();
     this.network = network;
-    this.awaited = awaited;
+    this.node = node;
     this.startedAt = context.clock().nanos();
     this.layers = layers;
     this.eras = eras;
   }
 
   public Optional<String> incompatibility(NodeId id) {
-    return network.incompatibility(id);
+    return node.whyStranger(id).or(() -> network.incompatibility(id));
   }
 
   /** This node follows that leader now, perhaps again. */
@@ -91,7 +89,7 @@ public final class ConnectedPeers {
 
   /** Whether that node may need messages of this one; otherwise none is sent to it. */
   public boolean sendsTo(NodeId id) {
-    return isMember() && eras.contacts(id) || heardWithin(id, ANSWER_NANOS) || awaited.test(id);
+    return isMember() && eras.contacts(id) || heardWithin(id, ANSWER_NANOS) || node.awaits(id);
   }
 
   private boolean isMember() {
@@ -114,16 +112,17 @@ public final class ConnectedPeers {
 
   /**
    * Called every second. All members that this node knows may have been replaced while it was
-   * stopped. If it hears none of them, it must accept messages of other nodes. Members that do not
-   * answer are told the current members.
+   * stopped. If it hears none of them, it must accept messages of other nodes. So must a node that
+   * is {@code founding} a cluster or is one by itself, because it may have forgotten its members.
+   * Members that do not answer are told the current members.
    */
-  public void check() {
+  public void check(boolean founding) {
     eras.forgetFormerMembers();
     TreeSet<NodeId> others = new TreeSet<>(active().learners());
     others.remove(context.self());
     TreeSet<NodeId> silent = new TreeSet<>(others);
     silent.removeIf(this::hears);
-    network.listenToAll(!others.isEmpty() && silent.equals(others));
+    network.listenToAll(founding || silent.equals(others));
     if (isMember() && (layers.broadcast().leading() || lacksLeader())) {
       silent.forEach(eras::remind);
     }

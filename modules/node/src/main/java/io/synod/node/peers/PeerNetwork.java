@@ -1,8 +1,10 @@
 package io.synod.node.peers;
 
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.NodeObserver.LeaderChange;
 import io.synod.api.transport.PeerAddress;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
@@ -13,6 +15,19 @@ public interface PeerNetwork {
 
   /** The addresses of the nodes have changed; also called while the journal is replayed. */
   default void reach(Map<NodeId, PeerAddress> addresses) {}
+
+  /** From now on, the messages of this node have that id as their label. */
+  default void label(ClusterId id) {}
+
+  /** Whether only nodes of the own cluster can reach this one, because a host has checked that. */
+  default boolean keepsStrangersOut() {
+    return false;
+  }
+
+  /** The time within which a running peer reaches a node that has begun to listen. */
+  default Duration timeToBeCalled() {
+    return Duration.ZERO;
+  }
 
   /** Called every second: whether to accept messages of unknown nodes. */
   default void listenToAll(boolean all) {}

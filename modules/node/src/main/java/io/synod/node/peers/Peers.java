@@ -7,6 +7,7 @@ import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.register.PassiveAcceptors;
 import io.synod.reconfig.change.ActiveConfiguration;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The other members as this node sees them.
@@ -30,6 +31,9 @@ public record Peers(
 
     /** Whether that node must still be asked, also if this one is no member any more. */
     boolean awaits(NodeId id);
+
+    /** Why that node counts as one of another cluster; empty if it does not. */
+    Optional<String> whyStranger(NodeId id);
   }
 
   public static Peers of(ProtocolStack layers, PeerNetwork network, OwnSpace space,
@@ -39,7 +43,7 @@ public record Peers(
     ActiveConfiguration eras = new ActiveConfiguration(layers.context(), layers.configurations(),
         layers.broadcast(), node::seenStores, notices::withoutVote, network::reach, passives);
     Suspicions suspicions = new Suspicions(layers);
-    ConnectedPeers connected = new ConnectedPeers(layers, eras, network, suspicions, node::awaits);
+    ConnectedPeers connected = new ConnectedPeers(layers, eras, network, suspicions, node);
     return new Peers(
         eras, notices, connected, suspicions, new MemberDisks(layers, notices, connected, space));
   }

@@ -121,7 +121,7 @@ public final class Diagnosis {
   boolean isLocal() {
     Configuration active = members.active();
     return find().filter(found -> switch (found.kind()) {
-      case NOT_A_MEMBER, REMOVED, NO_VOTE, BEHIND, NO_SPACE -> true;
+      case NOT_A_MEMBER, REMOVED, NO_VOTE, BEHIND, NO_SPACE, OTHER_CLUSTER -> true;
       case NEW_CLUSTER -> !layers.broadcast().decided().equals(InstanceId.NONE);
       case NO_LEADER, NO_QUORUM -> !members.hasQuorum(active)
           && members.isQuorum(active, status -> status.votes() && !status.isVoting());
@@ -183,7 +183,9 @@ public final class Diagnosis {
 
   /** A problem that shows without any request. */
   private Optional<Finding> knownProblem() {
-    return concerns.firstProblem().or(this::ownProblem)
+    return store.strangers().problem().map(text -> new Finding(Kind.OTHER_CLUSTER, text))
+        .or(() -> store.admission().obstacle().map(text -> new Finding(Kind.NEW_CLUSTER, text)))
+        .or(concerns::firstProblem).or(this::ownProblem)
         .or(() -> leaderProblem().map(problem -> problem.also(concerns.causes())))
         .or(this::catchingUp);
   }
@@ -301,7 +303,10 @@ public final class Diagnosis {
     if (store.admission().isAdmitted()) {
       return new Finding(Kind.NEW_CLUSTER, "the store of " + self.id() + " is new and gets its vote"
           + " when its first records are on disk. If this lasts, check the disk");
-    } else if (unmet.isEmpty()) {
+    } else if (unmet.isEmpty() && store.admission().isWaiting()) {
+      return new Finding(Kind.NEW_CLUSTER, "the store of " + self.id() + " is new. It founds a"
+          + " cluster in a moment, unless members of an existing one call");
+    } else if (unmet.isEmpty() || store.admission().isLate()) {
       return new Finding(Kind.NO_VOTE, self.id() + " has no vote, because its store is not the one"
           + " that the cluster knows. Give the vote to the new store: "
           + MemberText.replaceByItself(self));

@@ -1,6 +1,7 @@
 package io.synod.node.status;
 
 import io.synod.api.membership.MembershipStatus;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.InstanceId;
 import io.synod.api.node.NodeStatus;
 import io.synod.api.plugin.NodeContext;
@@ -37,6 +38,10 @@ public final class StatusReport {
     return layers.snapshots().newest();
   }
 
+  public ClusterId cluster() {
+    return store.cluster().id();
+  }
+
   /** Whether the store of this node has a vote. */
   public boolean votes() {
     return store.mayLead();
@@ -59,7 +64,7 @@ public final class StatusReport {
         machine.applied(), machine.commands(), broadcast.firstIndex(),
         snapshot().map(SnapshotInfo::last).orElse(InstanceId.NONE), policy.problem(),
         machine.waiting(), diagnosis.problem(), diagnosis.isLocal(), diagnosis.warning(),
-        machine.format());
+        machine.format(), cluster());
   }
 
   /** The data for a plan of a change. */

@@ -122,6 +122,17 @@ final class LogComparison {
         to, new LogState(context.incarnation(), starts.last(), log.last(), answer));
   }
 
+  /**
+   * Answers a node that may be of another cluster. If its log is shorter, it gets the digest at the
+   * end of that log, because it could compare no later one.
+   */
+  void showDigest(NodeId to, LogState theirs) {
+    InstanceId end = theirs.applied().instance();
+    LogPoint point = log.knows(end) && !end.equals(InstanceId.NONE) ? log.at(end) : log.last();
+    context.effects().sendAfterSync(
+        to, new LogState(context.incarnation(), starts.last(), point, false));
+  }
+
   /** Asks that node for the state of its log. */
   void ask(NodeId peer) {
     tell(peer, true);

@@ -48,6 +48,11 @@ final class PeerStores {
     return stores == null ? StoreMark.NONE : stores.getOrDefault(store, StoreMark.NONE);
   }
 
+  /** Whether this node has dealt with that store, which it does only within its cluster. */
+  boolean knows(NodeId node, Incarnation store) {
+    return marks.containsKey(node) && marks.get(node).containsKey(store);
+  }
+
   private void put(NodeId node, Incarnation store, StoreMark mark) {
     Map<Incarnation, StoreMark> stores = marks.computeIfAbsent(node, n -> new LinkedHashMap<>());
     if (stores.put(store, mark) == null && stores.size() > MAX_PER_NODE) {

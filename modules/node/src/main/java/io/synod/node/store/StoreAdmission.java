@@ -5,7 +5,9 @@ import io.synod.api.message.StoreCheckMessage.AnnounceStore;
 import io.synod.api.message.StoreCheckMessage.KnownStore;
 import io.synod.api.message.StoreCheckMessage.StoreLost;
 import io.synod.api.model.Configuration;
+import io.synod.api.model.Era;
 import io.synod.api.model.Incarnation;
+import io.synod.api.model.InstanceId;
 import io.synod.api.model.Invariant;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
@@ -13,6 +15,7 @@ import io.synod.api.model.QuorumSystem;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.DurableRecord.PeerStoreSeen;
+import io.synod.node.peers.PeerNetwork;
 import io.synod.node.store.StoreEvent.Admitted;
 import io.synod.node.store.StoreEvent.Refused;
 import io.synod.node.store.StoreEvent.Replaced;
@@ -51,6 +54,9 @@ public final class StoreAdmission {
   private final boolean remembered;
   private final Consumer<StoreEvent> events;
   private final Retransmission resend;
+  private final Founding founding;
+  /** Announcements that have arrived while this store listened for an existing cluster. */
+  private final Map<NodeId, AnnounceStore> early = new TreeMap<>();
   private final Map<NodeId, Incarnation> seenStores = new TreeMap<>();
   private final Set<NodeId> answered = new LinkedHashSet<>();
   private final Set<NodeId> confirmed = new LinkedHashSet<>();
@@ -65,12 +71,13 @@ public final class StoreAdmission {
    * {@code remembered} says whether peers still know the stores that they have met after a crash.
    */
   StoreAdmission(
-      NodeContext context, QuorumSystem initialQuorums, boolean remembered,
+      NodeContext context, QuorumSystem initialQuorums, boolean remembered, PeerNetwork network,
       Consumer<StoreEvent> events) {
     this.context = context;
     this.initialQuorums = initialQuorums;
     this.remembered = remembered;
     this.events = events;
+    this.founding = new Founding(context, network, this::proceed);
     this.resend = new Retransmission(
         context.timers(), context.clock(), RESEND_NANOS, RESEND_MAX_NANOS, this::introduce);
   }
@@ -125,8 +132,42 @@ public final class StoreAdmission {
     if (admitted) {
       events.accept(new Admitted());
     } else if (matters(context.self())) {
+      founding.start();
       asking = true;
       introduce();
+      proceed();
+    }
+  }
+
+  /** A peer, or this node itself, knows that era and that much of a log. */
+  void clusterExists(Era era, InstanceId decided) {
+    founding.exists(era, decided);
+  }
+
+  /** Why a store that {@link #isWaiting} founds no cluster, if an operator has forbidden it. */
+  public Optional<String> obstacle() {
+    return founding.obstacle().filter(why -> isWaiting());
+  }
+
+  /** Whether this store waits, although its cluster has already changed its members. */
+  public boolean isLate() {
+    return isWaiting() && founding.isTooLate();
+  }
+
+  private void proceed() {
+    if (!asking || founding.isListening()) {
+      return;
+    }
+    Set<NodeId> others = new TreeSet<>(initialQuorums.acceptors());
+    others.remove(context.self());
+    if (isLate() && seenStores.isEmpty() && !initialQuorums.isWriteQuorum(others)) {
+      // The cluster could not have begun without this member, and this store has met nobody.
+      refuse(context.self(), Incarnation.FIRST_STORE);
+      replaceIfKnown();
+    }
+    early.forEach(this::onIntroduce);
+    early.clear();
+    if (!refused) {
       settle();
     }
   }
@@ -169,13 +210,24 @@ public final class StoreAdmission {
   boolean hasForgotten(NodeId peer, Configuration active) {
     boolean initial = admitted || active.member(context.self())
         .filter(self -> self.incarnation().equals(Incarnation.FIRST_STORE)).isPresent();
-    return remembered && !initial && !seenStores.containsKey(peer)
-        && context.initialConfiguration().member(peer).filter(Member::isProcess).isPresent();
+    return remembered && !initial && !seenStores.containsKey(peer) && isProcess(peer);
+  }
+
+  private boolean isProcess(NodeId id) {
+    return context.initialConfiguration().member(id).filter(Member::isProcess).isPresent();
   }
 
   private void onIntroduce(NodeId from, AnnounceStore announceStore) {
     if (!matters(from)) {
       return;
+    } else if (isWaiting() && !seenStores.containsKey(from) && isProcess(from)) {
+      // This store may have replaced the one that met the sender's first store.
+      if (founding.isListening()) {
+        early.put(from, announceStore);
+        return;
+      } else if (founding.isTooLate() && earlier.isEmpty()) {
+        return;
+      }
     }
     Incarnation known = seenStores.putIfAbsent(from, announceStore.incarnation());
     if (known == null) {
@@ -239,7 +291,8 @@ public final class StoreAdmission {
     Set<NodeId> unmet = new TreeSet<>(initialQuorums.acceptors());
     unmet.removeAll(confirmed);
     unmet.remove(context.self());
-    if (!admitted && (unmet.isEmpty() || remembered && isEnough(unmet))) {
+    if (!admitted && !founding.isListening()
+        && (unmet.isEmpty() || remembered && isEnough(unmet))) {
       admitted = true;
       resend.stop();
       context.effects().persist(new DurableRecord.StoreConfirmed());

@@ -16,6 +16,7 @@ import io.synod.api.register.LocalAcceptor;
 import io.synod.api.register.PassiveAcceptors;
 import io.synod.api.storage.DurableRecord;
 import io.synod.node.finding.MemberText;
+import io.synod.node.peers.PeerNetwork;
 import io.synod.replication.Replica;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.LogDigests;
@@ -25,7 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * Decides whether this node may vote, lead and serve requests. It may not while its store could
@@ -42,6 +42,8 @@ public final class StoreChecks {
   private final LogComparison logs;
   private final RestartCheck restart;
   private final LostStoreNotifier losses;
+  private final Strangers strangers;
+  private final ClusterCheck cluster;
   /** A configuration gives this store a vote, or the right to lead. */
   private boolean mayParticipate;
   private boolean hasMasterIfNeeded = true;
@@ -49,23 +51,28 @@ public final class StoreChecks {
   /** {@code equalAtFounders} has further settings that the first members must share, by key. */
   public StoreChecks(ProtocolStack layers, Replica replica, LogDigests log, LayerEventQueue events,
       PassiveAcceptors passives, SortedMap<String, String> equalAtFounders,
-      Predicate<NodeId> willAnswer) {
+      PeerNetwork network) {
     this.layers = layers;
     this.context = layers.context();
     this.replica = replica;
     Consumer<StoreEvent> results = events.to(this::onStoreEvent);
     this.admission = new StoreAdmission(
         context, layers.quorums().apply(context.initialConfiguration()),
-        layers.stable() && layers.durable(), results);
+        layers.stable() && layers.durable(), network, results);
     this.first = new InitialSettingsCheck(context, layers.configurations(), equalAtFounders);
     StartHistory starts = new StartHistory();
     this.stores = new PeerStores(context.effects());
     this.logs = new LogComparison(layers, log, starts, stores, results);
-    this.restart = new RestartCheck(layers, starts, stores, logs, passives, willAnswer, results);
+    this.restart =
+        new RestartCheck(layers, starts, stores, logs, passives, network::willAnswer, results);
+    this.strangers = new Strangers(layers, results);
+    this.cluster = new ClusterCheck(layers, replica::cluster,
+        new Recognition(layers, log, stores, admission), logs, strangers, network, passives);
     this.losses = new LostStoreNotifier(context, layers.configurations());
   }
 
   public void recover(DurableRecord record) {
+    cluster.recover(record);
     admission.recover(record);
     first.recover(record);
     restart.recover(record);
@@ -123,7 +130,7 @@ public final class StoreChecks {
       logs.onMessage(from, m);
       restart.settle();
       released = logs.released(from);
-    } else {
+    } else if (!(message instanceof StoreCheckMessage.AnnounceCluster)) {
       admission.onMessage(from, message);
     }
     if (message instanceof StoreCheckMessage.StoreLost gone) {
@@ -148,7 +155,7 @@ public final class StoreChecks {
 
   /** Whether the acceptor may answer a request. */
   public boolean mayAnswer() {
-    return restart.hasPassed() && !logs.waits();
+    return restart.hasPassed() && !logs.waits() && !strangers.isSecondCluster();
   }
 
   /**
@@ -168,7 +175,8 @@ public final class StoreChecks {
   }
 
   /** A peer has reported its progress. */
-  public void heard(NodeId from) {
+  public void heard(NodeId from, BroadcastMessage.NodeProgress progress) {
+    admission.clusterExists(progress.active(), progress.decided());
     restart.heard(from);
   }
 
@@ -181,6 +189,9 @@ public final class StoreChecks {
       losses.firstStoreLost();
     } else if (event instanceof StoreEvent.RestartChecked
         || event instanceof StoreEvent.LogWaitChanged) {
+      tellElection();
+    } else if (event instanceof StoreEvent.ConflictChanged) {
+      replica.refuse(strangers.problem());
       tellElection();
     } else if (event instanceof StoreEvent.OldCopyFound e) {
       throw StoreRefusedException.oldCopy(
@@ -203,6 +214,7 @@ public final class StoreChecks {
   /** These are the members now. */
   public void members(Configuration configuration) {
     admission.members(configuration);
+    admission.clusterExists(layers.configurations().active(), layers.broadcast().decided());
     layers.election().members(configuration);
     if (hasMasterIfNeeded != layers.configurations().allowsLeading()) {
       hasMasterIfNeeded = !hasMasterIfNeeded;
@@ -243,7 +255,7 @@ public final class StoreChecks {
 
   /** Whether this node may lead and vote now. */
   public boolean mayLead() {
-    return mayParticipate && restart.hasPassed() && !logs.waits();
+    return mayParticipate && mayAnswer();
   }
 
   /** The address at which the other members reach this node. */
@@ -291,12 +303,21 @@ public final class StoreChecks {
     return restart.isConfirmedBy(witness);
   }
 
+  public ClusterCheck cluster() {
+    return cluster;
+  }
+
+  public Strangers strangers() {
+    return strangers;
+  }
+
   public StoreAdmission admission() {
     return admission;
   }
 
   /** A checkpoint was persisted, so older records may be deleted. */
   public void checkpointed() {
+    cluster.checkpointed();
     restart.checkpointed();
   }
 }

@@ -27,6 +27,9 @@ sealed interface StoreEvent {
   /** The result of {@link LogComparison#waits} has changed. */
   record LogWaitChanged() implements StoreEvent {}
 
+  /** The result of {@link Strangers#problem} has changed. */
+  record ConflictChanged() implements StoreEvent {}
+
   /** A quorum has another log than this node. */
   record LogDiverged(NodeId peer, InstanceId at) implements StoreEvent {}
 }

@@ -1,5 +1,6 @@
 package io.synod.node.store;
 
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
@@ -36,8 +37,9 @@ public final class StoreRefusedException extends RuntimeException {
 
   static String otherStore(NodeId self, NodeId peer, Incarnation known, Incarnation store) {
     String earlier = known.equals(Incarnation.FIRST_STORE) ? "an earlier store" : "store " + known;
-    return self + " was a member with " + earlier + " (so says " + peer
-        + "), but this store " + store + " is new and empty";
+    return self + " was a member with " + earlier
+        + (peer.equals(self) ? " (its cluster exists already)" : " (so says " + peer + ")")
+        + ", but this store " + store + " is new and empty";
   }
 
   /** A peer has seen a later state of the store. {@code place} is the address of the node. */
@@ -56,6 +58,13 @@ public final class StoreRefusedException extends RuntimeException {
         + " restored, and this data directory may have the only copy of acknowledged writes: keep"
         + " it, and see 'Replicas that differ' in docs/repair.md. To continue without these"
         + " writes, move the directory away, " + startOver(self, place), true);
+  }
+
+  /** The journal names another cluster than the log or the snapshot. */
+  static StoreRefusedException otherCluster(NodeId self, ClusterId journal, ClusterId log) {
+    return new StoreRefusedException("the store of " + self + " belongs to the cluster " + journal
+        + ", but its log or snapshot to the cluster " + log + ". Move the directory away, "
+        + startOver(self, "HOST:PORT"), true);
   }
 
   private static String startOver(NodeId self, String place) {

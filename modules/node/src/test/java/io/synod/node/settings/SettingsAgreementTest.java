@@ -15,14 +15,19 @@ import io.synod.api.message.RegisterMessage.RequestReadLease;
 import io.synod.api.message.RegisterMessage.StartBallot;
 import io.synod.api.message.ReplicationMessage.LogFormat;
 import io.synod.api.message.StoreCheckMessage.CommonHeartbeat;
+import io.synod.api.message.StoreCheckMessage.LogState;
 import io.synod.api.message.StoreCheckMessage.RunningSettings;
 import io.synod.api.message.StoreCheckMessage.SettingsMessage;
 import io.synod.api.model.Authority;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
+import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
+import io.synod.api.model.LogPoint;
+import io.synod.api.model.NodeId;
 import io.synod.api.model.Phase1c;
+import io.synod.api.model.StoreStart;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.plugin.Settings;
@@ -92,6 +97,10 @@ class SettingsAgreementTest {
             new NodeSettings(values, lease, OmegaPlugin::besideAnother, () -> masterHasKey)));
     journal.forEach(core::recover);
     core.start(journal.isEmpty());
+    for (NodeId peer : List.of(N2, N3)) { // a node listens only to peers that have shown a store
+      core.onMessage(
+          peer, new LogState(new Incarnation(9), StoreStart.NONE, LogPoint.EMPTY, false));
+    }
     journal.addAll(harness.takePersisted());
     return core;
   }

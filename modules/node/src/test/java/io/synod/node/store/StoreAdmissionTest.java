@@ -14,6 +14,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
 import io.synod.api.plugin.Settings;
 import io.synod.api.storage.DurableRecord;
+import io.synod.node.peers.PeerNetwork;
 import io.synod.quorum.ExplicitPlugin;
 import io.synod.quorum.FlexiblePlugin;
 import io.synod.quorum.MajorityPlugin;
@@ -22,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-
 
 /** A new store votes only if no vote of an earlier store with its id can be missed. */
 class StoreAdmissionTest {
@@ -45,7 +45,8 @@ class StoreAdmissionTest {
 
   private StoreAdmission of(QuorumSystem initial, boolean remembered) {
     return new StoreAdmission(
-        harness.context(Settings.DEFAULTS), initial, remembered, event -> {
+        harness.context(Settings.DEFAULTS), initial, remembered, PeerNetwork.BY_ID,
+        event -> {
           if (event instanceof StoreEvent.Admitted) {
             reported.add("admitted");
           } else if (event instanceof StoreEvent.Refused refused) {

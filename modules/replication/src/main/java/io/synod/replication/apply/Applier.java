@@ -1,6 +1,7 @@
 package io.synod.replication.apply;
 
 import io.synod.api.broadcast.Batch;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Invariant;
 import io.synod.api.model.KnownConfigurations;
@@ -46,8 +47,10 @@ public final class Applier implements StateMachine.Context {
   /** A list of files, and then a snapshot of another version. The list never reaches the core. */
   public static final int WITH_FILES = 5;
 
-  private static final int VERSION = 4;
-  /** Written while there is no {@link TokenFloor}, so that earlier releases can read it. */
+  private static final int VERSION = 6;
+  /** Written while the cluster has no id, so that earlier releases can read it. */
+  private static final int WITHOUT_ID = 4;
+  /** The same while there is no {@link TokenFloor} either. */
   private static final int WITHOUT_FLOOR = 3;
   private static final int SPARES_SESSIONS_SINCE = 3;
   private static final int MAX_REASON = 1_000;
@@ -71,6 +74,7 @@ public final class Applier implements StateMachine.Context {
   private long limitsSet;
   private int format = 1;
   private TokenFloor tokens = TokenFloor.NONE;
+  private ClusterId cluster = ClusterId.NONE;
   private BatchEffects effects = new BatchEffects();
   private BatchEffects.Receiver followers = (time, value, indexes, events) -> {};
   private LongConsumer verifier = request -> {};
@@ -142,9 +146,14 @@ public final class Applier implements StateMachine.Context {
     return tokens;
   }
 
+  public ClusterId cluster() {
+    return cluster;
+  }
+
   /** This state becomes that of a new cluster. The old format has no place for the floor. */
   public void beginCluster(long wallMillis) {
     tokens = tokens.next(wallMillis, applied);
+    cluster = ClusterId.NONE;
     kind = LogKind.NUMBERED;
     old = null;
   }
@@ -277,6 +286,8 @@ public final class Applier implements StateMachine.Context {
       case LogEntry.LIMITS -> setLimits(bytes);
       case LogEntry.VERIFY -> verifier.accept(bytes.getLong());
       case LogEntry.FORMAT -> raiseFormat(bytes.getInt());
+      case LogEntry.CLUSTER ->
+          cluster = cluster.isKnown() ? cluster : new ClusterId(bytes.getLong());
       case LogEntry.SKIP -> checkSkipped(LogEntry.skip(bytes));
       default -> throw Invariant.broken("entry of kind %s in instance %s", type, instance);
     }
@@ -457,7 +468,8 @@ public final class Applier implements StateMachine.Context {
   }
 
   private void writeHead(DataOutputStream out, KnownConfigurations eras) throws IOException {
-    out.writeInt(tokenFloor() > 0 ? VERSION : WITHOUT_FLOOR);
+    int version = cluster.isKnown() ? VERSION : tokenFloor() > 0 ? WITHOUT_ID : WITHOUT_FLOOR;
+    out.writeInt(version);
     out.writeInt(format);
     out.writeLong(applied.number());
     out.writeLong(timeMillis);
@@ -468,8 +480,11 @@ public final class Applier implements StateMachine.Context {
       out.writeLong(position.instance().number());
       out.writeInt(position.index());
     }
-    if (tokenFloor() > 0) {
+    if (version > WITHOUT_FLOOR) {
       tokens.writeTo(out);
+    }
+    if (version > WITHOUT_ID) {
+      out.writeLong(cluster.number());
     }
   }
 
@@ -510,7 +525,7 @@ public final class Applier implements StateMachine.Context {
           + " synod.kv.state = disk)");
     } else if (version < WITHOUT_FLOOR || version > VERSION) {
       throw new IOException("the snapshot has format " + version + ", but this release reads format"
-          + " " + WITH_FILES + ": run the release that wrote it (this is " + Release.current()
+          + " " + VERSION + ": run the release that wrote it (this is " + Release.current()
           + ")");
     }
     int logFormat = in.readInt();
@@ -530,6 +545,7 @@ public final class Applier implements StateMachine.Context {
       skipped.add(new LogPosition(InstanceId.of(in.readLong()), in.readInt()));
     }
     tokens = version > WITHOUT_FLOOR ? TokenFloor.readFrom(in) : TokenFloor.NONE;
+    cluster = version > WITHOUT_ID ? new ClusterId(in.readLong()) : ClusterId.NONE;
     sessions.readFrom(in);
     kind = format > 1 || limitsSet > 0 || sessions.wasUsed() || tokenFloor() > 0
         ? LogKind.NUMBERED : LogKind.EMPTY;

@@ -18,6 +18,8 @@ public final class EntryCheck {
   public static final int NOTE_SINCE = 3;
   /** The first version with entries that make the replicas compare their states. */
   public static final int VERIFY_SINCE = 3;
+  /** The first version with the id of the cluster. */
+  public static final int CLUSTER_SINCE = 4;
 
   /** No release adds so many versions at once. */
   private static final int MAX_FORMATS_AHEAD = 100;
@@ -42,7 +44,7 @@ public final class EntryCheck {
           && entry.getLong(at + SESSION_AT + Long.BYTES) > 0
           && entry.getLong(at + APPLIED_AT) >= 0;
       case LogEntry.NOTE -> true;
-      case LogEntry.KEEP_ALIVE, LogEntry.VERIFY -> length == ONE_NUMBER;
+      case LogEntry.KEEP_ALIVE, LogEntry.VERIFY, LogEntry.CLUSTER -> length == ONE_NUMBER;
       case LogEntry.LIMITS -> length == LogEntry.LIMITS_LENGTH && hasValidLimits(entry);
       case LogEntry.SKIP -> length == LogEntry.SKIP_LENGTH && entry.getLong(at + SESSION_AT) > 0
           && entry.getInt(at + SEQUENCE_AT) >= 0;
@@ -75,6 +77,8 @@ public final class EntryCheck {
       return TOO_LARGE_SINCE;
     } else if (kind == LogEntry.VERIFY) {
       return VERIFY_SINCE;
+    } else if (kind == LogEntry.CLUSTER) {
+      return CLUSTER_SINCE;
     }
     return kind >= LogEntry.COMMAND && kind <= LogEntry.FORMAT ? 1 : Integer.MAX_VALUE;
   }

@@ -67,6 +67,11 @@ public final class LogDigests {
     return one == other || one == UNKNOWN || other == UNKNOWN;
   }
 
+  /** Whether the digest was computed from values; all logs without digests share the others. */
+  public static boolean dependsOnLog(long digest) {
+    return digest != UNKNOWN && digest != OF_OLD_LOG;
+  }
+
   /** The digest at a known instance. */
   public LogPoint at(InstanceId instance) {
     return new LogPoint(instance, at(instance.number()));

@@ -1,5 +1,6 @@
 package io.synod.replication.log;
 
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.Limits;
 import java.nio.ByteBuffer;
@@ -19,6 +20,7 @@ import java.util.Optional;
  * note        the bytes of the state machine
  * origin      the bytes by which the state machine describes its initial state
  * verify      a random number, by which the node that has asked recognizes the entry
+ * cluster     the id of the cluster; only the first such entry counts
  * </pre>
  *
  * <p>The client has received all results below {@code answered}.
@@ -34,6 +36,7 @@ public final class LogEntry {
   public static final byte ORIGIN = 20;
   public static final byte NOTE = 11;
   public static final byte VERIFY = 10;
+  public static final byte CLUSTER = 12;
 
   private static final int SEQUENCE_AT = 1 + Long.BYTES;
   private static final int COMMAND_HEADER = 1 + 3 * Long.BYTES;
@@ -129,6 +132,10 @@ public final class LogEntry {
   /** Makes each replica hash its state at this position; see {@code StateVerifier}. */
   public static byte[] verify(long request) {
     return ByteBuffer.allocate(1 + Long.BYTES).put(VERIFY).putLong(request).array();
+  }
+
+  public static byte[] cluster(ClusterId id) {
+    return ByteBuffer.allocate(1 + Long.BYTES).put(CLUSTER).putLong(id.number()).array();
   }
 
   public static byte[] keepAlive(long session) {

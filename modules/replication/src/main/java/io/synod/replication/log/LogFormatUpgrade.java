@@ -2,6 +2,7 @@ package io.synod.replication.log;
 
 import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.message.ReplicationMessage.LogFormat;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.KnownConfigurations;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
@@ -15,7 +16,8 @@ import java.util.stream.Stream;
 /**
  * Raises the version of the log format once all members support a later one. Until then, entries
  * of later kinds are not accepted from peers and have no effect. So replicas with two releases have
- * the same state while a cluster is updated node by node.
+ * the same state while a cluster is updated node by node. The leader then also draws the id of the
+ * cluster, if it has none.
  *
  * <p>New messages, and new records at passive acceptors, wait for the same version. Therefore
  * auxiliary processes count too, although they apply no entry. Loop thread only.
@@ -26,9 +28,9 @@ public final class LogFormatUpgrade {
    * Version 2 added commands of the key-value service (GETDEL and others), and
    * entries for commands that are too large. Version 3 added the messages and records of plugins,
    * the settings that nodes tell each other, eras that name their authority, and sessions that
-   * outlast an idle log.
+   * outlast an idle log. Version 4 added the id of the cluster.
    */
-  public static final int SUPPORTED = 3;
+  public static final int SUPPORTED = 4;
 
   /** The versions up to this one add entries only, so an auxiliary need not support them. */
   private static final int ENTRIES_ONLY = 2;
@@ -38,6 +40,7 @@ public final class LogFormatUpgrade {
   private final Supplier<KnownConfigurations> eras;
   private final TotalOrderBroadcast broadcast;
   private final IntSupplier format;
+  private final Supplier<ClusterId> cluster;
   private final int supported;
   private final PeerFormats versions;
   private boolean led;
@@ -47,14 +50,16 @@ public final class LogFormatUpgrade {
    *
    * @param eras the configurations, of which the active one and later ones count
    * @param format the version in the log
+   * @param cluster the id in the log
    */
   public LogFormatUpgrade(
       NodeContext context, Supplier<KnownConfigurations> eras, TotalOrderBroadcast broadcast,
-      IntSupplier format, int supported) {
+      IntSupplier format, Supplier<ClusterId> cluster, int supported) {
     this.context = context;
     this.eras = eras;
     this.broadcast = broadcast;
     this.format = format;
+    this.cluster = cluster;
     this.supported = supported;
     this.versions = new PeerFormats(context, supported);
   }
@@ -99,9 +104,16 @@ public final class LogFormatUpgrade {
   }
 
   private void tryToRaise() {
-    if (broadcast.leading() && format.getAsInt() < supported) {
+    if (!broadcast.leading()) {
+      return;
+    }
+    int coming = format.getAsInt();
+    if (coming < supported) {
       ask();
-      raise();
+      coming = Math.max(coming, raise());
+    }
+    if (coming >= EntryCheck.CLUSTER_SINCE && !cluster.get().isKnown()) {
+      broadcast.broadcast(LogEntry.cluster(ClusterId.random(context.random())));
     }
   }
 
@@ -125,13 +137,15 @@ public final class LogFormatUpgrade {
         .filter(member -> member.isProcess() && !member.id().equals(context.self()));
   }
 
-  private void raise() {
+  /** Returns the version that all members support. */
+  private int raise() {
     int common = others()
         .mapToInt(member -> Math.max(leastOf(member), versions.of(member.id())))
         .reduce(supported, Math::min);
     if (common > format.getAsInt()) {
       broadcast.broadcast(LogEntry.format(common));
     }
+    return common;
   }
 
   public void onMessage(NodeId from, LogFormat message) {

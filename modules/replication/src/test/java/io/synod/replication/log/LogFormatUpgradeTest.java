@@ -3,6 +3,7 @@ package io.synod.replication.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.message.ReplicationMessage.LogFormat;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.Era;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.KnownConfigurations;
@@ -26,7 +27,8 @@ class LogFormatUpgradeTest {
   private int format = 1;
   private KnownConfigurations eras = KnownConfigurations.initial(LayerHarness.THREE);
   private final LogFormatUpgrade upgrade = new LogFormatUpgrade(
-      harness.context(Settings.DEFAULTS), () -> eras, broadcast, () -> format, 3);
+      harness.context(Settings.DEFAULTS), () -> eras, broadcast, () -> format,
+      () -> ClusterId.NONE, 3);
 
   @BeforeEach
   void lead() {

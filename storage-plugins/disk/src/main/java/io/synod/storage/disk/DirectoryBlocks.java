@@ -1,5 +1,6 @@
 package io.synod.storage.disk;
 
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
 import io.synod.api.passive.ProcessNote;
@@ -276,6 +277,11 @@ final class DirectoryBlocks implements DiskBlocks {
     } catch (IOException e) {
       throw DiskErrorMessages.unreadable(directory, e);
     }
+  }
+
+  @Override
+  public ClusterId claim(ClusterId cluster) throws StorageException {
+    return SharedIdentity.claim(disk, root, self, cluster);
   }
 
   @Override

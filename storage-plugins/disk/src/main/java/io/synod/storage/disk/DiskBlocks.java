@@ -1,5 +1,6 @@
 package io.synod.storage.disk;
 
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
 import io.synod.api.passive.ProcessNote;
@@ -59,6 +60,11 @@ interface DiskBlocks extends AutoCloseable {
   /** The note in its own area; empty if the disk keeps none. Does not block. */
   default Optional<ProcessNote> note() {
     return Optional.empty();
+  }
+
+  /** As {@link io.synod.api.passive.PassiveAcceptorStore#claim}. */
+  default ClusterId claim(ClusterId cluster) throws StorageException {
+    return cluster;
   }
 
   /** Releases its own area. */

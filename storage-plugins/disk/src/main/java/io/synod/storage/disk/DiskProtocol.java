@@ -36,6 +36,8 @@ final class DiskProtocol {
   /** Only for a server whose answer to the hello says that it keeps notes. */
   static final int READ_NOTE = 5;
   static final int WRITE_NOTE = 6;
+  /** Only for a server that says that it keeps the id of the cluster. */
+  static final int CLAIM = 7;
 
   /** "SYDK". */
   private static final int MAGIC = 0x5359444B;
@@ -103,6 +105,7 @@ final class DiskProtocol {
       out.writeUTF(refusal);
       out.writeLong(incarnation.number());
       out.writeBoolean(true); // it keeps notes; a8a64b76 neither sends nor reads this byte
+      out.writeBoolean(true); // it keeps the id of the cluster; the same holds for a43e2825
     });
   }
 

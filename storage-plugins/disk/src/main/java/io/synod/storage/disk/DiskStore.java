@@ -1,6 +1,7 @@
 package io.synod.storage.disk;
 
 import io.synod.api.model.Ballot;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
@@ -209,6 +210,11 @@ final class DiskStore implements PassiveAcceptorStore {
 
   private int headerSalt() {
     return areas.salt(self, DiskBlocks.HEADER);
+  }
+
+  @Override
+  public ClusterId claim(ClusterId cluster) throws StorageException {
+    return blocks.claim(cluster);
   }
 
   @Override

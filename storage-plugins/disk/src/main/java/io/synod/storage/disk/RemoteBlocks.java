@@ -15,6 +15,7 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.LengthFieldPrepender;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Release;
@@ -50,6 +51,7 @@ final class RemoteBlocks implements DiskBlocks {
   private Channel channel;
   private Incarnation incarnation;
   private boolean keepsNotes;
+  private boolean keepsClusterId;
   private long number;
   private boolean failed;
   /**
@@ -130,6 +132,7 @@ final class RemoteBlocks implements DiskBlocks {
       }
       incarnation = new Incarnation(in.readLong());
       keepsNotes = in.available() > 0 && in.readBoolean();
+      keepsClusterId = in.available() > 0 && in.readBoolean();
       cut.greeted();
     } catch (StorageException e) {
       failed = true;
@@ -291,6 +294,19 @@ final class RemoteBlocks implements DiskBlocks {
   @Override
   public void keepOnly(long generation) throws StorageException {
     request(DiskProtocol.KEEP_ONLY, out -> out.writeLong(generation));
+  }
+
+  @Override
+  public ClusterId claim(ClusterId cluster) throws StorageException {
+    if (!keepsClusterId) {
+      return cluster;
+    }
+    DataInputStream in = request(DiskProtocol.CLAIM, out -> out.writeLong(cluster.number()));
+    try {
+      return new ClusterId(in.readLong());
+    } catch (IOException e) {
+      throw malformedReply(e);
+    }
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.ReadTimeoutHandler;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Release;
@@ -151,6 +152,10 @@ final class ServerConnection extends SimpleChannelInboundHandler<ByteBuf> {
         return found(blocks.note().orElseThrow().read().map(ByteBuffer::wrap));
       }
       case DiskProtocol.WRITE_NOTE -> blocks.note().orElseThrow().write(DiskProtocol.note(in));
+      case DiskProtocol.CLAIM -> {
+        ClusterId owner = blocks.claim(new ClusterId(in.readLong()));
+        return out -> out.writeLong(owner.number());
+      }
       case DiskProtocol.KEEP_ONLY -> blocks.keepOnly(DiskProtocol.readNonNegative(in));
       case DiskProtocol.CLOSE -> blocks.close();
       default -> throw new IOException("unknown kind of request: " + asked);

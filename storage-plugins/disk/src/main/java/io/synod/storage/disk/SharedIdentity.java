@@ -1,6 +1,8 @@
 package io.synod.storage.disk;
 
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.NodeId;
+import io.synod.api.passive.StoredClusterId;
 import io.synod.api.plugin.Plugins.PassiveClient;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
@@ -75,15 +77,36 @@ final class SharedIdentity {
     Path own = root.resolve(FILE + '-' + process + '-' + use.newIncarnation());
     StoreIdentity identity =
         new StoreIdentity(use.cluster(), use.member(), use.newIncarnation());
+    createOnce(disk, root.resolve(FILE), own, IdentityFile.bytes(format, identity));
+  }
+
+  /** As {@link io.synod.api.passive.PassiveAcceptorStore#claim}, in a file made in the same way. */
+  static ClusterId claim(Disk disk, Path root, NodeId process, ClusterId cluster)
+      throws StorageException {
+    Path file = root.resolve(StoredClusterId.NAME);
+    if (cluster.isKnown() && !Files.exists(file)) {
+      Path own = root.resolve(StoredClusterId.NAME + '-' + process + '-' + cluster);
+      createOnce(disk, file, own, StoredClusterId.encode(cluster));
+      try {
+        disk.forceDirectory(root);
+      } catch (IOException e) {
+        throw DiskErrorMessages.unwritable(root, e);
+      }
+    }
+    return StoredClusterId.decode(new NoteFile(disk, file).read());
+  }
+
+  private static void createOnce(Disk disk, Path file, Path own, byte[] content)
+      throws StorageException {
     try {
       try (DiskFile written = disk.create(own)) {
-        written.write(ByteBuffer.wrap(IdentityFile.bytes(format, identity)), 0);
+        written.write(ByteBuffer.wrap(content), 0);
         written.force(true);
       }
-      link(root.resolve(FILE), own);
+      link(file, own);
       disk.delete(own);
     } catch (IOException e) {
-      throw DiskErrorMessages.unwritable(root, e);
+      throw DiskErrorMessages.unwritable(file.getParent(), e);
     }
   }
 

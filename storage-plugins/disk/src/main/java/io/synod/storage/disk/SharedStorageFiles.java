@@ -1,5 +1,6 @@
 package io.synod.storage.disk;
 
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
@@ -37,12 +38,14 @@ final class SharedStorageFiles implements AutoCloseable {
   private final RegisterFile lockRequest;
   private final RegisterFile run;
   private final NoteFile note;
+  private final NodeId process;
   private DiskStore taken;
 
   private SharedStorageFiles(
       DirectoryBlocks blocks, PassiveClient use, MessageCodec codec, List<RegisterFile> registers,
       NoteFile note) {
     this.note = note;
+    this.process = use.process();
     this.blocks = blocks;
     this.use = new PassiveClient(use.cluster(), SHARED, use.member(), use.newIncarnation());
     this.codec = codec;
@@ -101,6 +104,11 @@ final class SharedStorageFiles implements AutoCloseable {
   }
 
   /** Needs no lease, because only this process writes it. */
+  /** Needs no lease. */
+  ClusterId claim(ClusterId cluster) throws StorageException {
+    return SharedIdentity.claim(note.disk(), note.path().getParent(), process, cluster);
+  }
+
   NoteFile note() {
     return note;
   }

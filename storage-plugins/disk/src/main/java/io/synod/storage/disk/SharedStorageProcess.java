@@ -1,5 +1,6 @@
 package io.synod.storage.disk;
 
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.Incarnation;
 import io.synod.api.passive.BlockUpdate;
 import io.synod.api.passive.MergedBlocks;
@@ -103,6 +104,11 @@ final class SharedStorageProcess implements PassiveAcceptorStore {
     var held = steps.area(System.nanoTime());
     return held.isPresent() ? held.get().own()
         : SharedBlock.of(withTimeout(files::records)).own();
+  }
+
+  @Override
+  public ClusterId claim(ClusterId cluster) throws StorageException {
+    return thread.call(timeout, () -> files.claim(cluster));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.synod.storage.disk;
 
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
 import io.synod.api.passive.ProcessNote;
@@ -81,6 +82,11 @@ final class TimeoutDiskBlocks implements DiskBlocks {
       opened.keepOnly(generation);
       return null;
     });
+  }
+
+  @Override
+  public ClusterId claim(ClusterId cluster) throws StorageException {
+    return thread.call(timeout, () -> opened.claim(cluster));
   }
 
   @Override

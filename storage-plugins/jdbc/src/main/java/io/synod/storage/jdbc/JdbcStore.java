@@ -1,6 +1,7 @@
 package io.synod.storage.jdbc;
 
 import io.synod.api.model.Ballot;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
@@ -123,6 +124,11 @@ final class JdbcStore implements PassiveAcceptorStore {
     return !own ? all : new MergedBlocks(
         Ballot.BOTTOM, all.adopted(), all.active(), all.firstVote(), all.decidedBelow(), Map.of(),
         List.of());
+  }
+
+  @Override
+  public ClusterId claim(ClusterId cluster) throws StorageException {
+    return NoteRow.claim(session, cluster);
   }
 
   @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.api.model.Ballot;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.Era;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
@@ -91,6 +92,22 @@ public abstract class PassiveAcceptorStoreContract extends PassiveFixture {
         PassiveAcceptorStore two = openByPlugin(TWO)) {
       assertThat(one.note().orElseThrow().read().orElseThrow()).isEqualTo(last);
       assertThat(two.note().orElseThrow().read()).isEmpty();
+    }
+  }
+
+  @Test
+  void theFirstClusterThatClaimsTheAcceptorKeepsItIfThePluginKeepsIds() throws Exception {
+    ClusterId first = new ClusterId(-7);
+    try (PassiveAcceptorStore store = openByPlugin(ONE)) {
+      assertThat(store.claim(ClusterId.NONE)).isEqualTo(ClusterId.NONE);
+      assertThat(store.claim(first)).isEqualTo(first);
+      if (store.getClass().getMethod("claim", ClusterId.class).isDefault()) {
+        return;
+      }
+    }
+    try (PassiveAcceptorStore other = openByPlugin(TWO)) {
+      assertThat(other.claim(new ClusterId(8))).isEqualTo(first);
+      assertThat(other.claim(ClusterId.NONE)).isEqualTo(first);
     }
   }
 

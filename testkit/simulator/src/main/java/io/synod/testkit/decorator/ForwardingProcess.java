@@ -3,6 +3,7 @@ package io.synod.testkit.decorator;
 import io.synod.abd.AbdReplica;
 import io.synod.api.membership.MembershipStatus;
 import io.synod.api.message.Message;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.KnownConfigurations;
 import io.synod.api.model.NodeId;
@@ -111,5 +112,10 @@ public abstract class ForwardingProcess implements NodeProcess {
   @Override
   public InstanceId applied() {
     return inner.applied();
+  }
+
+  @Override
+  public ClusterId cluster() {
+    return inner.cluster();
   }
 }

@@ -54,7 +54,12 @@ public final class HostMutants {
             "it waits for each peer that runs (C4)", new HostAlteration() {
               @Override
               public PeerNetwork peers(PeerNetwork inner) {
-                return PeerNetwork.BY_ID;
+                return new PeerNetwork() {
+                  @Override
+                  public boolean keepsStrangersOut() {
+                    return inner.keepsStrangersOut();
+                  }
+                };
               }
             }),
         mutant("missing-removes", "a host removes a replica that it has called missing",

@@ -3,6 +3,7 @@ package io.synod.testkit.simulator;
 import io.synod.abd.AbdReplica;
 import io.synod.api.effect.MessageHandler;
 import io.synod.api.membership.MembershipStatus;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.KnownConfigurations;
 import io.synod.api.model.NodeId;
@@ -62,6 +63,11 @@ public interface NodeProcess extends MessageHandler {
 
   /** The last applied instance. */
   InstanceId applied();
+
+  /** The label of its messages. */
+  default ClusterId cluster() {
+    return ClusterId.NONE;
+  }
 
   /** Whether it believes that it leads. */
   default boolean leading() {

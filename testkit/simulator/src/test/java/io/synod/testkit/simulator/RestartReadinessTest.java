@@ -6,6 +6,7 @@ import io.synod.api.membership.Change;
 import io.synod.api.membership.Seat;
 import io.synod.api.model.Role;
 import io.synod.testkit.simulator.network.LinkSet;
+import io.synod.testkit.simulator.node.SimulatedNode;
 import java.util.EnumSet;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,11 +18,12 @@ class RestartReadinessTest {
   void aRestartedMemberThatFollowsALeaderIsNotReadyBeforeItMayVote(String variant) {
     Story story = new Story(plot -> {
       plot.at(1, plot.node(3)::crash);
-      plot.at(1.5, () -> plot.links.cut(new LinkSet().addBoth(1, 2)));
+      plot.at(1.5, () -> plot.links.cut(new LinkSet().addBoth(follower(plot).index(), 2)));
       plot.at(2, plot.node(3)::start);
       plot.at(3.5, () -> {
         assertThat(plot.node(3).process().leader()).isPresent();
-        assertThat(plot.node(3).process().problem().orElse("")).contains("n3 has restarted", "n2");
+        assertThat(plot.node(3).process().problem().orElse(""))
+            .contains("n3 has restarted", follower(plot).id().name());
       });
       plot.at(4.5, () -> assertThat(plot.node(3).process().problem()).isEmpty());
     });
@@ -47,6 +49,10 @@ class RestartReadinessTest {
       plot.change(0.5, 1, new Change.Replace(learner.id(), learner));
       restart(plot, () -> assertThat(role(plot)).isEqualTo(Role.LEARNER));
     }));
+  }
+
+  private static SimulatedNode follower(Story plot) {
+    return plot.node(plot.node(1).trusts(plot.node(1).id()) ? 2 : 1);
   }
 
   private static Role role(Story plot) {

@@ -1,7 +1,9 @@
 package io.synod.transport.local;
 
 import io.synod.api.message.ClientMessage;
+import io.synod.api.message.Labeled;
 import io.synod.api.message.Message;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
@@ -18,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Supplier;
 
 /**
  * The node side of the transport {@code local}. {@link #flush} calls the receivers of the peers
@@ -27,6 +30,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
  */
 final class LocalTransport implements Transport {
   private final Plugins.LocalEndpoint endpoint;
+  private final Supplier<ClusterId> cluster;
   private final Plugins.Log log;
   private final LocalNetwork network;
   private final int queueLimit;
@@ -41,9 +45,10 @@ final class LocalTransport implements Transport {
   private PeerReceiver peers;
   private ClientReceiver clients;
 
-  LocalTransport(Plugins.LocalEndpoint endpoint, Settings settings, Plugins.Log log,
-      LocalNetwork network) {
+  LocalTransport(Plugins.LocalEndpoint endpoint, Supplier<ClusterId> cluster, Settings settings,
+      Plugins.Log log, LocalNetwork network) {
     this.endpoint = endpoint;
+    this.cluster = cluster;
     this.log = log;
     this.network = network;
     this.queueLimit = settings.get(LocalTransportPlugin.QUEUE);
@@ -101,7 +106,7 @@ final class LocalTransport implements Transport {
     }
     String refusal = refusal(queue, target);
     if (refusal.isEmpty()) {
-      target.take(endpoint.self(), queue.queued());
+      target.take(endpoint.self(), cluster.get(), queue.queued());
     }
     if (queue.isNewRefusal(refusal)) {
       log.warn("node " + endpoint.self() + " is refused at " + queue.address() + ": " + refusal);
@@ -127,11 +132,12 @@ final class LocalTransport implements Transport {
     return "it belongs to cluster '" + here + "', the caller to cluster '" + there + "'";
   }
 
-  private void take(NodeId from, List<Message> messages) {
+  private void take(NodeId from, ClusterId theirs, List<Message> messages) {
     lock.readLock().lock();
     try {
       for (int i = 0; open && i < messages.size(); i++) {
-        peers.onMessage(from, messages.get(i));
+        peers.onMessage(
+            from, Labeled.receivedBy(cluster.get(), Labeled.sentBy(theirs, messages.get(i))));
       }
     } finally {
       lock.readLock().unlock();

@@ -9,7 +9,7 @@ import io.synod.api.transport.Transport;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** The transport {@code local}: nodes and clients of one process. Uses no codec. */
+/** The transport {@code local}: nodes and clients of one process. Encodes nothing. */
 public final class LocalTransportPlugin implements Plugins.TransportPlugin {
   static final Setting<Integer> QUEUE = Setting.integer(
       "synod.transport.local.queue", 65_536, 1, 100_000_000,
@@ -43,7 +43,8 @@ public final class LocalTransportPlugin implements Plugins.TransportPlugin {
   public Transport node(
       Plugins.LocalEndpoint endpoint, Supplier<MessageCodec> codecs, Settings settings,
       Plugins.Log log) {
-    return new LocalTransport(endpoint, settings, log, LocalNetwork.OF_THIS_PROCESS);
+    return new LocalTransport(
+        endpoint, codecs.get()::cluster, settings, log, LocalNetwork.OF_THIS_PROCESS);
   }
 
   @Override

@@ -2,10 +2,12 @@ package io.synod.transport.netty;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.Release;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -38,16 +40,17 @@ final class Handshake {
    *
    * @param maxFrame the largest frame that it accepts
    * @param release its name, for messages
+   * @param clusterId unknown for a client, and for a release before log format 4
    */
   record Hello(
       int minVersion, int maxVersion, boolean client, long incarnation, int maxFrame,
-      String cluster, String id, String release) {
-    /** The first frame of this release. */
+      String cluster, String id, String release, ClusterId clusterId) {
+    /** The first frame of this release, without the id of a cluster. */
     Hello(
         int minVersion, int maxVersion, boolean client, long incarnation, int maxFrame,
         String cluster, String id) {
       this(minVersion, maxVersion, client, incarnation, maxFrame, cluster, id,
-          Release.current().toString());
+          Release.current().toString(), ClusterId.NONE);
     }
 
     ByteBuf frame() {
@@ -57,6 +60,7 @@ final class Handshake {
       put(frame, cluster);
       put(frame, id);
       put(frame, release);
+      frame.writeLong(clusterId.number());
       return frame.setInt(0, frame.readableBytes() - Integer.BYTES);
     }
 
@@ -65,7 +69,8 @@ final class Handshake {
       try {
         return new Hello(
             bytes.get(), bytes.get(), bytes.get() != 0, bytes.getLong(), readMaxFrame(bytes),
-            text(bytes), text(bytes), readRelease(bytes));
+            text(bytes), text(bytes), readRelease(bytes),
+            readClusterId(bytes).orElse(ClusterId.NONE));
       } catch (BufferUnderflowException e) {
         throw new IllegalArgumentException("its handshake ends too early", e);
       }
@@ -76,8 +81,15 @@ final class Handshake {
    * The answer of the listening side; an empty refusal means that it accepts the connection.
    *
    * @param maxFrame the largest frame that it accepts
+   * @param clusterId empty for a release before log format 4
    */
-  record Answer(int version, long incarnation, int maxFrame, String id, String refusal) {
+  record Answer(int version, long incarnation, int maxFrame, String id, String refusal,
+      Optional<ClusterId> clusterId) {
+    /** The answer of this release, without the id of a cluster. */
+    Answer(int version, long incarnation, int maxFrame, String id, String refusal) {
+      this(version, incarnation, maxFrame, id, refusal, Optional.of(ClusterId.NONE));
+    }
+
 
     /** A refusal that tells nothing about the node. */
     static Answer anonymous(String refusal) {
@@ -89,6 +101,7 @@ final class Handshake {
       frame.writeInt(maxFrame);
       put(frame, id);
       put(frame, refusal);
+      clusterId.ifPresent(known -> frame.writeLong(known.number()));
       return frame.setInt(0, frame.readableBytes() - Integer.BYTES);
     }
 
@@ -96,7 +109,8 @@ final class Handshake {
       checkMagic(bytes);
       try {
         return new Answer(
-            bytes.get(), bytes.getLong(), readMaxFrame(bytes), text(bytes), text(bytes));
+            bytes.get(), bytes.getLong(), readMaxFrame(bytes), text(bytes), text(bytes),
+            readClusterId(bytes));
       } catch (BufferUnderflowException e) {
         throw new IllegalArgumentException("its handshake ends too early", e);
       }
@@ -124,6 +138,11 @@ final class Handshake {
   private static String readRelease(ByteBuffer bytes) {
     String name = bytes.hasRemaining() ? text(bytes) : "";
     return RELEASE.matcher(name).matches() ? name : "a release that does not give its name";
+  }
+
+  private static Optional<ClusterId> readClusterId(ByteBuffer bytes) {
+    return bytes.remaining() < Long.BYTES ? Optional.empty()
+        : Optional.of(new ClusterId(bytes.getLong()));
   }
 
   private static int readMaxFrame(ByteBuffer bytes) {

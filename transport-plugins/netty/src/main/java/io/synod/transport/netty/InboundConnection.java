@@ -6,6 +6,7 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.ssl.SslHandler;
 import io.synod.api.message.ClientMessage;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.NodeId;
 import io.synod.api.transport.MessageCodec;
 import io.synod.legacy.OldHandshake;
@@ -94,7 +95,8 @@ final class InboundConnection extends FrameReader {
   /** Answers in the layout of that release, so that it can show the reason. */
   private void refuseOld(ChannelHandlerContext ctx, OldHandshake old) {
     Handshake.Hello hello = new Handshake.Hello(OldHandshake.VERSION, OldHandshake.VERSION,
-        old.client(), 0, Handshake.MAX_FRAME, old.cluster(), old.id(), OldHandshake.RELEASE);
+        old.client(), 0, Handshake.MAX_FRAME, old.cluster(), old.id(), OldHandshake.RELEASE,
+        ClusterId.NONE);
     Handshake.Answer answer = inboundConnections.answer(hello, Optional.empty());
     refuse(ctx, caller(hello, answer), answer.refusal(),
         Unpooled.wrappedBuffer(OldHandshake.refusal(answer.id(), answer.refusal())));

@@ -1,6 +1,7 @@
 package io.synod.transport.netty;
 
 import io.netty.channel.Channel;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Release;
 import io.synod.api.plugin.Plugins;
@@ -19,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /**
  * The checks of the handshake and the limits on connections, shared by all inbound connections of a
@@ -46,6 +48,7 @@ final class InboundConnections {
   /** When peers have last called although they must use another transport. */
   private final Map<String, Long> misdirectedAt = new ConcurrentHashMap<>();
   private final Plugins.LocalEndpoint endpoint;
+  private final Supplier<ClusterId> cluster;
   private final NettyLimits limits;
   private final Transport.PeerReceiver peers;
   private final ClientReceiver clients;
@@ -61,7 +64,9 @@ final class InboundConnections {
 
   InboundConnections(
       Plugins.LocalEndpoint endpoint, NettyLimits limits, Transport.PeerReceiver peers,
-      ClientReceiver clients, RateLimitedLog log, Set<String> known, Policy policy) {
+      ClientReceiver clients, RateLimitedLog log, Set<String> known, Policy policy,
+      Supplier<ClusterId> cluster) {
+    this.cluster = cluster;
     this.policy = policy;
     this.endpoint = endpoint;
     this.limits = limits;
@@ -173,7 +178,7 @@ final class InboundConnections {
     }
     return new Handshake.Answer(
         version, endpoint.incarnation().number(), limits.maxFrame(), endpoint.self().name(),
-        refusal);
+        refusal, Optional.of(cluster.get()));
   }
 
   /** The role of a client with this certificate at this moment. */
@@ -211,6 +216,11 @@ final class InboundConnections {
         misdirectedAt.put(hello.id(), System.nanoTime());
       }
       return otherTransport(hello.id());
+    }
+    // A node that listens to all must learn of strangers, but none may displace a peer of its name.
+    if (cluster.get().contradicts(hello.clusterId())
+        && (!listensToAll || peerChannels.containsKey(hello.id()))) {
+      return Mismatch.clusters(endpoint.self(), cluster.get(), hello.id(), hello.clusterId());
     }
     return admits(hello.id()) ? "" : hello.id() + Handshake.NO_MEMBER + ", as far as "
         + endpoint.self() + " knows: add it with 'synod members add', or switch it off";

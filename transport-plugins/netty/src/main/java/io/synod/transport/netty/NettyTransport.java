@@ -9,6 +9,7 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.synod.api.message.Message;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
@@ -50,6 +51,7 @@ final class NettyTransport implements Transport {
   private static final int READS = 4;
 
   private final Plugins.LocalEndpoint endpoint;
+  private final Supplier<ClusterId> cluster;
   private final NettyLimits limits;
   private final Optional<Keys> keys;
   private final InboundConnections.Policy policy;
@@ -83,7 +85,9 @@ final class NettyTransport implements Transport {
     this.resolver = new AddressResolver(name + "-names");
     this.connector = new NettyConnector(loops, resolver, limits, keys);
     this.outbound = loops.any();
-    this.encoder = new BatchEncoder(codecs.get(), ByteBufAllocator.DEFAULT);
+    MessageCodec codec = codecs.get();
+    this.cluster = codec::cluster;
+    this.encoder = new BatchEncoder(codec, ByteBufAllocator.DEFAULT);
     this.listening = endpoint.listen();
   }
 
@@ -100,7 +104,7 @@ final class NettyTransport implements Transport {
   @Override
   public void start(PeerReceiver peers, ClientReceiver clients) throws TransportException {
     InboundConnections opening =
-        new InboundConnections(endpoint, limits, peers, clients, log, known, policy);
+        new InboundConnections(endpoint, limits, peers, clients, log, known, policy, cluster);
     ServerBootstrap bootstrap = new ServerBootstrap().group(loops.group())
         .channel(Sockets.listening())
         .option(ChannelOption.SO_BACKLOG, BACKLOG)
@@ -174,6 +178,11 @@ final class NettyTransport implements Transport {
   }
 
   private final class Findings implements PeerConnection.Listener {
+    @Override
+    public ClusterId cluster() {
+      return cluster.get();
+    }
+
     @Override
     public void ahead(NodeId peer, ByteBuffer bytes) throws MessageCodec.MalformedException {
       InboundConnections inbound = inboundConnections;

@@ -13,7 +13,7 @@ final class OutboundConnection extends FrameReader {
   /** The owner of the connection; called on its event loop. */
   interface Caller {
     /** The other side has answered the handshake, whether it accepts the connection or not. */
-    default void answered() {}
+    default void answered(Handshake.Answer answer) {}
 
     /** Says why the connection must not be used, given the answer; empty if it may be used. */
     String rejectionReason(Handshake.Answer answer);
@@ -56,7 +56,7 @@ final class OutboundConnection extends FrameReader {
       return;
     }
     Handshake.Answer answer = Handshake.Answer.read(bytes);
-    caller.answered();
+    caller.answered(answer);
     String rejectionReason =
         answer.refusal().isEmpty() ? caller.rejectionReason(answer) : answer.refusal();
     if (rejectionReason.isEmpty() && !isCertified(ctx, answer.id())) {

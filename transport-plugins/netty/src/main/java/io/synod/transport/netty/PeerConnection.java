@@ -3,7 +3,9 @@ package io.synod.transport.netty;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoop;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.Release;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.transport.MessageCodec.MalformedException;
 import io.synod.api.transport.PeerAddress;
@@ -45,6 +47,9 @@ final class PeerConnection {
 
   /** What this connection finds out about the peer; called on its event loop. */
   interface Listener {
+    /** The id that this node shows. */
+    ClusterId cluster();
+
     /** The peer has sent a message ahead of those on its own connection. */
     void ahead(NodeId peer, ByteBuffer bytes) throws MalformedException;
 
@@ -105,7 +110,7 @@ final class PeerConnection {
     return maxFrame;
   }
 
-  /** Why the last attempt failed, if transports or TLS do not fit; any thread. */
+  /** Why the last attempt failed, if transports, TLS or clusters do not fit; any thread. */
   Optional<String> mismatch() {
     return mismatch;
   }
@@ -171,7 +176,8 @@ final class PeerConnection {
     Call call = new Call(address, tlsFailure);
     Handshake.Hello hello = new Handshake.Hello(
         Handshake.MIN_VERSION, Handshake.MAX_VERSION, false, endpoint.incarnation().number(),
-        connector.limits().maxFrame(), endpoint.cluster(), endpoint.self().name());
+        connector.limits().maxFrame(), endpoint.cluster(), endpoint.self().name(),
+        Release.current().toString(), listener.cluster());
     through.dial(address, attempt++, loop,
         () -> new OutboundConnection(connector.limits(), hello, call), call::connected);
   }
@@ -231,6 +237,7 @@ final class PeerConnection {
     private final Optional<String> tlsFailure;
     /** The reason for an attempt without TLS if this one ends now; empty if none may follow. */
     private Optional<String> fallback;
+    private Optional<String> otherCluster = Optional.empty();
 
     Call(PeerAddress called, Optional<String> tlsFailure) {
       this.tlsFailure = tlsFailure;
@@ -255,7 +262,8 @@ final class PeerConnection {
     }
 
     @Override
-    public void answered() {
+    public void answered(Handshake.Answer answer) {
+      otherCluster = Mismatch.of(peer, answer, endpoint.self(), listener.cluster());
       fallback = Optional.empty();
     }
 
@@ -274,7 +282,7 @@ final class PeerConnection {
       channel = ctx.channel();
       maxFrame = Math.min(connector.limits().maxFrame(), answer.maxFrame());
       state = State.CONNECTED;
-      mismatch = Optional.empty();
+      mismatch = otherCluster;
       tlsFailure.ifPresent(why ->
           log.warn("plain", peer, "sends to " + peer + " at " + called + " without TLS: " + why));
       backoff.reset();
@@ -302,7 +310,8 @@ final class PeerConnection {
 
     private void report(String reason) {
       mismatch = Optional.of(reason).filter(Mismatch::explains)
-          .map(why -> endpoint.self() + " cannot connect to " + peer + ": " + why);
+          .map(why -> endpoint.self() + " cannot connect to " + peer + ": " + why)
+          .or(() -> otherCluster);
       if (!reason.contains(Handshake.NO_MEMBER) || isAwayForLong()) {
         log.warn("line", peer, "closes the connection to " + peer + " at " + called + ": "
             + reason);

@@ -3,6 +3,7 @@ package io.synod.transport.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Release;
@@ -58,7 +59,8 @@ class OtherReleaseTest {
   }
 
   private static byte[] later(String release) {
-    return RawPeer.bytes(new Handshake.Hello(7, 9, false, 5, 1 << 20, "c", "n2", release).frame());
+    return RawPeer.bytes(
+        new Handshake.Hello(7, 9, false, 5, 1 << 20, "c", "n2", release, ClusterId.NONE).frame());
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.synod.runtime.node.io;
 
 import io.synod.api.message.Message;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Member;
 import io.synod.api.model.Role;
@@ -9,6 +10,7 @@ import io.synod.api.passive.MergedBlocks;
 import io.synod.api.passive.PassiveAcceptorStore;
 import io.synod.api.storage.StorageException;
 import io.synod.passive.MarkKeeper;
+import io.synod.passive.OwnCluster;
 import io.synod.passive.PassiveAcceptorProxy;
 import io.synod.security.SafeLog;
 import java.util.Optional;
@@ -48,6 +50,9 @@ final class PassiveAcceptorThread implements Runnable {
   private volatile DurablePrefix prefix =
       new DurablePrefix(InstanceId.NONE, InstanceId.NONE, InstanceId.NONE);
   private PassiveAcceptorStore store;
+  private volatile OwnCluster cluster = OwnCluster.UNKNOWN;
+  /** The id that the node knew when the store was last checked. */
+  private ClusterId checkedWith = ClusterId.NONE;
   private volatile String problem = "";
   private long pause = FIRST_PAUSE;
   /** The time at which the acceptor is read or opened again. */
@@ -93,6 +98,11 @@ final class PassiveAcceptorThread implements Runnable {
     if (!waiting.offer(message)) {
       requested.addAndGet(-votes);
     }
+  }
+
+  /** Any thread. */
+  void cluster(OwnCluster known) {
+    cluster = known;
   }
 
   /** Called by one thread only. */
@@ -169,13 +179,15 @@ final class PassiveAcceptorThread implements Runnable {
   }
 
   private boolean opened() {
-    if (passiveAcceptorProxy.isOpen() || store == null && !isDue()) {
+    if (passiveAcceptorProxy.isOpen() || store == null && !isDue() && !hasLearnedId()) {
       return passiveAcceptorProxy.isOpen();
     }
     try {
+      OwnCluster now = clusterToCheck();
       if (store == null) {
         store = opener.open();
       }
+      now.claim(store, false);
       passiveAcceptorProxy.opened(store.incarnation(), store.own());
       return true;
     } catch (StorageException | RuntimeException e) {
@@ -184,8 +196,21 @@ final class PassiveAcceptorThread implements Runnable {
     }
   }
 
+  private boolean hasLearnedId() {
+    return !checkedWith.equals(cluster.id());
+  }
+
+  private OwnCluster clusterToCheck() {
+    OwnCluster now = cluster;
+    checkedWith = now.id();
+    return now;
+  }
+
   private void work() {
     try {
+      if (hasLearnedId()) {
+        clusterToCheck().claim(store, true);
+      }
       DurablePrefix now = prefix;
       passiveAcceptorProxy.durablePrefix(now.atAll, now.atMost);
       passiveAcceptorProxy.ownPrefix(now.here);

@@ -2,6 +2,7 @@ package io.synod.runtime.node.io;
 
 import io.synod.api.effect.MessageHandler;
 import io.synod.api.message.Message;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Member;
@@ -11,6 +12,7 @@ import io.synod.api.plugin.Plugins;
 import io.synod.api.register.PassiveAcceptors;
 import io.synod.api.transport.Transport;
 import io.synod.codec.KryoCodec;
+import io.synod.passive.OwnCluster;
 import io.synod.passive.PassiveAcceptorProxy;
 import io.synod.reconfig.log.LogReconfigPlugin;
 import io.synod.runtime.config.NodeConfig;
@@ -45,6 +47,7 @@ public final class PassiveAcceptorThreads implements PassiveAcceptors, AutoClose
   private final SecureRandom random = new SecureRandom();
   private final Map<NodeId, PassiveAcceptorThread> threads = new TreeMap<>();
   private final Map<NodeId, Long> unusedBytes = new TreeMap<>();
+  private OwnCluster cluster = OwnCluster.UNKNOWN;
   private InstanceId durableHere = InstanceId.NONE;
   private InstanceId durableAtAll = InstanceId.NONE;
   private InstanceId durableAtMost = InstanceId.NONE;
@@ -69,6 +72,12 @@ public final class PassiveAcceptorThreads implements PassiveAcceptors, AutoClose
   @Override
   public Optional<String> failure(NodeId id) {
     return Optional.ofNullable(threads.get(id)).flatMap(PassiveAcceptorThread::failure);
+  }
+
+  @Override
+  public void cluster(ClusterId id, List<Incarnation> stores) {
+    cluster = new OwnCluster(id, stores);
+    threads.values().forEach(thread -> thread.cluster(cluster));
   }
 
   @Override
@@ -110,6 +119,7 @@ public final class PassiveAcceptorThreads implements PassiveAcceptors, AutoClose
         answered -> measurements.tell(
             observer -> observer.passiveAcceptorUsed(id, answered)));
     thread.durablePrefix(durableAtAll, durableAtMost, durableHere);
+    thread.cluster(cluster);
     threads.put(id, thread);
     unusedBytes.put(id, allowed.unusedBytes(member));
     thread.start();

@@ -1,29 +1,44 @@
 package io.synod.runtime.node.io;
 
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.NodeObserver.LeaderChange;
+import io.synod.api.plugin.Slot;
 import io.synod.api.transport.PeerAddress;
 import io.synod.api.transport.Transport;
+import io.synod.broadcast.BroadcastSettings;
+import io.synod.codec.ClusterLabel;
 import io.synod.node.peers.PeerNetwork;
+import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.node.monitor.Measurements;
+import io.synod.runtime.wiring.AssembledNode;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Tells the transport of a node what its core knows about the peers. Loop thread only. */
 public final class TransportNetwork implements PeerNetwork {
+  private static final String RECONNECT_MAX = "synod.transport.reconnect-max";
+
   private final Transport transport;
+  private final ClusterLabel label;
+  private final NodeConfig config;
+  private final boolean hosted;
   private final Measurements measurements;
   private final Predicate<NodeId> running;
   private Map<NodeId, PeerAddress> addresses;
   private boolean listening;
 
   /** The addresses of the configuration file are used until the log names others. */
-  public TransportNetwork(Transport transport, Map<NodeId, PeerAddress> configured,
+  public TransportNetwork(AssembledNode node, NodeConfig config, boolean hosted,
       Measurements measurements, Predicate<NodeId> running) {
     this.running = running;
-    this.transport = transport;
-    this.addresses = configured;
+    this.transport = node.transport();
+    this.label = node.label();
+    this.config = config;
+    this.hosted = hosted;
+    this.addresses = config.members();
     this.measurements = measurements;
   }
 
@@ -39,6 +54,31 @@ public final class TransportNetwork implements PeerNetwork {
     if (listening) {
       transport.peers(known);
     }
+  }
+
+  @Override
+  public void label(ClusterId id) {
+    label.set(id);
+  }
+
+  @Override
+  public boolean keepsStrangersOut() {
+    return hosted;
+  }
+
+  /** Peers report their progress all the time, and each report may open a connection. */
+  @Override
+  public Duration timeToBeCalled() {
+    return hosted ? Duration.ZERO : longestPause(config)
+        .plus(config.get(BroadcastSettings.PROGRESS).multipliedBy(2));
+  }
+
+  /** How long the transport may wait before it calls a lost peer again. */
+  public static Duration longestPause(NodeConfig config) {
+    return config.modules().get(Slot.TRANSPORT).settings().stream()
+        .filter(setting -> setting.key().equals(RECONNECT_MAX)).map(config::get)
+        .filter(Duration.class::isInstance).map(Duration.class::cast).findFirst()
+        .orElse(Duration.ZERO);
   }
 
   @Override

@@ -79,6 +79,11 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
     SimulatedReplica node =
         SimulatedReplica.of(group.variant(), parts, world.alteration.peers(new PeerNetwork() {
           @Override
+          public boolean keepsStrangersOut() {
+            return true;
+          }
+
+          @Override
           public boolean willAnswer(NodeId id) {
             boolean will = replica.willAnswer(id);
             restart.filter(watch -> !will).ifPresent(watch -> watch.excuse(id));

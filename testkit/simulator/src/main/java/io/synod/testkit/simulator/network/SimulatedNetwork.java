@@ -1,6 +1,7 @@
 package io.synod.testkit.simulator.network;
 
 import io.synod.api.message.BroadcastMessage.SnapshotChunk;
+import io.synod.api.message.Labeled;
 import io.synod.api.message.Message;
 import io.synod.api.transport.MessageCodec;
 import io.synod.testkit.simulator.MessageChange;
@@ -82,8 +83,9 @@ public final class SimulatedNetwork {
   }
 
   /** With {@code ahead}, the message does not wait for earlier ones. */
-  public void send(int from, int to, Message message, boolean ahead) {
-    byte[] bytes = encode(message);
+  public void send(int from, int to, Message labeled, boolean ahead) {
+    byte[] bytes = encode(labeled);
+    Message message = Labeled.contentOf(labeled);
     count(from, to, message);
     refusals.sent(from, to);
     simulator.trace(TraceHash.mix(lastSum, from * 64L + to));
@@ -171,7 +173,7 @@ public final class SimulatedNetwork {
   }
 
   private byte[] encode(Message message) {
-    if (message != lastMessage) {
+    if (!message.equals(lastMessage)) {
       ByteBuffer encoded = codec.encode(message);
       lastBytes = new byte[encoded.remaining()];
       encoded.get(lastBytes);

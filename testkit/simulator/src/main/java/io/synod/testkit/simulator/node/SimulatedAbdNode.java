@@ -2,6 +2,7 @@ package io.synod.testkit.simulator.node;
 
 import io.synod.abd.AbdReplica;
 import io.synod.api.message.Message;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.KnownConfigurations;
 import io.synod.api.model.NodeId;
@@ -78,5 +79,10 @@ final class SimulatedAbdNode implements NodeProcess {
   @Override
   public InstanceId applied() {
     return InstanceId.NONE;
+  }
+
+  @Override
+  public ClusterId cluster() {
+    return registers.cluster();
   }
 }

@@ -1,6 +1,7 @@
 package io.synod.testkit.simulator.node;
 
 import io.synod.api.effect.Snapshots;
+import io.synod.api.message.Labeled;
 import io.synod.api.message.LinkMessage;
 import io.synod.api.message.Message;
 import io.synod.api.model.Configuration;
@@ -370,10 +371,11 @@ public final class SimulatedNode implements SimulatedEffects.Outlet, Endpoint {
   /** Bytes of a peer have arrived. */
   public void arrived(NodeId from, byte[] bytes) {
     if (process == null) {
-      simulator.observer().lost(spec.ids().indexOf(from), index, network.decode(bytes), "down");
+      simulator.observer().lost(
+          spec.ids().indexOf(from), index, Labeled.contentOf(network.decode(bytes)), "down");
       return;
     }
-    event(() -> take(from, network.decode(bytes)));
+    event(() -> take(from, Labeled.receivedBy(process.cluster(), network.decode(bytes))));
   }
 
   /** A part of a message of that peer has arrived. */
@@ -387,7 +389,7 @@ public final class SimulatedNode implements SimulatedEffects.Outlet, Endpoint {
   }
 
   private void take(NodeId from, Message message) {
-    observer.received(nodeRun, from, message);
+    observer.received(nodeRun, from, Labeled.contentOf(message));
     process.onMessage(from, message);
   }
 
@@ -511,7 +513,7 @@ public final class SimulatedNode implements SimulatedEffects.Outlet, Endpoint {
   public void leave(NodeId to, Message message) {
     int target = spec.ids().indexOf(to);
     if (target >= 0) {
-      network.send(index, target, message);
+      network.send(index, target, Labeled.sentBy(process.cluster(), message));
     } else {
       PassiveProxies.send(passiveDriver, to, message);
     }
@@ -519,7 +521,7 @@ public final class SimulatedNode implements SimulatedEffects.Outlet, Endpoint {
 
   @Override
   public void leaveAhead(NodeId to, Message message) {
-    network.send(index, spec.ids().indexOf(to), message, true);
+    network.send(index, spec.ids().indexOf(to), Labeled.sentBy(process.cluster(), message), true);
   }
 
   private void timerFired(Runnable timer) {

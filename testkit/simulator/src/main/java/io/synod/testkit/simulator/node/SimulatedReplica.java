@@ -2,6 +2,7 @@ package io.synod.testkit.simulator.node;
 
 import io.synod.api.membership.MembershipStatus;
 import io.synod.api.message.Message;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.KnownConfigurations;
 import io.synod.api.model.NodeId;
@@ -181,5 +182,10 @@ public final class SimulatedReplica implements NodeProcess {
   @Override
   public Optional<NodeId> leader() {
     return core.succession().leader();
+  }
+
+  @Override
+  public ClusterId cluster() {
+    return core.report().cluster();
   }
 }

@@ -1,0 +1,68 @@
+package io.synod.host;
+
+import io.synod.api.model.NodeId;
+import io.synod.host.directory.GroupEntry;
+import io.synod.host.directory.HostEntry;
+import io.synod.replication.limits.ReplicationSettings;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Keeps an empty host from founding a second cluster. The id of a cluster of hosts is the origin of
+ * its directory, which each heartbeat shows. A founder starts the master only if no such heartbeat
+ * has come; otherwise it copies the directory, and joins like any host that has lost its disk.
+ */
+final class Bootstrap {
+  private final HostContext context;
+  private final HostRecords records;
+  private final HostPeers peers;
+  private final long listensUntil;
+  /** It stays until a restart: that the others are down again does not make this host right. */
+  private Optional<String> conflict = Optional.empty();
+
+  Bootstrap(HostContext context, HostRecords records, HostPeers peers) {
+    this.context = context;
+    this.records = records;
+    this.peers = peers;
+    long beat = context.settings().nanos(HostSettings.TIMEOUT) / HostPeers.BEATS_PER_TIMEOUT;
+    this.listensUntil =
+        context.clock().nanos() + context.environment().longestPause().toNanos() + 2 * beat;
+  }
+
+  /** Whether a replica of that group may start now. */
+  boolean allows(GroupEntry group) {
+    boolean founds = group.version() == 0 && records.created().isEmpty();
+    return conflict.isEmpty() && (!founds || mayFound());
+  }
+
+  private boolean mayFound() {
+    return context.settings().get(ReplicationSettings.BOOTSTRAP) && !peers.knowsCluster()
+        && context.clock().nanos() - listensUntil >= 0;
+  }
+
+  /** Called after each heartbeat; returns true once, when the replicas must stop. */
+  boolean findsConflict(NodeId caller) {
+    NodeId self = context.self();
+    if (conflict.isPresent() || !peers.isForeign(caller)
+        || !records.entries().hosts().stream().map(HostEntry::name).toList().equals(List.of(self))
+        || context.founders().size() > 1) {
+      return false;
+    }
+    conflict = Optional.of(self + " is a cluster by itself, but " + caller + " of another cluster"
+        + " with the same name calls it. Probably " + self + " has lost its disk and founded a"
+        + " second cluster, so it serves nothing. If so, stop it, move its directory away, and"
+        + " start it with " + ReplicationSettings.BOOTSTRAP.key() + " = false. If " + self
+        + " has the right data, stop " + caller + " and restart " + self);
+    context.log().warn(conflict.get());
+    return true;
+  }
+
+  Optional<String> problem() {
+    String key = ReplicationSettings.BOOTSTRAP.key();
+    boolean waits = !context.settings().get(ReplicationSettings.BOOTSTRAP) && !peers.knowsCluster()
+        && records.created().isEmpty() && context.founders().containsKey(context.self());
+    return !waits ? conflict : Optional.of("the directory of " + context.self() + " is empty, and "
+        + key + " = false forbids it to found a cluster. Start the other hosts, or correct"
+        + " synod.data. For a new cluster, start it once with " + key + " = true");
+  }
+}

@@ -1,0 +1,84 @@
+package io.synod.node.store;
+
+import io.synod.api.model.Era;
+import io.synod.api.model.InstanceId;
+import io.synod.api.plugin.NodeContext;
+import io.synod.node.peers.PeerNetwork;
+import io.synod.replication.limits.ReplicationSettings;
+import java.util.Optional;
+
+/**
+ * Decides whether the empty store of an initial member may help to found a cluster. If the cluster
+ * has grown and its initial members have lost their disks, these would confirm each other's stores
+ * as the first ones. Only the later members know better, so a new store listens for them first.
+ */
+final class Founding {
+  /** What a new store knows about an existing cluster; it only moves forward. */
+  private enum Stage {
+    LISTENING,
+    /** None has called, or one whose members are still the initial ones. */
+    INITIAL_MEMBERS,
+    /** One that has changed its members counts this node among them. */
+    LATER_MEMBERS
+  }
+
+  private final NodeContext context;
+  private final PeerNetwork network;
+  private final Runnable changed;
+  private Stage stage = Stage.LISTENING;
+
+  Founding(NodeContext context, PeerNetwork network, Runnable changed) {
+    this.context = context;
+    this.network = network;
+    this.changed = changed;
+  }
+
+  void start() {
+    long wait = network.timeToBeCalled().toNanos();
+    if (isForbidden()) {
+      return;
+    } else if (wait == 0) {
+      reach(Stage.INITIAL_MEMBERS);
+    } else {
+      context.timers().after(wait, () -> reach(Stage.INITIAL_MEMBERS));
+    }
+  }
+
+  /** A peer, or this node itself, knows that era and that much of a log. */
+  void exists(Era era, InstanceId decided) {
+    if (!era.equals(Era.ZERO)) {
+      reach(Stage.LATER_MEMBERS);
+    } else if (!decided.equals(InstanceId.NONE)) {
+      reach(Stage.INITIAL_MEMBERS);
+    }
+  }
+
+  private void reach(Stage next) {
+    if (stage.compareTo(next) < 0) {
+      stage = next;
+      changed.run();
+    }
+  }
+
+  boolean isListening() {
+    return stage == Stage.LISTENING;
+  }
+
+  boolean isTooLate() {
+    return stage == Stage.LATER_MEMBERS;
+  }
+
+  /** A host founds its groups when the master says so. */
+  private boolean isForbidden() {
+    return !context.settings().get(ReplicationSettings.BOOTSTRAP) && !network.keepsStrangersOut();
+  }
+
+  /** Why the new store does not ask for its vote; empty if it does, or will in a moment. */
+  Optional<String> obstacle() {
+    String key = ReplicationSettings.BOOTSTRAP.key();
+    return isListening() && isForbidden() ? Optional.of("the data directory of " + context.self()
+        + " is empty, and " + key + " = false forbids it to found a cluster. Start the other"
+        + " members, or correct synod.data. For a new cluster, start it once with " + key
+        + " = true") : Optional.empty();
+  }
+}

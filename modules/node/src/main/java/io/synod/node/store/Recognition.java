@@ -1,0 +1,134 @@
+package io.synod.node.store;
+
+import io.synod.api.message.BroadcastMessage.NodeProgress;
+import io.synod.api.message.Message;
+import io.synod.api.message.ReconfigMessage.ConfigurationActive;
+import io.synod.api.message.RegisterMessage;
+import io.synod.api.message.StoreCheckMessage.AnnounceCluster;
+import io.synod.api.message.StoreCheckMessage.AnnounceStore;
+import io.synod.api.message.StoreCheckMessage.LogState;
+import io.synod.api.message.StoreCheckMessage.RequestMark;
+import io.synod.api.model.Era;
+import io.synod.api.model.Incarnation;
+import io.synod.api.model.InstanceId;
+import io.synod.api.model.LogPoint;
+import io.synod.api.model.Member;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.ProtocolStack;
+import io.synod.replication.log.LogDigests;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Finds out whether a peer is of this cluster while one of the two does not know the id. It is if
+ * one has met the other's store before, or if their logs have the same digest. Logs that cannot be
+ * compared prove nothing.
+ */
+final class Recognition {
+  private final ProtocolStack layers;
+  private final LogDigests log;
+  private final PeerStores stores;
+  private final StoreAdmission admission;
+  /**
+   * The peers of this cluster, each with the store that it has shown last.
+   * {@link Incarnation#PRESENT} stands for the one that it shows next.
+   */
+  private final Map<NodeId, Incarnation> recognized = new TreeMap<>();
+
+  Recognition(ProtocolStack layers, LogDigests log, PeerStores stores, StoreAdmission admission) {
+    this.layers = layers;
+    this.log = log;
+    this.stores = stores;
+    this.admission = admission;
+  }
+
+  /** Whether the own store has nothing of any cluster, so that it may join any. */
+  boolean isEmpty() {
+    return !admission.isAdmitted() && !layers.acceptor().isVoter()
+        && layers.configurations().active().equals(Era.ZERO)
+        && layers.broadcast().decided().equals(InstanceId.NONE)
+        && layers.snapshots().newest().isEmpty();
+  }
+
+  /**
+   * Whether this very message proves that its sender is of this cluster. The result also counts
+   * for its later messages, until one names another store: see {@link #storeOf}.
+   *
+   * @param withoutIds whether neither node knows an id. The sender then cannot be told one, so it
+   *     is enough that its log is empty, or is that of a release without digests
+   */
+  boolean proves(NodeId from, Message message, boolean withoutIds) {
+    Optional<Incarnation> store = storeIn(message);
+    boolean proven = isEmpty() || store.filter(its -> hasMet(from, its)).isPresent()
+        || showsOwnData(message) || withoutIds && (hasNoOtherData(message)
+            || Incarnation.PRESENT.equals(recognized.get(from)));
+    if (store.isPresent()) {
+      recognized.compute(from, (peer, before) -> proven ? store.get() : null);
+    } else if (proven && withoutIds) {
+      recognized.putIfAbsent(from, Incarnation.PRESENT);
+    }
+    return proven;
+  }
+
+  /** The store of that peer, if the last one that it has shown is of this cluster. */
+  Optional<Incarnation> storeOf(NodeId peer) {
+    return Optional.ofNullable(recognized.get(peer));
+  }
+
+  /** That peer knows the id now. A later message without it may come from another store. */
+  void forget(NodeId peer) {
+    recognized.remove(peer);
+  }
+
+  /** The stores that have founded this cluster, or that one of its configurations names. */
+  List<Incarnation> namedStores() {
+    return Stream.concat(admission.seenStores().values().stream(),
+            layers.configurations().eras().configurations().values().stream()
+                .flatMap(era -> era.members().stream()).map(Member::incarnation))
+        .filter(Incarnation::isStore).toList();
+  }
+
+  private boolean hasMet(NodeId peer, Incarnation store) {
+    return store.equals(recognized.get(peer)) || stores.knows(peer, store)
+        || namedStores().contains(store);
+  }
+
+  private boolean showsOwnData(Message message) {
+    Incarnation own = layers.context().incarnation();
+    if (message instanceof LogState state) {
+      LogPoint point = state.applied();
+      return !point.equals(LogPoint.EMPTY) && log.knows(point.instance())
+          && log.at(point.instance()).equals(point) && LogDigests.dependsOnLog(point.digest());
+    } else if (message instanceof ConfigurationActive active) {
+      return active.configuration().members().stream().map(Member::incarnation)
+          .anyMatch(named -> named.equals(own) || namedStores().contains(named));
+    }
+    return message instanceof AnnounceCluster announced && announced.recognized().equals(own);
+  }
+
+  private boolean hasNoOtherData(Message message) {
+    if (message instanceof LogState state) {
+      return state.applied().equals(LogPoint.EMPTY)
+          || log.knows(state.applied().instance()) && log.has(state.applied());
+    }
+    return message instanceof NodeProgress progress && progress.decided().equals(InstanceId.NONE);
+  }
+
+  private static Optional<Incarnation> storeIn(Message message) {
+    if (message instanceof NodeProgress m) {
+      return Optional.of(m.incarnation());
+    } else if (message instanceof RegisterMessage.Reply m) {
+      return Optional.of(m.incarnation());
+    } else if (message instanceof LogState m) {
+      return Optional.of(m.store());
+    } else if (message instanceof RequestMark m) {
+      return Optional.of(m.store());
+    } else if (message instanceof AnnounceStore m) {
+      return Optional.of(m.incarnation());
+    }
+    return message instanceof AnnounceCluster m ? Optional.of(m.store()) : Optional.empty();
+  }
+}

@@ -1,0 +1,133 @@
+package io.synod.node.store;
+
+import io.synod.api.message.ElectionMessage;
+import io.synod.api.message.Message;
+import io.synod.api.message.StoreCheckMessage;
+import io.synod.api.message.StoreCheckMessage.LogState;
+import io.synod.api.model.ClusterId;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.LogPoint;
+import io.synod.api.model.NodeId;
+import io.synod.api.model.QuorumSystem;
+import io.synod.api.plugin.ProtocolStack;
+import io.synod.node.finding.Finding;
+import io.synod.node.finding.MemberText;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/**
+ * The nodes of other clusters that call this one, and what follows for it. Among several members a
+ * stranger is only a member that is down. But a node without a quorum of its own cluster may be the
+ * stranger itself, and so may the only member of a cluster. These serve nothing, not even stale
+ * reads.
+ */
+public final class Strangers {
+  /** Names come from the network, so their number needs a limit. */
+  private static final int MAX = 64;
+
+  private final ProtocolStack layers;
+  private final NodeId self;
+  private final Consumer<StoreEvent> events;
+  private final Map<NodeId, Stranger> strangers = new TreeMap<>();
+  /** It stays until a restart: that the others are down again does not make this node right. */
+  private Optional<String> secondCluster = Optional.empty();
+  private Optional<String> problem = Optional.empty();
+
+  private record Stranger(String reason, long heardNanos) {}
+
+  Strangers(ProtocolStack layers, Consumer<StoreEvent> events) {
+    this.layers = layers;
+    this.self = layers.context().self();
+    this.events = events;
+  }
+
+  /** A message of that node was of this cluster. */
+  void belongs(NodeId node) {
+    if (strangers.remove(node) != null) {
+      judge();
+    }
+  }
+
+  /** A message was not taken. An empty node, or one that has shown no log yet, is no stranger. */
+  void refused(NodeId from, ClusterId theirs, ClusterId own, Message message) {
+    boolean showsLog = message instanceof LogState state && !state.applied().equals(LogPoint.EMPTY);
+    boolean shown = own.contradicts(theirs) || showsLog
+        || message instanceof StoreCheckMessage.AnnounceCluster;
+    if (!shown || strangers.size() >= MAX && !strangers.containsKey(from)) {
+      return;
+    }
+    String reason = own.contradicts(theirs)
+        ? from + " belongs to another cluster with the same name (its cluster id is " + theirs
+            + ", that of " + self + " is " + own + ")"
+        : from + " seems to belong to another cluster with the same name (" + self + " has never"
+            + " met its store, and finds no common log)";
+    strangers.put(from, new Stranger(reason, layers.context().clock().nanos()));
+    // A node sends these to its members only, and not to one that it is asked to add.
+    boolean countsOnThisNode = message instanceof ElectionMessage
+        || message instanceof LogState state && !state.answer();
+    if (countsOnThisNode && secondCluster.isEmpty() && active().ids().equals(List.of(self))) {
+      secondCluster = Optional.of(self + " is a cluster by itself, but is called as a member: "
+          + reason + ". Probably " + self + " has lost its disk and founded a second cluster, so"
+          + " it serves nothing. If so, stop it, move its data directory away, and see 'Lost disk'"
+          + " in docs/repair.md. If " + self + " has the right data, stop " + from + " and restart "
+          + self);
+    }
+    judge();
+  }
+
+  /** Called every second. A member stays a stranger until it comes back with another store. */
+  void check() {
+    long now = layers.context().clock().nanos();
+    strangers.entrySet().removeIf(each -> active().member(each.getKey()).isEmpty()
+        && now - each.getValue().heardNanos() > Finding.GRACE_NANOS);
+    judge();
+  }
+
+  private void judge() {
+    Optional<String> now = secondCluster.or(this::outnumbered);
+    if (!now.equals(problem)) {
+      problem = now;
+      events.accept(new StoreEvent.ConflictChanged());
+    }
+  }
+
+  private Optional<String> outnumbered() {
+    List<NodeId> foreign =
+        strangers.keySet().stream().filter(id -> active().acceptors().contains(id)).toList();
+    if (foreign.isEmpty()) {
+      return Optional.empty();
+    }
+    Set<NodeId> rest = new TreeSet<>(active().acceptors());
+    foreign.forEach(rest::remove);
+    QuorumSystem quorums = layers.quorums().apply(active());
+    return quorums.isReadQuorum(rest) || quorums.isWriteQuorum(rest) ? Optional.empty()
+        : about(foreign.get(0)).map(why -> self + " has no quorum without "
+            + MemberText.names(foreign) + ", and may have the wrong data directory: " + why);
+  }
+
+  private Configuration active() {
+    return layers.configurations().activeConfiguration();
+  }
+
+  /** Why this node serves no requests; empty if strangers are no reason. */
+  public Optional<String> problem() {
+    return problem;
+  }
+
+  /** Whether this node may have founded a second cluster, so that it must not lead it. */
+  boolean isSecondCluster() {
+    return secondCluster.isPresent();
+  }
+
+  /** Why the messages of that node are not taken, and what to do; empty if they are. */
+  public Optional<String> about(NodeId node) {
+    return Optional.ofNullable(strangers.get(node)).map(stranger -> stranger.reason()
+        + ". Start the wrong one with its own data directory, or see 'Directory of another"
+        + " cluster' in docs/repair.md");
+  }
+}
