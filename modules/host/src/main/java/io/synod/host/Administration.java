@@ -16,7 +16,7 @@ import io.synod.host.directory.Order;
 import io.synod.host.directory.Placer;
 import io.synod.host.directory.Shape;
 import io.synod.host.directory.Wire;
-import io.synod.replication.apply.TokenFloor;
+import io.synod.node.SuccessorTokens;
 import java.io.DataInputStream;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -109,7 +109,7 @@ public final class Administration {
     String name = group.spec().name();
     List<NodeId> earlier = entries.hostsOfEarlierReleases();
     if (earlier.isEmpty()) {
-      return TokenFloor.at(context.clock().wallMillis());
+      return SuccessorTokens.at(context.clock().wallMillis());
     } else if (!group.restored() && entries.last(name).filter(GroupEntry::isDeleted).isPresent()) {
       throw new IllegalArgumentException(name + " would repeat the fencing tokens of the deleted"
           + " group of that name, because " + earlier + " have not started with this release."

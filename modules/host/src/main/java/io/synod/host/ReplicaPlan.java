@@ -8,7 +8,6 @@ import io.synod.api.replication.StateMachine;
 import io.synod.host.directory.Copy;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.replica.HostLink;
-import io.synod.replication.limits.SkippedCommand;
 import java.util.Iterator;
 import java.util.Optional;
 
@@ -37,11 +36,6 @@ public record ReplicaPlan(GroupEntry group, Copy copy, Incarnation incarnation, 
   /** Whether it must never start with an empty store, which would be an empty group. */
   public boolean beginsWithBackup() {
     return group.restored() && group.founders().get(0).number() == copy.number();
-  }
-
-  /** How {@code synod.replication.skip} names this life of the group. */
-  public String skipName() {
-    return SkippedCommand.group(group.id().name(), group.token());
   }
 
   /** The same for a store that has been written. */

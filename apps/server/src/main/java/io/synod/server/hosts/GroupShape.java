@@ -1,14 +1,13 @@
 package io.synod.server.hosts;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.synod.runtime.config.Variant;
 import java.util.List;
 import picocli.CommandLine.Option;
 
 /** The options that say what a new group is like. */
 final class GroupShape {
-  @Option(names = "--variant", paramLabel = "NAME",
-      description = "a name of 'synod variants' (default: multi-paxos; restore keeps the former)")
+  @Option(names = "--variant", paramLabel = "NAME", defaultValue = "multi-paxos",
+      description = "a name of 'synod variants' (default: ${DEFAULT-VALUE})")
   private String variant;
 
   @Option(names = "--copies", paramLabel = "N",
@@ -16,11 +15,6 @@ final class GroupShape {
   private Integer copies;
 
   String variant() {
-    return variant == null ? Variant.DEFAULT : variant;
-  }
-
-  /** Null if none is given. */
-  String givenVariant() {
     return variant;
   }
 

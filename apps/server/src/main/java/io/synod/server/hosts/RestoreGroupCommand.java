@@ -22,8 +22,9 @@ import picocli.CommandLine.Spec;
 @Command(name = "restore", sortOptions = false, mixinStandardHelpOptions = true,
     description = {"Creates a group from the backup of a group or of a single node.",
       "The group begins with one copy at the asked host, and gets the others in the background.",
-      "It keeps the variant and the copies of a deleted group of that name, or else the variant in",
-      "the backup. A shard takes only a backup of its own slots."},
+      "Unless you give them, it keeps the variant and the copies of a deleted group of that name,",
+      "or else the variant in the backup. The defaults below apply if neither is known.",
+      "A shard takes only a backup of its own slots."},
     footer = {"", "Example: synod groups restore --server 127.0.0.1:8371 orders monday.gz"})
 final class RestoreGroupCommand implements Callable<Integer> {
   @Spec
@@ -46,12 +47,14 @@ final class RestoreGroupCommand implements Callable<Integer> {
     if (Files.isDirectory(backup)) {
       throw CommandFailedException.usage("cannot read " + backup + ": it is a directory");
     }
+    String variant =
+        spec.commandLine().getParseResult().hasMatchedOption("--variant") ? shape.variant() : null;
     JsonNode created;
     try (InputStream in = Files.newInputStream(backup); Progress progress = host.progress()) {
       refuseEarly(host.plan(ChangeCommand.object().put("kind", "delete").put("group", name)));
       progress.show("sending " + Sizes.text(Files.size(backup)));
       created = host.client().upload(HostConnection.request(
-          "/restore", "group", name, "variant", shape.givenVariant(), "copies", shape.copies(0)),
+          "/restore", "group", name, "variant", variant, "copies", shape.copies(0)),
           () -> in);
     } catch (IOException e) {
       throw CommandFailedException.usage("cannot read " + backup + ": " + IoErrors.reason(e), e);

@@ -15,6 +15,7 @@ import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.Origin;
 import io.synod.runtime.config.RuntimeSettings;
 import io.synod.runtime.config.Variant;
+import io.synod.runtime.node.HostedNode;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +76,7 @@ final class InheritedKeys {
   /** The settings of one replica. Nearly all replicas of a shape share the same object. */
   Settings of(ReplicaPlan plan, Settings shared) {
     String skipped = SkippedCommand.allOf(host.settings()).stream()
-        .filter(skip -> skip.group().equals(plan.skipName()))
+        .filter(skip -> skip.group().equals(HostedNode.skipName(plan)))
         .map(skip -> skip.position().toString()).collect(Collectors.joining(","));
     Settings own = skipped.isEmpty() ? shared : shared.with(ReplicationSettings.SKIP, skipped);
     return plan.group().isMaster() ? ofMaster(own) : own;

@@ -23,6 +23,7 @@ import io.synod.host.ReplicaPlan;
 import io.synod.host.replica.HostedReplica;
 import io.synod.node.LayerPlugins;
 import io.synod.replication.apply.ApplyFailedException;
+import io.synod.replication.limits.SkippedCommand;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.node.io.Commons;
@@ -107,13 +108,18 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     this.replica = new HostedReplica(plan.link(), clock, timers);
   }
 
+  /** How {@code synod.replication.skip} names this life of the group. */
+  public static String skipName(ReplicaPlan plan) {
+    return SkippedCommand.group(plan.group().id().name(), plan.group().token());
+  }
+
   /** Returns at once. {@code then} runs last, when the replica has closed everything. */
   public void start(Runnable then) {
     Transport network = new ReplicaTransport(replica, plan.link());
     threads.callbacks().watchdog().add(threads.loop());
     threads.loop().start(this, network, () -> boot(network), failure -> {
       ended(failure.map(cause ->
-          cause instanceof ApplyFailedException failed ? failed.in(plan.skipName()) : cause));
+          cause instanceof ApplyFailedException failed ? failed.in(skipName(plan)) : cause));
       then.run();
     });
   }
@@ -193,7 +199,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
   public String current() {
     String current = turn == null ? "" : turn.current();
     return current.isEmpty() ? ""
-        : current + "To skip it, write " + plan.skipName() + ": before its position. ";
+        : current + "To skip it, write " + skipName(plan) + ": before its position. ";
   }
 
   @Override

@@ -7,9 +7,9 @@ import io.synod.api.model.Role;
 import io.synod.api.replication.CommandRejectedException;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
+import io.synod.node.SuccessorTokens;
 import io.synod.reconfig.change.Suspension;
 import io.synod.reconfig.master.MasterState;
-import io.synod.replication.apply.TokenFloor;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -195,7 +195,7 @@ public final class Directory implements StateMachine {
       return 0;
     }
     requireLatestFormat();
-    return last.map(earlier -> TokenFloor.above(earlier.tokenFloor(), order.tokenFloor()))
+    return last.map(earlier -> SuccessorTokens.above(earlier.tokenFloor(), order.tokenFloor()))
         .orElse(order.restored() ? order.tokenFloor() : 0);
   }
 
