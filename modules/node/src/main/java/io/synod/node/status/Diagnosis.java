@@ -185,7 +185,9 @@ public final class Diagnosis {
   private Optional<Finding> knownProblem() {
     return store.strangers().problem().map(text -> new Finding(Kind.OTHER_CLUSTER, text))
         .or(() -> store.admission().obstacle().map(text -> new Finding(Kind.NEW_CLUSTER, text)))
-        .or(concerns::firstProblem).or(this::ownProblem)
+        .or(() -> concerns.firstProblem()
+            .map(problem -> problem.also(members.mismatches(members.active().ids()))))
+        .or(this::ownProblem)
         .or(() -> leaderProblem().map(problem -> problem.also(concerns.causes())))
         .or(this::catchingUp);
   }
