@@ -1,6 +1,7 @@
 package io.synod.integration.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.synod.api.abd.AbdNode;
@@ -9,6 +10,7 @@ import io.synod.api.node.NodeStatus;
 import io.synod.api.replication.Outcome;
 import io.synod.examples.embedding.Counter;
 import io.synod.integration.harness.ChildProcess;
+import io.synod.replication.log.LogDigests;
 import io.synod.runtime.NodeBuilder;
 import io.synod.runtime.Synod;
 import io.synod.testkit.cluster.NodeAddresses;
@@ -29,6 +31,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -163,5 +167,30 @@ class OtherClusterTest {
     running.put(2, builder(2, "production").set("synod.variant", "abd").startRegisters());
 
     assertThat(join(read).orElseThrow()).asString(StandardCharsets.UTF_8).isEqualTo("production");
+  }
+
+  /** The copy has the id and the stores of the original, and too long a log for its digests. */
+  @Test
+  void aCopyOfTheClusterThatIsFarAheadDoesNotOverwriteIt() throws Exception {
+    keys.putAll(Map.of("synod.transport", "local", "synod.broadcast.batch-count", "1",
+        "synod.broadcast.window", "48", "synod.snapshot.every-bytes", "1M"));
+    found("production", 1);
+    stopAll();
+    for (int i = 0; i < 3; i++) {
+      Directories.copy(directory.resolve("production" + i), directory.resolve("copy" + i));
+    }
+    Node copy = found("copy", 0);
+    for (int done = 0; done < LogDigests.MAX + 2_000; done += 1_000) {
+      Stream.generate(() -> copy.submit(NOTHING)).limit(1_000).toList()
+          .forEach(OtherClusterTest::join);
+    }
+    join(((Node) running.get(2)).submit(NOTHING));
+    stopAll();
+    start(1, "production");
+    Node first = start(0, "production");
+    LongStream.rangeClosed(2, 100).forEach(count -> assertCountsTo(first, count));
+
+    assertThatThrownBy(() -> join(start(2, "copy").stopped())).hasMessageContaining("differs");
+    assertCountsTo(first, 101);
   }
 }

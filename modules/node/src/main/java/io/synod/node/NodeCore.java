@@ -259,6 +259,7 @@ public final class NodeCore implements MessageHandler {
     if (event instanceof Delivered e) {
       state.beforeApply(e.value());
       replication.deliver(e.instance(), e.value());
+      store.delivered(e.instance(), e.value());
       state.snapshots().applied(replication.takeEventBytes());
     } else if (event instanceof SnapshotInstalled e) {
       state.install(e.last(), members::afterRestore);

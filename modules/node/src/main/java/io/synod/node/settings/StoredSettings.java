@@ -6,7 +6,7 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.DurableRecord.StoredSetting;
-import io.synod.node.store.ClusterCheck;
+import io.synod.node.store.StoreChecks;
 import io.synod.node.store.StoreRefusedException;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +32,7 @@ final class StoredSettings {
   }
 
   void recover(DurableRecord record) {
-    if (record instanceof StoredSetting setting && !setting.key().equals(ClusterCheck.STORED_AS)) {
+    if (record instanceof StoredSetting setting && !StoreChecks.keeps(setting)) {
       stored.put(setting.key(), setting.value());
     }
     clues.recover(record);

@@ -31,7 +31,7 @@ import java.util.function.Supplier;
  */
 public final class ClusterCheck {
   /** The key of the record with the id. */
-  public static final String STORED_AS = "synod.cluster-id";
+  static final String STORED_AS = "synod.cluster-id";
 
   private final ProtocolStack layers;
   private final NodeContext context;

@@ -10,6 +10,7 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.model.LogPoint;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
+import io.synod.api.model.StoreStart;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.node.store.StoreEvent.LogDiverged;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -29,7 +31,8 @@ import java.util.function.Consumer;
  * knew this could be reached, for example when an old copy of a store was restored. Replicas
  * regularly send each other digests of their logs, and the one with the longer log compares. A
  * replica whose log differs from the log of a quorum stops; if no quorum has the same log, the
- * differing replicas wait.
+ * differing replicas wait. A peer that is too far behind gets one of the {@link Landmarks}, and
+ * compares itself.
  */
 final class LogComparison {
   private static final long PERIOD_NANOS = Duration.ofMillis(200).toNanos();
@@ -39,6 +42,7 @@ final class LogComparison {
   private final ProtocolStack layers;
   private final NodeContext context;
   private final LogDigests log;
+  private final Landmarks landmarks;
   private final StartHistory starts;
   private final PeerStores stores;
   private final Consumer<StoreEvent> events;
@@ -54,6 +58,9 @@ final class LogComparison {
   /** The last information about a peer. */
   private static final class Peer {
     private Incarnation store;
+    private StoreStart start;
+    /** The start in which its log has differed; the next one may have another directory. */
+    private StoreStart differedIn;
     private long heardNanos;
     /** The end of the peer's log, which could not be compared yet because this log is shorter. */
     private LogPoint ahead;
@@ -68,11 +75,12 @@ final class LogComparison {
   }
 
   LogComparison(
-      ProtocolStack layers, LogDigests log, StartHistory starts, PeerStores stores,
-      Consumer<StoreEvent> events) {
+      ProtocolStack layers, LogDigests log, Landmarks landmarks, StartHistory starts,
+      PeerStores stores, Consumer<StoreEvent> events) {
     this.layers = layers;
     this.context = layers.context();
     this.log = log;
+    this.landmarks = landmarks;
     this.starts = starts;
     this.stores = stores;
     this.events = events;
@@ -95,7 +103,7 @@ final class LogComparison {
     if (replicas.contains(context.self())) { // an auxiliary sends nothing until it is asked
       for (NodeId id : layers.configurations().learners()) {
         if (!id.equals(context.self())) {
-          tell(id, false);
+          tell(id, log.last(), false);
         }
       }
     }
@@ -106,10 +114,8 @@ final class LogComparison {
     });
     for (NodeId id : differing) {
       Peer peer = peers.get(id);
-      if (log.knows(peer.differsAt)) {
-        context.effects().sendNow(
-            id, new LogDiffers(log.at(peer.differsAt), List.copyOf(side(peer.differsAt))));
-      }
+      digestAt(peer.differsAt).ifPresent(own ->
+          context.effects().sendNow(id, new LogDiffers(own, List.copyOf(side(peer.differsAt)))));
     }
     if (!differing.isEmpty()) {
       judge();
@@ -117,9 +123,9 @@ final class LogComparison {
   }
 
   /** The applied log that the message reports is on disk before it is sent. */
-  private void tell(NodeId to, boolean answer) {
+  private void tell(NodeId to, LogPoint point, boolean answer) {
     context.effects().sendAfterSync(
-        to, new LogState(context.incarnation(), starts.last(), log.last(), answer));
+        to, new LogState(context.incarnation(), starts.last(), point, answer));
   }
 
   /**
@@ -128,14 +134,14 @@ final class LogComparison {
    */
   void showDigest(NodeId to, LogState theirs) {
     InstanceId end = theirs.applied().instance();
-    LogPoint point = log.knows(end) && !end.equals(InstanceId.NONE) ? log.at(end) : log.last();
-    context.effects().sendAfterSync(
-        to, new LogState(context.incarnation(), starts.last(), point, false));
+    InstanceId last = log.last().instance();
+    tell(to, landmarks.upTo(end.before(last) ? end : last)
+        .filter(point -> !point.equals(LogPoint.EMPTY)).orElse(log.last()), false);
   }
 
   /** Asks that node for the state of its log. */
   void ask(NodeId peer) {
-    tell(peer, true);
+    tell(peer, log.last(), true);
   }
 
   /** An answer may be lost, and only two replicas report to each other without being asked. */
@@ -211,7 +217,7 @@ final class LogComparison {
 
   private void onState(NodeId from, LogState state) {
     if (state.answer()) {
-      tell(from, false);
+      tell(from, log.last(), false);
     }
     stores.applied(from, state);
     Peer peer = peers.computeIfAbsent(from, id -> new Peer());
@@ -219,22 +225,44 @@ final class LogComparison {
       peer.store = state.store();
       same(from, peer, InstanceId.NONE);
     }
+    peer.start = state.start();
     peer.heardNanos = context.clock().nanos();
     peer.ahead = null;
     if (log.knows(state.applied().instance())) {
       compare(from, peer, state.applied());
     } else if (log.last().instance().before(state.applied().instance())) {
       peer.ahead = state.applied();
+    } else {
+      landmarks.upTo(state.applied().instance()).ifPresent(landmark -> {
+        if (landmark.instance().before(state.applied().instance())) {
+          // Ahead of the decisions that the peer asks for. It has long been on disk.
+          context.effects()
+              .sendNow(from, new LogState(context.incarnation(), starts.last(), landmark, false));
+        } else {
+          compare(from, peer, state.applied());
+        }
+      });
     }
   }
 
   private void compare(NodeId id, Peer peer, LogPoint point) {
     peer.ahead = null;
-    if (log.has(point)) {
-      same(id, peer, point.instance());
-    } else {
+    if (contradicts(point)) {
       differs(id, peer, point.instance());
+    } else if (!differing.contains(id) || !point.instance().before(peer.differsAt)
+        || !peer.start.equals(peer.differedIn)) { // an equal beginning ends no later difference
+      same(id, peer, point.instance());
     }
+  }
+
+  /** This node's digest at exactly that instance, if it still has one. */
+  private Optional<LogPoint> digestAt(InstanceId instance) {
+    return landmarks.upTo(instance).filter(own -> own.instance().equals(instance));
+  }
+
+  private boolean contradicts(LogPoint theirs) {
+    return digestAt(theirs.instance())
+        .filter(own -> !LogDigests.match(own.digest(), theirs.digest())).isPresent();
   }
 
   private void same(NodeId id, Peer peer, InstanceId upTo) {
@@ -247,6 +275,7 @@ final class LogComparison {
 
   private void differs(NodeId id, Peer peer, InstanceId at) {
     peer.differsAt = at;
+    peer.differedIn = peer.start;
     if (differing.add(id)) {
       context.log().warn("the log of " + id + " differs from the one of this node at or before"
           + " instance " + at + ": one of them has lost data, for example because an old copy was"
@@ -257,7 +286,7 @@ final class LogComparison {
 
   private void onDiffers(NodeId from, LogDiffers message) {
     Peer peer = peers.get(from);
-    if (log.knows(message.at().instance()) && !log.has(message.at())) {
+    if (contradicts(message.at())) {
       peer.side = new TreeSet<>(message.alike());
       differs(from, peer, message.at().instance());
     }

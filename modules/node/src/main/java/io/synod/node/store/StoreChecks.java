@@ -8,8 +8,10 @@ import io.synod.api.message.RegisterMessage;
 import io.synod.api.message.StoreCheckMessage;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Incarnation;
+import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
+import io.synod.api.model.Value;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.register.LocalAcceptor;
@@ -39,6 +41,7 @@ public final class StoreChecks {
   private final StoreAdmission admission;
   private final InitialSettingsCheck first;
   private final PeerStores stores;
+  private final Landmarks landmarks;
   private final LogComparison logs;
   private final RestartCheck restart;
   private final LostStoreNotifier losses;
@@ -62,7 +65,8 @@ public final class StoreChecks {
     this.first = new InitialSettingsCheck(context, layers.configurations(), equalAtFounders);
     StartHistory starts = new StartHistory();
     this.stores = new PeerStores(context.effects());
-    this.logs = new LogComparison(layers, log, starts, stores, results);
+    this.landmarks = new Landmarks(layers, log);
+    this.logs = new LogComparison(layers, log, landmarks, starts, stores, results);
     this.restart =
         new RestartCheck(layers, starts, stores, logs, passives, network::willAnswer, results);
     this.strangers = new Strangers(layers, results);
@@ -71,8 +75,14 @@ public final class StoreChecks {
     this.losses = new LostStoreNotifier(context, layers.configurations());
   }
 
+  /** Whether these checks write that record again after a checkpoint. */
+  public static boolean keeps(DurableRecord.StoredSetting record) {
+    return record.key().equals(ClusterCheck.STORED_AS) || record.key().equals(Landmarks.STORED_AS);
+  }
+
   public void recover(DurableRecord record) {
     cluster.recover(record);
+    landmarks.recover(record);
     admission.recover(record);
     first.recover(record);
     restart.recover(record);
@@ -172,6 +182,11 @@ public final class StoreChecks {
     if (isKnown) {
       stores.answered(from, reply);
     }
+  }
+
+  /** That value is now the last one of the log. */
+  public void delivered(InstanceId instance, Value value) {
+    landmarks.delivered(instance, value);
   }
 
   /** A peer has reported its progress. */
@@ -318,6 +333,7 @@ public final class StoreChecks {
   /** A checkpoint was persisted, so older records may be deleted. */
   public void checkpointed() {
     cluster.checkpointed();
+    landmarks.checkpointed();
     restart.checkpointed();
   }
 }

@@ -23,7 +23,7 @@ import java.util.Arrays;
  */
 public final class LogDigests {
   /** Two logs can be compared if the shorter one is behind by at most this number of instances. */
-  static final int MAX = 1 << 16;
+  public static final int MAX = 1 << 16;
 
   /** The first instance and the number of digests, with which a snapshot begins. */
   public static final int HEADER = Long.BYTES + Integer.BYTES;

@@ -1,0 +1,80 @@
+package io.synod.node.store;
+
+import io.synod.api.model.Ballot;
+import io.synod.api.model.InstanceId;
+import io.synod.api.model.LogPoint;
+import io.synod.api.model.Phase1c;
+import io.synod.api.model.Value;
+import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.storage.DurableRecord;
+import io.synod.api.storage.DurableRecord.StoredSetting;
+import io.synod.replication.log.LogDigests;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * A few old digests of the log, with which a peer that is too far behind for {@link LogDigests} can
+ * still be compared. The id of the cluster does not help there, because a copy of a cluster has the
+ * same one. Two logs can only part where a new leader begins. So there is a landmark at the first
+ * batch of each leader, and further ones so that the peer still knows the last one that it reaches.
+ */
+final class Landmarks {
+  static final String STORED_AS = "synod.landmarks";
+
+  private static final int EVERY = LogDigests.MAX / 2;
+  private static final int MAX = 256;
+
+  private final ProtocolStack layers;
+  private final LogDigests log;
+  private final TreeMap<InstanceId, LogPoint> points = new TreeMap<>();
+  private Ballot marked = Ballot.BOTTOM;
+
+  Landmarks(ProtocolStack layers, LogDigests log) {
+    this.layers = layers;
+    this.log = log;
+  }
+
+  void recover(DurableRecord record) {
+    if (record instanceof StoredSetting stored && stored.key().equals(STORED_AS)) {
+      ByteBuffer in = ByteBuffer.wrap(HexFormat.of().parseHex(stored.value()));
+      while (in.hasRemaining()) {
+        add(new LogPoint(InstanceId.of(in.getLong()), in.getLong()));
+      }
+    }
+  }
+
+  /** That value is now the last one of the log. */
+  void delivered(InstanceId instance, Value value) {
+    Optional<Phase1c> begun = layers.acceptor().currentBallot().filter(
+        start -> !start.ballot().sameLeader(marked) && value.kind() == Value.Kind.BATCH
+            && instance.minus(start.firstUndecided()) >= start.safeValues().size());
+    if (begun.isPresent() || instance.number() % EVERY == 0) {
+      marked = begun.map(Phase1c::ballot).orElse(marked);
+      add(log.last());
+    }
+  }
+
+  private void add(LogPoint point) {
+    points.put(point.instance(), point);
+    if (points.size() > MAX) {
+      points.pollFirstEntry();
+    }
+  }
+
+  /** The last digest that this node has of the log up to that instance. */
+  Optional<LogPoint> upTo(InstanceId end) {
+    return log.knows(end) ? Optional.of(log.at(end))
+        : Optional.ofNullable(points.floorEntry(end)).map(Map.Entry::getValue);
+  }
+
+  /** Those after the checkpoint need no record, because a start delivers their values again. */
+  void checkpointed() {
+    ByteBuffer out = ByteBuffer.allocate(2 * Long.BYTES * points.size());
+    points.forEach((instance, point) -> out.putLong(instance.number()).putLong(point.digest()));
+    layers.context().effects()
+        .persist(new StoredSetting(STORED_AS, HexFormat.of().formatHex(out.array())));
+  }
+}
