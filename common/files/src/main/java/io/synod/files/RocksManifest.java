@@ -96,7 +96,7 @@ public final class RocksManifest {
 
   private static boolean hasChecksum(ByteBuffer block, int record, int end) {
     CRC32C crc = new CRC32C();
-    crc.update(block.array(), record + TYPE_AT, end - record - TYPE_AT);
+    crc.update(block.slice(record + TYPE_AT, end - record - TYPE_AT));
     return block.getInt(record)
         == Integer.rotateRight((int) crc.getValue(), MASK_ROTATION) + MASK_DELTA;
   }
