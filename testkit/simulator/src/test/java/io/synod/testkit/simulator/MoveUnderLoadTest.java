@@ -33,7 +33,7 @@ class MoveUnderLoadTest {
 
   /** Read leases are off, because a new leader must wait for them. */
   @ParameterizedTest
-  @ValueSource(longs = {3, 12, 18})
+  @ValueSource(longs = {2, 12, 18})
   void eachMoveHasOneElectionAndNoReplicaWaitsForATimer(long seed) {
     Story story = new Story(plot -> {
       plot.change(1, 1, voters(1));
