@@ -3,7 +3,7 @@ package io.synod.host;
 import io.synod.api.model.NodeId;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.HostEntry;
-import io.synod.replication.limits.ReplicationSettings;
+import io.synod.reconfig.change.ChangeSettings;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,7 +36,7 @@ final class Bootstrap {
   }
 
   private boolean mayFound() {
-    return context.settings().get(ReplicationSettings.BOOTSTRAP) && !peers.knowsCluster()
+    return context.settings().get(ChangeSettings.BOOTSTRAP) && !peers.knowsCluster()
         && context.clock().nanos() - listensUntil >= 0;
   }
 
@@ -51,15 +51,15 @@ final class Bootstrap {
     conflict = Optional.of(self + " is a cluster by itself, but " + caller + " of another cluster"
         + " with the same name calls it. Probably " + self + " has lost its disk and founded a"
         + " second cluster, so it serves nothing. If so, stop it, move its directory away, and"
-        + " start it with " + ReplicationSettings.BOOTSTRAP.key() + " = false. If " + self
+        + " start it with " + ChangeSettings.BOOTSTRAP.key() + " = false. If " + self
         + " has the right data, stop " + caller + " and restart " + self);
     context.log().warn(conflict.get());
     return true;
   }
 
   Optional<String> problem() {
-    String key = ReplicationSettings.BOOTSTRAP.key();
-    boolean waits = !context.settings().get(ReplicationSettings.BOOTSTRAP) && !peers.knowsCluster()
+    String key = ChangeSettings.BOOTSTRAP.key();
+    boolean waits = !context.settings().get(ChangeSettings.BOOTSTRAP) && !peers.knowsCluster()
         && records.created().isEmpty() && context.founders().containsKey(context.self());
     return !waits ? conflict : Optional.of("the directory of " + context.self() + " is empty, and "
         + key + " = false forbids it to found a cluster. Start the other hosts, or correct"

@@ -26,8 +26,8 @@ import io.synod.api.storage.DurableRecord;
 import io.synod.api.transport.PeerAddress;
 import io.synod.node.peers.PeerNetwork;
 import io.synod.node.store.StoreRefusedException;
+import io.synod.reconfig.change.ChangeSettings;
 import io.synod.reconfig.change.ReconfigurationClient;
-import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.LogFormatUpgrade;
 import io.synod.testkit.fake.FakeSnapshots;
 import io.synod.testkit.fake.LayerHarness;
@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Whole nodes without threads, which get the stores of other clusters, or empty ones. */
 class ClusterIdTest {
   private static final Settings NO_BOOTSTRAP =
-      Settings.DEFAULTS.with(ReplicationSettings.BOOTSTRAP, false);
+      Settings.DEFAULTS.with(ChangeSettings.BOOTSTRAP, false);
 
   private final Random random = new Random(1);
   private final Map<String, Node> running = new TreeMap<>();

@@ -45,11 +45,17 @@ public final class ChangeSettings {
       "quorums diskless: members that have restarted without their data vote again automatically"
           + " when they have caught up; false: only by command");
 
+  /** Allows an empty store to found a cluster. */
+  public static final Setting<Boolean> BOOTSTRAP = Setting.flag(
+      "synod.bootstrap", true,
+      "whether a node or host with an empty data directory may found a new cluster; set it to"
+          + " false once the cluster runs, so that a lost disk cannot lead to a second one");
+
   private ChangeSettings() {}
 
   /** All these settings. */
   public static List<Setting<?>> all() {
     return List.of(MEMBERSHIP_TIMEOUT, CHEAP_FAILURE_TIMEOUT, WITNESS_CONFIRMS_RESTART,
-        MASTER_FAILURE_TIMEOUT, DISKLESS_AUTO_REJOIN);
+        MASTER_FAILURE_TIMEOUT, DISKLESS_AUTO_REJOIN, BOOTSTRAP);
   }
 }

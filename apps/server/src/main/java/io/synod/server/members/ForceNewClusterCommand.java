@@ -3,8 +3,8 @@ package io.synod.server.members;
 import io.synod.api.membership.Seat;
 import io.synod.api.storage.StorageException;
 import io.synod.node.SurvivorState;
+import io.synod.reconfig.change.ChangeSettings;
 import io.synod.reconfig.master.MasterSettings;
-import io.synod.replication.limits.ReplicationSettings;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.RuntimeSettings;
 import io.synod.runtime.node.backup.NewClusterFounder;
@@ -94,7 +94,7 @@ final class ForceNewClusterCommand implements Callable<Integer> {
     keys.put(RuntimeSettings.CLUSTER.key(), cluster);
     keys.put(RuntimeSettings.DATA.key(), data.toString());
     keys.put(RuntimeSettings.MEMBERS.key(), seat.toString());
-    keys.put(ReplicationSettings.BOOTSTRAP.key(), "false");
+    keys.put(ChangeSettings.BOOTSTRAP.key(), "false");
     if (!lost.get(MasterSettings.KEY).isEmpty()) {
       keys.put(MasterSettings.KEY.key(), ""); // the default follows the name of the cluster
     }

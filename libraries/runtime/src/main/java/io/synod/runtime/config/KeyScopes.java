@@ -23,7 +23,7 @@ public final class KeyScopes {
   /** Keys of the process that stand among those of a layer. */
   private static final List<Setting<?>> PROCESS =
       List.of(MasterSettings.USER, MasterSettings.PASSWORD, MasterSettings.KEYS,
-          ReplicationSettings.BOOTSTRAP);
+          ChangeSettings.BOOTSTRAP);
   private static final List<Setting<?>> EACH_LOG = Stream.of(
       ReplicationSettings.all(), ChangeSettings.all(), LeaderPreference.all(), AbdSettings.all(),
       List.<Setting<?>>of(RuntimeSettings.QUEUE_BYTES)).flatMap(List::stream).toList();

@@ -4,7 +4,7 @@ import io.synod.api.model.Era;
 import io.synod.api.model.InstanceId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.node.peers.PeerNetwork;
-import io.synod.replication.limits.ReplicationSettings;
+import io.synod.reconfig.change.ChangeSettings;
 import java.util.Optional;
 
 /**
@@ -70,12 +70,12 @@ final class Founding {
 
   /** A host founds its groups when the master says so. */
   private boolean isForbidden() {
-    return !context.settings().get(ReplicationSettings.BOOTSTRAP) && !network.keepsStrangersOut();
+    return !context.settings().get(ChangeSettings.BOOTSTRAP) && !network.keepsStrangersOut();
   }
 
   /** Why the new store does not ask for its vote; empty if it does, or will in a moment. */
   Optional<String> obstacle() {
-    String key = ReplicationSettings.BOOTSTRAP.key();
+    String key = ChangeSettings.BOOTSTRAP.key();
     return isListening() && isForbidden() ? Optional.of("the data directory of " + context.self()
         + " is empty, and " + key + " = false forbids it to found a cluster. Start the other"
         + " members, or correct synod.data. For a new cluster, start it once with " + key

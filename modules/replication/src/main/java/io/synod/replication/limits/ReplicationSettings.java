@@ -100,12 +100,6 @@ public final class ReplicationSettings {
       "lets a member whose store was lost start with an empty one; it learns, and votes only"
           + " after a change of members names the new store");
 
-  /** Allows an empty store to found a cluster. */
-  public static final Setting<Boolean> BOOTSTRAP = Setting.flag(
-      "synod.bootstrap", true,
-      "whether a node or host with an empty data directory may found a new cluster; set it to"
-          + " false once the cluster runs, so that a lost disk cannot lead to a second one");
-
   private ReplicationSettings() {}
 
   /** The commands that {@link #SKIP} names without a group; refuses text of another form. */
@@ -142,6 +136,6 @@ public final class ReplicationSettings {
     return List.of(
         SNAPSHOT_EVERY_BYTES, SNAPSHOT_EVERY, MAX_COMMAND, MAX_WAITING, MAX_WAITING_BYTES,
         SESSION_TIMEOUT, MAX_RESULT, MAX_KEPT_RESULTS, MAX_DATA, SKIP, REQUEST_TIMEOUT,
-        NEW_INCARNATION, BOOTSTRAP, VERIFY_EVERY, KEEP_BYTES);
+        NEW_INCARNATION, VERIFY_EVERY, KEEP_BYTES);
   }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.api.broadcast.Batch;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.Era;
 import io.synod.api.model.Invariant;
 import io.synod.api.model.KnownConfigurations;
@@ -465,5 +466,17 @@ class ApplierTest {
     assertThatThrownBy(() -> restore(snapshot)).isInstanceOf(IOException.class)
         .hasMessage("the snapshot has format 9, but this release reads format 6: run the release"
             + " that wrote it (this is " + Release.current() + ")");
+  }
+
+  @Test
+  void theFirstClusterIdCountsUntilTheStateBeginsAnotherCluster() throws IOException {
+    deliver(1, LogEntry.cluster(new ClusterId(5)), LogEntry.format(4),
+        LogEntry.cluster(new ClusterId(6)), LogEntry.cluster(new ClusterId(7)));
+    restore(state());
+    assertThat(applier.cluster()).isEqualTo(new ClusterId(6));
+
+    applier.beginCluster(1_000);
+    restore(state());
+    assertThat(applier.cluster()).isEqualTo(ClusterId.NONE);
   }
 }
