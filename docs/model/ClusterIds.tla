@@ -24,7 +24,7 @@ Decide(s) == /\ id[s] = None
 (* Two logs can be compared only if they are near each other.                                  *)
 Recognizes(r, s, near) ==
   \/ data[r] = {}
-  \/ s \in met[r]
+  \/ s \in met[r] /\ (id[s] = None \/ Broken = "adoptFromMet")
   \/ id[s] # None /\ r \in met[s]
   \/ IF near THEN data[r] = data[s] ELSE Broken = "compareLogs"
 
@@ -40,7 +40,14 @@ Take(r, s) == /\ r # s /\ data[s] # {}
               /\ id' = [id EXCEPT ![r] = IF @ = None THEN id[s] ELSE @]
               /\ met' = [met EXCEPT ![r] = @ \cup {s}]
 
-Next == \E r \in Stores : Decide(r) \/ \E s \in Stores : Take(r, s)
+(* A store without an id accepts an empty one, which may join another cluster later. That is   *)
+(* safe only for a cluster that has its id, so this step waits until A has it.                 *)
+MeetEmpty(r, s) == /\ id[r] = None /\ data[r] # {} /\ data[s] = {}
+                   /\ \A t \in Stores : "A" \in data[t] => id[t] = "A"
+                   /\ met' = [met EXCEPT ![r] = @ \cup {s}]
+                   /\ UNCHANGED <<data, id>>
+
+Next == \E r \in Stores : Decide(r) \/ \E s \in Stores : Take(r, s) \/ MeetEmpty(r, s)
 Spec == Init /\ [][Next]_vars
 
 Isolation == \A s \in Stores : Cardinality(data[s]) <= 1 /\ id[s] \in data[s] \cup {None}

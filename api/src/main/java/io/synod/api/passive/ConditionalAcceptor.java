@@ -118,12 +118,13 @@ public final class ConditionalAcceptor implements PassiveAcceptorStore {
   }
 
   @Override
-  public ClusterId claim(ClusterId cluster) throws StorageException {
+  public Optional<ClusterId> claim(ClusterId cluster) throws StorageException {
     if (cluster.isKnown()
         && store.create(StoredClusterId.NAME, StoredClusterId.encode(cluster)).isPresent()) {
-      return cluster;
+      return Optional.of(cluster);
     }
-    return StoredClusterId.decode(store.read(StoredClusterId.NAME).map(VersionedValue::bytes));
+    return Optional.of(
+        StoredClusterId.decode(store.read(StoredClusterId.NAME).map(VersionedValue::bytes)));
   }
 
   @Override

@@ -59,11 +59,11 @@ public interface PassiveAcceptorStore extends AutoCloseable {
   /**
    * Gives the acceptor to that cluster unless it has one, and returns the one that it has then. Of
    * two calls that race, one wins, and its id is durable when it returns. With
-   * {@link ClusterId#NONE} it only reads. The default keeps no id and returns {@code cluster}; such
+   * {@link ClusterId#NONE} it only reads. The default keeps no id and returns nothing; such
    * an acceptor can tell clusters only by their names.
    */
-  default ClusterId claim(ClusterId cluster) throws StorageException {
-    return cluster;
+  default Optional<ClusterId> claim(ClusterId cluster) throws StorageException {
+    return Optional.empty();
   }
 
   @Override

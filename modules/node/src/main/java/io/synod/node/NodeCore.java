@@ -117,6 +117,7 @@ public final class NodeCore implements MessageHandler {
   private void collect(Concerns concerns, Surroundings around) {
     concerns.warning(replication.verifier()::warning, "the states are equal again", 0);
     new PassiveFailures(layers.configurations(), around.passives()).reportTo(concerns);
+    concerns.warning(store.strangers()::warning, "no other cluster calls this node any more");
     around.concerns().accept(concerns);
     settings.reportTo(concerns);
   }

@@ -15,7 +15,9 @@ import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
+import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.Role;
 import io.synod.api.node.NodeStatus;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Settings;
@@ -28,6 +30,7 @@ import io.synod.node.peers.PeerNetwork;
 import io.synod.node.store.StoreRefusedException;
 import io.synod.reconfig.change.ChangeSettings;
 import io.synod.reconfig.change.ReconfigurationClient;
+import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.LogFormatUpgrade;
 import io.synod.testkit.fake.FakeSnapshots;
 import io.synod.testkit.fake.LayerHarness;
@@ -305,5 +308,61 @@ class ClusterIdTest {
     assertThat(emptied.submit()).isInstanceOf(Outcome.Rejected.class);
     assertThat(emptied.status().problem().orElseThrow()).contains("synod.bootstrap = false");
     assertThat(emptied.start().submit()).isInstanceOf(Outcome.Applied.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"n2", "n4", "n5"})
+  void anEmptyNodeDoesNotConnectTwoClusters(String emptied) {
+    format = 3;
+    found(20);
+    grow("n4", "n5", "n7", "n8");
+    Node stranger = node("n3");
+    format = 4;
+    found(1);
+    grow("n4", "n5");
+    Era era = node("n1").status().era();
+    stranger.start();
+    run(2_000);
+
+    new Node(emptied).start(NO_BOOTSTRAP.with(ReplicationSettings.NEW_INCARNATION, true));
+    run(4_000);
+
+    assertThat(stranger.cluster()).isEqualTo(ClusterId.NONE);
+    assertThat(node("n1").status().era()).isEqualTo(era);
+    assertThat(node("n1").submit()).isInstanceOf(Outcome.Applied.class);
+  }
+
+  @Test
+  void anEmptiedAcceptorStopsWhenAnInitialLearnerCalls() {
+    Member second = founders.members().get(1);
+    founders = founders.members(List.of(founders.members().get(0),
+        new Member(second.id(), second.incarnation(), second.acceptor(), Role.LEARNER)));
+    found(1);
+    new Node("n1").start();
+
+    assertThatThrownBy(() -> run(2_000)).hasMessageContaining("its cluster exists already");
+  }
+
+  @Test
+  void aSecondClusterOfTwoNodesWarns() {
+    foundWith(2);
+    grow("n3");
+    Node survivor = node("n3");
+    found(1);
+    survivor.start();
+    run(2_000);
+
+    assertThat(node("n1").status().warning().orElseThrow()).contains("second cluster", "n3");
+    assertThat(node("n1").status().problem()).isEmpty();
+  }
+
+  @Test
+  void aNodeWhoseFileNamesItAsAFounderCanBeAdded() {
+    foundWith(1);
+    grow("n3");
+    founders = founders.members(LayerHarness.THREE.members().subList(0, 2));
+    grow("n2");
+
+    assertThat(node("n2").submit()).isInstanceOf(Outcome.Applied.class);
   }
 }

@@ -33,20 +33,20 @@ public record OwnCluster(ClusterId id, List<Incarnation> stores) {
    */
   public void claim(PassiveAcceptorStore store, boolean inUse) throws StorageException {
     boolean recognized = inUse || stores.contains(store.incarnation());
-    ClusterId owner = store.claim(ClusterId.NONE);
+    ClusterId owner = store.claim(ClusterId.NONE).orElse(id); // it may keep none
     if (id.isKnown() && !owner.isKnown()) {
       if (!recognized && hasVoted(store)) {
         throw new StorageException("it has votes, but this cluster has never used it" + ADVICE);
       }
-      owner = store.claim(id);
+      owner = store.claim(id).orElse(id);
     }
     if (id.contradicts(owner)) {
       throw new StorageException("it belongs to another cluster with the same name (its cluster id"
           + " is " + owner + ", that of this node is " + id + ")" + ADVICE);
     } else if (owner.isKnown() && !id.isKnown() && !recognized) {
       throw new StorageException("it belongs to the existing cluster " + owner + ", and no member"
-          + " has called this node yet. If this node is not about to join that cluster, it must not"
-          + " use this place" + ADVICE);
+          + " has called this node yet. To join that cluster, start another of its processes. For a"
+          + " new cluster, use an empty place");
     }
   }
 

@@ -1,6 +1,7 @@
 package io.synod.passive;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.api.model.Ballot;
@@ -13,6 +14,7 @@ import io.synod.api.passive.PassiveAcceptorStore;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.StorageException;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Which passive acceptors a process uses. */
@@ -21,6 +23,7 @@ class OwnClusterTest {
   private static final Incarnation STORE = new Incarnation(7);
 
   private ClusterId owner = ClusterId.NONE;
+  private boolean keepsId = true;
   private List<DurableRecord> records = List.of();
   private final PassiveAcceptorStore store = new PassiveAcceptorStore() {
     @Override
@@ -39,9 +42,9 @@ class OwnClusterTest {
     }
 
     @Override
-    public ClusterId claim(ClusterId cluster) {
+    public Optional<ClusterId> claim(ClusterId cluster) {
       owner = owner.isKnown() ? owner : cluster;
-      return owner;
+      return Optional.of(owner).filter(id -> keepsId);
     }
 
     @Override
@@ -72,5 +75,13 @@ class OwnClusterTest {
 
     new OwnCluster(OWN, List.of(STORE)).claim(store, false);
     assertThat(owner).isEqualTo(OWN);
+  }
+
+  @Test
+  void anAcceptorThatKeepsNoIdIsUsedByNewProcessesToo() {
+    keepsId = false;
+    records = List.of(new DurableRecord.Voted(Ballot.BOTTOM, InstanceId.FIRST, List.of()));
+    assertThatCode(() -> new OwnCluster(OWN, List.of()).claim(store, false))
+        .doesNotThrowAnyException();
   }
 }

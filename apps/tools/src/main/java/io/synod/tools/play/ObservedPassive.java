@@ -93,7 +93,7 @@ record ObservedPassive(Plugins.Passive inner, ObservedNodes nodes) implements Pl
     }
 
     @Override
-    public ClusterId claim(ClusterId cluster) throws StorageException {
+    public Optional<ClusterId> claim(ClusterId cluster) throws StorageException {
       return inner.claim(cluster);
     }
 

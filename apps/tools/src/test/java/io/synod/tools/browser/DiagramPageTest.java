@@ -94,7 +94,9 @@ class DiagramPageTest {
   @Test
   void aMessageToADiskShowsTheAlgorithmForDisks() throws Exception {
     browser.open(draw("disk-paxos").toUri());
-    browser.click(".message.vote text");
+    for (int step = 0; step < count(".message") && !text("#now").contains("2a from"); step++) {
+      browser.press("ArrowRight");
+    }
     assertThat(text("#now")).containsPattern("2a from n\\d to d\\d");
     assertThat(text("#figure")).contains("Figure 18");
     assertThat(text("#figure mark")).contains("writeAndReadBlocks");

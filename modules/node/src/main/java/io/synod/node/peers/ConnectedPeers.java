@@ -1,6 +1,7 @@
 package io.synod.node.peers;
 
 import io.synod.api.model.Configuration;
+import io.synod.api.model.Era;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.NodeObserver.LeaderChange;
 import io.synod.api.plugin.NodeContext;
@@ -113,7 +114,7 @@ public final class ConnectedPeers {
   /**
    * Called every second. All members that this node knows may have been replaced while it was
    * stopped. If it hears none of them, it must accept messages of other nodes. So must a node that
-   * is {@code founding} a cluster or is one by itself, because it may have forgotten its members.
+   * is {@code founding} a cluster or has founded a small one: it may have forgotten members.
    * Members that do not answer are told the current members.
    */
   public void check(boolean founding) {
@@ -122,7 +123,8 @@ public final class ConnectedPeers {
     others.remove(context.self());
     TreeSet<NodeId> silent = new TreeSet<>(others);
     silent.removeIf(this::hears);
-    network.listenToAll(founding || silent.equals(others));
+    boolean twoFounders = others.size() == 1 && layers.configurations().active().equals(Era.ZERO);
+    network.listenToAll(founding || twoFounders || silent.equals(others));
     if (isMember() && (layers.broadcast().leading() || lacksLeader())) {
       silent.forEach(eras::remind);
     }

@@ -305,10 +305,16 @@ public final class Diagnosis {
     if (store.admission().isAdmitted()) {
       return new Finding(Kind.NEW_CLUSTER, "the store of " + self.id() + " is new and gets its vote"
           + " when its first records are on disk. If this lasts, check the disk");
+    } else if (store.admission().isLate()) {
+      return new Finding(Kind.NO_VOTE, "the store of " + self.id() + " is new, but its cluster"
+          + " exists already, with the members " + members.active().ids() + ". If a quorum has its"
+          + " data, run '" + MemberText.replaceByItself(self) + "'; otherwise see 'Lost majority'"
+          + " in docs/repair.md. For a new cluster, stop all these nodes and empty their"
+          + " directories");
     } else if (unmet.isEmpty() && store.admission().isWaiting()) {
       return new Finding(Kind.NEW_CLUSTER, "the store of " + self.id() + " is new. It founds a"
           + " cluster in a moment, unless members of an existing one call");
-    } else if (unmet.isEmpty() || store.admission().isLate()) {
+    } else if (unmet.isEmpty()) {
       return new Finding(Kind.NO_VOTE, self.id() + " has no vote, because its store is not the one"
           + " that the cluster knows. Give the vote to the new store: "
           + MemberText.replaceByItself(self));

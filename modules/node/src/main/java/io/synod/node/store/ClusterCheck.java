@@ -85,7 +85,8 @@ public final class ClusterCheck {
     Message message = Labeled.contentOf(received);
     ClusterId theirs = message instanceof AnnounceCluster announcement ? announcement.cluster()
         : received instanceof Labeled labeled ? labeled.cluster() : own;
-    boolean belongs = theirs.isKnown() ? isOwn(from, theirs, message) : isRecognized(from, message);
+    boolean belongs = theirs.isKnown() ? isOwn(from, theirs, message)
+        : recognition.takes(from, message, !own.isKnown());
     if (belongs) {
       strangers.belongs(from);
     } else {
@@ -99,18 +100,13 @@ public final class ClusterCheck {
 
   private boolean isOwn(NodeId from, ClusterId theirs, Message message) {
     if (!own.isKnown() && (inLog.get().isKnown() ? inLog.get().equals(theirs)
-        : recognition.proves(from, message, false))) {
+        : recognition.provesId(from, message))) {
       adopt(theirs);
     }
     if (!(message instanceof AnnounceCluster)) { // messages without the id may follow that one
       recognition.forget(from);
     }
     return own.equals(theirs);
-  }
-
-  private boolean isRecognized(NodeId from, Message message) {
-    return recognition.proves(from, message, !own.isKnown())
-        || recognition.storeOf(from).isPresent();
   }
 
   /** Gives the sender what it needs to recognize this node, or to see that it is a stranger. */

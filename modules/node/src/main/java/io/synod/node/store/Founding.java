@@ -2,6 +2,7 @@ package io.synod.node.store;
 
 import io.synod.api.model.Era;
 import io.synod.api.model.InstanceId;
+import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.node.peers.PeerNetwork;
 import io.synod.reconfig.change.ChangeSettings;
@@ -16,9 +17,9 @@ final class Founding {
   /** What a new store knows about an existing cluster; it only moves forward. */
   private enum Stage {
     LISTENING,
-    /** None has called, or one whose members are still the initial ones. */
+    /** None has called, or only initial acceptors, which know the first stores. */
     INITIAL_MEMBERS,
-    /** One that has changed its members counts this node among them. */
+    /** Other members have data, and they take no part in the admission of stores. */
     LATER_MEMBERS
   }
 
@@ -44,11 +45,13 @@ final class Founding {
     }
   }
 
-  /** A peer, or this node itself, knows that era and that much of a log. */
-  void exists(Era era, InstanceId decided) {
-    if (!era.equals(Era.ZERO)) {
+  /** That node, which may be this one, knows that era and that much of a log. */
+  void exists(NodeId node, Era era, InstanceId decided) {
+    boolean hasLog = !decided.equals(InstanceId.NONE);
+    if (!era.equals(Era.ZERO)
+        || hasLog && !context.initialConfiguration().acceptors().contains(node)) {
       reach(Stage.LATER_MEMBERS);
-    } else if (!decided.equals(InstanceId.NONE)) {
+    } else if (hasLog) {
       reach(Stage.INITIAL_MEMBERS);
     }
   }

@@ -1,12 +1,17 @@
 package io.synod.node.store;
 
+import io.synod.api.message.BroadcastMessage.Decisions;
 import io.synod.api.message.BroadcastMessage.NodeProgress;
+import io.synod.api.message.BroadcastMessage.SnapshotChunk;
 import io.synod.api.message.Message;
 import io.synod.api.message.ReconfigMessage.ConfigurationActive;
 import io.synod.api.message.RegisterMessage;
+import io.synod.api.message.RegisterMessage.StartBallot;
 import io.synod.api.message.StoreCheckMessage.AnnounceCluster;
 import io.synod.api.message.StoreCheckMessage.AnnounceStore;
+import io.synod.api.message.StoreCheckMessage.KnownStore;
 import io.synod.api.message.StoreCheckMessage.LogState;
+import io.synod.api.message.StoreCheckMessage.RecordStart;
 import io.synod.api.message.StoreCheckMessage.RequestMark;
 import io.synod.api.model.Era;
 import io.synod.api.model.Incarnation;
@@ -37,6 +42,10 @@ final class Recognition {
    * {@link Incarnation#PRESENT} stands for the one that it shows next.
    */
   private final Map<NodeId, Incarnation> recognized = new TreeMap<>();
+  /** The end of a peer's log that this one has not reached. Under load it never has the latest. */
+  private final Map<NodeId, LogState> ahead = new TreeMap<>();
+  /** The peer from which an empty store has taken something last. */
+  private Optional<NodeId> source = Optional.empty();
 
   Recognition(ProtocolStack layers, LogDigests log, PeerStores stores, StoreAdmission admission) {
     this.layers = layers;
@@ -54,23 +63,47 @@ final class Recognition {
   }
 
   /**
-   * Whether this very message proves that its sender is of this cluster. The result also counts
-   * for its later messages, until one names another store: see {@link #storeOf}.
+   * Whether this very message proves that the id of its sender is the own one. To have met its
+   * store is not enough: it may have been empty then, and have joined another cluster since.
+   */
+  boolean provesId(NodeId from, Message message) {
+    return isEmpty() || showsOwnData(from, message)
+        || storeIn(message).filter(namedStores()::contains).isPresent();
+  }
+
+  /**
+   * Whether to take a message without an id. The verdict on the sender lasts until one of its
+   * messages names another store.
    *
-   * @param withoutIds whether neither node knows an id. The sender then cannot be told one, so it
+   * @param withoutIds whether this node has no id either. The sender then cannot be told one, so it
    *     is enough that its log is empty, or is that of a release without digests
    */
-  boolean proves(NodeId from, Message message, boolean withoutIds) {
+  boolean takes(NodeId from, Message message, boolean withoutIds) {
+    boolean joins = withoutIds && isEmpty();
+    if (withoutIds && !joins) {
+      source.ifPresent(peer -> recognized.putIfAbsent(peer, Incarnation.PRESENT));
+      source = Optional.empty();
+    }
     Optional<Incarnation> store = storeIn(message);
-    boolean proven = isEmpty() || store.filter(its -> hasMet(from, its)).isPresent()
-        || showsOwnData(message) || withoutIds && (hasNoOtherData(message)
+    boolean proven = store.filter(its -> hasMet(from, its)).isPresent()
+        || showsOwnData(from, message) || withoutIds && (hasNoOtherData(message)
             || Incarnation.PRESENT.equals(recognized.get(from)));
     if (store.isPresent()) {
       recognized.compute(from, (peer, before) -> proven ? store.get() : null);
     } else if (proven && withoutIds) {
       recognized.putIfAbsent(from, Incarnation.PRESENT);
     }
-    return proven;
+    if (joins && mayFillStore(message)) {
+      source = Optional.of(from);
+    }
+    // Two clusters may call an empty store. If it recorded both, it would connect them.
+    return proven || recognized.containsKey(from) || joins && !(message instanceof RecordStart);
+  }
+
+  private static boolean mayFillStore(Message message) {
+    return message instanceof ConfigurationActive || message instanceof KnownStore
+        || message instanceof StartBallot || message instanceof Decisions
+        || message instanceof SnapshotChunk;
   }
 
   /** The store of that peer, if the last one that it has shown is of this cluster. */
@@ -96,17 +129,25 @@ final class Recognition {
         || namedStores().contains(store);
   }
 
-  private boolean showsOwnData(Message message) {
+  private boolean showsOwnData(NodeId from, Message message) {
     Incarnation own = layers.context().incarnation();
     if (message instanceof LogState state) {
-      LogPoint point = state.applied();
-      return !point.equals(LogPoint.EMPTY) && log.knows(point.instance())
-          && log.at(point.instance()).equals(point) && LogDigests.dependsOnLog(point.digest());
+      LogState earlier = ahead.remove(from);
+      LogState oldest = earlier != null && earlier.store().equals(state.store()) ? earlier : state;
+      if (log.last().instance().before(oldest.applied().instance())) {
+        ahead.put(from, oldest);
+      }
+      return isInLog(oldest.applied()) || isInLog(state.applied());
     } else if (message instanceof ConfigurationActive active) {
       return active.configuration().members().stream().map(Member::incarnation)
           .anyMatch(named -> named.equals(own) || namedStores().contains(named));
     }
     return message instanceof AnnounceCluster announced && announced.recognized().equals(own);
+  }
+
+  private boolean isInLog(LogPoint point) {
+    return !point.equals(LogPoint.EMPTY) && log.knows(point.instance())
+        && log.at(point.instance()).equals(point) && LogDigests.dependsOnLog(point.digest());
   }
 
   private boolean hasNoOtherData(Message message) {

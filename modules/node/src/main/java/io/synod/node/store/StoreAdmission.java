@@ -12,6 +12,7 @@ import io.synod.api.model.Invariant;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
+import io.synod.api.model.Role;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.DurableRecord.PeerStoreSeen;
@@ -139,9 +140,25 @@ public final class StoreAdmission {
     }
   }
 
-  /** A peer, or this node itself, knows that era and that much of a log. */
-  void clusterExists(Era era, InstanceId decided) {
-    founding.exists(era, decided);
+  /**
+   * That node, which may be this one, knows that era and that much of a log.
+   *
+   * @param own how that era names this node, if it does and this node knows it
+   */
+  void clusterExists(NodeId node, Era era, InstanceId decided, Optional<Member> own) {
+    founding.exists(node, era, decided);
+    if (isLate() && cannotBeFirst() && own.filter(member -> member.role() != Role.LEARNER
+        && !member.incarnation().equals(context.incarnation())).isPresent()) {
+      refuse(context.self(), Incarnation.FIRST_STORE);
+      replaceIfKnown();
+    }
+  }
+
+  /** The cluster could not have begun without this member, and this store has met nobody. */
+  private boolean cannotBeFirst() {
+    Set<NodeId> others = new TreeSet<>(initialQuorums.acceptors());
+    others.remove(context.self());
+    return founding.isTooLate() && seenStores.isEmpty() && !initialQuorums.isWriteQuorum(others);
   }
 
   /** Why a store that {@link #isWaiting} founds no cluster, if an operator has forbidden it. */
@@ -149,7 +166,7 @@ public final class StoreAdmission {
     return founding.obstacle().filter(why -> isWaiting());
   }
 
-  /** Whether this store waits, although its cluster has already changed its members. */
+  /** Whether this store waits, although other nodes than the initial acceptors have data. */
   public boolean isLate() {
     return isWaiting() && founding.isTooLate();
   }
@@ -157,13 +174,6 @@ public final class StoreAdmission {
   private void proceed() {
     if (!asking || founding.isListening()) {
       return;
-    }
-    Set<NodeId> others = new TreeSet<>(initialQuorums.acceptors());
-    others.remove(context.self());
-    if (isLate() && seenStores.isEmpty() && !initialQuorums.isWriteQuorum(others)) {
-      // The cluster could not have begun without this member, and this store has met nobody.
-      refuse(context.self(), Incarnation.FIRST_STORE);
-      replaceIfKnown();
     }
     early.forEach(this::onIntroduce);
     early.clear();
@@ -291,7 +301,7 @@ public final class StoreAdmission {
     Set<NodeId> unmet = new TreeSet<>(initialQuorums.acceptors());
     unmet.removeAll(confirmed);
     unmet.remove(context.self());
-    if (!admitted && !founding.isListening()
+    if (!admitted && !founding.isListening() && !cannotBeFirst()
         && (unmet.isEmpty() || remembered && isEnough(unmet))) {
       admitted = true;
       resend.stop();

@@ -191,7 +191,11 @@ public final class StoreChecks {
 
   /** A peer has reported its progress. */
   public void heard(NodeId from, BroadcastMessage.NodeProgress progress) {
-    admission.clusterExists(progress.active(), progress.decided());
+    if (admission.isWaiting()) {
+      admission.clusterExists(from, progress.active(), progress.decided(),
+          layers.configurations().activeConfiguration().member(context.self())
+              .filter(self -> layers.configurations().active().equals(progress.active())));
+    }
     restart.heard(from);
   }
 
@@ -229,7 +233,8 @@ public final class StoreChecks {
   /** These are the members now. */
   public void members(Configuration configuration) {
     admission.members(configuration);
-    admission.clusterExists(layers.configurations().active(), layers.broadcast().decided());
+    admission.clusterExists(context.self(), layers.configurations().active(),
+        layers.broadcast().decided(), configuration.member(context.self()));
     layers.election().members(configuration);
     if (hasMasterIfNeeded != layers.configurations().allowsLeading()) {
       hasMasterIfNeeded = !hasMasterIfNeeded;

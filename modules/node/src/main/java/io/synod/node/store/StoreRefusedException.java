@@ -63,8 +63,8 @@ public final class StoreRefusedException extends RuntimeException {
   /** The journal names another cluster than the log or the snapshot. */
   static StoreRefusedException otherCluster(NodeId self, ClusterId journal, ClusterId log) {
     return new StoreRefusedException("the store of " + self + " belongs to the cluster " + journal
-        + ", but its log or snapshot to the cluster " + log + ". Move the directory away, "
-        + startOver(self, "HOST:PORT"), true);
+        + ", but its log or snapshot to the cluster " + log + ". Move the directory away, and see"
+        + " 'Lost disk' in docs/repair.md", true);
   }
 
   private static String startOver(NodeId self, String place) {

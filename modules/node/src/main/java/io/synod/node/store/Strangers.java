@@ -38,7 +38,7 @@ public final class Strangers {
   private Optional<String> secondCluster = Optional.empty();
   private Optional<String> problem = Optional.empty();
 
-  private record Stranger(String reason, long heardNanos) {}
+  private record Stranger(String reason, long heardNanos, boolean countsOnThisNode) {}
 
   Strangers(ProtocolStack layers, Consumer<StoreEvent> events) {
     this.layers = layers;
@@ -66,10 +66,11 @@ public final class Strangers {
             + ", that of " + self + " is " + own + ")"
         : from + " seems to belong to another cluster with the same name (" + self + " has never"
             + " met its store, and finds no common log)";
-    strangers.put(from, new Stranger(reason, layers.context().clock().nanos()));
     // A node sends these to its members only, and not to one that it is asked to add.
     boolean countsOnThisNode = message instanceof ElectionMessage
-        || message instanceof LogState state && !state.answer();
+        || message instanceof LogState state && !state.answer()
+        || strangers.containsKey(from) && strangers.get(from).countsOnThisNode();
+    strangers.put(from, new Stranger(reason, layers.context().clock().nanos(), countsOnThisNode));
     if (countsOnThisNode && secondCluster.isEmpty() && active().ids().equals(List.of(self))) {
       secondCluster = Optional.of(self + " is a cluster by itself, but is called as a member: "
           + reason + ". Probably " + self + " has lost its disk and founded a second cluster, so"
@@ -105,7 +106,9 @@ public final class Strangers {
     Set<NodeId> rest = new TreeSet<>(active().acceptors());
     foreign.forEach(rest::remove);
     QuorumSystem quorums = layers.quorums().apply(active());
-    return quorums.isReadQuorum(rest) || quorums.isWriteQuorum(rest) ? Optional.empty()
+    // Where one acceptor is a read quorum, a stranger is one, too.
+    return quorums.isWriteQuorum(rest) || rest.size() > 1 && quorums.isReadQuorum(rest)
+        ? Optional.empty()
         : about(foreign.get(0)).map(why -> self + " has no quorum without "
             + MemberText.names(foreign) + ", and may have the wrong data directory: " + why);
   }
@@ -117,6 +120,16 @@ public final class Strangers {
   /** Why this node serves no requests; empty if strangers are no reason. */
   public Optional<String> problem() {
     return problem;
+  }
+
+  /** About strangers that are no members here, but call this node as a member of theirs. */
+  public Optional<String> warning() {
+    return strangers.entrySet().stream().filter(each -> secondCluster.isEmpty()
+        && each.getValue().countsOnThisNode() && active().member(each.getKey()).isEmpty())
+        .findFirst().map(each -> self + " is called as a member: " + each.getValue().reason()
+            + ". If " + MemberText.names(active().ids()) + " have lost their disks, they are a"
+            + " second cluster: see 'A second cluster' in docs/repair.md. Otherwise stop "
+            + each.getKey());
   }
 
   /** Whether this node may have founded a second cluster, so that it must not lead it. */

@@ -280,8 +280,8 @@ final class DirectoryBlocks implements DiskBlocks {
   }
 
   @Override
-  public ClusterId claim(ClusterId cluster) throws StorageException {
-    return SharedIdentity.claim(disk, root, self, cluster);
+  public Optional<ClusterId> claim(ClusterId cluster) throws StorageException {
+    return Optional.of(SharedIdentity.claim(disk, root, self, cluster));
   }
 
   @Override

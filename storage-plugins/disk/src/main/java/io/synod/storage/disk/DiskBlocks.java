@@ -63,8 +63,8 @@ interface DiskBlocks extends AutoCloseable {
   }
 
   /** As {@link io.synod.api.passive.PassiveAcceptorStore#claim}. */
-  default ClusterId claim(ClusterId cluster) throws StorageException {
-    return cluster;
+  default Optional<ClusterId> claim(ClusterId cluster) throws StorageException {
+    return Optional.empty();
   }
 
   /** Releases its own area. */

@@ -213,7 +213,7 @@ final class DiskStore implements PassiveAcceptorStore {
   }
 
   @Override
-  public ClusterId claim(ClusterId cluster) throws StorageException {
+  public Optional<ClusterId> claim(ClusterId cluster) throws StorageException {
     return blocks.claim(cluster);
   }
 

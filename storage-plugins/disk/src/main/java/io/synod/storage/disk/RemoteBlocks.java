@@ -297,13 +297,13 @@ final class RemoteBlocks implements DiskBlocks {
   }
 
   @Override
-  public ClusterId claim(ClusterId cluster) throws StorageException {
+  public Optional<ClusterId> claim(ClusterId cluster) throws StorageException {
     if (!keepsClusterId) {
-      return cluster;
+      return Optional.empty();
     }
     DataInputStream in = request(DiskProtocol.CLAIM, out -> out.writeLong(cluster.number()));
     try {
-      return new ClusterId(in.readLong());
+      return Optional.of(new ClusterId(in.readLong()));
     } catch (IOException e) {
       throw malformedReply(e);
     }

@@ -153,7 +153,7 @@ final class ServerConnection extends SimpleChannelInboundHandler<ByteBuf> {
       }
       case DiskProtocol.WRITE_NOTE -> blocks.note().orElseThrow().write(DiskProtocol.note(in));
       case DiskProtocol.CLAIM -> {
-        ClusterId owner = blocks.claim(new ClusterId(in.readLong()));
+        ClusterId owner = blocks.claim(new ClusterId(in.readLong())).orElseThrow();
         return out -> out.writeLong(owner.number());
       }
       case DiskProtocol.KEEP_ONLY -> blocks.keepOnly(DiskProtocol.readNonNegative(in));

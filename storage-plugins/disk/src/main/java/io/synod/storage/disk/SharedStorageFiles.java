@@ -103,12 +103,12 @@ final class SharedStorageFiles implements AutoCloseable {
     return blocks.incarnation();
   }
 
-  /** Needs no lease, because only this process writes it. */
-  /** Needs no lease. */
+  /** Needs no lease, because only one link can succeed. */
   ClusterId claim(ClusterId cluster) throws StorageException {
     return SharedIdentity.claim(note.disk(), note.path().getParent(), process, cluster);
   }
 
+  /** Needs no lease, because only this process writes it. */
   NoteFile note() {
     return note;
   }

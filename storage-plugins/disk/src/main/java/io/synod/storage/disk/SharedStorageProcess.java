@@ -107,8 +107,8 @@ final class SharedStorageProcess implements PassiveAcceptorStore {
   }
 
   @Override
-  public ClusterId claim(ClusterId cluster) throws StorageException {
-    return thread.call(timeout, () -> files.claim(cluster));
+  public Optional<ClusterId> claim(ClusterId cluster) throws StorageException {
+    return Optional.of(thread.call(timeout, () -> files.claim(cluster)));
   }
 
   @Override

@@ -85,7 +85,7 @@ final class TimeoutDiskBlocks implements DiskBlocks {
   }
 
   @Override
-  public ClusterId claim(ClusterId cluster) throws StorageException {
+  public Optional<ClusterId> claim(ClusterId cluster) throws StorageException {
     return thread.call(timeout, () -> opened.claim(cluster));
   }
 

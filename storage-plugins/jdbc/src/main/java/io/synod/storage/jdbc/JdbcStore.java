@@ -127,8 +127,8 @@ final class JdbcStore implements PassiveAcceptorStore {
   }
 
   @Override
-  public ClusterId claim(ClusterId cluster) throws StorageException {
-    return NoteRow.claim(session, cluster);
+  public Optional<ClusterId> claim(ClusterId cluster) throws StorageException {
+    return Optional.of(NoteRow.claim(session, cluster));
   }
 
   @Override

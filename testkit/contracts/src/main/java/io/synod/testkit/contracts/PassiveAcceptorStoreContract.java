@@ -99,15 +99,14 @@ public abstract class PassiveAcceptorStoreContract extends PassiveFixture {
   void theFirstClusterThatClaimsTheAcceptorKeepsItIfThePluginKeepsIds() throws Exception {
     ClusterId first = new ClusterId(-7);
     try (PassiveAcceptorStore store = openByPlugin(ONE)) {
-      assertThat(store.claim(ClusterId.NONE)).isEqualTo(ClusterId.NONE);
-      assertThat(store.claim(first)).isEqualTo(first);
-      if (store.getClass().getMethod("claim", ClusterId.class).isDefault()) {
+      if (store.claim(ClusterId.NONE).isEmpty()) {
         return;
       }
+      assertThat(store.claim(first)).contains(first);
     }
     try (PassiveAcceptorStore other = openByPlugin(TWO)) {
-      assertThat(other.claim(new ClusterId(8))).isEqualTo(first);
-      assertThat(other.claim(ClusterId.NONE)).isEqualTo(first);
+      assertThat(other.claim(new ClusterId(8))).contains(first);
+      assertThat(other.claim(ClusterId.NONE)).contains(first);
     }
   }
 
