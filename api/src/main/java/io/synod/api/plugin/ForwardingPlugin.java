@@ -71,6 +71,11 @@ public abstract class ForwardingPlugin<P extends Plugin> implements Plugin {
   }
 
   @Override
+  public KeyScope scope(Setting<?> setting) {
+    return inner.scope(setting);
+  }
+
+  @Override
   public List<String> validate(Settings settings) {
     return inner.validate(settings);
   }
