@@ -31,7 +31,7 @@ class HostSimulationTest {
   private static final int SEEDS = 60;
 
   private static final String FOUND = """
-      incarnation-of-host       crash-at-start      3  1 OneHistory
+      incarnation-of-host       crash-at-start      1  1 OneHistory
       founder-returns           none                5  1 OneHistory
       old-host-goes-on          old-copy           15  1 OldHostStops
       missing-removes           none                1  1 Invariant

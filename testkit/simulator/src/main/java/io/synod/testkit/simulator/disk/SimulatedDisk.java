@@ -101,9 +101,13 @@ public final class SimulatedDisk implements RecordDisk {
     room -= room == Long.MAX_VALUE ? 0 : bytes;
   }
 
-  /** No force that begins from now on ends within that time. */
+  /** No force ends within that time, also not the one that is under way. */
   public void stall(long nanos) {
     stalledUntil = simulator.now() + nanos;
+    if (running != null) {
+      running = new Force(running.listener, running.fails);
+      complete(running, nanos);
+    }
   }
 
   /** Limits the free space to {@code bytes}. */
