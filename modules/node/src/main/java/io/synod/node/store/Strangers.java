@@ -34,6 +34,8 @@ public final class Strangers {
   private final NodeId self;
   private final Consumer<StoreEvent> events;
   private final Map<NodeId, Stranger> strangers = new TreeMap<>();
+  /** Empty nodes that take themselves for initial members; each is logged once. */
+  private final Set<NodeId> uninvited = new TreeSet<>();
   /** It stays until a restart: that the others are down again does not make this node right. */
   private Optional<String> secondCluster = Optional.empty();
   private Optional<String> problem = Optional.empty();
@@ -55,6 +57,11 @@ public final class Strangers {
 
   /** A message was not taken. An empty node, or one that has shown no log yet, is no stranger. */
   void refused(NodeId from, ClusterId theirs, ClusterId own, Message message) {
+    if (message instanceof StoreCheckMessage.AnnounceStore && active().member(from).isEmpty()
+        && uninvited.size() < MAX && uninvited.add(from)) {
+      layers.context().log().warn(from + " names itself in synod.members, but is no member of the"
+          + " cluster: add it with 'synod members add', or switch it off");
+    }
     boolean showsLog = message instanceof LogState state && !state.applied().equals(LogPoint.EMPTY);
     boolean shown = own.contradicts(theirs) || showsLog
         || message instanceof StoreCheckMessage.AnnounceCluster;
