@@ -194,6 +194,10 @@ class PlaygroundTest {
     shows("#violation", "TotalOrder is violated");
     String before = text("#about");
     browser.click(".message.vote text");
+    // A message that was sent before the picture begins, or to its own node, cannot be changed.
+    for (int step = 0; step < 50 && !text("#change").contains("Lose it"); step++) {
+      browser.press("ArrowRight");
+    }
     browser.click("#change button[value=lose]");
     shows("#now", "is lost");
     assertThat(text("#title")).isEqualTo("multi-paxos, seed 1");
