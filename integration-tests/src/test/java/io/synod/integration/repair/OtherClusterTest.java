@@ -179,10 +179,14 @@ class OtherClusterTest {
     for (int i = 0; i < 3; i++) {
       Directories.copy(directory.resolve("production" + i), directory.resolve("copy" + i));
     }
-    Node copy = found("copy", 0);
+    start(1, "copy");
+    Node copy = start(0, "copy");
     for (int done = 0; done < LogDigests.MAX + 2_000; done += 1_000) {
       Stream.generate(() -> copy.submit(NOTHING)).limit(1_000).toList()
           .forEach(OtherClusterTest::join);
+      if (done == 0) { // so that it has the first values of the copy by catch-up
+        join(start(2, "copy").submit(NOTHING));
+      }
     }
     join(((Node) running.get(2)).submit(NOTHING));
     stopAll();

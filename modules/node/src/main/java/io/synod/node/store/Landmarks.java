@@ -3,7 +3,6 @@ package io.synod.node.store;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.LogPoint;
-import io.synod.api.model.Phase1c;
 import io.synod.api.model.Value;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.storage.DurableRecord;
@@ -11,6 +10,7 @@ import io.synod.api.storage.DurableRecord.StoredSetting;
 import io.synod.replication.log.LogDigests;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -18,19 +18,23 @@ import java.util.TreeMap;
 /**
  * A few old digests of the log, with which a peer that is too far behind for {@link LogDigests} can
  * still be compared. The id of the cluster does not help there, because a copy of a cluster has the
- * same one. Two logs can only part where a new leader begins. So there is a landmark at the first
- * batch of each leader, and further ones so that the peer still knows the last one that it reaches.
+ * same one. Two logs can only part where a new leader begins. So landmarks lie among the first
+ * batches of each leader, and further ones so that a peer still knows the last that it reaches.
  */
 final class Landmarks {
   static final String STORED_AS = "synod.landmarks";
 
   private static final int EVERY = LogDigests.MAX / 2;
-  private static final int MAX = 256;
+  private static final int MAX = 512;
+  /** The first ones may still be of the leader before, above all at a node that catches up. */
+  private static final List<Long> MARKED_BATCHES = List.of(1L, 4L, 32L, 256L);
 
   private final ProtocolStack layers;
   private final LogDigests log;
   private final TreeMap<InstanceId, LogPoint> points = new TreeMap<>();
-  private Ballot marked = Ballot.BOTTOM;
+  private Ballot leader = Ballot.BOTTOM;
+  /** Those delivered since this node has heard of a decision of that leader. */
+  private long batches;
 
   Landmarks(ProtocolStack layers, LogDigests log) {
     this.layers = layers;
@@ -48,11 +52,13 @@ final class Landmarks {
 
   /** That value is now the last one of the log. */
   void delivered(InstanceId instance, Value value) {
-    Optional<Phase1c> begun = layers.acceptor().currentBallot().filter(
-        start -> !start.ballot().sameLeader(marked) && value.kind() == Value.Kind.BATCH
-            && instance.minus(start.firstUndecided()) >= start.safeValues().size());
-    if (begun.isPresent() || instance.number() % EVERY == 0) {
-      marked = begun.map(Phase1c::ballot).orElse(marked);
+    Ballot latest = layers.broadcast().highestDecidedBallot();
+    if (!latest.sameLeader(leader)) {
+      leader = latest;
+      batches = 0;
+    }
+    if (value.kind() == Value.Kind.BATCH && MARKED_BATCHES.contains(++batches)
+        || instance.number() % EVERY == 0) {
       add(log.last());
     }
   }
