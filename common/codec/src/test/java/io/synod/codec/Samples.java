@@ -160,7 +160,7 @@ final class Samples {
   private static List<Message> ofStores() {
     return List.of(
         new Labeled(new ClusterId(-3), new AnnounceStore(STORE)),
-        new StoreCheckMessage.AnnounceCluster(new ClusterId(-3), STORE, STORE),
+        new StoreCheckMessage.AnnounceCluster(new ClusterId(-3), STORE, Incarnation.PRESENT),
         new AnnounceStore(STORE), new KnownStore(STORE, STORE),
         new KnownStore(STORE, new Incarnation(Long.MIN_VALUE)), new StoreLost(STORE),
         new CompareSettings(new TreeMap<>()), new SettingsEqual(),
