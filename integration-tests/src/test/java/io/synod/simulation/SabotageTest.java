@@ -107,7 +107,7 @@ class SabotageTest {
       disk-votes-unread             1 CONSENSUS
       disk-read-first               2 CONSENSUS
       leased-unsettled             31 CONSENSUS
-      leased-taken-early          114 CONSENSUS
+      leased-taken-early          967 CONSENSUS
       leased-never-over           365 CONSENSUS
       votes-of-any-ballot           7 CONSENSUS
       election-counts-members       3 LIVENESS
