@@ -75,9 +75,7 @@ final class InheritedKeys {
 
   /** The settings of one replica. Nearly all replicas of a shape share the same object. */
   Settings of(ReplicaPlan plan, Settings shared) {
-    String skipped = SkippedCommand.allOf(host.settings()).stream()
-        .filter(skip -> skip.group().equals(HostedNode.skipName(plan)))
-        .map(skip -> skip.position().toString()).collect(Collectors.joining(","));
+    String skipped = SkippedCommand.positionsIn(host.settings(), HostedNode.skipName(plan));
     Settings own = skipped.isEmpty() ? shared : shared.with(ReplicationSettings.SKIP, skipped);
     return plan.group().isMaster() ? ofMaster(own) : own;
   }

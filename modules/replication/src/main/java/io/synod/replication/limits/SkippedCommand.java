@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -34,6 +35,12 @@ public record SkippedCommand(String group, LogPosition position) {
     String text = settings.get(ReplicationSettings.SKIP);
     return text.isBlank() ? List.of()
         : Arrays.stream(text.split(",")).map(SkippedCommand::parse).toList();
+  }
+
+  /** The value of the key for one group of a host that has these settings. */
+  public static String positionsIn(Settings host, String group) {
+    return allOf(host).stream().filter(skip -> skip.group.equals(group))
+        .map(skip -> skip.position.toString()).collect(Collectors.joining(","));
   }
 
   private static SkippedCommand parse(String text) {

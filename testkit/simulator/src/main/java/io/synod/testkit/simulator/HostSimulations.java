@@ -1,10 +1,11 @@
 package io.synod.testkit.simulator;
 
+import io.synod.testkit.simulator.host.HostCluster;
 import io.synod.testkit.simulator.host.HostGrowth;
 import io.synod.testkit.simulator.host.HostOptions;
 import io.synod.testkit.simulator.host.HostProgram;
-import io.synod.testkit.simulator.host.HostRun;
 import io.synod.testkit.simulator.machine.Application;
+import io.synod.testkit.simulator.run.SimulationRun;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,7 +35,8 @@ public final class HostSimulations {
   public static SimulationReport run(
       Simulation simulation, Application application, HostProgram program) {
     SimulationOptions options = simulation.application(application).options();
-    return new HostRun(options, options.hosts.orElseThrow()).run(program);
+    return new SimulationRun(
+        new HostCluster(options, options.hosts.orElseThrow(), Optional.of(program))).run();
   }
 
   /** Measures the hosts of that run without faults. */

@@ -3,12 +3,14 @@ package io.synod.testkit.simulator;
 import io.synod.api.transport.MessageCodec;
 import io.synod.election.lease.LeaseElectionPlugin;
 import io.synod.testkit.oracle.Observer;
-import io.synod.testkit.simulator.host.HostRun;
+import io.synod.testkit.simulator.host.HostCluster;
 import io.synod.testkit.simulator.machine.Application;
 import io.synod.testkit.simulator.node.DiskParts;
 import io.synod.testkit.simulator.node.SimulatedReplica;
-import io.synod.testkit.simulator.run.AbdSimulationRun;
+import io.synod.testkit.simulator.run.NodeCluster;
+import io.synod.testkit.simulator.run.RegisterCluster;
 import io.synod.testkit.simulator.run.SimulationRun;
+import io.synod.testkit.simulator.run.Subject;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.trace.TraceEvent;
 import java.util.ArrayList;
@@ -234,14 +236,18 @@ public final class Simulation {
   public SimulationReport run() {
     ClusterSizes.require(options.variant, options.nodes);
     try {
-      if (options.hosts.isPresent()) {
-        return new HostRun(options, options.hosts.get()).run();
-      }
-      return VariantTraits.of(options.variant).sharesMemory()
-          ? new AbdSimulationRun(options).run() : new SimulationRun(options).run();
+      return new SimulationRun(subject()).run();
     } catch (RuntimeException | Error e) {
       throw new IllegalStateException("the simulator itself failed with variant "
           + options.variant.name() + ", seed " + options.seed + ": " + e.getMessage(), e);
     }
+  }
+
+  private Subject subject() {
+    if (options.hosts.isPresent()) {
+      return new HostCluster(options, options.hosts.get(), Optional.empty());
+    }
+    return VariantTraits.of(options.variant).sharesMemory()
+        ? RegisterCluster.of(options) : new NodeCluster(options);
   }
 }

@@ -70,10 +70,6 @@ public final class SimulationOptions implements Cloneable {
     }
   }
 
-  public SimulationOptions withFaults(Set<FaultKind> kinds) {
-    return with(copy -> copy.faults = kinds);
-  }
-
   public Variant variant() {
     return variant;
   }

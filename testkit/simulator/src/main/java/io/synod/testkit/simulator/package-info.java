@@ -12,7 +12,7 @@
  *     {@code layer} are what nodes consist of.
  * <li>{@code node} has the processes.
  * <li>{@code fault} disturbs them, and {@code workload} sends them requests.
- * <li>{@code run} conducts one run, and {@code host} one of hosts with many groups.
+ * <li>{@code run} drives every run, and {@code host} adds hosts with many groups as a subject.
  * </ul>
  *
  * <p>May use its sub-packages, the algorithms, {@code codec}, {@code oracle}, {@code trace} and

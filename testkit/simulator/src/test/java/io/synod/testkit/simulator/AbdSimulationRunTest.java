@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.abd.AbdSettings;
 import io.synod.testkit.mutation.Mutants;
-import io.synod.testkit.simulator.run.AbdSimulationRun;
+import io.synod.testkit.simulator.run.RegisterCluster;
+import io.synod.testkit.simulator.run.SimulationRun;
 import io.synod.testkit.simulator.workload.AbdWorkload;
 import io.synod.testkit.simulator.world.EventSimulator;
 import java.util.EnumSet;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs of atomic registers, and what their optimisation saves. */
 class AbdSimulationRunTest {
-  private static AbdSimulationRun run(String completion, AbdWorkload load) {
+  private static RegisterCluster run(String completion, AbdWorkload load) {
     SimulationOptions options = new SimulationOptions(
         new Variants().abd().with(AbdSettings.COMPLETION, completion)).with(o -> {
           o.seed = 1;
@@ -25,14 +26,14 @@ class AbdSimulationRunTest {
           o.seconds = 10;
           o.faults = EnumSet.noneOf(FaultKind.class);
         });
-    return new AbdSimulationRun(options, load);
+    return new RegisterCluster(options, load);
   }
 
   /** The share of the reads that write their value back. */
   private static double writtenBack(String completion, double reads, int registers) {
-    AbdSimulationRun run = run(
+    RegisterCluster run = run(
         completion, new AbdWorkload(8, 4 * EventSimulator.MILLI, registers, reads, -1));
-    assertThat(run.run().violations()).isEmpty();
+    assertThat(new SimulationRun(run).run().violations()).isEmpty();
     return (double) run.statistics().propagations() / run.statistics().reads();
   }
 

@@ -115,6 +115,11 @@ public final class SimulatedDisk implements RecordDisk {
     room = bytes;
   }
 
+  /** Whether a fault limits the free space. */
+  public boolean isLimited() {
+    return room != Long.MAX_VALUE;
+  }
+
   /** Ends the lack of space. */
   public void free() {
     room = Long.MAX_VALUE;

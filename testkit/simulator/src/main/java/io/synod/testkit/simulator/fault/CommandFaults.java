@@ -1,8 +1,6 @@
 package io.synod.testkit.simulator.fault;
 
 import io.synod.testkit.simulator.FaultKind;
-import io.synod.testkit.simulator.machine.CheckedStateMachine;
-import io.synod.testkit.simulator.node.SimulatedNode;
 import io.synod.testkit.simulator.world.EventSimulator;
 
 /** Injects commands at which every replica stops until the operator has them skipped. */
@@ -21,10 +19,8 @@ final class CommandFaults implements FaultInjector {
   }
 
   private void submit() {
-    SimulatedNode node = context.any();
-    if (node.up()) {
+    if (context.any().submitBroken()) {
       context.count(FaultKind.BROKEN_COMMAND);
-      node.event(() -> node.machine().submit(CheckedStateMachine.broken(), node::heardOfBroken));
     }
   }
 }

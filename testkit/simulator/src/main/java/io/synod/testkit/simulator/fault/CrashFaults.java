@@ -1,7 +1,7 @@
 package io.synod.testkit.simulator.fault;
 
 import io.synod.testkit.simulator.FaultKind;
-import io.synod.testkit.simulator.node.SimulatedNode;
+import io.synod.testkit.simulator.node.SimulatedMachine;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
 
@@ -30,7 +30,7 @@ final class CrashFaults implements FaultInjector {
     }
   }
 
-  private boolean crash(FaultKind kind, SimulatedNode node) {
+  private boolean crash(FaultKind kind, SimulatedMachine node) {
     if (!node.up() || !context.budget().mayCrash(node.id())) {
       return false;
     }
@@ -40,7 +40,7 @@ final class CrashFaults implements FaultInjector {
   }
 
   /** Whether a later crash of that node is permitted; if so, it counts as planned. */
-  private boolean mayPlan(SimulatedNode node) {
+  private boolean mayPlan(SimulatedMachine node) {
     if (!node.up() || !context.budget().mayCrashLater(node.id())) {
       return false;
     }
@@ -49,14 +49,14 @@ final class CrashFaults implements FaultInjector {
   }
 
   private void planAtEffect() {
-    SimulatedNode node = context.any();
+    SimulatedMachine node = context.any();
     if (mayPlan(node)) {
-      node.effects().crashAfter(random.nextInt(STEPS_OF_A_TURN));
+      node.crashAfter(random.nextInt(STEPS_OF_A_TURN));
     }
   }
 
   private void planAtSnapshot() {
-    SimulatedNode node = context.any();
+    SimulatedMachine node = context.any();
     if (mayPlan(node)) {
       node.crashAtSnapshot(random.nextInt(2));
     }
@@ -64,7 +64,7 @@ final class CrashFaults implements FaultInjector {
 
   /** One crash now, and another one during the next start. */
   private void planAtStart() {
-    SimulatedNode node = context.any();
+    SimulatedMachine node = context.any();
     if (mayPlan(node)) {
       node.crashInStart(random.nextInt(1 + random.nextInt(STEPS_OF_A_TURN)));
       node.crash();
@@ -75,14 +75,14 @@ final class CrashFaults implements FaultInjector {
     long pause = 100 * EventSimulator.MILLI + random.exponential(300 * EventSimulator.MILLI);
     int first = context.anyIndex();
     for (int i = 0; i < context.size() * 2; i++) {
-      SimulatedNode node = context.nodes().get((first + i) % context.size());
+      SimulatedMachine node = context.nodes().get((first + i) % context.size());
       context.later(pause * i, () -> crash(FaultKind.RESTART_STORM, node));
     }
   }
 
   private void all() {
     boolean any = false;
-    for (SimulatedNode node : context.nodes()) {
+    for (SimulatedMachine node : context.nodes()) {
       if (node.up() && context.budget().mayCrash(node.id())) {
         any = true;
         node.crash();

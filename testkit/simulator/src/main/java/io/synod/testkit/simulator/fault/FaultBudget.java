@@ -2,7 +2,9 @@ package io.synod.testkit.simulator.fault;
 
 import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
+import io.synod.testkit.simulator.quorum.AllBut;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -26,6 +28,14 @@ public final class FaultBudget {
   public FaultBudget(QuorumSystem quorums, boolean stable) {
     this.quorums = quorums;
     this.stable = stable;
+  }
+
+  /** For machines with many replicas, whose groups count their own losses. */
+  public static FaultBudget asking(List<NodeId> machines, Predicate<NodeId> mayLose) {
+    FaultBudget budget = new FaultBudget(new AllBut(machines, 1), true);
+    budget.votesAgain(machine -> true);
+    budget.onlyWhile(lost -> lost.stream().allMatch(mayLose));
+    return budget;
   }
 
   /** Whether votes survive a crash. */

@@ -1,51 +1,45 @@
 package io.synod.testkit.simulator.fault;
 
 import io.synod.testkit.simulator.FaultKind;
-import io.synod.testkit.simulator.node.SimulatedNode;
+import io.synod.testkit.simulator.node.SimulatedMachine;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.FaultCounts;
 import io.synod.testkit.simulator.world.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * What all fault injectors of a run share: the nodes, random generators, time and counters. After
  * {@link #heal}, planned faults do not happen any more.
  */
-final class FaultContext {
+public final class FaultContext {
   private final EventSimulator simulator;
   private final SeededRandom random;
-  private final List<SimulatedNode> nodes;
+  private final List<? extends SimulatedMachine> nodes;
   private final FaultCounts counts;
   private final FaultBudget budget;
-  private final Predicate<String> injects;
+  private final FaultChoice choice;
+  private final int spacing;
   private final List<String> injected = new ArrayList<>();
   private final int wrongClocks;
   private final int firstWrong;
   private FaultKind starting;
   private boolean healed;
 
-  /**
-   * Single faults happen only if {@code injects} accepts their names.
-   *
-   * @param wrongClocks how many nodes may have a wrong wall clock; always the same nodes
-   */
-  FaultContext(
-      EventSimulator simulator, List<SimulatedNode> nodes, FaultCounts counts, FaultBudget budget,
-      Predicate<String> injects, int wrongClocks) {
-    this.wrongClocks = wrongClocks;
-    this.firstWrong = simulator.stream("wrong clocks").nextInt(nodes.size());
-    this.injects = injects;
+  FaultContext(EventSimulator simulator, FaultChoice choice, FaultTargets targets) {
     this.simulator = simulator;
-    this.random = simulator.stream("faults");
-    this.nodes = nodes;
-    this.counts = counts;
-    this.budget = budget;
+    this.choice = choice;
+    this.random = choice.random();
+    this.nodes = targets.machines();
+    this.counts = targets.disks().counts();
+    this.budget = targets.budget();
+    this.spacing = targets.spacing();
+    this.wrongClocks = targets.clocks().wrong();
+    this.firstWrong = simulator.stream("wrong clocks").nextInt(nodes.size());
   }
 
-  SeededRandom random() {
+  public SeededRandom random() {
     return random;
   }
 
@@ -57,7 +51,7 @@ final class FaultContext {
     return simulator;
   }
 
-  List<SimulatedNode> nodes() {
+  List<? extends SimulatedMachine> nodes() {
     return nodes;
   }
 
@@ -65,17 +59,17 @@ final class FaultContext {
     return nodes.size();
   }
 
-  int anyIndex() {
+  public int anyIndex() {
     return random.nextInt(nodes.size());
   }
 
-  SimulatedNode any() {
+  SimulatedMachine any() {
     return nodes.get(anyIndex());
   }
 
   /** The leader, or any node if there is none. */
   int leaderIndex() {
-    for (SimulatedNode node : nodes) {
+    for (SimulatedMachine node : nodes) {
       if (node.leading()) {
         return node.index();
       }
@@ -84,19 +78,19 @@ final class FaultContext {
   }
 
   /** Changes the wall clock of that node, if it is one of those whose clocks may be wrong. */
-  void setClock(SimulatedNode node, long byMillis) {
+  void setClock(SimulatedMachine node, long byMillis) {
     if ((node.index() - firstWrong + nodes.size()) % nodes.size() < wrongClocks) {
       node.clock().jumpWall(byMillis);
     }
   }
 
   /** One of the nodes whose clocks may be wrong, running or not. */
-  Optional<SimulatedNode> anyWithWrongClock() {
+  Optional<SimulatedMachine> anyWithWrongClock() {
     return wrongClocks == 0 ? Optional.empty()
         : Optional.of(nodes.get((firstWrong + random.nextInt(wrongClocks)) % nodes.size()));
   }
 
-  void count(FaultKind kind) {
+  public void count(FaultKind kind) {
     counts.add(kind);
   }
 
@@ -119,10 +113,15 @@ final class FaultContext {
   }
 
   /** Runs {@code fault} repeatedly, at a rate drawn around {@code mean}. */
-  void every(long mean, Runnable fault) {
+  public void every(long mean, Runnable fault) {
     String kind = starting.label();
     SeededRandom times = simulator.stream("times of " + kind);
-    again(kind, 1, times, new Recurring(mean / 2 + times.nextLong(2 * mean), fault));
+    again(kind, 1, times, new Recurring(spaced(mean / 2 + times.nextLong(2 * mean)), fault));
+  }
+
+  /** A time between faults, at the pace of the subject. */
+  long spaced(long nanos) {
+    return spacing * nanos;
   }
 
   private record Recurring(long mean, Runnable injection) {}
@@ -135,7 +134,7 @@ final class FaultContext {
   }
 
   private void inject(String name, Runnable injection) {
-    if (injects.test(name)) {
+    if (choice.options().injects(name)) {
       injected.add(name);
       simulator.observer().fault(name);
       simulator.restart(random, name);
@@ -144,7 +143,7 @@ final class FaultContext {
   }
 
   /** Runs {@code step} after a delay, unless all faults have ended by then. */
-  void later(long delay, Runnable step) {
+  public void later(long delay, Runnable step) {
     simulator.after(delay, () -> {
       if (!healed) {
         step.run();

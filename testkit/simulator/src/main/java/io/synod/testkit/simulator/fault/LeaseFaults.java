@@ -3,7 +3,7 @@ package io.synod.testkit.simulator.fault;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.network.LinkSet;
 import io.synod.testkit.simulator.network.NetworkFaults;
-import io.synod.testkit.simulator.node.SimulatedNode;
+import io.synod.testkit.simulator.node.SimulatedMachine;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
 import java.util.function.IntConsumer;
@@ -13,7 +13,7 @@ import java.util.function.IntConsumer;
  * whose clocks are the fastest, while clients continue to send requests to it. Answers reach the
  * holder slowly, so that it learns late of leases that were granted early.
  */
-final class LeaseFaults implements FaultInjector {
+public final class LeaseFaults implements FaultInjector {
   private static final long PACE = 3 * EventSimulator.SECOND;
   private static final long DELAY = 100 * EventSimulator.MILLI;
   private static final long READS = 8 * EventSimulator.MILLI;
@@ -26,7 +26,8 @@ final class LeaseFaults implements FaultInjector {
   private final IntConsumer leaseRead;
 
   /** Clocks are wrong by up to {@code percent}; {@code leaseRead} makes a client read at a node. */
-  LeaseFaults(FaultContext context, NetworkFaults network, int percent, IntConsumer leaseRead) {
+  public LeaseFaults(
+      FaultContext context, NetworkFaults network, int percent, IntConsumer leaseRead) {
     this.context = context;
     this.random = context.random();
     this.reads = context.simulator().stream("reads under leases");
@@ -39,7 +40,7 @@ final class LeaseFaults implements FaultInjector {
   public void start(FaultKind kind) {
     if (kind == FaultKind.LEASE_CUT) {
       context.every(PACE, () -> context.nodes().stream()
-          .filter(SimulatedNode::leading).findFirst().ifPresent(this::begin));
+          .filter(SimulatedMachine::leading).findFirst().ifPresent(this::begin));
     }
   }
 
@@ -47,13 +48,13 @@ final class LeaseFaults implements FaultInjector {
    * First clocks drift apart and answers become slow; then requests of the holder are lost; at last
    * answers, too.
    */
-  private void begin(SimulatedNode holder) {
+  private void begin(SimulatedMachine holder) {
     context.count(FaultKind.LEASE_CUT);
     context.setClock(holder, random.nextLong(-3_600_000, 3_600_000));
     long delay = random.exponential(DELAY);
     LinkSet out = new LinkSet();
     LinkSet back = new LinkSet();
-    for (SimulatedNode other : context.nodes()) {
+    for (SimulatedMachine other : context.nodes()) {
       other.clock().rate(other == holder ? 1 - drift : 1 + drift);
       out.add(holder.index(), other.index());
       back.add(other.index(), holder.index());
@@ -78,7 +79,7 @@ final class LeaseFaults implements FaultInjector {
     links.links().forEach(link -> network.slow(link.from(), link.to(), delay));
   }
 
-  private void readUntil(long end, SimulatedNode holder) {
+  private void readUntil(long end, SimulatedMachine holder) {
     if (context.simulator().now() < end) {
       if (holder.leading()) {
         leaseRead.accept(holder.index());

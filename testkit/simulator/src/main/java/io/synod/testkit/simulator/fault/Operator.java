@@ -1,7 +1,7 @@
 package io.synod.testkit.simulator.fault;
 
 import io.synod.api.model.NodeId;
-import io.synod.testkit.simulator.node.SimulatedNode;
+import io.synod.testkit.simulator.node.SimulatedMachine;
 import io.synod.testkit.simulator.node.StopReason;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
@@ -22,7 +22,7 @@ final class Operator {
 
   private final EventSimulator simulator;
   private final SeededRandom random;
-  private final Consumer<SimulatedNode> empty;
+  private final Consumer<SimulatedMachine> empty;
   private final StopReason[] whyDown;
   private final boolean restarts;
   /** Commands at which replicas have stopped. They must be skipped. */
@@ -36,7 +36,8 @@ final class Operator {
    * @param restarts whether it starts nodes again while faults continue
    * @param empty deletes the content of a node's disk
    */
-  Operator(EventSimulator simulator, int nodes, boolean restarts, Consumer<SimulatedNode> empty) {
+  Operator(
+      EventSimulator simulator, int nodes, boolean restarts, Consumer<SimulatedMachine> empty) {
     this.simulator = simulator;
     this.restarts = restarts;
     this.random = simulator.stream("operator");
@@ -45,7 +46,7 @@ final class Operator {
   }
 
   /** A node has stopped. */
-  void stopped(SimulatedNode node, StopReason why) {
+  void stopped(SimulatedMachine node, StopReason why) {
     whyDown[node.index()] = why;
     if (why == StopReason.CANNOT_APPLY) {
       broken.add(node.failedAt());
@@ -62,7 +63,7 @@ final class Operator {
     return why == StopReason.DAMAGED || why == StopReason.REFUSED || why == StopReason.OLD_COPY;
   }
 
-  private void bringUp(SimulatedNode node) {
+  private void bringUp(SimulatedMachine node) {
     if (node.up() || keptDown.contains(node.id())) {
       return;
     }
@@ -78,18 +79,18 @@ final class Operator {
   }
 
   /** Does not start that node until {@link #release} or {@link #heal}. */
-  void keepDown(SimulatedNode node) {
+  void keepDown(SimulatedMachine node) {
     keptDown.add(node.id());
   }
 
   /** Starts a node that was kept down. */
-  void release(SimulatedNode node) {
+  void release(SimulatedMachine node) {
     keptDown.remove(node.id());
     bringUp(node);
   }
 
   /** Starts all nodes that are down, and from now on starts stopped nodes at once. */
-  void heal(Iterable<SimulatedNode> nodes) {
+  void heal(Iterable<? extends SimulatedMachine> nodes) {
     healed = true;
     keptDown.clear();
     nodes.forEach(this::bringUp);

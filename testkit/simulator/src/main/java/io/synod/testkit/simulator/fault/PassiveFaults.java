@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Injects faults of passive acceptors and of the connections to them. */
-final class PassiveFaults implements FaultInjector {
+public final class PassiveFaults implements FaultInjector {
   private static final long ABSENT = EventSimulator.SECOND;
 
   private final FaultContext context;
   private final SimulatedPassiveAcceptors passives;
   private final SeededRandom random;
 
-  PassiveFaults(FaultContext context, SimulatedPassiveAcceptors passives) {
+  public PassiveFaults(FaultContext context, SimulatedPassiveAcceptors passives) {
     this.context = context;
     this.passives = passives;
     this.random = context.random();

@@ -28,11 +28,13 @@ import java.util.function.Function;
 public final class SettingsFaults implements FaultInjector {
   private final FaultContext context;
   private final SeededRandom random;
+  private final List<SimulatedNode> nodes;
   private final Variant variant;
   private final Function<Variant, NodeProcess.Factory> processes;
 
-  SettingsFaults(
-      FaultContext context, Variant variant, Function<Variant, NodeProcess.Factory> processes) {
+  public SettingsFaults(FaultContext context, List<SimulatedNode> nodes, Variant variant,
+      Function<Variant, NodeProcess.Factory> processes) {
+    this.nodes = nodes;
     this.context = context;
     this.random = context.random();
     this.variant = variant;
@@ -48,7 +50,7 @@ public final class SettingsFaults implements FaultInjector {
 
   /** Only a store with a vote: a new one compares its settings with its peers instead. */
   private void restart() {
-    SimulatedNode node = context.any();
+    SimulatedNode node = nodes.get(context.anyIndex());
     if (node.votes() && context.budget().mayCrash(node.id())) {
       context.count(FaultKind.OTHER_SETTINGS);
       boolean named = node.eras().configurations().values().stream()

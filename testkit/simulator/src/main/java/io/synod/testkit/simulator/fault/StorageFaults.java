@@ -1,16 +1,15 @@
 package io.synod.testkit.simulator.fault;
 
-import io.synod.testkit.oracle.ballot.OldCopyRejected;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.disk.DiskFaults;
-import io.synod.testkit.simulator.disk.SimulatedDisk;
 import io.synod.testkit.simulator.network.LinkSet;
 import io.synod.testkit.simulator.network.NetworkFaults;
-import io.synod.testkit.simulator.node.SimulatedNode;
+import io.synod.testkit.simulator.node.SimulatedMachine;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.IntFunction;
 
 /**
  * Injects disk faults: data is lost, refused, delayed or damaged. Damage beyond a crash needs the
@@ -28,16 +27,15 @@ final class StorageFaults implements FaultInjector {
   private final DiskFaults disks;
   private final NetworkFaults network;
   private final SeededRandom random;
-  private final OldCopyRejected copies;
+  private final IntFunction<Store> stores;
   private final Set<Integer> damaged = new TreeSet<>();
   private final Set<Integer> restored = new TreeSet<>();
 
-  StorageFaults(
-      FaultContext context, DiskFaults disks, NetworkFaults network, OldCopyRejected copies) {
+  StorageFaults(FaultContext context, FaultTargets targets) {
     this.context = context;
-    this.disks = disks;
-    this.network = network;
-    this.copies = copies;
+    this.disks = targets.disks();
+    this.network = targets.network();
+    this.stores = targets.stores();
     this.random = context.random();
   }
 
@@ -68,19 +66,19 @@ final class StorageFaults implements FaultInjector {
   }
 
   private void fill() {
-    SimulatedNode node = context.any();
-    node.disk().fill(random.nextInt(SPACE_LEFT));
-    context.later(random.exponential(2 * EventSimulator.SECOND), node.disk()::free);
+    SimulatedMachine node = context.any();
+    store(node).disk().fill(random.nextInt(SPACE_LEFT));
+    context.later(random.exponential(2 * EventSimulator.SECOND), store(node).disk()::free);
   }
 
   /** A journal is read only at a start, so half of the affected nodes crash at once. */
   private void hurt(FaultKind kind) {
-    SimulatedNode node = context.any();
+    SimulatedMachine node = context.any();
     if (!node.up() || damaged.contains(node.index()) || !context.budget().damage(node.id())) {
       return;
     }
     boolean hurt = kind == FaultKind.BIT_FLIP
-        ? node.disk().flipBit() : node.disk().loseSector();
+        ? store(node).flipBit() : store(node).loseSector();
     if (hurt) {
       context.count(kind);
       damaged.add(node.index());
@@ -97,7 +95,7 @@ final class StorageFaults implements FaultInjector {
   }
 
   /** Crashes that node and deletes its store; false if it is down or must not lose its store. */
-  boolean wipe(SimulatedNode node) {
+  boolean wipe(SimulatedMachine node) {
     boolean may = node.up() && context.budget().damage(node.id());
     if (may) {
       node.crash();
@@ -108,16 +106,16 @@ final class StorageFaults implements FaultInjector {
 
   /** Makes a copy and restores it some time later. */
   private void copy() {
-    SimulatedNode node = context.any();
+    SimulatedMachine node = context.any();
     if (!node.up()) {
       return;
     }
-    SimulatedDisk.Copy copy = node.disk().copy();
+    Store.OldCopy copy = store(node).copy();
     boolean unseen = random.chance(UNSEEN_COPIES);
     LinkSet later = unseen ? half(node.index(), false) : new LinkSet();
     LinkSet before = unseen ? half(node.index(), true) : new LinkSet();
     network.cut(before);
-    context.later(random.exponential(EventSimulator.SECOND), () -> {
+    context.later(random.exponential(context.spaced(EventSimulator.SECOND)), () -> {
       network.join(before);
       if (putBack(node, copy)) {
         network.cut(later);
@@ -147,29 +145,31 @@ final class StorageFaults implements FaultInjector {
   }
 
   /** Restores the copy; false if the node has a new store by now, or must not lose its store. */
-  private boolean putBack(SimulatedNode node, SimulatedDisk.Copy copy) {
-    boolean may = copy.incarnation().equals(node.disk().incarnation())
+  private boolean putBack(SimulatedMachine node, Store.OldCopy copy) {
+    boolean may = copy.fits().getAsBoolean()
         && !damaged.contains(node.index()) && context.budget().damage(node.id());
     if (may) {
       context.count(FaultKind.OLD_COPY);
       node.crash();
-      node.disk().restore(copy);
-      copies.putBack(node.id());
+      copy.putBack().run();
       restored.add(node.index());
     }
     return may;
   }
 
   /** The store of that node was deleted, and the new one may be damaged again. */
-  void emptied(SimulatedNode node) {
-    node.disk().wipe();
-    copies.emptied(node.id());
+  void emptied(SimulatedMachine node) {
+    store(node).wipe();
     damaged.remove(node.index());
     restored.remove(node.index());
   }
 
   /** Whether the store of that node is neither damaged nor an old copy. */
-  boolean isSound(SimulatedNode node) {
+  boolean isSound(SimulatedMachine node) {
     return !damaged.contains(node.index()) && !restored.contains(node.index());
+  }
+
+  private Store store(SimulatedMachine node) {
+    return stores.apply(node.index());
   }
 }

@@ -1,7 +1,7 @@
 package io.synod.testkit.simulator.fault;
 
 import io.synod.testkit.simulator.FaultKind;
-import io.synod.testkit.simulator.node.SimulatedNode;
+import io.synod.testkit.simulator.node.SimulatedMachine;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
 
@@ -50,7 +50,7 @@ final class TimingFaults implements FaultInjector {
     context.any().pause(nanos);
   }
 
-  private void setClock(SimulatedNode node) {
+  private void setClock(SimulatedMachine node) {
     if (!node.up() && !setWhileDown) {
       return;
     }
@@ -60,7 +60,7 @@ final class TimingFaults implements FaultInjector {
   }
 
   private void slowLoops() {
-    for (SimulatedNode node : context.nodes()) {
+    for (SimulatedMachine node : context.nodes()) {
       context.count(FaultKind.SLOW_LOOP);
       node.turnCost(random.nextLong(2 * EventSimulator.MILLI) + 1);
     }
@@ -68,7 +68,7 @@ final class TimingFaults implements FaultInjector {
 
   private void drift(FaultKind kind, double rate) {
     context.count(kind);
-    SimulatedNode node = context.any();
+    SimulatedMachine node = context.any();
     node.clock().rate(rate);
     context.setClock(node, random.nextLong(-HOUR, HOUR));
     if (kind == FaultKind.CLOCK_BEYOND) {

@@ -1,11 +1,13 @@
 package io.synod.testkit.simulator.host;
 
+import io.synod.api.plugin.Settings;
 import io.synod.api.storage.Journal;
 import io.synod.host.HostContext;
 import io.synod.host.ReplicaPlan;
 import io.synod.host.directory.Directory;
 import io.synod.host.directory.Order;
 import io.synod.node.peers.PeerNetwork;
+import io.synod.replication.limits.SkippedCommand;
 import io.synod.testkit.simulator.Alteration;
 import io.synod.testkit.simulator.NodeParts;
 
@@ -50,5 +52,10 @@ public interface HostAlteration extends Alteration {
   /** Whether the host collects the garbage of its journals. */
   default boolean collects() {
     return true;
+  }
+
+  /** The commands that a replica of that group skips, at a host with these settings. */
+  default String skipped(Settings host, String group) {
+    return SkippedCommand.positionsIn(host, group);
   }
 }

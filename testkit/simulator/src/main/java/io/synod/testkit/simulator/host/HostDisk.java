@@ -67,6 +67,7 @@ final class HostDisk {
   }
 
   void heal() {
+    main.stall(0);
     main.heal();
     cold.heal();
   }

@@ -38,7 +38,7 @@ public record HostGrowth(int hosts, int groups, long setup, Phase idle, Phase fa
     recovery.run();
     long setup = world.master.commands();
     Phase idle = measure(world, IDLE_SECONDS);
-    world.hosts.get(hosts.hosts() - 1).crash(Long.MAX_VALUE / 2);
+    world.hosts.get(hosts.hosts() - 1).crash();
     Phase failure = measure(world, FAILURE_SECONDS);
     if (world.hasEnded()) {
       throw new IllegalStateException(world.simulator.violations().get(0).toString());

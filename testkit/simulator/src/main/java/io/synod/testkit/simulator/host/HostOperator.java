@@ -21,6 +21,8 @@ import java.util.stream.IntStream;
 /** Creates, deletes and moves groups, drains and adds hosts, and lets clients come and go. */
 final class HostOperator {
   private static final long BETWEEN_CHANGES = 2 * EventSimulator.SECOND;
+  /** The further host joins within this time, or else when the faults end. */
+  private static final long JOINS = 15 * EventSimulator.SECOND;
   private static final long BUSY = 2 * EventSimulator.SECOND;
   private static final long IDLE = 8 * EventSimulator.SECOND;
 
@@ -39,7 +41,7 @@ final class HostOperator {
     this.firstVariant = random.nextInt(world.options.variants().size());
   }
 
-  private static String name(int group) {
+  static String name(int group) {
     return "g" + (group + 1);
   }
 
@@ -48,8 +50,8 @@ final class HostOperator {
     IntStream.range(0, world.options.groups()).forEach(this::create);
   }
 
-  /** Goes on with changes for that time. */
-  void start(long nanos) {
+  /** Goes on with changes until {@link #finish}. */
+  void start() {
     world.onGroup(group -> group.workload().ifPresent(clients -> {
       clients.start();
       if (finished) {
@@ -58,7 +60,7 @@ final class HostOperator {
         alternate(clients, random.nextBoolean());
       }
     }));
-    world.simulator.after(random.nextLong(nanos), world.hosts.get(world.options.hosts())::start);
+    world.simulator.after(random.nextLong(JOINS), world.hosts.get(world.options.hosts())::start);
     createAll();
     changeLater();
   }

@@ -62,7 +62,6 @@ final class HostWorld implements SimulatedNetwork.Receiver {
   private final Map<NodeId, SimulatedHost> byName = new HashMap<>();
   private Tap tap = (from, to, message) -> {};
   private Consumer<SimulatedGroup> onGroup = group -> {};
-  private long crashes;
 
   /** Sees each message that a host sends. */
   interface Tap {
@@ -158,12 +157,9 @@ final class HostWorld implements SimulatedNetwork.Receiver {
     hosts.get(to).running().ifPresent(host -> host.ask(core -> core.onDown(name(by))));
   }
 
-  void crashed() {
-    crashes++;
-  }
-
-  long crashes() {
-    return crashes;
+  /** The group whose clients never rest, if it exists. */
+  Optional<SimulatedGroup> busyGroup() {
+    return master.entries().group(HostOperator.name(0)).map(this::group);
   }
 
   void runFor(long nanos) {

@@ -12,6 +12,7 @@ import io.synod.host.ReplicaPlan;
 import io.synod.host.directory.HostEntry;
 import io.synod.host.replica.Liveness;
 import io.synod.node.store.StoreRefusedException;
+import io.synod.replication.limits.SkippedCommand;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.node.Failures;
 import io.synod.testkit.simulator.world.CrashSignal;
@@ -42,6 +43,7 @@ final class RunningHost implements HostContext.Environment {
   private Optional<Arrived> arriving = Optional.empty();
   private Liveness liveness = Liveness.UNKNOWN;
   private int stepsToCrash = -1;
+  private FaultKind crashKind = FaultKind.CRASH_AT_EFFECT;
   private int stepsInHousekeeping = -1;
   private long afterCreation = -1;
 
@@ -61,7 +63,7 @@ final class RunningHost implements HostContext.Environment {
   RunningHost(HostWorld world, SimulatedHost host) {
     this.world = world;
     this.host = host;
-    this.loop = new SimulatedLoop(world.simulator, world.pace, tasks -> guarded(tasks::run));
+    this.loop = host.newLoop(tasks -> guarded(tasks::run));
   }
 
   void boot(RandomGenerator random) {
@@ -92,11 +94,13 @@ final class RunningHost implements HostContext.Environment {
     try {
       task.run();
     } catch (CrashSignal planned) {
-      host.crash();
+      host.crashAsPlanned(planned.kind());
     } catch (StorageException | HostStoppedException refusal) {
       host.refusesToRun(refusal.getMessage());
     } catch (RuntimeException | Error broken) {
-      Failures.report(world.simulator, world.findings, who, broken);
+      if (!(broken.getCause() instanceof StorageException && disk().main().isLimited())) {
+        Failures.report(world.simulator, world.findings, who, broken);
+      }
       host.crash();
     }
   }
@@ -130,8 +134,16 @@ final class RunningHost implements HostContext.Environment {
     });
   }
 
+  /** A replica has stopped at that command. The operator notices it, and restarts the host. */
+  void cannotApply(SkippedCommand command) {
+    world.log(() -> name() + " cannot apply " + command);
+    world.simulator.after(world.pace.exponential(EventSimulator.SECOND),
+        () -> guarded(() -> host.stopAt(command.toString())));
+  }
+
   /** Plans a crash so many operations on the disk from now. */
-  void crashAfter(int steps) {
+  void crashAfter(int steps, FaultKind kind) {
+    crashKind = kind;
     stepsToCrash = steps;
     stepsInHousekeeping = -1;
   }
@@ -147,19 +159,19 @@ final class RunningHost implements HostContext.Environment {
   }
 
   void heal() {
-    crashAfter(-1);
+    crashAfter(-1, crashKind);
     afterCreation = -1;
   }
 
   void housekeeping() {
     if (stepsInHousekeeping >= 0) {
-      crashAfter(stepsInHousekeeping);
+      crashAfter(stepsInHousekeeping, FaultKind.CRASH_AT_SNAPSHOT);
     }
   }
 
   void crashPoint() {
     if (stepsToCrash >= 0 && stepsToCrash-- == 0) {
-      throw new CrashSignal(FaultKind.CRASH_AT_EFFECT);
+      throw new CrashSignal(crashKind);
     }
   }
 
@@ -219,7 +231,8 @@ final class RunningHost implements HostContext.Environment {
     host.starts(plan);
     if (plan.fresh() && afterCreation >= 0) {
       disk().main().stall(afterCreation + 1);
-      world.simulator.after(afterCreation, () -> guarded(host::crash));
+      world.simulator.after(
+          afterCreation, () -> guarded(() -> host.crashAsPlanned(FaultKind.CRASH_AT_START)));
     }
     RunningReplica replica = new RunningReplica(world, this, plan);
     replicas.put(plan.copy().number(), replica);
@@ -245,6 +258,10 @@ final class RunningHost implements HostContext.Environment {
   /** Those that run. */
   List<RunningReplica> replicas() {
     return replicas.values().stream().filter(replica -> replica.loop().runs()).toList();
+  }
+
+  SimulatedHost machine() {
+    return host;
   }
 
   SimulatedLoop loop() {

@@ -15,12 +15,19 @@ import io.synod.host.directory.Copy;
 import io.synod.host.replica.HostedReplica;
 import io.synod.node.peers.PeerNetwork;
 import io.synod.node.store.StoreRefusedException;
+import io.synod.replication.apply.ApplyFailedException;
+import io.synod.replication.limits.ReplicationSettings;
+import io.synod.replication.limits.SkippedCommand;
+import io.synod.replication.log.LogPosition;
 import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.oracle.ReplicaState;
 import io.synod.testkit.simulator.AlteredParts;
 import io.synod.testkit.simulator.NodeInputs;
 import io.synod.testkit.simulator.NodeProcess;
+import io.synod.testkit.simulator.Variant;
+import io.synod.testkit.simulator.machine.BrokenCommand;
 import io.synod.testkit.simulator.machine.CheckedStateMachine;
+import io.synod.testkit.simulator.node.Failures;
 import io.synod.testkit.simulator.node.SimulatedEffects;
 import io.synod.testkit.simulator.node.SimulatedReplica;
 import io.synod.testkit.simulator.node.SimulatedSnapshots;
@@ -41,6 +48,7 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
   private final ReplicaPlan plan;
   private final SimulatedGroup group;
   private final HostDisk.Stored stored;
+  private final Variant variant;
   private final NodeRun run;
   private final SimulatedLoop loop;
   private final HostedReplica replica;
@@ -61,9 +69,12 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
     this.host = host;
     this.plan = plan;
     this.group = world.group(plan.group());
+    this.variant = host.machine().configured(group.variant()).with(ReplicationSettings.SKIP,
+        world.alteration.skipped(
+            world.settings.with(ReplicationSettings.SKIP, host.machine().skipped()), skipName()));
     this.stored = host.disk().of(group, plan.copy());
     this.run = group.nextRun(plan);
-    this.loop = new SimulatedLoop(world.simulator, world.pace, this::turn);
+    this.loop = host.machine().newLoop(this::turn);
     this.replica = new HostedReplica(plan.link(), host.clock(), loop.timers(host.clock()));
     this.machine = plan.master().isPresent() ? Optional.empty() : Optional.of(group.machine(run));
     group.observer().started(run);
@@ -73,11 +84,11 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
   private void boot() throws StorageException {
     records = new ReplicaRecords(host.storage().view(plan.copy().number(), stored.journal()));
     effects = new SimulatedEffects(run, records, world.codec, group.observer(), this);
-    AlteredParts parts = AlteredParts.of(group.variant(), inputs(),
+    AlteredParts parts = AlteredParts.of(variant, inputs(),
         sound -> world.alteration.replica(world.options.alteration().apply(sound), plan))
         .observed();
     SimulatedReplica node =
-        SimulatedReplica.of(group.variant(), parts, world.alteration.peers(new PeerNetwork() {
+        SimulatedReplica.of(variant, parts, world.alteration.peers(new PeerNetwork() {
           @Override
           public boolean keepsStrangersOut() {
             return true;
@@ -105,7 +116,7 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
     NodeContext context = new NodeContext(run.node(), run.incarnation(),
         world.shapes.initial(plan), effects, host.clock(), replica.timers(),
         simulator.stream("replica " + run), line -> world.log(() -> this + ": " + line),
-        group.variant().settings());
+        variant.settings());
     Snapshots snapshots = new SimulatedSnapshots(stored.snapshots(),
         (delay, turn) -> simulator.after(delay, () -> loop.post(turn)), host::crashPoint,
         Long.MAX_VALUE);
@@ -140,8 +151,27 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
       } catch (StoreRefusedException refused) {
         end(Optional.of(refused));
         host.refused(this, refused);
+      } catch (ApplyFailedException failed) {
+        cannotApply(failed);
       }
     });
+  }
+
+  private void cannotApply(ApplyFailedException failed) {
+    end(Optional.of(failed.in(skipName())));
+    if (failed.getCause() instanceof BrokenCommand) {
+      host.cannotApply(new SkippedCommand(skipName(), LogPosition.parse(failed.position())));
+    } else {
+      Failures.report(world.simulator, group, run, failed.getCause());
+    }
+  }
+
+  private String skipName() {
+    return SkippedCommand.group(plan.group().id().name(), plan.group().token());
+  }
+
+  void submitBroken() {
+    loop.post(() -> BrokenCommand.submit(process.machine(), run.node(), group));
   }
 
   @Override

@@ -77,6 +77,9 @@ final class SimulatedGroup implements ViolationReporter {
     List<Observer> all = new ArrayList<>(List.of(firsts, copies, eras));
     all.addAll(Oracles.all(this, ledger, variant.quorums(initial)));
     this.observer = new Observers(all);
+    if (world.load.filter(load -> !load.clocksHold()).isPresent()) {
+      observer.clocksBreakBound();
+    }
     this.machines = MachineObservers.oracles(this, world.application.model());
     List<GroupEndpoint> endpoints = IntStream.range(0, first.shape().roles().size())
         .mapToObj(i -> new GroupEndpoint(world, this, i)).toList();
@@ -142,6 +145,14 @@ final class SimulatedGroup implements ViolationReporter {
   List<Copy> serving() {
     return entry().stream().flatMap(entry -> entry.layout().all().stream())
         .filter(copy -> auxiliaries.isEmpty() || !auxiliaries.contains(copy.id())).toList();
+  }
+
+  /** Makes a client read under the lease at that host. */
+  void leaseRead(NodeId host) {
+    List<NodeId> hosts = serving().stream().map(Copy::host).toList();
+    int endpoint = hosts.size() - 1 - hosts.indexOf(host);
+    workload.filter(any -> endpoint < first.shape().roles().size())
+        .ifPresent(clients -> clients.leaseRead(endpoint));
   }
 
   /** The next leader reads each era from the complete one on, so their copies must stay. */

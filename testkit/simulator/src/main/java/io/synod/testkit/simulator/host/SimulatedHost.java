@@ -3,25 +3,30 @@ package io.synod.testkit.simulator.host;
 import io.synod.api.model.NodeId;
 import io.synod.api.transport.PeerAddress;
 import io.synod.host.ReplicaPlan;
+import io.synod.testkit.simulator.FaultKind;
+import io.synod.testkit.simulator.NodeProcess;
+import io.synod.testkit.simulator.Variant;
+import io.synod.testkit.simulator.node.SimulatedMachine;
+import io.synod.testkit.simulator.node.StopReason;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
-import io.synod.testkit.simulator.world.SimulatedClock;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
-/** One host with all its restarts, and the operator who starts it again, or empties it. */
-final class SimulatedHost {
-  private static final long USUAL_DOWN = 700 * EventSimulator.MILLI;
+/** One host with all its restarts. */
+final class SimulatedHost extends SimulatedMachine {
+  /** The operations on the disk in a collection of the journal, or in a removal. */
+  private static final int HOUSEKEEPING_STEPS = 12;
   private static final int ZONES = 3;
 
   private final HostWorld world;
-  private final int index;
-  private final NodeId name;
   private final HostDisk disk;
-  private final SimulatedClock clock;
   private final SeededRandom random;
   /** Since its directory was last replaced. Only these groups can rely on an old copy. */
   private final Set<SimulatedGroup> votedIn = new LinkedHashSet<>();
@@ -29,6 +34,10 @@ final class SimulatedHost {
   private Optional<RunningHost> running = Optional.empty();
   private Content content = Content.SOUND;
   private int starts;
+  private int startStepsToCrash = -1;
+  private long turnCost;
+  /** How the configuration file of the current run changes the variants; usually empty. */
+  private Optional<UnaryOperator<Variant>> file = Optional.empty();
 
   /** What has happened to the directory. */
   enum Content {
@@ -40,65 +49,152 @@ final class SimulatedHost {
   }
 
   SimulatedHost(HostWorld world, int index, SortedMap<NodeId, PeerAddress> founders) {
+    super(world.simulator, index, HostWorld.name(index));
     this.world = world;
-    this.index = index;
-    this.name = HostWorld.name(index);
     this.founders = founders;
-    this.disk = new HostDisk(world, name.name());
-    this.random = world.simulator.stream("host " + name);
-    this.clock = new SimulatedClock(world.simulator, random.nextLong(1L << 40));
+    this.disk = new HostDisk(world, id().name());
+    this.random = world.simulator.stream("host " + id());
   }
 
   /** Does nothing if it runs. */
-  void start() {
+  @Override
+  public void start() {
     if (running.isEmpty()) {
       starts++;
-      world.log(() -> name + " starts");
-      world.network.restarted(index);
+      world.log(() -> id() + " starts");
+      world.network.restarted(index());
       running = Optional.of(new RunningHost(world, this));
-      running.get().boot(world.simulator.stream("host " + name + " start " + starts));
+      running.get().crashAfter(startStepsToCrash, FaultKind.CRASH_AT_START);
+      startStepsToCrash = -1;
+      running.get().boot(world.simulator.stream("host " + id() + " start " + starts));
     }
   }
 
-  void crash() {
-    crash(random.exponential(USUAL_DOWN));
+  /** Runs with another configuration file until it stops. */
+  void restartWith(UnaryOperator<Variant> other) {
+    crash();
+    file = Optional.of(other);
+    start();
   }
 
-  /** Loses what is not forced, and starts again after that time. */
-  void crash(long down) {
-    running.ifPresent(run -> {
-      world.log(() -> name + " is down");
-      world.crashed();
-      run.crash();
-      running = Optional.empty();
-      disk.crash();
-      int last = starts;
-      world.simulator.after(down, () -> {
-        if (starts == last) {
-          start();
-        }
-      });
-    });
+  /** The variant of a group with the keys of this host. */
+  Variant configured(Variant variant) {
+    return file.map(other -> other.apply(variant)).orElse(variant);
+  }
+
+  @Override
+  protected void powerOff() {
+    world.log(() -> id() + " is down");
+    running.orElseThrow().crash();
+    running = Optional.empty();
+    file = Optional.empty();
+    disk.crash();
+  }
+
+  @Override
+  public boolean up() {
+    return running.isPresent();
+  }
+
+  /** In the group that is always busy. */
+  @Override
+  public boolean leading() {
+    return leads(HostOperator.name(0));
+  }
+
+  boolean leads(String group) {
+    return replicas().stream().anyMatch(replica -> replica.group().id().name().equals(group)
+        && replica.process().filter(NodeProcess::leading).isPresent());
+  }
+
+  /** Those that run. */
+  List<RunningReplica> replicas() {
+    return running.map(RunningHost::replicas).orElse(List.of());
+  }
+
+  @Override
+  public void asNewIncarnation() {
+    // An empty host needs no permission.
+  }
+
+  @Override
+  public void crashAfter(int effects) {
+    running.orElseThrow().crashAfter(effects, FaultKind.CRASH_AT_EFFECT);
+  }
+
+  @Override
+  public void crashInStart(int steps) {
+    startStepsToCrash = steps;
+    world.hosts.get(random.nextInt(world.hosts.size())).running.ifPresent(
+        other -> other.crashAfterCreation(random.nextLong(EventSimulator.SECOND / 5)));
+  }
+
+  /** Also while the journal is collected, or a replica is removed. */
+  @Override
+  public void crashAtSnapshot(int step) {
+    running.orElseThrow().crashInHousekeeping(random.nextInt(HOUSEKEEPING_STEPS));
+  }
+
+  @Override
+  public void pause(long nanos) {
+    running.ifPresent(host -> host.loop().pause(nanos));
+    replicas().forEach(replica -> replica.pause(nanos, true));
+  }
+
+  /** No force of the journal ends within that time. */
+  void hang(long nanos) {
+    world.log(() -> "the disk of " + id() + " hangs");
+    disk.main().stall(nanos);
+  }
+
+  @Override
+  public void turnCost(long nanos) {
+    turnCost = nanos;
+  }
+
+  /** A loop of this host, or of one of its replicas. */
+  SimulatedLoop newLoop(Consumer<Runnable> turns) {
+    return new SimulatedLoop(world.simulator, world.pace, () -> turnCost, turns);
+  }
+
+  @Override
+  public boolean submitBroken() {
+    Optional<RunningReplica> any = random.shuffled(replicas()).stream()
+        .filter(replica -> replica.machine().isPresent()).findFirst();
+    any.ifPresent(RunningReplica::submitBroken);
+    return any.isPresent();
+  }
+
+  @Override
+  public void heal() {
+    if (file.isPresent()) {
+      crash();
+    }
+    turnCost = 0;
+    startStepsToCrash = -1;
+    clock().rate(1.0);
+    disk.heal();
+    running.ifPresent(RunningHost::heal);
   }
 
   /** The host says that its directory must not be used, so the operator empties it. */
   void refusesToRun(String why) {
-    world.log(() -> name + " stops: " + why);
-    crash();
+    world.log(() -> id() + " stops: " + why);
+    stop(StopReason.DAMAGED);
     if (!isSpoiled()) {
       world.findings.violated("StopsOnlyForCause",
-          "the directory of " + name + " has all that was forced", "it stops: " + why);
+          "the directory of " + id() + " has all that was forced", "it stops: " + why);
     } else if (!votedIn.stream()
         .allMatch(group -> group.toleratesLossOf(disk.replicas().values()))) {
-      world.log(() -> "the checks end: groups have come to rely on the old copy of " + name);
+      world.log(() -> "the checks end: groups have come to rely on the old copy of " + id());
       world.findings.loseData();
     }
-    empty();
+    spoil(Content.SPOILED);
   }
 
   /** Whether all groups survive the loss of what this host has now. */
   boolean mayLose() {
-    return !disk.replicas().isEmpty() && disk.replicas().values().stream()
+    return !isSpoiled() && !disk.replicas().isEmpty() && disk.replicas().values().stream()
         .allMatch(stored -> stored.group().toleratesLossOf(disk.replicas().values()));
   }
 
@@ -111,13 +207,13 @@ final class SimulatedHost {
 
   /** The only founder would found a second cluster, so it is given the names of the others. */
   void empty() {
-    world.log(() -> name + " is emptied");
+    world.log(() -> id() + " is emptied");
     spoil(Content.SOUND);
     disk.wipe();
-    if (founders.keySet().equals(Set.of(name))) {
+    if (founders.keySet().equals(Set.of(id()))) {
       founders = new TreeMap<>();
       world.hosts.stream().filter(other -> other != this)
-          .forEach(other -> founders.put(other.name, HostWorld.address(other.name)));
+          .forEach(other -> founders.put(other.id(), HostWorld.address(other.id())));
     }
   }
 
@@ -125,7 +221,7 @@ final class SimulatedHost {
   void starts(ReplicaPlan plan) {
     if (content == Content.OUTDATED && plan.group().shape().mastered()) {
       world.findings.violated("OldHostRefused",
-          "the master has recorded a start of " + name + " that its directory lacks",
+          "the master has recorded a start of " + id() + " that its directory lacks",
           "it starts its replica of " + plan.group().id());
     }
     world.master.starts(plan, disk.store());
@@ -143,16 +239,8 @@ final class SimulatedHost {
     return running;
   }
 
-  int index() {
-    return index;
-  }
-
-  NodeId name() {
-    return name;
-  }
-
   String zone() {
-    return "z" + index % ZONES;
+    return "z" + index() % ZONES;
   }
 
   SortedMap<NodeId, PeerAddress> founders() {
@@ -163,7 +251,7 @@ final class SimulatedHost {
     return disk;
   }
 
-  SimulatedClock clock() {
-    return clock;
+  NodeId name() {
+    return id();
   }
 }

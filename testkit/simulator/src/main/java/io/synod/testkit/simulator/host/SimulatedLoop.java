@@ -8,6 +8,7 @@ import io.synod.testkit.simulator.world.SimulatedTimers;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /** The loop of a host or a replica. A turn runs the tasks that wait when it begins. */
 final class SimulatedLoop {
@@ -16,6 +17,7 @@ final class SimulatedLoop {
 
   private final EventSimulator simulator;
   private final SeededRandom random;
+  private final LongSupplier turnCost;
   private final Consumer<Runnable> turns;
   private final Deque<Runnable> tasks = new ArrayDeque<>();
   private boolean scheduled;
@@ -24,7 +26,9 @@ final class SimulatedLoop {
   private long pausedUntil;
 
   /** {@code turns} runs the tasks of a turn, with whatever comes before and after them. */
-  SimulatedLoop(EventSimulator simulator, SeededRandom random, Consumer<Runnable> turns) {
+  SimulatedLoop(EventSimulator simulator, SeededRandom random, LongSupplier turnCost,
+      Consumer<Runnable> turns) {
+    this.turnCost = turnCost;
     this.simulator = simulator;
     this.random = random;
     this.turns = turns;
@@ -35,7 +39,7 @@ final class SimulatedLoop {
       tasks.add(task);
       if (!scheduled) {
         scheduled = true;
-        simulator.after(random.nextLong(WAKING), this::turn);
+        simulator.after(random.nextLong(WAKING + turnCost.getAsLong()), this::turn);
       }
     }
   }

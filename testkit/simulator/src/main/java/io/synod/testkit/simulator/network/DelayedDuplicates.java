@@ -1,5 +1,6 @@
 package io.synod.testkit.simulator.network;
 
+import io.synod.api.message.HostMessage;
 import io.synod.api.message.Message;
 import io.synod.api.message.RegisterMessage;
 import io.synod.api.model.Ballot;
@@ -44,7 +45,8 @@ final class DelayedDuplicates {
   }
 
   /** Called when a message is sent: may keep a copy, and may deliver older copies. */
-  void sent(int from, int to, Message message, byte[] bytes) {
+  void sent(int from, int to, Message sent, byte[] bytes) {
+    Message message = sent instanceof HostMessage.Envelope envelope ? envelope.message() : sent;
     if (message instanceof RegisterMessage.Request request) {
       begun(request.ballot());
     } else if (message instanceof RegisterMessage.Reply reply && random.chance(faults.stale())) {

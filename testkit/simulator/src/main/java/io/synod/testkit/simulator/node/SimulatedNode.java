@@ -11,7 +11,6 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Settings;
 import io.synod.api.plugin.Slot;
 import io.synod.api.replication.DiskStateMachine;
-import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.StorageException;
@@ -36,15 +35,11 @@ import io.synod.testkit.simulator.network.SimulatedNetwork;
 import io.synod.testkit.simulator.world.CrashSignal;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
-import io.synod.testkit.simulator.world.SimulatedClock;
 import io.synod.testkit.simulator.world.SimulatedTimers;
 import io.synod.testkit.simulator.world.TraceHash;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
-import java.util.Collection;
-import java.util.Deque;
 import java.util.Optional;
 
 /**
@@ -52,19 +47,17 @@ import java.util.Optional;
  * until there are none, and the end of the turn; then a force is requested and messages are sent. A
  * busy or paused node processes all events that have arrived meanwhile in one turn afterwards.
  */
-public final class SimulatedNode implements SimulatedEffects.Outlet, Endpoint {
+public final class SimulatedNode extends SimulatedMachine
+    implements SimulatedEffects.Outlet, Endpoint {
   /** More than a snapshot or a copy takes. */
   private static final int FILE_STEPS = 60;
 
   private final ClusterSpec spec;
-  private final int index;
-  private final NodeId id;
   private final EventSimulator simulator;
   private final SimulatedDisk disk;
-  private final SimulatedClock clock;
   private final SimulatedNetwork network;
   private final Observer observer;
-  private final Deque<Runnable> inbox = new ArrayDeque<>();
+  private final NodeLoop loop;
   private final SeededRandom pace;
   private SimulatedEffects effects;
   private NodeProcess process;
@@ -74,34 +67,23 @@ public final class SimulatedNode implements SimulatedEffects.Outlet, Endpoint {
   /** The configuration file of the current run; null if it is the usual one. */
   private OtherFile file;
   private int starts;
-  private long busyUntil;
-  private long turnCost;
-  private boolean inTurn;
   private boolean newIncarnation;
-  private String failedAt = "";
-  private String skipped = "";
   private boolean starting;
   private boolean hasStoredSettings;
   private int startStepsToCrash = -1;
   private int snapshotStepsToCrash = -1;
   private Optional<DiskParts> onDisk = Optional.empty();
   private boolean stateFails;
-  private NodeWatcher watcher = new NodeWatcher() {};
 
   public SimulatedNode(ClusterSpec spec, int index, SimulatedNetwork network, SimulatedDisk disk) {
+    super(spec.simulator(), index, spec.ids().get(index));
     this.spec = spec;
-    this.index = index;
-    this.id = spec.ids().get(index);
     this.simulator = spec.simulator();
     this.network = network;
     this.disk = disk;
     this.observer = spec.observer();
-    this.pace = simulator.stream("pace " + id);
-    this.clock = new SimulatedClock(simulator, simulator.stream("clock " + id).nextLong(1L << 40));
-  }
-
-  public void watch(NodeWatcher newWatcher) {
-    watcher = newWatcher;
+    this.pace = simulator.stream("pace " + id());
+    this.loop = new NodeLoop(simulator, pace, this::turn);
   }
 
   /** From the next start on, the state is on disk. */
@@ -110,25 +92,16 @@ public final class SimulatedNode implements SimulatedEffects.Outlet, Endpoint {
   }
 
   @Override
-  public int index() {
-    return index;
-  }
-
-  @Override
-  public NodeId id() {
-    return id;
-  }
-
   public boolean up() {
     return process != null;
   }
 
   /** Whether it is paused, or events wait for their turn. */
   public boolean busy() {
-    return simulator.now() < busyUntil || !inbox.isEmpty();
+    return loop.busy();
   }
 
-  /** Whether it is running and believes that it leads. */
+  @Override
   public boolean leading() {
     return process != null && process.leading();
   }
@@ -157,10 +130,6 @@ public final class SimulatedNode implements SimulatedEffects.Outlet, Endpoint {
     return starts;
   }
 
-  public SimulatedClock clock() {
-    return clock;
-  }
-
   /** Whether it knows of no pending change of members. */
   public boolean changesNothing() {
     return eras().latestDecided().equals(eras().active());
@@ -180,7 +149,7 @@ public final class SimulatedNode implements SimulatedEffects.Outlet, Endpoint {
     return process.machine();
   }
 
-  /** Opens and replays the store, then takes part in the protocol. */
+  @Override
   public void start() {
     start(null);
   }
@@ -190,13 +159,13 @@ public final class SimulatedNode implements SimulatedEffects.Outlet, Endpoint {
     file = other;
     starts++;
     boolean fresh = disk.open();
-    nodeRun = new NodeRun(id, disk.incarnation(), starts, spec.processes().stable());
-    simulator.trace(TraceHash.mix(starts, index));
-    network.restarted(index);
+    nodeRun = new NodeRun(id(), disk.incarnation(), starts, spec.processes().stable());
+    simulator.trace(TraceHash.mix(starts, index()));
+    network.restarted(index());
     observer.started(nodeRun);
     effects = new SimulatedEffects(nodeRun, disk, spec.codec(), observer, this);
     machine = spec.machines().apply(nodeRun);
-    busyUntil = simulator.now();
+    loop.endPause();
     NodeInputs inputs = inputs();
     Optional<IOException> unopened = Optional.empty();
     try {
@@ -210,7 +179,7 @@ public final class SimulatedNode implements SimulatedEffects.Outlet, Endpoint {
     starting = true;
     hasStoredSettings = false;
     unopened.ifPresentOrElse(
-        e -> failed(new UncheckedIOException(e)), () -> run(() -> takePart(fresh)));
+        e -> failed(new UncheckedIOException(e)), () -> loop.run(() -> takePart(fresh)));
     starting = false;
   }
 
@@ -239,7 +208,7 @@ public final class SimulatedNode implements SimulatedEffects.Outlet, Endpoint {
       }
     }
     spec.reporter().violated("OtherSettingsRefused",
-        id + " was started with another register or source of configurations",
+        id() + " was started with another register or source of configurations",
         "it has written to its store");
   }
 
@@ -256,13 +225,13 @@ public final class SimulatedNode implements SimulatedEffects.Outlet, Endpoint {
       initial = initial.quorum(file.quorum().orElse(initial.quorum()));
     }
     Settings settings = (file == null ? spec.settings() : file.settings())
-        .with(ReplicationSettings.SKIP, skipped)
+        .with(ReplicationSettings.SKIP, skipped())
         .with(ReplicationSettings.NEW_INCARNATION, newIncarnation);
     SimulatedTimers timers = new SimulatedTimers(
-        simulator, clock, () -> own == nodeRun && process != null, this::timerFired);
+        simulator, clock(), () -> own == nodeRun && process != null, this::timerFired);
     NodeContext context = new NodeContext(
-        id, own.incarnation(), initial, effects, clock, timers,
-        simulator.stream("node " + id + " start " + starts), line -> {}, settings);
+        id(), own.incarnation(), initial, effects, clock(), timers,
+        simulator.stream("node " + id() + " start " + starts), line -> {}, settings);
     return new NodeInputs(own, context, snapshots, machine, observer,
         spec.master().cell((delay, turn) -> later(own, delay, turn)), passiveDriver);
   }
@@ -271,7 +240,7 @@ public final class SimulatedNode implements SimulatedEffects.Outlet, Endpoint {
     DiskStateMachine state = parts.machine().apply(new MachineWithFiles(machine, () -> stateFails));
     Snapshots snapshots = new SnapshotsWithFiles(disk,
         (delay, turn) -> later(plain.run(), delay, turn), this::snapshotCrashPoint, parts.volume(),
-        state, simulator.stream("files " + id + " start " + starts));
+        state, simulator.stream("files " + id() + " start " + starts));
     return new NodeInputs(plain.run(), plain.context(), snapshots, state, observer, plain.master(),
         plain.passives());
   }
@@ -289,23 +258,15 @@ public final class SimulatedNode implements SimulatedEffects.Outlet, Endpoint {
     }
   }
 
-  /** Stops without warning: memory is lost, and the disk loses what was not forced. */
-  public void crash() {
-    stop(StopReason.CRASHED);
-  }
-
-  private void stop(StopReason why) {
-    if (process == null) {
-      return;
-    }
-    simulator.trace(TraceHash.mix(index, simulator.now()));
+  @Override
+  protected void powerOff() {
+    simulator.trace(TraceHash.mix(index(), simulator.now()));
     process = null;
-    inbox.clear();
+    loop.clear();
     snapshotStepsToCrash = -1;
     stateFails = false;
     disk.crash();
     observer.stopped(nodeRun);
-    watcher.stopped(this, why);
   }
 
   /** The effects of the current run, in which a crash can be planned. */
@@ -313,9 +274,12 @@ public final class SimulatedNode implements SimulatedEffects.Outlet, Endpoint {
     return effects;
   }
 
-  /**
-   * Plans a crash within the first steps of the next start: first replayed records, then effects.
-   */
+  @Override
+  public void crashAfter(int steps) {
+    effects.crashAfter(steps);
+  }
+
+  @Override
   public void crashInStart(int steps) {
     startStepsToCrash = steps;
   }
@@ -324,6 +288,7 @@ public final class SimulatedNode implements SimulatedEffects.Outlet, Endpoint {
    * Plans a crash immediately before (0) or after (1) a snapshot becomes the newest. With the state
    * on disk, it comes at any of the next operations on files, or as an I/O error in a command.
    */
+  @Override
   public void crashAtSnapshot(int step) {
     snapshotStepsToCrash = onDisk.isPresent() ? pace.nextInt(FILE_STEPS) : step;
     stateFails = onDisk.isPresent() && pace.nextInt(4) == 0;
@@ -335,36 +300,36 @@ public final class SimulatedNode implements SimulatedEffects.Outlet, Endpoint {
     }
   }
 
-  /** The operator permits an empty store under this id, from the next start on. */
+  @Override
   public void asNewIncarnation() {
     newIncarnation = true;
   }
 
-  /** Pauses the node: it processes all events afterwards. */
+  @Override
   public void pause(long nanos) {
-    busyUntil = Math.max(busyUntil, simulator.now() + nanos);
+    loop.pause(nanos);
   }
 
-  /** Sets the longest duration of a turn. */
+  @Override
   public void turnCost(long nanos) {
-    turnCost = nanos;
+    loop.turnCost(nanos);
   }
 
-  /** Ends pauses and slowness, and a run with another configuration file. */
+  @Override
   public void heal() {
     if (file != null) {
       crash();
     }
-    turnCost = 0;
-    busyUntil = Math.min(busyUntil, simulator.now());
-    clock.rate(1.0);
+    loop.turnCost(0);
+    loop.endPause();
+    clock().rate(1.0);
     disk.heal();
     startStepsToCrash = -1;
     snapshotStepsToCrash = -1;
     stateFails = false;
     if (process != null) {
       effects.crashAfter(-1);
-      simulator.after(0, this::drain);
+      simulator.after(0, loop::drain);
     }
   }
 
@@ -372,7 +337,7 @@ public final class SimulatedNode implements SimulatedEffects.Outlet, Endpoint {
   public void arrived(NodeId from, byte[] bytes) {
     if (process == null) {
       simulator.observer().lost(
-          spec.ids().indexOf(from), index, Labeled.contentOf(network.decode(bytes)), "down");
+          spec.ids().indexOf(from), index(), Labeled.contentOf(network.decode(bytes)), "down");
       return;
     }
     event(() -> take(from, Labeled.receivedBy(process.cluster(), network.decode(bytes))));
@@ -396,46 +361,16 @@ public final class SimulatedNode implements SimulatedEffects.Outlet, Endpoint {
   /** Runs {@code event} as a turn, at once or as soon as the node is free. */
   @Override
   public void event(Runnable event) {
-    if (process == null) {
-      return;
-    }
-    if (busy() || inTurn) {
-      if (inbox.isEmpty()) {
-        simulator.after(busyUntil - simulator.now(), this::drain);
-      }
-      inbox.add(event);
-    } else {
-      run(event);
+    if (process != null) {
+      loop.post(event);
     }
   }
 
-  private void drain() {
-    if (process == null || inbox.isEmpty()) {
-      return;
-    }
-    if (simulator.now() < busyUntil) {
-      simulator.after(busyUntil - simulator.now(), this::drain);
-      return;
-    }
-    run(() -> {
-      Runnable next = inbox.poll();
-      while (next != null && process != null) {
-        next.run();
-        next = inbox.poll();
-      }
-    });
-  }
-
-  private void run(Runnable event) {
-    inTurn = true;
+  private void turn(Runnable events) {
     guarded(() -> {
-      event.run();
+      events.run();
       endTurn();
     });
-    inTurn = false;
-    if (turnCost > 0) {
-      busyUntil = Math.max(busyUntil, simulator.now() + pace.nextLong(turnCost));
-    }
   }
 
   /** The node stops if this fails, as a process does. */
@@ -443,8 +378,7 @@ public final class SimulatedNode implements SimulatedEffects.Outlet, Endpoint {
     try {
       step.run();
     } catch (CrashSignal planned) {
-      watcher.crashedAsPlanned(planned.kind());
-      crash();
+      crashAsPlanned(planned.kind());
     } catch (StoreRefusedException refused) {
       stop(refused.isOldCopy() ? StopReason.OLD_COPY : StopReason.REFUSED);
     } catch (ApplyFailedException failed) {
@@ -459,32 +393,18 @@ public final class SimulatedNode implements SimulatedEffects.Outlet, Endpoint {
 
   private void cannotApply(ApplyFailedException failed) {
     if (failed.getCause() instanceof BrokenCommand) {
-      failedAt = failed.position();
-      stop(StopReason.CANNOT_APPLY);
+      stopAt(failed.position());
     } else if (stateFails && failed.getCause() instanceof UncheckedIOException) {
-      watcher.crashedAsPlanned(FaultKind.CRASH_AT_SNAPSHOT);
-      crash();
+      crashAsPlanned(FaultKind.CRASH_AT_SNAPSHOT);
     } else {
       Failures.report(simulator, spec.reporter(), nodeRun, failed.getCause());
     }
   }
 
-  /** The command at which it has stopped last. */
-  public String failedAt() {
-    return failedAt;
-  }
-
-  /** Makes the node skip these commands from the next start on. */
-  public void skip(Collection<String> positions) {
-    skipped = String.join(",", positions);
-  }
-
-  /** A command that no replica can apply must never take effect. */
-  public void heardOfBroken(Outcome outcome) {
-    if (outcome instanceof Outcome.Applied) {
-      spec.reporter().violated("SkippedHasNoEffect",
-          "no replica can apply a certain command", id + " was told that it was applied");
-    }
+  @Override
+  public boolean submitBroken() {
+    event(() -> BrokenCommand.submit(machine(), id(), spec.reporter()));
+    return up();
   }
 
   /** As in the runtime, every error of the storage stops the node. */
@@ -513,7 +433,7 @@ public final class SimulatedNode implements SimulatedEffects.Outlet, Endpoint {
   public void leave(NodeId to, Message message) {
     int target = spec.ids().indexOf(to);
     if (target >= 0) {
-      network.send(index, target, Labeled.sentBy(process.cluster(), message));
+      network.send(index(), target, Labeled.sentBy(process.cluster(), message));
     } else {
       PassiveProxies.send(passiveDriver, to, message);
     }
@@ -521,11 +441,12 @@ public final class SimulatedNode implements SimulatedEffects.Outlet, Endpoint {
 
   @Override
   public void leaveAhead(NodeId to, Message message) {
-    network.send(index, spec.ids().indexOf(to), Labeled.sentBy(process.cluster(), message), true);
+    network.send(
+        index(), spec.ids().indexOf(to), Labeled.sentBy(process.cluster(), message), true);
   }
 
   private void timerFired(Runnable timer) {
-    simulator.trace(index);
+    simulator.trace(index());
     event(timer);
   }
 

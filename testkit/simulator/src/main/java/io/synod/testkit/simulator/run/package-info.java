@@ -1,8 +1,7 @@
 /**
- * One run and its phases: faults, recovery, idle time, and a large command.
+ * The driver of all runs, the subjects with nodes, and their phases.
  *
- * <p>May use all other parts of the simulator, the algorithms and the oracles. None of these uses
- * it.
+ * <p>May use all other parts of the simulator except {@code host}, the algorithms and the oracles.
  */
 @Internal
 package io.synod.testkit.simulator.run;

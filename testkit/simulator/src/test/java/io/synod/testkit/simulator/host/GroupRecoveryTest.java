@@ -63,7 +63,7 @@ class GroupRecoveryTest {
     lossy.set(true);
     hosts.stop(hosts.host(1));
     hosts.host(1).empty();
-    hosts.host(2).crash(0);
+    hosts.restart(hosts.host(2));
     hosts.run(3);
     lossy.set(false);
     hosts.host(1).start();

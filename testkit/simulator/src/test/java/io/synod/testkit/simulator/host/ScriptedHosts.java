@@ -12,6 +12,9 @@ import io.synod.testkit.oracle.Violation;
 import io.synod.testkit.simulator.Alteration;
 import io.synod.testkit.simulator.HostSimulations;
 import io.synod.testkit.simulator.OptionsAccess;
+import io.synod.testkit.simulator.node.NodeWatcher;
+import io.synod.testkit.simulator.node.SimulatedMachine;
+import io.synod.testkit.simulator.node.StopReason;
 import io.synod.testkit.simulator.workload.Workload;
 import io.synod.testkit.simulator.world.EventSimulator;
 import java.util.ArrayList;
@@ -20,7 +23,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Hosts with one group and all oracles, but no faults. The master is alone on the first three. */
-final class ScriptedHosts {
+final class ScriptedHosts implements NodeWatcher {
   private static final String GROUP = "g";
   private static final int FOUNDERS = 3;
   private static final int HOSTS = 7;
@@ -38,6 +41,7 @@ final class ScriptedHosts {
         Optional.of(new Workload.Load(6, 200 * EventSimulator.MILLI, true, true)));
     operator = new HostOperator(world);
     recovery = new HostRecovery(world, operator);
+    world.hosts.forEach(host -> host.watch(this));
     world.firstHosts().forEach(SimulatedHost::start);
     run(2);
   }
@@ -70,7 +74,23 @@ final class ScriptedHosts {
 
   /** The host is down until the test starts it. */
   void stop(SimulatedHost host) {
-    host.crash(Long.MAX_VALUE / 2);
+    host.crash();
+  }
+
+  void restart(SimulatedHost host) {
+    host.crash();
+    host.start();
+  }
+
+  /** A host that refuses its directory is emptied. */
+  @Override
+  public void stopped(SimulatedMachine host, StopReason why) {
+    if (why == StopReason.DAMAGED) {
+      world.simulator.after(EventSimulator.SECOND / 2, () -> {
+        world.host(host.id()).empty();
+        host.start();
+      });
+    }
   }
 
   void startWith(SimulatedHost host, HostDisk.Image image, SimulatedHost.Content content) {

@@ -40,7 +40,7 @@ class ScriptedMutantsTest {
   void theMasterRefusesADirectoryThatLacksAStart() {
     check("start-unchecked", "vertical-paxos", "OldHostRefused", hosts -> {
       HostDisk.Image image = hosts.host(1).disk().copy();
-      hosts.host(1).crash(0);
+      hosts.restart(hosts.host(1));
       hosts.run(5);
       hosts.startWith(hosts.host(1), image, SimulatedHost.Content.OUTDATED);
       hosts.run(5);

@@ -66,7 +66,7 @@ class SimulatedNodeTest {
       }
 
       @Override
-      public void stopped(SimulatedNode stopped, StopReason why) {
+      public void stopped(SimulatedMachine stopped, StopReason why) {
         stops.add(why);
       }
     });

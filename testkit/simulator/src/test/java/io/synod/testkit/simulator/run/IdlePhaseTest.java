@@ -12,7 +12,6 @@ import io.synod.testkit.simulator.Simulation;
 import io.synod.testkit.simulator.SimulationReport;
 import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.Variants;
-import io.synod.testkit.simulator.fault.FaultScheduler;
 import io.synod.testkit.simulator.world.EventSimulator;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -26,7 +25,7 @@ class IdlePhaseTest {
 
   private LongStream seedsThatRest() {
     return LongStream.iterate(1, seed -> seed + 1)
-        .filter(seed -> FaultScheduler.rests(new EventSimulator(seed)));
+        .filter(seed -> new EventSimulator(seed).stream("idle").nextBoolean());
   }
 
   private SimulationReport run(Variant variant, long seed) {

@@ -12,25 +12,27 @@ import io.synod.testkit.linearizability.ValueModel;
 import io.synod.testkit.linearizability.Verdict;
 import io.synod.testkit.oracle.Observer;
 import io.synod.testkit.oracle.Observers;
-import io.synod.testkit.oracle.Violation;
-import io.synod.testkit.oracle.ViolationReporter;
 import io.synod.testkit.oracle.ballot.OldCopyRejected;
 import io.synod.testkit.oracle.layer.CopyBeforeAck;
 import io.synod.testkit.oracle.layer.OneValuePerTag;
 import io.synod.testkit.simulator.ClusterSizes;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.SimulationOptions;
-import io.synod.testkit.simulator.SimulationReport;
 import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.disk.DiskFaults;
 import io.synod.testkit.simulator.fault.FaultBudget;
+import io.synod.testkit.simulator.fault.FaultChoice;
 import io.synod.testkit.simulator.fault.FaultScheduler;
+import io.synod.testkit.simulator.fault.FaultTargets;
+import io.synod.testkit.simulator.fault.NodeStore;
+import io.synod.testkit.simulator.fault.Obstacles;
 import io.synod.testkit.simulator.machine.Application;
 import io.synod.testkit.simulator.machine.CheckedStateMachine;
 import io.synod.testkit.simulator.network.MessageChanges;
 import io.synod.testkit.simulator.network.NetworkFaults;
 import io.synod.testkit.simulator.network.SimulatedNetwork;
 import io.synod.testkit.simulator.node.ClusterSpec;
+import io.synod.testkit.simulator.node.Findings;
 import io.synod.testkit.simulator.node.SeededSettings;
 import io.synod.testkit.simulator.node.SimulatedMaster;
 import io.synod.testkit.simulator.node.SimulatedNode;
@@ -42,39 +44,30 @@ import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.FaultCounts;
 import io.synod.testkit.simulator.world.SeededRandom;
 import io.synod.testkit.trace.TraceRecorder;
+import io.synod.tools.bench.peers.Setup;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * One run of a cluster of atomic registers. After a time with faults, all faults end. Then all
+ * A cluster of atomic registers. After a time with faults, all faults end. Then all
  * operations of clients must be answered, and the history of every register must be linearizable.
  *
  * <p>A seed also has a second run, in which clients take snapshots. There all registers together
  * must be linearizable, and a snapshot must end under constant writes. The report and the trace
  * show that run if it alone fails.
  */
-public final class AbdSimulationRun {
+public final class RegisterCluster implements Subject {
   private static final long MAX = 60 * EventSimulator.SECOND;
   private static final long LOOK = 10 * EventSimulator.MILLI;
   private static final int MAX_CONFIGURATIONS = 200_000;
   /** No snapshot of the clients is larger. */
   private static final long SNAPSHOT_BYTES = 128;
 
-  /**
-   * Faults that lose stores are excluded, because a replica that has lost its store must not
-   * return.
-   */
-  private static final Set<FaultKind> NOT_HERE = EnumSet.of(
-      FaultKind.BIT_FLIP, FaultKind.SECTOR_ERROR, FaultKind.WIPED_DISK, FaultKind.OLD_COPY,
-      FaultKind.CRASH_AT_SNAPSHOT, FaultKind.STALE_ANSWERS, FaultKind.REPEATED_REQUESTS,
-      FaultKind.LEASE_CUT, FaultKind.FAILING_SNAPSHOT, FaultKind.BROKEN_COMMAND,
-      FaultKind.OTHER_SETTINGS);
-
   private final SimulationOptions options;
   private final EventSimulator simulator;
+  private final Findings findings;
   private final Variant variant;
   private final List<SimulatedNode> nodes = new ArrayList<>();
   private final List<SimulatedAbdClient> clients = new ArrayList<>();
@@ -85,20 +78,25 @@ public final class AbdSimulationRun {
   private final boolean hasSecondRun;
   private final boolean observed;
 
-  public AbdSimulationRun(SimulationOptions options) {
-    this(options, null);
+  /** That one of the two runs of the seed which the report shows. */
+  public static RegisterCluster of(SimulationOptions options) {
+    RegisterCluster first = new RegisterCluster(options, null);
+    boolean onlySnapshotsFail =
+        first.hasSecondRun && !first.passesUnobserved(true) && first.passesUnobserved(false);
+    return onlySnapshotsFail ? new RegisterCluster(options, null, true, true) : first;
   }
 
   /** A run with a fixed load instead of one drawn from the seed. */
-  public AbdSimulationRun(SimulationOptions options, AbdWorkload fixed) {
+  public RegisterCluster(SimulationOptions options, AbdWorkload fixed) {
     this(options, fixed, false, true);
   }
 
-  private AbdSimulationRun(
+  private RegisterCluster(
       SimulationOptions options, AbdWorkload fixed, boolean snapshots, boolean observed) {
     this.observed = observed;
-    this.options = options.withFaults(possible(options.faults()));
+    this.options = options;
     this.simulator = new EventSimulator(options.seed());
+    this.findings = new Findings(simulator);
     int size = options.nodes() > 0 ? options.nodes()
         : ClusterSizes.nearest(options.variant(), 3 + 2 * simulator.stream("size").nextInt(2));
     SeededRandom draws = simulator.stream("settings of registers");
@@ -109,23 +107,18 @@ public final class AbdSimulationRun {
     this.networkFaults = new NetworkFaults(size, counts);
     ClusterSpec spec = spec(members, counts);
     this.network = ClusterBuilder.of(spec, networkFaults, disks, nodes);
-    this.faults = new FaultScheduler(simulator, this.options, nodes, new FaultScheduler.Targets(
-        networkFaults, disks, counts, new FaultBudget(variant.quorums(members), true), 5,
-        node -> {}, spec.passives(), new OldCopyRejected(reporter(), simulator::loseData),
-        variant));
+    OldCopyRejected copies = new OldCopyRejected(findings, findings::loseData);
+    this.faults = new FaultScheduler(simulator,
+        new FaultChoice(simulator, options, kind -> Obstacles.ofRegisters(kind, options), Set.of()),
+        new FaultTargets(nodes, i -> new NodeStore(nodes.get(i), copies), networkFaults, disks,
+            new FaultBudget(variant.quorums(members), true),
+            FaultTargets.Clocks.ofNodes(options, size, 5), 1));
     AbdWorkload given = fixed == null ? AbdWorkload.drawn(options, writer(), draws) : fixed;
     this.load = snapshots ? given.withSnapshots() : given;
     this.hasSecondRun =
         fixed == null && variant.settings().get(AbdSettings.MAX_VALUE) >= SNAPSHOT_BYTES;
     IntStream.range(0, load.clients())
         .forEach(i -> clients.add(new SimulatedAbdClient(simulator, nodes, load, i)));
-  }
-
-  private static Set<FaultKind> possible(Set<FaultKind> wanted) {
-    Set<FaultKind> kinds = EnumSet.noneOf(FaultKind.class);
-    kinds.addAll(wanted);
-    kinds.removeAll(NOT_HERE);
-    return kinds;
   }
 
   /** One writer or several, any degree of optimisation, journals that are rewritten often. */
@@ -156,7 +149,7 @@ public final class AbdSimulationRun {
     Application none = options.application().apply(1);
     return new ClusterSpec(
         simulator, members, ids, options.processes().apply(variant), options.codec().get(),
-        variant.settings(), observer, reporter(),
+        variant.settings(), observer, findings,
         run -> new CheckedStateMachine(run, observer, none, null),
         new SimulatedMaster(simulator, observer, false),
         new SimulatedPassiveAcceptors(simulator, observer, counts, "none"));
@@ -171,55 +164,48 @@ public final class AbdSimulationRun {
       simulator.observer(recorder);
       all.add(recorder);
     }
-    all.add(new OneValuePerTag(reporter()));
-    all.add(new CopyBeforeAck(reporter()));
+    all.add(new OneValuePerTag(findings));
+    all.add(new CopyBeforeAck(findings));
     if (observed) {
       all.addAll(options.observers());
     }
     return all;
   }
 
-  private ViolationReporter reporter() {
-    return (property, first, second) ->
-        simulator.violated(new Violation(property, first, second, simulator.now()));
-  }
-
-  public SimulationReport run() {
-    long began = System.nanoTime();
-    boolean onlySnapshotsFail = hasSecondRun && !passesUnobserved(true) && passesUnobserved(false);
-    return (onlySnapshotsFail ? new AbdSimulationRun(options, null, true, true) : this)
-        .runOnce(began);
-  }
-
   /** A trace and the caller's observers can follow only one run. */
   private boolean passesUnobserved(boolean snapshots) {
-    return new AbdSimulationRun(options, null, snapshots, false).runOnce(System.nanoTime())
+    return new SimulationRun(new RegisterCluster(options, null, snapshots, false)).run()
         .violations().isEmpty();
   }
 
-  private SimulationReport runOnce(long began) {
-    simulator.observer().began(variant.name(), options.seed());
+  @Override
+  public Setup setup() {
+    return new Setup(variant.name(), nodes.size(), options, simulator, faults, findings);
+  }
+
+  @Override
+  public void boot() {
     nodes.forEach(SimulatedNode::start);
-    faults.start();
+  }
+
+  @Override
+  public void begin() {
     clients.forEach(SimulatedAbdClient::start);
-    simulator.runUntil((long) (options.seconds() * EventSimulator.SECOND));
-    if (simulator.violations().isEmpty()) {
-      heal();
-    }
-    if (simulator.violations().isEmpty() && load.snapshots()) {
-      new ConstantWritesPhase(simulator, reporter()).run(nodes, networkFaults, writer());
-    } else if (simulator.violations().isEmpty() && faults.on().contains(FaultKind.NARROW_LINKS)) {
-      new LargeCommandPhase(simulator, network, networkFaults, faults, reporter())
-          .write(variant, nodes.get(Math.max(0, writer())));
-    }
-    if (simulator.violations().isEmpty()) {
-      judge();
-    }
-    return new SimulationReport(
-        variant.name(), options.seed(), nodes.size(), faults.on(), faults.counts(),
-        simulator.violations(), simulator.seconds(), (System.nanoTime() - began) / 1e9,
-        clients.stream().mapToLong(SimulatedAbdClient::operations).sum(), faults.crashes(),
-        faults.partitions(), 0, 0, simulator.events(), simulator.traceHash(), faults.injected());
+  }
+
+  @Override
+  public List<Phase> phases() {
+    return List.of(load.snapshots()
+        ? Phase.when(true,
+            () -> new ConstantWritesPhase(simulator, findings).run(nodes, networkFaults, writer()))
+        : Phase.of(FaultKind.NARROW_LINKS, faults,
+            () -> new LargeCommandPhase(simulator, network, networkFaults, faults, findings)
+                .write(variant, nodes.get(Math.max(0, writer())))));
+  }
+
+  @Override
+  public Work work() {
+    return new Work(clients.stream().mapToLong(SimulatedAbdClient::operations).sum(), 0, 0);
   }
 
   /** The costs of the operations since the last start of each node. */
@@ -229,24 +215,29 @@ public final class AbdSimulationRun {
         .reduce(AbdStatistics.NONE, AbdStatistics::plus);
   }
 
-  private void heal() {
-    faults.heal();
+  @Override
+  public void faultsEnded() {
     network.heal();
     if (faults.on().contains(FaultKind.IDLE)) {
       faults.happened(FaultKind.IDLE);
       IdlePeriod.pass(simulator, nodes, simulator.stream("idle periods"), 0);
     }
     clients.forEach(SimulatedAbdClient::finish);
+  }
+
+  @Override
+  public boolean converge() {
     long deadline = simulator.now() + MAX;
     while (simulator.violations().isEmpty() && !answered()) {
       if (simulator.now() >= deadline) {
-        reporter().violated("Liveness",
+        findings.violated("Liveness",
             "all faults ended " + MAX / EventSimulator.SECOND + " s ago",
             "a client of the registers still waits for an answer");
-        return;
+        return false;
       }
       simulator.runUntil(simulator.now() + LOOK);
     }
+    return simulator.violations().isEmpty();
   }
 
   private boolean answered() {
@@ -254,13 +245,14 @@ public final class AbdSimulationRun {
         && nodes.stream().allMatch(SimulatedNode::up);
   }
 
-  private void judge() {
+  @Override
+  public void check() {
     List<Operation> history =
         clients.stream().flatMap(client -> client.history().stream()).toList();
     Model model = load.snapshots() ? new SnapshotModel() : ValueModel.register();
     Verdict verdict = new LinearizabilityChecker(model, MAX_CONFIGURATIONS).check(history);
     if (!verdict.linearizable()) {
-      reporter().violated("Linearizability",
+      findings.violated("Linearizability",
           "clients recorded " + history.size() + " operations", verdict.toString());
     }
   }

@@ -1,0 +1,87 @@
+package io.synod.testkit.simulator.fault;
+
+import io.synod.testkit.simulator.FaultKind;
+import io.synod.testkit.simulator.SimulationOptions;
+import io.synod.testkit.simulator.VariantTraits;
+import io.synod.testkit.simulator.world.EventSimulator;
+import io.synod.testkit.simulator.world.SeededRandom;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** The kinds of faults that a seed turns on. It is drawn first, because settings depend on it. */
+public final class FaultChoice {
+  private final EventSimulator simulator;
+  private final SimulationOptions options;
+  private final SeededRandom random;
+  private final SeededRandom ofPassives;
+  private final Set<FaultKind> on = EnumSet.noneOf(FaultKind.class);
+  private final Map<FaultKind, String> impossible = new EnumMap<>(FaultKind.class);
+
+  /**
+   * Draws among the kinds that the options allow.
+   *
+   * @param obstacle why a kind cannot apply to the subject; empty if it can
+   * @param exclusive the kinds of which a run has at most one
+   */
+  public FaultChoice(EventSimulator simulator, SimulationOptions options,
+      Function<FaultKind, Optional<String>> obstacle, Set<FaultKind> exclusive) {
+    this.simulator = simulator;
+    this.options = options;
+    this.random = simulator.stream("faults");
+    this.ofPassives = simulator.stream("faults of passive acceptors");
+    options.faults()
+        .forEach(kind -> obstacle.apply(kind).ifPresent(why -> impossible.put(kind, why)));
+    for (FaultKind kind : FaultKind.values()) {
+      if (!exclusive.contains(kind) && isDrawn(kind) && isPossible(kind)) {
+        on.add(kind);
+      }
+    }
+    oneOf(exclusive).ifPresent(on::add);
+  }
+
+  /** A kind that is appended to the enum has its own stream, so that it moves no other draw. */
+  private boolean isDrawn(FaultKind kind) {
+    if (kind == FaultKind.LEASE_CUT) {
+      return simulator.stream("cuts leases").nextBoolean();
+    } else if (kind == FaultKind.FAILING_SNAPSHOT || kind.compareTo(FaultKind.CLOCK_SET) >= 0) {
+      return simulator.stream(kind.label()).nextBoolean();
+    }
+    return (FaultGroups.ofPassives().contains(kind) ? ofPassives : random).nextBoolean();
+  }
+
+  private boolean isPossible(FaultKind kind) {
+    return options.faults().contains(kind) && !impossible.containsKey(kind);
+  }
+
+  /**
+   * The kind stays the same if others are no longer allowed. Every run has one if the variant
+   * changes its members to survive failures, and otherwise every second run.
+   */
+  private Optional<FaultKind> oneOf(Set<FaultKind> kinds) {
+    SeededRandom draws = simulator.stream("lasting fault");
+    boolean wanted = draws.nextBoolean() || VariantTraits.of(options.variant()).mayHaveOneLeft();
+    return draws.shuffled(kinds).stream().filter(kind -> wanted && isPossible(kind)).findFirst();
+  }
+
+  public Set<FaultKind> on() {
+    return Collections.unmodifiableSet(on);
+  }
+
+  /** The allowed kinds that cannot apply, each with the reason. */
+  public Map<FaultKind, String> impossible() {
+    return Collections.unmodifiableMap(impossible);
+  }
+
+  SimulationOptions options() {
+    return options;
+  }
+
+  SeededRandom random() {
+    return random;
+  }
+}

@@ -1,0 +1,141 @@
+package io.synod.testkit.simulator.host;
+
+import io.synod.api.plugin.Settings;
+import io.synod.host.HostSettings;
+import io.synod.register.readlease.LeaseSettings;
+import io.synod.testkit.simulator.FaultKind;
+import io.synod.testkit.simulator.SimulationOptions;
+import io.synod.testkit.simulator.fault.FaultBudget;
+import io.synod.testkit.simulator.fault.FaultChoice;
+import io.synod.testkit.simulator.fault.FaultScheduler;
+import io.synod.testkit.simulator.fault.FaultTargets;
+import io.synod.testkit.simulator.fault.LeaseFaults;
+import io.synod.testkit.simulator.fault.Obstacles;
+import io.synod.testkit.simulator.run.IdlePeriod;
+import io.synod.testkit.simulator.run.Phase;
+import io.synod.testkit.simulator.run.Subject;
+import io.synod.testkit.simulator.workload.Workload;
+import io.synod.testkit.simulator.world.EventSimulator;
+import io.synod.testkit.simulator.world.SeededRandom;
+import io.synod.tools.bench.peers.Setup;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+
+/** Hosts whose groups come, move and go under faults; then all must serve, and rest. */
+public final class HostCluster implements Subject {
+  /** The time-outs of hosts are longer than those of nodes. */
+  private static final int SPACING = 3;
+  private static final Duration SOON = Duration.ofSeconds(4);
+
+  /** Each run draws a part of this, so that its journals are collected many times. */
+  private static final long JOURNAL_BYTES = 64L << 10;
+
+  private final SimulationOptions options;
+  private final HostWorld world;
+  private final FaultScheduler faults;
+  private final HostOperator operator;
+  private final HostRecovery recovery;
+  private final Optional<ProgramRun> program;
+
+  public HostCluster(SimulationOptions options, HostOptions hosts, Optional<HostProgram> program) {
+    this.options = options;
+    EventSimulator draws = new EventSimulator(options.seed());
+    FaultChoice choice =
+        new FaultChoice(draws, options, kind -> Obstacles.ofHosts(kind, options), Set.of());
+    SeededRandom random = draws.stream("hosts");
+    Settings settings = Settings.DEFAULTS.with(HostSettings.JOURNAL_BYTES, JOURNAL_BYTES);
+    int founders = Math.min(hosts.hosts(), List.of(1, 3, 3, 3, 5).get(random.nextInt(5)));
+    this.world = new HostWorld(options, hosts,
+        random.nextBoolean() ? settings : settings.with(HostSettings.REPLACE_AFTER, SOON), founders,
+        Optional.of(new Workload.Load(options.clients(), options.thinkNanos(), true,
+            !choice.on().contains(FaultKind.CLOCK_BEYOND))));
+    this.faults = scheduler(choice);
+    this.operator = new HostOperator(world);
+    this.recovery = new HostRecovery(world, operator);
+    this.program = program.map(present -> new ProgramRun(world, present));
+  }
+
+  private FaultScheduler scheduler(FaultChoice choice) {
+    int drift = Settings.DEFAULTS.get(LeaseSettings.DRIFT);
+    SeededRandom damage = world.simulator.stream("damage of hosts");
+    FaultBudget budget = FaultBudget.asking(
+        world.hosts.stream().map(SimulatedHost::id).toList(), id -> world.host(id).mayLose());
+    FaultScheduler all = new FaultScheduler(world.simulator, choice, new FaultTargets(
+        world.hosts, i -> new HostStore(world, world.hosts.get(i), damage), world.links,
+        world.disks, budget, new FaultTargets.Clocks(drift, 1, true), SPACING));
+    all.add(context -> new HostFaults(context, all, world));
+    all.add(context -> new LeaseFaults(context, world.links, drift,
+        host -> world.busyGroup().ifPresent(group -> group.leaseRead(HostWorld.name(host)))));
+    return all;
+  }
+
+  @Override
+  public Setup setup() {
+    return new Setup(world.options.name(), world.options.hosts(), options, world.simulator, faults,
+        world.findings);
+  }
+
+  @Override
+  public void boot() {
+    world.firstHosts().forEach(SimulatedHost::start);
+  }
+
+  @Override
+  public void begin() {
+    operator.start();
+    program.ifPresent(present -> {
+      operator.keepGroups();
+      present.start();
+    });
+  }
+
+  @Override
+  public void faultsEnded() {
+    world.log(() -> "all faults end");
+    world.network.heal();
+    world.links.calm();
+    operator.finish();
+    program.ifPresent(ProgramRun::finish);
+  }
+
+  @Override
+  public boolean converge() {
+    return recovery.run();
+  }
+
+  @Override
+  public List<Phase> phases() {
+    return List.of(Phase.of(FaultKind.IDLE, faults, this::rest));
+  }
+
+  /** The hosts rest or are down for up to weeks. Then each client writes again. */
+  private void rest() {
+    SeededRandom random = world.simulator.stream("idle periods");
+    faults.happened(FaultKind.IDLE);
+    if (random.nextInt(3) == 0) {
+      world.hosts.forEach(faults::keepDown);
+    }
+    IdlePeriod.pass(world.simulator, world.hosts, random, 0);
+    faults.heal();
+    operator.finish();
+  }
+
+  @Override
+  public void check() {
+    world.groups.values().forEach(group -> group.ended(recovery.learners(group)));
+    world.running().forEach(host -> host.storage().checkBounds());
+  }
+
+  @Override
+  public Work work() {
+    return new Work(sum(group -> group.workload().map(Workload::commands).orElse(0L)),
+        sum(SimulatedGroup::elections), sum(group -> group.eras().activeEra().number()));
+  }
+
+  private long sum(ToLongFunction<SimulatedGroup> count) {
+    return world.groups.values().stream().mapToLong(count).sum();
+  }
+}

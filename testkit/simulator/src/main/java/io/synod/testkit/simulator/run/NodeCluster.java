@@ -1,0 +1,387 @@
+package io.synod.testkit.simulator.run;
+
+import io.synod.api.model.Configuration;
+import io.synod.api.model.NodeId;
+import io.synod.api.model.QuorumSystem;
+import io.synod.api.plugin.Settings;
+import io.synod.election.omega.OmegaPlugin;
+import io.synod.node.leader.LeaderPreference;
+import io.synod.quorum.ToleratedFailures;
+import io.synod.reconfig.master.MasterSettings;
+import io.synod.register.proposer.RegisterSettings;
+import io.synod.register.readlease.LeaseSettings;
+import io.synod.testkit.oracle.MachineObserver;
+import io.synod.testkit.oracle.MachineObservers;
+import io.synod.testkit.oracle.Observer;
+import io.synod.testkit.oracle.Observers;
+import io.synod.testkit.oracle.Oracles;
+import io.synod.testkit.oracle.ballot.OldCopyRejected;
+import io.synod.testkit.oracle.era.AutomationUndoesOnlyItsOwn;
+import io.synod.testkit.oracle.era.AuxiliaryStaysSmall;
+import io.synod.testkit.oracle.history.BallotHistory;
+import io.synod.testkit.oracle.history.PossibleConfigurations;
+import io.synod.testkit.oracle.layer.LeaderDecidesInTime;
+import io.synod.testkit.oracle.machine.DeadlinesKept;
+import io.synod.testkit.simulator.ClusterSizes;
+import io.synod.testkit.simulator.FaultKind;
+import io.synod.testkit.simulator.NodeProcess;
+import io.synod.testkit.simulator.SimulationOptions;
+import io.synod.testkit.simulator.Variant;
+import io.synod.testkit.simulator.VariantMarks;
+import io.synod.testkit.simulator.VariantTraits;
+import io.synod.testkit.simulator.disk.DiskFaults;
+import io.synod.testkit.simulator.fault.ClocksSetWhileRunning;
+import io.synod.testkit.simulator.fault.FaultBudget;
+import io.synod.testkit.simulator.fault.FaultChoice;
+import io.synod.testkit.simulator.fault.FaultGroups;
+import io.synod.testkit.simulator.fault.FaultScheduler;
+import io.synod.testkit.simulator.fault.FaultTargets;
+import io.synod.testkit.simulator.fault.LeaseFaults;
+import io.synod.testkit.simulator.fault.NodeStore;
+import io.synod.testkit.simulator.fault.Obstacles;
+import io.synod.testkit.simulator.fault.PassiveFaults;
+import io.synod.testkit.simulator.fault.SettingsFaults;
+import io.synod.testkit.simulator.machine.Application;
+import io.synod.testkit.simulator.machine.CheckedStateMachine;
+import io.synod.testkit.simulator.network.MessageChanges;
+import io.synod.testkit.simulator.network.NetworkFaults;
+import io.synod.testkit.simulator.network.SimulatedNetwork;
+import io.synod.testkit.simulator.node.ClusterSpec;
+import io.synod.testkit.simulator.node.Findings;
+import io.synod.testkit.simulator.node.SeededSettings;
+import io.synod.testkit.simulator.node.SimulatedMaster;
+import io.synod.testkit.simulator.node.SimulatedNode;
+import io.synod.testkit.simulator.passive.SimulatedPassiveAcceptors;
+import io.synod.testkit.simulator.quorum.AllBut;
+import io.synod.testkit.simulator.quorum.QuorumsContaining;
+import io.synod.testkit.simulator.quorum.RandomQuorums;
+import io.synod.testkit.simulator.workload.FirstApplications;
+import io.synod.testkit.simulator.workload.LogConsumer;
+import io.synod.testkit.simulator.workload.Workload;
+import io.synod.testkit.simulator.world.EventSimulator;
+import io.synod.testkit.simulator.world.FaultCounts;
+import io.synod.testkit.simulator.world.SeededRandom;
+import io.synod.testkit.trace.TraceRecorder;
+import io.synod.tools.bench.peers.Setup;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** A cluster of nodes that replicate a log, with its clients, its oracles and its phases. */
+public final class NodeCluster implements Subject {
+  private static final long CALM = 2 * EventSimulator.SECOND;
+
+  private final SimulationOptions options;
+  private final EventSimulator simulator;
+  private final Variant variant;
+  private final NodeProcess.Factory processes;
+  private final BallotHistory ledger;
+  private final OldCopyRejected copies;
+  private final DeadlinesKept deadlines;
+  private final Observer observer;
+  private final List<SimulatedNode> nodes = new ArrayList<>();
+  private final NetworkFaults networkFaults;
+  private final SimulatedNetwork network;
+  private final FaultScheduler faults;
+  private final Application application;
+  private final MachineObserver machines;
+  private final Workload workload;
+  private final Reconfigurer reconfigurer;
+  private final SimulatedMaster master;
+  private final SimulatedPassiveAcceptors passives;
+  private final PossibleConfigurations eras;
+  private final Findings findings;
+  private final FirstApplications firsts;
+  private final RunParts parts;
+  private Optional<LastingFaultPhase> lasting = Optional.empty();
+
+  public NodeCluster(SimulationOptions options) {
+    this.options = options;
+    this.simulator = new EventSimulator(options.seed());
+    this.findings = new Findings(simulator);
+    this.firsts = new FirstApplications(simulator);
+    int initialSize = options.nodes() > 0 ? options.nodes()
+        : ClusterSizes.nearest(options.variant(), size(options.variant(),
+        simulator.stream("size")));
+    int size = options.reconfigure() ? Math.max(initialSize, options.candidates()) : initialSize;
+    FaultChoice choice = new FaultChoice(
+        simulator, options, kind -> Obstacles.ofNodes(kind, options), FaultGroups.lasting());
+    this.variant = settings(options, choice, initialSize);
+    this.processes = options.processes().apply(variant);
+    this.ledger = new BallotHistory(variant::quorums);
+    Configuration initial = drawnQuorums(ClusterBuilder.initial(variant, initialSize));
+    this.eras = new PossibleConfigurations(initial);
+    FaultCounts counts = new FaultCounts();
+    this.networkFaults = new NetworkFaults(size, counts);
+    this.copies = new OldCopyRejected(findings, findings::loseData);
+    this.deadlines = new DeadlinesKept(
+        findings, simulator::now, variant.settings().get(LeaseSettings.DRIFT),
+        VariantTraits.of(variant).mayLeadAlone());
+    this.observer = new Observers(observers(variant.quorums(initial)));
+    this.application = options.application().apply(17 + simulator.stream("commands").nextInt(200));
+    this.machines = MachineObservers.oracles(findings, application.model());
+    this.master = new SimulatedMaster(simulator, observer, !options.faults().isEmpty());
+    this.passives = new SimulatedPassiveAcceptors(simulator, observer, counts, variant.passive());
+    DiskFaults disks = new DiskFaults(counts);
+    this.network = build(ClusterBuilder.ids(size), initial, disks);
+    this.reconfigurer =
+        new Reconfigurer(simulator, variant, nodes, initial, options.changesVariant());
+    this.faults = scheduler(choice, disks, budget(initial, size));
+    Set<FaultKind> on = faults.on();
+    this.workload = new Workload(simulator, observer, nodes, application, new Workload.Load(
+        options.clients(), options.thinkNanos(), on.contains(FaultKind.REPEATED_REQUESTS),
+        !on.contains(FaultKind.CLOCK_BEYOND)));
+    this.parts = new RunParts(simulator, variant, nodes, workload, reconfigurer, eras, faults,
+        networkFaults, passives, master, copies, findings);
+    master.onRequest(eras::masterAsked);
+    if (VariantTraits.of(variant).mayHaveOneLeft()) {
+      faults.budget().onlyWhile(parts::tolerates);
+      faults.budget().votesAgain(this::isReplaced);
+    }
+  }
+
+  private FaultScheduler scheduler(FaultChoice choice, DiskFaults disks, FaultBudget budget) {
+    int drift = variant.settings().get(LeaseSettings.DRIFT);
+    FaultScheduler all = new FaultScheduler(simulator, choice, new FaultTargets(
+        nodes, i -> new NodeStore(nodes.get(i), copies), networkFaults, disks, budget,
+        FaultTargets.Clocks.ofNodes(options, nodes.size(), drift), 1));
+    all.add(context -> new LeaseFaults(context, networkFaults, drift, this::leaseRead));
+    all.add(context -> new PassiveFaults(context, passives));
+    all.add(context -> new SettingsFaults(context, nodes, variant, options.processes()));
+    return all;
+  }
+
+  /** Limits the losses of votes to those that the variant survives. */
+  private FaultBudget budget(Configuration initial, int size) {
+    boolean changes = options.reconfigure() || VariantTraits.of(variant).hasPassive()
+        || VariantTraits.of(variant).mayHaveOneLeft();
+    // Quorums that a user has chosen may need every acceptor.
+    boolean fragile = !VariantTraits.of(variant).mayHaveOneLeft()
+    && !VariantTraits.of(variant).countsCrashes()
+        && !variant.quorum().name().equals("majority")
+        && ToleratedFailures.tolerates(variant.quorums(initial), Set.of()) == 0;
+    QuorumSystem quorums =
+        changes ? new AllBut(ClusterBuilder.ids(size), fragile ? 0 : 1) : variant.quorums(initial);
+    FaultBudget budget = new FaultBudget(
+        variant.election().fixedLeader(variant.settings())
+            .<QuorumSystem>map(leader -> new QuorumsContaining(quorums, leader)).orElse(quorums),
+        processes.stable());
+    if (VariantTraits.of(variant).countsCrashes()) {
+      budget.votesAgain(reconfigurer::votes);
+    }
+    return budget;
+  }
+
+  /** Whether that node has a new store, which all configurations name that are still needed. */
+  private boolean isReplaced(NodeId id) {
+    return nodes.stream().filter(node -> node.id().equals(id) && node.up() && node.votes())
+        .filter(faults::hasSoundStore).anyMatch(node -> eras.without(Set.of()).stream()
+            .allMatch(each -> each.votes(id, node.disk().incarnation(), false)));
+  }
+
+  private Variant settings(SimulationOptions of, FaultChoice choice, int initialSize) {
+    Variant wanted = choice.on().contains(FaultKind.LEASE_CUT)
+        ? SeededSettings.forLeases(of.variant(), simulator.stream("settings of leases"))
+        : of.variant();
+    if (choice.on().contains(FaultKind.IDLE)) {
+      wanted = SeededSettings.forIdleTime(wanted, simulator.stream("settings of sessions"));
+    }
+    if (of.onDisk().isPresent()) {
+      wanted = SeededSettings.forFiles(wanted, simulator.stream("settings of files"));
+    }
+    if (of.changesVariant()) {
+      wanted = wanted.with(MasterSettings.SERVERS, "simulated:1");
+    }
+    return SeededSettings.forLearners(
+        SeededSettings.drawn(wanted, initialSize, simulator.stream("settings")),
+        simulator.stream("settings of learners"));
+  }
+
+  private void leaseRead(int node) {
+    workload.leaseRead(node);
+  }
+
+  /**
+   * With a variant that counts crashes, quorums are smaller than a majority only for even numbers
+   * of nodes, or for many nodes. If two machines are enough, half of the runs have two.
+   */
+  private static int size(Variant variant, SeededRandom random) {
+    if (VariantTraits.of(variant).fewestNodes() == 2 && random.nextBoolean()) {
+      return 2;
+    }
+    return VariantTraits.of(variant).countsCrashes() ? 3 + random.nextInt(5) : 3
+        + 2 * random.nextInt(2);
+  }
+
+  private List<Observer> observers(QuorumSystem initialQuorums) {
+    List<Observer> all = new ArrayList<>(MessageChanges.of(options, networkFaults));
+    if (options.trace() != null) {
+      all.add(recorder());
+    }
+    if (VariantTraits.of(variant).mayLeadAlone()) {
+      all.add(new ClocksSetWhileRunning(nodes));
+    }
+    all.add(firsts);
+    all.add(copies);
+    all.add(eras);
+    all.add(new AutomationUndoesOnlyItsOwn(findings, eras));
+    if (VariantTraits.of(variant).hasAuxiliaries() && !VariantTraits.of(variant).hasWitnesses()) {
+      all.add(new AuxiliaryStaysSmall(findings, eras, simulator::now));
+    }
+    all.addAll(Oracles.all(findings, ledger, initialQuorums));
+    all.add(deadlines);
+    options.onDisk().ifPresent(parts -> all.add(new LogConsumer(simulator, nodes, findings)));
+    all.addAll(options.observers());
+    return all;
+  }
+
+  /** Called before the oracles, so that a violation is recorded after its cause. */
+  private TraceRecorder recorder() {
+    TraceRecorder recorder =
+        new TraceRecorder(new SimulationTraceContext(simulator, nodes, networkFaults),
+            options.trace());
+    simulator.observer(recorder);
+    ledger.onChosen(recorder);
+    return recorder;
+  }
+
+  /** If all acceptors have equal weight, a third of the seeds select another quorum system. */
+  private Configuration drawnQuorums(Configuration usual) {
+    SeededRandom random = simulator.stream("quorums");
+    boolean free = variant.quorum().name().equals("majority") && options.script() == null
+        && !options.faults().isEmpty() && !VariantMarks.isOwn(variant);
+    if (!free || random.nextInt(3) > 0) {
+      return usual;
+    }
+    Configuration drawn = usual.quorum(RandomQuorums.draw(random, usual.acceptors()));
+    boolean bears = ToleratedFailures.tolerates(variant.quorums(drawn), Set.of()) > 0;
+    return bears ? drawn : usual;
+  }
+
+  private SimulatedNetwork build(List<NodeId> ids, Configuration initial, DiskFaults disks) {
+    ClusterSpec spec = new ClusterSpec(
+        simulator, initial, ids, processes, options.codec().get(), variant.settings(), observer,
+        findings, run -> new CheckedStateMachine(run, observer, application, machines), master,
+        passives);
+    return ClusterBuilder.of(spec, networkFaults, disks, nodes);
+  }
+
+  @Override
+  public Setup setup() {
+    return new Setup(variant.name(), nodes.size(), options, simulator, faults, findings);
+  }
+
+  @Override
+  public void boot() {
+    if (faults.on().isEmpty() && !options.reconfigure()) {
+      // The start of a run is not calm, and a leader may be removed during a change.
+      simulator.after(CALM, observer::calm);
+    }
+    if (faults.on().contains(FaultKind.CLOCK_BEYOND)) {
+      observer.clocksBreakBound();
+    }
+    options.onDisk().ifPresent(disk -> nodes.forEach(node -> node.keepOnDisk(disk)));
+    nodes.forEach(SimulatedNode::start);
+  }
+
+  @Override
+  public void begin() {
+    workload.start();
+    options.program().ifPresent(program -> program.begin(simulator, nodes, workload));
+    for (SimulatedNode node : nodes) {
+      new StallIsReported(simulator, findings, node, workload.submitter(node.index())).watch();
+    }
+    if (options.script() != null) {
+      options.script().stores(copies, passives);
+      options.script().network(networkFaults);
+      options.script().begin(simulator, nodes, master);
+    } else if (options.reconfigure()) {
+      reconfigurer.start();
+    }
+  }
+
+  @Override
+  public void faultsEnded() {
+    reconfigurer.stop();
+    master.heal();
+    passives.heal();
+    network.heal();
+    lasting = faults.on().stream().filter(FaultGroups.lasting()::contains).findFirst()
+        .map(kind -> new LastingFaultPhase(parts, kind, options.reconfigure()));
+    lasting.filter(LastingFaultPhase::beginsAtOnce).ifPresent(LastingFaultPhase::run);
+  }
+
+  @Override
+  public List<Phase> phases() {
+    boolean quorum = !faults.on().isEmpty() && options.script() == null
+        && simulator.stream("quorum phase").nextBoolean();
+    return List.of(
+        Phase.of(FaultKind.IDLE, faults, () -> new IdlePhase(parts, deadlines).run()),
+        Phase.when(lasting.filter(phase -> !phase.beginsAtOnce()).isPresent(),
+            () -> lasting.orElseThrow().run()),
+        () -> quorum && new QuorumPhase(parts).run(),
+        Phase.of(FaultKind.NARROW_LINKS, faults,
+            () -> new LargeCommandPhase(simulator, network, networkFaults, faults, findings)
+                .submit(parts)));
+  }
+
+  @Override
+  public void check() {
+    calm();
+    if (simulator.violations().isEmpty()) {
+      reconfigurer.members().forEach(SimulatedNode::compareState);
+      machines.ended();
+      workload.history().check(findings, firsts);
+      observer.ended(reconfigurer.members().stream().map(SimulatedNode::replica).toList());
+    }
+  }
+
+  @Override
+  public Work work() {
+    return new Work(workload.commands(), ledger.ballots(), reconfigurer.changes());
+  }
+
+  @Override
+  public boolean converge() {
+    boolean converged = !simulator.dataLost() && healing().run();
+    if (simulator.dataLost() && simulator.violations().isEmpty()) {
+      healing().runAfterLoss();
+    }
+    return converged && !simulator.dataLost();
+  }
+
+  private RecoveryPhase healing() {
+    network.heal();
+    // Sessions and forwarded commands are sent again at the default pace, whatever the seed draws.
+    long resend = Math.max(
+        variant.settings().nanos(RegisterSettings.RESEND_MAX),
+        Settings.DEFAULTS.nanos(RegisterSettings.RESEND_MAX));
+    long lease = variant.settings().nanos(LeaseSettings.DURATION);
+    // An acceptor that has granted a lease does not answer a new leader until the lease ends; then
+    // the leader sends its request again.
+    long silence = (lease == 0 ? 0 : lease + resend) + passives.timeLimit();
+    LeaderDecidesInTime inTime = new LeaderDecidesInTime(
+        findings, variant.settings().nanos(OmegaPlugin.TIMEOUT) + silence,
+        simulator.now() + resend);
+    return new RecoveryPhase(
+        simulator, reconfigurer::members, network, workload, observer, inTime);
+  }
+
+  /** Checks a phase without faults and requests, in which nothing may change. */
+  private void calm() {
+    networkFaults.calm();
+    // Pending operations at passive acceptors are complete by now.
+    simulator.runUntil(simulator.now() + CALM / 2 + passives.timeLimit());
+    observer.calm();
+    observer.idle();
+    simulator.runUntil(simulator.now() + CALM);
+    // The leader may just be yielding to a preferred member.
+    boolean mayYield = !LeaderPreference.of(variant.settings()).order().isEmpty();
+    long limit = simulator.now() + CALM;
+    while (mayYield && !observer.settled() && simulator.violations().isEmpty()
+        && simulator.now() < limit) {
+      simulator.runUntil(simulator.now() + CALM / 100);
+    }
+  }
+}
