@@ -39,6 +39,12 @@ public record ClusterId(long number) {
     return isKnown() && other.isKnown() && number != other.number;
   }
 
+  /** Says, for a person, that {@code stranger} has this id, while {@code member} has another. */
+  public String describeStranger(String stranger, String member, ClusterId ofMember) {
+    return stranger + " belongs to another cluster with the same name (its cluster id is " + this
+        + ", that of " + member + " is " + ofMember + ")";
+  }
+
   /** Sixteen hexadecimal digits. */
   @Override
   public String toString() {

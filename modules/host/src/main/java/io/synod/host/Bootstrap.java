@@ -58,11 +58,8 @@ final class Bootstrap {
   }
 
   Optional<String> problem() {
-    String key = ChangeSettings.BOOTSTRAP.key();
     boolean waits = !context.settings().get(ChangeSettings.BOOTSTRAP) && !peers.knowsCluster()
         && records.created().isEmpty() && context.founders().containsKey(context.self());
-    return !waits ? conflict : Optional.of("the directory of " + context.self() + " is empty, and "
-        + key + " = false forbids it to found a cluster. Start the other hosts, or correct"
-        + " synod.data. For a new cluster, start it once with " + key + " = true");
+    return waits ? Optional.of(ChangeSettings.bootstrapForbidden(context.self())) : conflict;
   }
 }

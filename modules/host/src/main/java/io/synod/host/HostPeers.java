@@ -277,10 +277,10 @@ final class HostPeers {
   }
 
   private String aboutStranger(NodeId name, HostMessage.Heartbeat beat) {
-    return name + " belongs to another cluster with the same name (its cluster id is "
-        + new ClusterId(beat.origin()) + ", that of " + context.self() + " is "
-        + new ClusterId(entries.origin()) + "), so they ignore each other. Start the wrong one"
-        + " with its own directory, or with an empty one";
+    return new ClusterId(beat.origin())
+        .describeStranger(name.name(), context.self().name(), new ClusterId(entries.origin()))
+        + ", so they ignore each other. Start the wrong one with its own directory, or with an"
+        + " empty one";
   }
 
   List<HostInfo> infos() {

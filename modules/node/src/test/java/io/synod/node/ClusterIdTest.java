@@ -3,6 +3,7 @@ package io.synod.node;
 import static io.synod.testkit.fake.LayerHarness.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.synod.api.membership.Change;
 import io.synod.api.membership.ChangeOutcome;
@@ -60,7 +61,7 @@ class ClusterIdTest {
 
   private final class Node implements PeerNetwork {
     private final NodeId id;
-    private final Incarnation store = Incarnation.random(random);
+    private final Incarnation store;
     private final List<DurableRecord> journal = new ArrayList<>();
     private final FakeSnapshots snapshots = new FakeSnapshots();
     private LayerHarness harness;
@@ -69,6 +70,14 @@ class ClusterIdTest {
 
     Node(String name) {
       id = NodeId.of(name);
+      store = Incarnation.random(random);
+    }
+
+    /** With a copy of the directory of that node, which has no snapshot. */
+    Node(Node original) {
+      id = original.id;
+      store = original.store;
+      journal.addAll(original.journal);
     }
 
     Node start(Settings settings) {
@@ -364,5 +373,27 @@ class ClusterIdTest {
     grow("n2");
 
     assertThat(node("n2").submit()).isInstanceOf(Outcome.Applied.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 30})
+  void theEraOfACopiedClusterDoesNotReachTheOriginal(int commandsOfTheOriginal) {
+    found(1);
+    List<Node> originals = running.values().stream().map(Node::new).toList();
+    grow("n7", "n8");
+    Node copy = node("n3");
+    running.clear();
+    originals.subList(0, 2).forEach(Node::start);
+    run(3_000);
+    for (int i = 0; i < commandsOfTheOriginal; i++) {
+      node("n1").submit();
+    }
+
+    copy.start();
+    catchThrowableOfType(StoreRefusedException.class, () -> run(5_000));
+    running.remove("n3");
+
+    assertThat(running.values()).allMatch(node -> node.status().era().equals(Era.ZERO));
+    assertThat(node("n1").submit()).isInstanceOf(Outcome.Applied.class);
   }
 }

@@ -41,8 +41,7 @@ public record OwnCluster(ClusterId id, List<Incarnation> stores) {
       owner = store.claim(id).orElse(id);
     }
     if (id.contradicts(owner)) {
-      throw new StorageException("it belongs to another cluster with the same name (its cluster id"
-          + " is " + owner + ", that of this node is " + id + ")" + ADVICE);
+      throw new StorageException(owner.describeStranger("it", "this node", id) + ADVICE);
     } else if (owner.isKnown() && !id.isKnown() && !recognized) {
       throw new StorageException("it belongs to the existing cluster " + owner + ", and no member"
           + " has called this node yet. To join that cluster, start another of its processes. For a"

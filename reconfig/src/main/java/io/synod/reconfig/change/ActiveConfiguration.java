@@ -51,7 +51,7 @@ public final class ActiveConfiguration {
   private final Predicate<NodeId> saysWithoutVote;
   private final Map<NodeId, PeerAddress> addresses = new TreeMap<>();
   private Consumer<Map<NodeId, PeerAddress>> addressBook;
-  private List<Member> passive = List.of();
+  private Map<NodeId, Member> passive = new TreeMap<>();
   /** When this node began to use another address for a passive acceptor. */
   private final Map<NodeId, Long> movedAt = new TreeMap<>();
   private PassiveAcceptors passiveAcceptors;
@@ -112,7 +112,7 @@ public final class ActiveConfiguration {
 
   /** Whether that name is of a passive acceptor that this node uses. */
   public boolean isPassive(NodeId id) {
-    return hasPassive() && passive.stream().anyMatch(member -> member.id().equals(id));
+    return passive.containsKey(id);
   }
 
   /** Whether an era in use has passive acceptors. */
@@ -126,7 +126,7 @@ public final class ActiveConfiguration {
    */
   Optional<String> refused(Configuration wanted) {
     return wanted.passive().stream()
-        .filter(member -> passive.stream().noneMatch(
+        .filter(member -> passive.values().stream().noneMatch(
             known -> known.acceptor().equals(member.acceptor())))
         .flatMap(member -> passiveAcceptors.refused(member).stream()).findFirst();
   }
@@ -364,14 +364,13 @@ public final class ActiveConfiguration {
     configurations.eras().configurations().values()
         .forEach(c -> c.passive().forEach(member -> known.put(member.id(), member)));
     configuration.passive().forEach(member -> known.put(member.id(), member));
-    List<Member> now = List.copyOf(known.values());
-    if (!now.equals(passive)) {
+    if (!known.equals(passive)) {
       movedAt.keySet().retainAll(known.keySet());
-      passive.stream().filter(was -> known.containsKey(was.id())
+      passive.values().stream().filter(was -> known.containsKey(was.id())
               && !known.get(was.id()).acceptor().equals(was.acceptor()))
           .forEach(was -> movedAt.put(was.id(), context.clock().nanos()));
-      passive = now;
-      passiveAcceptors.members(now);
+      passive = known;
+      passiveAcceptors.members(List.copyOf(known.values()));
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.synod.reconfig.change;
 
+import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Setting;
 import java.time.Duration;
 import java.util.List;
@@ -57,5 +58,12 @@ public final class ChangeSettings {
   public static List<Setting<?>> all() {
     return List.of(MEMBERSHIP_TIMEOUT, CHEAP_FAILURE_TIMEOUT, WITNESS_CONFIRMS_RESTART,
         MASTER_FAILURE_TIMEOUT, DISKLESS_AUTO_REJOIN, BOOTSTRAP);
+  }
+
+  /** What an empty node or host says while {@link #BOOTSTRAP} keeps it waiting. */
+  public static String bootstrapForbidden(NodeId self) {
+    return "the data directory of " + self + " is empty, and " + BOOTSTRAP.key() + " = false"
+        + " forbids it to found a cluster. Start the other members, or correct synod.data. For a"
+        + " new cluster, start it once with " + BOOTSTRAP.key() + " = true";
   }
 }

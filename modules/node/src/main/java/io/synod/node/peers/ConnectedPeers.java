@@ -125,7 +125,9 @@ public final class ConnectedPeers {
     silent.removeIf(this::hears);
     boolean twoFounders = others.size() == 1 && layers.configurations().active().equals(Era.ZERO);
     network.listenToAll(founding || twoFounders || silent.equals(others));
-    if (isMember() && (layers.broadcast().leading() || lacksLeader())) {
+    // Just after a start nobody is heard yet, and no log is compared.
+    boolean hasListened = context.clock().nanos() - startedAt >= SILENT_NANOS;
+    if (hasListened && isMember() && (layers.broadcast().leading() || lacksLeader())) {
       silent.forEach(eras::remind);
     }
     if (layers.broadcast().leading() && silent.stream().anyMatch(active().acceptors()::contains)) {

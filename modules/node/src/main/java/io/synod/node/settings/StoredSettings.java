@@ -6,7 +6,6 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.DurableRecord.StoredSetting;
-import io.synod.node.store.StoreChecks;
 import io.synod.node.store.StoreRefusedException;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +31,8 @@ final class StoredSettings {
   }
 
   void recover(DurableRecord record) {
-    if (record instanceof StoredSetting setting && !StoreChecks.keeps(setting)) {
+    if (record instanceof StoredSetting setting && (NodeSettings.FIXED.contains(setting.key())
+        || setting.key().equals(NodeSettings.READ_LEASE))) {
       stored.put(setting.key(), setting.value());
     }
     clues.recover(record);

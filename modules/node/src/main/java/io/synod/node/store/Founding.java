@@ -78,10 +78,7 @@ final class Founding {
 
   /** Why the new store does not ask for its vote; empty if it does, or will in a moment. */
   Optional<String> obstacle() {
-    String key = ChangeSettings.BOOTSTRAP.key();
-    return isListening() && isForbidden() ? Optional.of("the data directory of " + context.self()
-        + " is empty, and " + key + " = false forbids it to found a cluster. Start the other"
-        + " members, or correct synod.data. For a new cluster, start it once with " + key
-        + " = true") : Optional.empty();
+    return isListening() && isForbidden()
+        ? Optional.of(ChangeSettings.bootstrapForbidden(context.self())) : Optional.empty();
   }
 }

@@ -144,11 +144,16 @@ final class LogComparison {
     tell(peer, log.last(), true);
   }
 
-  /** An answer may be lost, and only two replicas report to each other without being asked. */
+  /** An answer may be lost. */
   void askIfUnheard(NodeId peer) {
-    if (!heard(peer) && !(replicas.contains(peer) && replicas.contains(context.self()))) {
+    if (!heard(peer) && !reportsRegularly(peer)) {
       ask(peer);
     }
+  }
+
+  /** Only two replicas report to each other without being asked. */
+  boolean reportsRegularly(NodeId peer) {
+    return replicas.contains(peer) && replicas.contains(context.self());
   }
 
   /**
@@ -216,7 +221,9 @@ final class LogComparison {
   }
 
   private void onState(NodeId from, LogState state) {
-    if (state.answer()) {
+    if (state.answer() && contradicts(state.applied())) {
+      showDigest(from, state); // the peer must know it before it handles what it has postponed
+    } else if (state.answer()) {
       tell(from, log.last(), false);
     }
     stores.applied(from, state);

@@ -4,6 +4,7 @@ import io.synod.api.event.LayerEventQueue;
 import io.synod.api.message.BroadcastMessage;
 import io.synod.api.message.LinkMessage;
 import io.synod.api.message.Message;
+import io.synod.api.message.ReconfigMessage;
 import io.synod.api.message.RegisterMessage;
 import io.synod.api.message.StoreCheckMessage;
 import io.synod.api.model.Configuration;
@@ -73,11 +74,6 @@ public final class StoreChecks {
     this.cluster = new ClusterCheck(layers, replica::cluster,
         new Recognition(layers, log, stores, admission), logs, strangers, network, passives);
     this.losses = new LostStoreNotifier(context, layers.configurations());
-  }
-
-  /** Whether these checks write that record again after a checkpoint. */
-  public static boolean keeps(DurableRecord.StoredSetting record) {
-    return record.key().equals(ClusterCheck.STORED_AS) || record.key().equals(Landmarks.STORED_AS);
   }
 
   public void recover(DurableRecord record) {
@@ -153,7 +149,7 @@ public final class StoreChecks {
   public boolean accepts(NodeId from, Message message) {
     boolean joins = message instanceof RegisterMessage.Prepare
         || message instanceof RegisterMessage.StartBallot
-        || message instanceof BroadcastMessage.FetchDecisions
+        || message instanceof BroadcastMessage.FetchDecisions || passesEra(from, message)
         // Its echo would say that the postponed requests are lost.
         || message instanceof LinkMessage.Probe && logs.hasPostponed(from);
     if (joins && !from.equals(context.self()) && !logs.isCurrent(from)) {
@@ -161,6 +157,20 @@ public final class StoreChecks {
       return false;
     }
     return !logs.differs(from);
+  }
+
+  /**
+   * Whether one of two nodes with logs would take its era from the other. A node whose peers were
+   * all replaced cannot ask for a comparison, because only the era has their addresses.
+   */
+  private boolean passesEra(NodeId from, Message message) {
+    if (message instanceof ReconfigMessage.ConfigurationActive told) {
+      return told.era().compareTo(layers.configurations().active()) > 0
+          && logs.reportsRegularly(from);
+    }
+    return message instanceof BroadcastMessage.NodeProgress progress
+        && progress.active().compareTo(layers.configurations().active()) < 0
+        && logs.reportsRegularly(from);
   }
 
   /** Whether the acceptor may answer a request. */

@@ -69,8 +69,7 @@ public final class Strangers {
       return;
     }
     String reason = own.contradicts(theirs)
-        ? from + " belongs to another cluster with the same name (its cluster id is " + theirs
-            + ", that of " + self + " is " + own + ")"
+        ? theirs.describeStranger(from.name(), self.name(), own)
         : from + " seems to belong to another cluster with the same name (" + self + " has never"
             + " met its store, and finds no common log)";
     // A node sends these to its members only, and not to one that it is asked to add.
