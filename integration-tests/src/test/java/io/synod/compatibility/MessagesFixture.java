@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * sample.
  */
 final class MessagesFixture implements Fixture {
-  private static final String HANDSHAKE = "io.synod.transport.netty.Handshake";
+  private static final String HANDSHAKE = "io.synod.codec.handshake.Handshake";
 
   private enum Family {
     PEER(Message.class), CLIENT(ClientMessage.class), JOURNAL(DurableRecord.class);

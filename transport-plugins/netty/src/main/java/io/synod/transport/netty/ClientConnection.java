@@ -9,6 +9,7 @@ import io.synod.api.transport.ClientTransport;
 import io.synod.api.transport.MessageCodec;
 import io.synod.api.transport.PeerAddress;
 import io.synod.api.transport.TransportException;
+import io.synod.codec.handshake.Handshake;
 import io.synod.legacy.OldHandshake;
 import java.net.ConnectException;
 import java.nio.ByteBuffer;

@@ -7,6 +7,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.util.concurrent.ScheduledFuture;
+import io.synod.codec.handshake.Handshake;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
@@ -161,7 +162,7 @@ abstract class FrameReader extends ChannelInboundHandlerAdapter {
     return handshakeDone
         ? "a frame of " + Integer.toUnsignedString(length) + " bytes is announced, "
             + NettySettings.MAX_FRAME.key() + " = " + limits.maxFrame()
-        : "it does not begin with a Synod handshake but with '" + Handshake.show(in, SHOWN) + "'";
+        : "it does not begin with a Synod handshake but with '" + show(in, SHOWN) + "'";
   }
 
   private void watch(ChannelHandlerContext ctx) {
@@ -209,5 +210,16 @@ abstract class FrameReader extends ChannelInboundHandlerAdapter {
     } else {
       end(ctx, root instanceof IllegalArgumentException ? root.getMessage() : root.toString());
     }
+  }
+
+  /** The first bytes in readable form, for the log. */
+  private static String show(ByteBuf bytes, int most) {
+    StringBuilder text = new StringBuilder();
+    int end = bytes.readerIndex() + Math.min(most, bytes.readableBytes());
+    for (int i = bytes.readerIndex(); i < end; i++) {
+      byte b = bytes.getByte(i);
+      text.append(b >= ' ' && b < 127 ? String.valueOf((char) b) : String.format("\\x%02x", b));
+    }
+    return text.toString();
   }
 }

@@ -9,6 +9,7 @@ import io.synod.api.message.ClientMessage;
 import io.synod.api.model.ClusterId;
 import io.synod.api.model.NodeId;
 import io.synod.api.transport.MessageCodec;
+import io.synod.codec.handshake.Handshake;
 import io.synod.legacy.OldHandshake;
 import io.synod.security.ClientCertificate;
 import io.synod.security.Role;
@@ -99,7 +100,7 @@ final class InboundConnection extends FrameReader {
         ClusterId.NONE);
     Handshake.Answer answer = inboundConnections.answer(hello, Optional.empty());
     refuse(ctx, caller(hello, answer), answer.refusal(),
-        Unpooled.wrappedBuffer(OldHandshake.refusal(answer.id(), answer.refusal())));
+        OldHandshake.refusal(answer.id(), answer.refusal()));
   }
 
   private void take(ChannelHandlerContext ctx, ClientMessage message) {
@@ -163,7 +164,7 @@ final class InboundConnection extends FrameReader {
       refuse(ctx, caller(hello, answer), answer.refusal(), answer.frame());
       return;
     }
-    ctx.writeAndFlush(answer.frame(), ctx.voidPromise());
+    ctx.writeAndFlush(Unpooled.wrappedBuffer(answer.frame()), ctx.voidPromise());
     leaveHandshake();
     handshakeDone(ctx);
     if (caller.isEmpty() && inboundConnections.policy().tls() == TlsMode.MIXED) {
@@ -188,11 +189,11 @@ final class InboundConnection extends FrameReader {
     return hello.client() ? "a client" : answer.id().isEmpty() ? "a node" : "node " + hello.id();
   }
 
-  private void refuse(ChannelHandlerContext ctx, String caller, String reason, ByteBuf answer) {
+  private void refuse(ChannelHandlerContext ctx, String caller, String reason, byte[] answer) {
     inboundConnections.log().warn("refused", caller + host(ctx), "refuses " + caller + " from "
         + ctx.channel().remoteAddress() + ": " + reason);
     stopReading();
-    ctx.writeAndFlush(answer).addListener(ChannelFutureListener.CLOSE);
+    ctx.writeAndFlush(Unpooled.wrappedBuffer(answer)).addListener(ChannelFutureListener.CLOSE);
   }
 
   @Override

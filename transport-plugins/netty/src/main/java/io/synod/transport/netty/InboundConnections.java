@@ -7,6 +7,8 @@ import io.synod.api.model.Release;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.transport.ClientReceiver;
 import io.synod.api.transport.Transport;
+import io.synod.codec.handshake.Admission;
+import io.synod.codec.handshake.Handshake;
 import io.synod.security.Accounts;
 import io.synod.security.ClientCertificate;
 import io.synod.security.Identity;
@@ -48,7 +50,7 @@ final class InboundConnections {
   /** When peers have last called although they must use another transport. */
   private final Map<String, Long> misdirectedAt = new ConcurrentHashMap<>();
   private final Plugins.LocalEndpoint endpoint;
-  private final Supplier<ClusterId> cluster;
+  private final Admission admission;
   private final NettyLimits limits;
   private final Transport.PeerReceiver peers;
   private final ClientReceiver clients;
@@ -59,21 +61,19 @@ final class InboundConnections {
   private final AtomicInteger handshakes = new AtomicInteger();
   private final AtomicInteger clientCount = new AtomicInteger();
   private final AtomicLong unfinished = new AtomicLong();
-  private volatile Set<String> known;
-  private volatile boolean listensToAll;
 
   InboundConnections(
       Plugins.LocalEndpoint endpoint, NettyLimits limits, Transport.PeerReceiver peers,
       ClientReceiver clients, RateLimitedLog log, Set<String> known, Policy policy,
       Supplier<ClusterId> cluster) {
-    this.cluster = cluster;
+    this.admission = new Admission(endpoint, cluster);
     this.policy = policy;
     this.endpoint = endpoint;
     this.limits = limits;
     this.peers = peers;
     this.clients = clients;
     this.log = log;
-    this.known = known;
+    admission.known(known);
   }
 
   Transport.PeerReceiver peers() {
@@ -101,7 +101,7 @@ final class InboundConnections {
    * send.
    */
   void known(Set<String> ids) {
-    known = ids;
+    admission.known(ids);
     incompatible.keySet().retainAll(ids);
     misdirectedAt.keySet().retainAll(ids);
     closeOthers();
@@ -109,19 +109,13 @@ final class InboundConnections {
 
   /** Whether nodes outside this set may send, too. */
   void listenToAll(boolean all) {
-    if (all != listensToAll) {
-      listensToAll = all;
-      closeOthers();
-    }
-  }
-
-  private boolean admits(String id) {
-    return listensToAll || known.contains(id);
+    admission.listenToAll(all);
+    closeOthers();
   }
 
   private void closeOthers() {
     peerChannels.forEach((id, channel) -> {
-      if (!admits(id)) {
+      if (!admission.admits(id)) {
         channel.close();
       }
     });
@@ -176,9 +170,7 @@ final class InboundConnections {
       refusal = NettySettings.MAX_CONNECTIONS.key() + " = " + limits.maxConnections()
           + " clients are connected already";
     }
-    return new Handshake.Answer(
-        version, endpoint.incarnation().number(), limits.maxFrame(), endpoint.self().name(),
-        refusal, Optional.of(cluster.get()));
+    return admission.answer(version, limits.maxFrame(), refusal);
   }
 
   /** The role of a client with this certificate at this moment. */
@@ -201,29 +193,17 @@ final class InboundConnections {
     if (version < Math.max(hello.minVersion(), Handshake.MIN_VERSION)) {
       return otherRelease(hello);
     }
-    if (!hello.cluster().equals(endpoint.cluster())) {
-      return "it belongs to cluster '" + endpoint.cluster() + "', the caller to cluster '"
-          + hello.cluster() + "'";
-    }
-    if (hello.client()) {
-      return "";
-    }
-    if (hello.id().equals(endpoint.self().name())) {
-      return "it is itself named " + hello.id();
+    Optional<String> wrongAddress = admission.wrongAddress(hello);
+    if (wrongAddress.isPresent() || hello.client()) {
+      return wrongAddress.orElse("");
     }
     if (policy.peerTransport().isPresent()) {
-      if (known.contains(hello.id())) {
+      if (admission.knows(hello.id())) {
         misdirectedAt.put(hello.id(), System.nanoTime());
       }
       return otherTransport(hello.id());
     }
-    // A node that listens to all must learn of strangers, but none may displace a peer of its name.
-    if (cluster.get().contradicts(hello.clusterId())
-        && (!listensToAll || peerChannels.containsKey(hello.id()))) {
-      return Mismatch.clusters(endpoint.self(), cluster.get(), hello.id(), hello.clusterId());
-    }
-    return admits(hello.id()) ? "" : hello.id() + Handshake.NO_MEMBER + ", as far as "
-        + endpoint.self() + " knows: add it with 'synod members add', or switch it off";
+    return admission.refusalOfPeer(hello, peerChannels.containsKey(hello.id()));
   }
 
   private String otherTransport(String caller) {
@@ -232,7 +212,7 @@ final class InboundConnections {
 
   /** The refusal of a caller without a common version. */
   private String otherRelease(Handshake.Hello hello) {
-    boolean peer = !hello.client() && known.contains(hello.id())
+    boolean peer = !hello.client() && admission.knows(hello.id())
         && hello.cluster().equals(endpoint.cluster());
     String releases = Release.current()
         .cannotTalk(endpoint.self(), peer ? hello.id() : "the caller", hello.release())
@@ -262,7 +242,7 @@ final class InboundConnections {
     }
     // If the set of peers changed after the handshake was checked, that change has not closed this
     // channel.
-    if (!admits(id.name())) {
+    if (!admission.admits(id.name())) {
       channel.close();
     }
   }

@@ -7,6 +7,7 @@ import io.synod.api.transport.ClientTransport;
 import io.synod.api.transport.MessageCodec;
 import io.synod.api.transport.PeerAddress;
 import io.synod.api.transport.TransportException;
+import io.synod.codec.handshake.Handshake;
 import io.synod.security.Keys;
 import io.synod.security.SafeLog;
 import java.net.ConnectException;

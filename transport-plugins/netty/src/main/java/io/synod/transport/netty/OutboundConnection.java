@@ -1,7 +1,9 @@
 package io.synod.transport.netty;
 
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.ssl.SslHandler;
+import io.synod.codec.handshake.Handshake;
 import io.synod.security.Identity;
 import java.nio.ByteBuffer;
 
@@ -46,7 +48,7 @@ final class OutboundConnection extends FrameReader {
   @Override
   public void channelActive(ChannelHandlerContext ctx) throws Exception {
     super.channelActive(ctx);
-    ctx.writeAndFlush(hello.frame(), ctx.voidPromise());
+    ctx.writeAndFlush(Unpooled.wrappedBuffer(hello.frame()), ctx.voidPromise());
   }
 
   @Override

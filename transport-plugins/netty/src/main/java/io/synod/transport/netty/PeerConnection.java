@@ -5,10 +5,10 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoop;
 import io.synod.api.model.ClusterId;
 import io.synod.api.model.NodeId;
-import io.synod.api.model.Release;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.transport.MessageCodec.MalformedException;
 import io.synod.api.transport.PeerAddress;
+import io.synod.codec.handshake.Handshake;
 import io.synod.security.TlsMode;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
@@ -174,10 +174,8 @@ final class PeerConnection {
     state = State.CONNECTING;
     takes = true;
     Call call = new Call(address, tlsFailure);
-    Handshake.Hello hello = new Handshake.Hello(
-        Handshake.MIN_VERSION, Handshake.MAX_VERSION, false, endpoint.incarnation().number(),
-        connector.limits().maxFrame(), endpoint.cluster(), endpoint.self().name(),
-        Release.current().toString(), listener.cluster());
+    Handshake.Hello hello =
+        Handshake.Hello.ofPeer(endpoint, connector.limits().maxFrame(), listener.cluster());
     through.dial(address, attempt++, loop,
         () -> new OutboundConnection(connector.limits(), hello, call), call::connected);
   }
@@ -263,14 +261,13 @@ final class PeerConnection {
 
     @Override
     public void answered(Handshake.Answer answer) {
-      otherCluster = Mismatch.of(peer, answer, endpoint.self(), listener.cluster());
+      otherCluster = answer.mismatch(peer, endpoint.self(), listener.cluster());
       fallback = Optional.empty();
     }
 
     @Override
     public String rejectionReason(Handshake.Answer answer) {
-      return answer.id().equals(peer.name()) ? ""
-          : "'" + answer.id() + "' answers there, not " + peer;
+      return answer.unlessFrom(peer);
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.synod.api.transport.PeerAddress;
 import io.synod.api.transport.Transport;
 import io.synod.api.transport.TransportException;
 import io.synod.codec.KryoCodec;
+import io.synod.codec.handshake.Handshake;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -45,8 +46,8 @@ class ClusterIdHandshakeTest {
   }
 
   private static String refusal(RawPeer caller, long id) throws IOException {
-    caller.say(RawPeer.bytes(
-        new Handshake.Hello(1, 1, false, 5, 1 << 20, "c", "n2", "x", new ClusterId(id)).frame()));
+    caller.say(
+        new Handshake.Hello(1, 1, false, 5, 1 << 20, "c", "n2", "x", new ClusterId(id)).frame());
     return caller.answer().refusal();
   }
 

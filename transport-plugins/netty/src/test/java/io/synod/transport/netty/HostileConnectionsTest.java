@@ -8,6 +8,7 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
+import io.synod.codec.handshake.Handshake;
 import io.synod.testkit.contracts.TransportNode;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -16,6 +16,7 @@ import io.synod.api.transport.ClientReceiver.ClientLink;
 import io.synod.api.transport.ClientTransport;
 import io.synod.api.transport.PeerAddress;
 import io.synod.codec.KryoCodec;
+import io.synod.codec.handshake.Handshake;
 import io.synod.testkit.contracts.ClientTransportContract;
 import io.synod.testkit.contracts.TransportNode;
 import java.io.OutputStream;
@@ -99,7 +100,7 @@ class NettyClientTransportTest extends ClientTransportContract {
       client.connect(new PeerAddress("127.0.0.1", slow.getLocalPort()), listener);
       try (Socket socket = slow.accept()) {
         OutputStream out = socket.getOutputStream();
-        out.write(RawPeer.bytes(new Handshake.Answer(1, 5, 1 << 20, "slow", "").frame()));
+        out.write(new Handshake.Answer(1, 5, 1 << 20, "slow", "").frame());
         out.write(ByteBuffer.allocate(Integer.BYTES).putInt(32 << 20).array());
         await().atMost(TransportNode.TIMEOUT_SECONDS, TimeUnit.SECONDS).until(() -> {
           out.write(new byte[10_000]);
@@ -160,7 +161,7 @@ class NettyClientTransportTest extends ClientTransportContract {
           client.connect(new PeerAddress("127.0.0.1", slow.getLocalPort()), listener);
       try (Socket socket = slow.accept()) {
         OutputStream out = socket.getOutputStream();
-        out.write(RawPeer.bytes(new Handshake.Answer(1, 5, 64 << 20, "slow", "").frame()));
+        out.write(new Handshake.Answer(1, 5, 64 << 20, "slow", "").frame());
         ClientLink link = made.toCompletableFuture().get();
         await().until(() -> {
           out.write(new byte[Integer.BYTES]); // a heartbeat

@@ -13,6 +13,7 @@ import io.synod.api.transport.PeerAddress;
 import io.synod.api.transport.Transport;
 import io.synod.api.transport.TransportException;
 import io.synod.codec.KryoCodec;
+import io.synod.codec.handshake.Handshake;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -59,8 +60,8 @@ class OtherReleaseTest {
   }
 
   private static byte[] later(String release) {
-    return RawPeer.bytes(
-        new Handshake.Hello(7, 9, false, 5, 1 << 20, "c", "n2", release, ClusterId.NONE).frame());
+    return 
+        new Handshake.Hello(7, 9, false, 5, 1 << 20, "c", "n2", release, ClusterId.NONE).frame();
   }
 
   @Test

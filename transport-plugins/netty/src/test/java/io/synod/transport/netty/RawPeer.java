@@ -1,9 +1,9 @@
 package io.synod.transport.netty;
 
-import io.netty.buffer.ByteBuf;
 import io.synod.api.message.Message;
 import io.synod.api.transport.PeerAddress;
 import io.synod.codec.KryoCodec;
+import io.synod.codec.handshake.Handshake;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -26,13 +26,7 @@ final class RawPeer implements AutoCloseable {
   }
 
   static byte[] hello(int min, int max, boolean client, String cluster, String id) {
-    return bytes(new Handshake.Hello(min, max, client, 5, 1 << 20, cluster, id).frame());
-  }
-
-  static byte[] bytes(ByteBuf frame) {
-    byte[] bytes = new byte[frame.readableBytes()];
-    frame.readBytes(bytes);
-    return bytes;
+    return new Handshake.Hello(min, max, client, 5, 1 << 20, cluster, id).frame();
   }
 
   static byte[] frame(Message message) {

@@ -1,12 +1,13 @@
-package io.synod.transport.netty;
+package io.synod.codec.handshake;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.synod.api.model.ClusterId;
+import io.synod.api.model.NodeId;
 import io.synod.api.model.Release;
+import io.synod.api.plugin.Plugins;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -15,20 +16,20 @@ import java.util.regex.Pattern;
  * of any two versions can tell each other why they cannot communicate. Fields may be added at the
  * end; a reader ignores those that it does not know.
  */
-final class Handshake {
+public final class Handshake {
   /** "SYND". */
-  static final int MAGIC = 0x53594E44;
+  public static final int MAGIC = 0x53594E44;
   /** The versions of the frames and of the codec that this build supports. */
-  static final int MIN_VERSION = 1;
-  static final int MAX_VERSION = 1;
+  public static final int MIN_VERSION = 1;
+  public static final int MAX_VERSION = 1;
   /** The largest frame before the handshake is complete. */
-  static final int MAX_FRAME = 4096;
+  public static final int MAX_FRAME = 4096;
 
   /**
    * Part of the refusal of a node that is not a member, or not yet. That node reports this in its
    * own log, so its connections log no warning at first.
    */
-  static final String NO_MEMBER = " is no member of the cluster";
+  public static final String NO_MEMBER = " is no member of the cluster";
 
   private static final int MAX_TEXT_LENGTH = 1024;
   private static final Pattern RELEASE = Pattern.compile("[A-Za-z0-9 ,.+_-]{1,100}");
@@ -42,29 +43,34 @@ final class Handshake {
    * @param release its name, for messages
    * @param clusterId unknown for a client, and for a release before log format 4
    */
-  record Hello(
+  public record Hello(
       int minVersion, int maxVersion, boolean client, long incarnation, int maxFrame,
       String cluster, String id, String release, ClusterId clusterId) {
     /** The first frame of this release, without the id of a cluster. */
-    Hello(
+    public Hello(
         int minVersion, int maxVersion, boolean client, long incarnation, int maxFrame,
         String cluster, String id) {
       this(minVersion, maxVersion, client, incarnation, maxFrame, cluster, id,
           Release.current().toString(), ClusterId.NONE);
     }
 
-    ByteBuf frame() {
-      ByteBuf frame = Unpooled.buffer();
-      frame.writeInt(0).writeInt(MAGIC).writeByte(minVersion).writeByte(maxVersion);
-      frame.writeBoolean(client).writeLong(incarnation).writeInt(maxFrame);
+    /** With its length in front. */
+    public byte[] frame() {
+      ByteBuffer frame = begin().put((byte) minVersion).put((byte) maxVersion);
+      frame.put((byte) (client ? 1 : 0)).putLong(incarnation).putInt(maxFrame);
       put(frame, cluster);
       put(frame, id);
       put(frame, release);
-      frame.writeLong(clusterId.number());
-      return frame.setInt(0, frame.readableBytes() - Integer.BYTES);
+      return end(frame.putLong(clusterId.number()));
     }
 
-    static Hello read(ByteBuffer bytes) {
+    /** The first frame of a node of this release. */
+    public static Hello ofPeer(Plugins.LocalEndpoint caller, int maxFrame, ClusterId clusterId) {
+      return new Hello(MIN_VERSION, MAX_VERSION, false, caller.incarnation().number(), maxFrame,
+          caller.cluster(), caller.self().name(), Release.current().toString(), clusterId);
+    }
+
+    public static Hello read(ByteBuffer bytes) {
       checkMagic(bytes);
       try {
         return new Hello(
@@ -83,29 +89,43 @@ final class Handshake {
    * @param maxFrame the largest frame that it accepts
    * @param clusterId empty for a release before log format 4
    */
-  record Answer(int version, long incarnation, int maxFrame, String id, String refusal,
+  public record Answer(int version, long incarnation, int maxFrame, String id, String refusal,
       Optional<ClusterId> clusterId) {
     /** The answer of this release, without the id of a cluster. */
-    Answer(int version, long incarnation, int maxFrame, String id, String refusal) {
+    public Answer(int version, long incarnation, int maxFrame, String id, String refusal) {
       this(version, incarnation, maxFrame, id, refusal, Optional.of(ClusterId.NONE));
     }
 
 
     /** A refusal that tells nothing about the node. */
-    static Answer anonymous(String refusal) {
+    public static Answer anonymous(String refusal) {
       return new Answer(MAX_VERSION, 0, MAX_FRAME, "", refusal);
     }
-    ByteBuf frame() {
-      ByteBuf frame = Unpooled.buffer();
-      frame.writeInt(0).writeInt(MAGIC).writeByte(version).writeLong(incarnation);
-      frame.writeInt(maxFrame);
-      put(frame, id);
-      put(frame, refusal);
-      clusterId.ifPresent(known -> frame.writeLong(known.number()));
-      return frame.setInt(0, frame.readableBytes() - Integer.BYTES);
+    /** Why a node that wanted to reach {@code peer} hangs up; empty if that one has answered. */
+    public String unlessFrom(NodeId peer) {
+      return id.equals(peer.name()) ? "" : "'" + id + "' answers there, not " + peer;
     }
 
-    static Answer read(ByteBuffer bytes) {
+    /** Why the listener will not take the caller's messages, even if it accepts the connection. */
+    public Optional<String> mismatch(NodeId listener, NodeId caller, ClusterId callers) {
+      if (clusterId.isEmpty() && callers.isKnown() && refusal.isEmpty()) {
+        return Optional.of(listener + " runs a release that cannot read log format 4, which this"
+            + " cluster uses: upgrade it");
+      }
+      return clusterId.filter(callers::contradicts)
+          .map(its -> otherCluster(listener, its, caller.name(), callers));
+    }
+
+    /** With its length in front. */
+    public byte[] frame() {
+      ByteBuffer frame = begin().put((byte) version).putLong(incarnation).putInt(maxFrame);
+      put(frame, id);
+      put(frame, refusal);
+      clusterId.ifPresent(known -> frame.putLong(known.number()));
+      return end(frame);
+    }
+
+    public static Answer read(ByteBuffer bytes) {
       checkMagic(bytes);
       try {
         return new Answer(
@@ -117,15 +137,18 @@ final class Handshake {
     }
   }
 
-  /** The first bytes in readable form, for the log. */
-  static String show(ByteBuf bytes, int most) {
-    StringBuilder text = new StringBuilder();
-    int end = bytes.readerIndex() + Math.min(most, bytes.readableBytes());
-    for (int i = bytes.readerIndex(); i < end; i++) {
-      byte b = bytes.getByte(i);
-      text.append(b >= ' ' && b < 127 ? String.valueOf((char) b) : String.format("\\x%02x", b));
-    }
-    return text.toString();
+  static String otherCluster(NodeId listener, ClusterId its, String caller, ClusterId callers) {
+    return its.describeStranger(listener.name(), caller, callers) + ". Start the wrong one with its"
+        + " own data directory, or see 'Directory of another cluster' in docs/repair.md";
+  }
+
+  private static ByteBuffer begin() {
+    return ByteBuffer.allocate(MAX_FRAME).putInt(0).putInt(MAGIC);
+  }
+
+  private static byte[] end(ByteBuffer frame) {
+    frame.putInt(0, frame.position() - Integer.BYTES);
+    return Arrays.copyOf(frame.array(), frame.position());
   }
 
   private static void checkMagic(ByteBuffer bytes) {
@@ -153,10 +176,10 @@ final class Handshake {
     return maxFrame;
   }
 
-  private static void put(ByteBuf frame, String text) {
+  private static void put(ByteBuffer frame, String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     int length = Math.min(bytes.length, MAX_TEXT_LENGTH);
-    frame.writeShort(length).writeBytes(bytes, 0, length);
+    frame.putShort((short) length).put(bytes, 0, length);
   }
 
   private static String text(ByteBuffer bytes) {
