@@ -1,6 +1,7 @@
 package io.synod.host;
 
 import io.synod.api.model.Incarnation;
+import io.synod.api.plugin.FixedLimit;
 import io.synod.api.storage.Journal;
 import io.synod.api.storage.StorageException;
 import io.synod.host.directory.Changes;
@@ -19,8 +20,8 @@ import java.util.TreeMap;
  * its mark. Each record can be replayed twice, so a checkpoint simply writes all of them again.
  */
 final class HostRecords {
-  private static final long LEAST_REWRITE = 1L << 20;
-  private static final int GROUPS_PER_RECORD = 1_000;
+  private static final FixedLimit LEAST_REWRITE = new FixedLimit(1 << 20, 1 << 10);
+  private static final FixedLimit GROUPS_PER_RECORD = new FixedLimit(1_000, 1);
 
   private final HostContext context;
   private final Entries entries = new Entries();
@@ -30,7 +31,7 @@ final class HostRecords {
   /** So many changes are in the journal, but not in the entries. */
   private int merging;
   private long bytes;
-  private long rewriteAt = LEAST_REWRITE;
+  private long rewriteAt;
 
   /** A replica has a store here. */
   record Created(long number, String group, Incarnation incarnation) {}
@@ -40,6 +41,7 @@ final class HostRecords {
 
   HostRecords(HostContext context) {
     this.context = context;
+    this.rewriteAt = LEAST_REWRITE.in(context.settings());
   }
 
   void replay() throws StorageException {
@@ -157,12 +159,12 @@ final class HostRecords {
       long checkpoint = context.journal().appendCheckpoint(ByteBuffer.wrap(record(mark)));
       long version = -1;
       while (version < entries.version()) {
-        Changes page = entries.after(version, GROUPS_PER_RECORD);
+        Changes page = entries.after(version, GROUPS_PER_RECORD.in(context.settings()));
         append(record('D', page, Changes::writeTo));
         version = page.version();
       }
       created.values().forEach(replica -> append(record(replica)));
-      rewriteAt = Math.max(LEAST_REWRITE, 2 * bytes);
+      rewriteAt = Math.max(LEAST_REWRITE.in(context.settings()), 2 * bytes);
       afterSync(() -> drop(checkpoint));
     } catch (StorageException e) {
       throw failure(e);

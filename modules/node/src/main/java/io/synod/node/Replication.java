@@ -32,7 +32,7 @@ import java.util.function.Predicate;
  */
 public final class Replication {
   private final ProtocolStack layers;
-  private final LogDigests digests = new LogDigests();
+  private final LogDigests digests;
   private final Replica replica;
   private final AppliedLog applied;
   private final LogFeed feed;
@@ -44,6 +44,7 @@ public final class Replication {
   Replication(ProtocolStack layers, Predicate<Member> hasLostStore,
       Function<Limits, Optional<String>> refusedLimits) {
     this.layers = layers;
+    this.digests = new LogDigests(layers.context().settings());
     this.replica = new Replica(layers.context(), layers.broadcast(), layers.machine(),
         () -> time().nowMillis(), layers.configurations()::learners);
     this.applied = new AppliedLog(

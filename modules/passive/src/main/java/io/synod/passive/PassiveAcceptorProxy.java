@@ -22,6 +22,7 @@ import io.synod.api.model.Phase1c;
 import io.synod.api.model.Value;
 import io.synod.api.passive.BlockUpdate;
 import io.synod.api.passive.MergedBlocks;
+import io.synod.api.plugin.FixedLimit;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.register.LocalAcceptor;
@@ -53,7 +54,7 @@ import java.util.function.Function;
  */
 public final class PassiveAcceptorProxy {
   /** When the records exceed this size, a checkpoint replaces them. */
-  private static final long COMPACT_BYTES = 16L << 20;
+  private static final FixedLimit COMPACT_BYTES = new FixedLimit(16 << 20, 16 << 10);
   /** What a store keeps for a vote besides its value, at most. */
   private static final int VOTE_OVERHEAD = 200;
 
@@ -259,7 +260,7 @@ public final class PassiveAcceptorProxy {
       return Optional.empty();
     }
     acceptor.discardVotesUpTo(durableAtAll);
-    if (bytes > COMPACT_BYTES) {
+    if (bytes > COMPACT_BYTES.in(node.settings())) {
       return Optional.of(compaction());
     }
     while (!waiting.isEmpty() && isOfThisStep(waiting.peek())) {

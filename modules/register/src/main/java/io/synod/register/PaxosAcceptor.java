@@ -25,6 +25,7 @@ import io.synod.api.model.Phase1c;
 import io.synod.api.model.Role;
 import io.synod.api.model.Value;
 import io.synod.api.model.Vote;
+import io.synod.api.plugin.FixedLimit;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.register.LocalAcceptor;
@@ -51,13 +52,14 @@ import java.util.function.Consumer;
  */
 public final class PaxosAcceptor implements LocalAcceptor {
   /** The largest number of votes; a proposer has far fewer undecided instances. */
-  private static final int MAX_VOTES = 1 << 16;
+  private static final FixedLimit MAX_VOTES = new FixedLimit(1 << 16, 256);
 
   private final NodeContext context;
   private final ConfigurationSource configurations;
   /** Receives what must survive a crash. */
   private final Consumer<DurableRecord> journal;
   private final AcceptorLease lease;
+  private final int maxVotes;
   private final long bytesWhileBehind;
   private Consumer<AcceptorEvent> events = event -> {};
   private boolean firstStore;
@@ -94,6 +96,7 @@ public final class PaxosAcceptor implements LocalAcceptor {
     this.configurations = configurations;
     this.journal = kind == AcceptorKind.STABLE ? context.effects()::persist : record -> {};
     this.lease = new AcceptorLease(context);
+    this.maxVotes = MAX_VOTES.in(context.settings());
     this.bytesWhileBehind = 2 * context.settings().get(RegisterSettings.STREAM_BYTES);
   }
 
@@ -339,8 +342,8 @@ public final class PaxosAcceptor implements LocalAcceptor {
       bytes += accept.values().get(i).size();
     }
     return voteBytes + bytes <= Phase1c.MAX_WINDOW_BYTES
-        && votes.size() + accept.values().size() <= MAX_VOTES
-        && accept.last().minus(contiguous) <= MAX_VOTES;
+        && votes.size() + accept.values().size() <= maxVotes
+        && accept.last().minus(contiguous) <= maxVotes;
   }
 
   /** A node that lacks the log before its ballot keeps all votes in memory until it has it. */

@@ -24,7 +24,6 @@ import java.util.TreeMap;
 final class Landmarks {
   static final String STORED_AS = "synod.landmarks";
 
-  private static final int EVERY = LogDigests.MAX / 2;
   private static final int MAX = 512;
   /** The first ones may still be of the leader before, above all at a node that catches up. */
   private static final List<Long> MARKED_BATCHES = List.of(1L, 4L, 32L, 256L);
@@ -58,7 +57,7 @@ final class Landmarks {
       batches = 0;
     }
     if (value.kind() == Value.Kind.BATCH && MARKED_BATCHES.contains(++batches)
-        || instance.number() % EVERY == 0) {
+        || instance.number() % (log.kept() / 2) == 0) {
       add(log.last());
     }
   }

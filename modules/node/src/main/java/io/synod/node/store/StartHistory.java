@@ -1,6 +1,8 @@
 package io.synod.node.store;
 
 import io.synod.api.model.StoreStart;
+import io.synod.api.plugin.FixedLimit;
+import io.synod.api.plugin.Settings;
 import io.synod.api.storage.DurableRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,9 +14,14 @@ import java.util.TreeMap;
  */
 final class StartHistory {
   /** If a peer has missed more starts than this, its record says nothing. */
-  private static final int MAX = 1024;
+  private static final FixedLimit MAX = new FixedLimit(1024, 8);
 
   private final TreeMap<Long, StoreStart> starts = new TreeMap<>();
+  private final int max;
+
+  StartHistory(Settings settings) {
+    this.max = MAX.in(settings);
+  }
 
   void recover(DurableRecord record) {
     if (record instanceof DurableRecord.RecentStarts starts) {
@@ -24,7 +31,7 @@ final class StartHistory {
 
   void add(StoreStart start) {
     starts.put(start.epoch(), start);
-    if (starts.size() > MAX) {
+    if (starts.size() > max) {
       starts.pollFirstEntry();
     }
   }
@@ -46,6 +53,6 @@ final class StartHistory {
   /** Whether {@code known} was a start of this copy of the store, or is too old to be checked. */
   boolean contains(StoreStart known) {
     return known.equals(StoreStart.NONE) || known.equals(starts.get(known.epoch()))
-        || starts.size() == MAX && known.epoch() < starts.firstKey();
+        || starts.size() == max && known.epoch() < starts.firstKey();
   }
 }

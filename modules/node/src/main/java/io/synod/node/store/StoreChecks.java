@@ -64,7 +64,7 @@ public final class StoreChecks {
         context, layers.quorums().apply(context.initialConfiguration()),
         layers.stable() && layers.durable(), network, results);
     this.first = new InitialSettingsCheck(context, layers.configurations(), equalAtFounders);
-    StartHistory starts = new StartHistory();
+    StartHistory starts = new StartHistory(context.settings());
     this.stores = new PeerStores(context.effects());
     this.landmarks = new Landmarks(layers, log);
     this.logs = new LogComparison(layers, log, landmarks, starts, stores, results);

@@ -15,7 +15,6 @@ import io.synod.retransmission.Retransmission;
  * decisions from a peer.
  */
 final class AcceptorProgress {
-  private static final int MAX_AHEAD = 4096;
   /** After this number of unanswered requests, the acceptor is not only slow. */
   static final int SILENT = 2;
 
@@ -24,6 +23,8 @@ final class AcceptorProgress {
 
   private final NodeId acceptor;
   private final Effects effects;
+  /** How many instances may be sent and not acknowledged. */
+  private final int maxAhead;
   private final StartBallot startBallot;
   private final boolean needsPrefix;
   private final Retransmission retransmission;
@@ -43,8 +44,9 @@ final class AcceptorProgress {
    * @param retransmission its task must call {@link #resend}
    */
   AcceptorProgress(
-      NodeId acceptor, Effects effects, StartBallot startBallot, boolean needsPrefix,
+      NodeId acceptor, Effects effects, StartBallot startBallot, boolean needsPrefix, int maxAhead,
       Retransmission retransmission) {
+    this.maxAhead = maxAhead;
     this.acceptor = acceptor;
     this.effects = effects;
     this.startBallot = startBallot;
@@ -159,7 +161,7 @@ final class AcceptorProgress {
    */
   boolean open(InstanceId firstHeld) {
     InstanceId next = sent.next();
-    return !next.before(firstHeld) && next.minus(acked) <= MAX_AHEAD
+    return !next.before(firstHeld) && next.minus(acked) <= maxAhead
         && !(probing && (!stored || acked.before(sent)));
   }
 

@@ -24,6 +24,7 @@ import io.synod.api.model.Phase1c;
 import io.synod.api.model.QuorumSystem;
 import io.synod.api.model.Role;
 import io.synod.api.model.Value;
+import io.synod.api.plugin.FixedLimit;
 import io.synod.api.plugin.NodeContext;
 import io.synod.retransmission.LinkWatch;
 import io.synod.retransmission.Retransmission;
@@ -45,9 +46,10 @@ import java.util.function.Predicate;
  * instance that a write quorum has acknowledged.
  */
 final class Phase2 {
-  private static final int RUN_COUNT = 256;
+  private static final FixedLimit RUN_COUNT = new FixedLimit(256, 2);
+  private static final FixedLimit MAX_AHEAD = new FixedLimit(4096, 32);
   private static final long RUN_BYTES = 1L << 20;
-  private static final int COMPACT_AT = 1024;
+  private static final FixedLimit COMPACT_AT = new FixedLimit(1024, 8);
   /** Copies of a 1c that no quorum waits for take at most 5 kB a second. */
   private static final long IDLE_NANOS_PER_BYTE = 200_000;
 
@@ -60,6 +62,8 @@ final class Phase2 {
   private final QuorumSystem quorums;
   private final Consumer<RegisterEvent> events;
   private final long streamBytes;
+  private final int runCount;
+  private final int compactAt;
   private final Map<NodeId, AcceptorProgress> acceptors = new LinkedHashMap<>();
   /** In the order of the quorum system; null for acceptors in reserve. */
   private final AcceptorProgress[] byIndex;
@@ -106,6 +110,8 @@ final class Phase2 {
       Function<Runnable, Retransmission> retransmissions, long streamBytes) {
     this.phase1c = ballotStart.startBallot().phase1c();
     this.opens = ballotStart.opens();
+    this.runCount = RUN_COUNT.in(context.settings());
+    this.compactAt = COMPACT_AT.in(context.settings());
     this.effects = context.effects();
     this.clock = context.clock();
     this.phase1cPauseNanos = ballotStart.startBallot().payloadBytes() * IDLE_NANOS_PER_BYTE;
@@ -124,6 +130,7 @@ final class Phase2 {
       if (!ballotStart.reserve().contains(id)) {
         boolean needsPrefix = opens && !phase1c.configuration().isAuxiliary(id);
         byIndex[i] = new AcceptorProgress(id, effects, ballotStart.startBallot(), needsPrefix,
+            MAX_AHEAD.in(context.settings()),
             retransmissions.apply(() -> resendTo(id))
                 .unless(sent -> mayWait(id, sent) || effects.links().isUnderWay(id, sent)));
         acceptors.put(id, byIndex[i]);
@@ -271,7 +278,7 @@ final class Phase2 {
       head++;
       firstInstance++;
     }
-    if (head > COMPACT_AT && head > values.size() / 2) {
+    if (head > compactAt && head > values.size() / 2) {
       values.subList(0, head).clear();
       head = 0;
     }
@@ -307,7 +314,7 @@ final class Phase2 {
     List<Value> run = new ArrayList<>();
     long bytes = 0;
     int at = head + (int) (from.number() - firstInstance);
-    while (at < values.size() && run.size() < RUN_COUNT && bytes < RUN_BYTES) {
+    while (at < values.size() && run.size() < runCount && bytes < RUN_BYTES) {
       Value value = values.get(at++);
       bytes += value.size();
       run.add(value);

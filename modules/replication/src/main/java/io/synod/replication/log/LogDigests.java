@@ -4,6 +4,8 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.model.Invariant;
 import io.synod.api.model.LogPoint;
 import io.synod.api.model.Value;
+import io.synod.api.plugin.FixedLimit;
+import io.synod.api.plugin.Settings;
 import io.synod.api.storage.SnapshotContent;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -32,6 +34,7 @@ public final class LogDigests {
   /** Follows an old snapshot of a log that was still empty; it matches every digest. */
   private static final long UNKNOWN = 0x554E4B4E4F574E21L;
   private static final int FEWEST = 1 << 6;
+  private static final FixedLimit KEPT = new FixedLimit(MAX, FEWEST);
   private static final int STRIPE = 4 * Long.BYTES;
   private static final long PRIME = 0x9E3779B185EBCA87L;
   private static final long OTHER_PRIME = 0xC2B2AE3D27D4EB4FL;
@@ -40,9 +43,23 @@ public final class LogDigests {
 
   /** The digest after instance i is at index i modulo the length, which is a power of two. */
   private long[] digests = new long[FEWEST];
+  private final int kept;
   private long first;
   private long last;
   private LogKind kind = LogKind.EMPTY;
+
+  public LogDigests() {
+    this(Settings.DEFAULTS);
+  }
+
+  public LogDigests(Settings settings) {
+    this.kept = KEPT.in(settings);
+  }
+
+  /** How many digests a long log keeps at least. */
+  public int kept() {
+    return kept;
+  }
 
   public LogPoint last() {
     return new LogPoint(InstanceId.of(last), at(last));
@@ -96,7 +113,7 @@ public final class LogDigests {
 
   private void append(long digest) {
     if (last - first + 1 == digests.length) {
-      if (digests.length < MAX) {
+      if (digests.length < kept) {
         grow();
       } else {
         first++;
