@@ -18,10 +18,10 @@ import io.synod.runtime.node.GroupBackup;
 import io.synod.runtime.node.HostedNode;
 import io.synod.runtime.node.io.Commons;
 import io.synod.runtime.node.loop.LoopPool;
-import io.synod.runtime.node.monitor.Capacity;
 import io.synod.runtime.node.monitor.CertificateWatch;
 import io.synod.runtime.node.monitor.HeapWatch;
 import io.synod.runtime.node.monitor.LogMemory;
+import io.synod.runtime.node.monitor.MachineSpace;
 import io.synod.runtime.store.Stores;
 import java.security.SecureRandom;
 import java.util.Map;
@@ -73,7 +73,7 @@ final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
     LogMemory memory = new LogMemory(HeapWatch.oldPools());
     this.commons = new Commons(codecs::get, new SecureRandom(), unused -> new Lane(background),
         () -> Math.max(SMALL_LOG, memory.bytes() / Math.max(1, store.ownersAbove(SMALL_LOG))),
-        Capacity.heapWatch());
+        MachineSpace.heapWatch());
   }
 
   GroupConfigs configs() {

@@ -23,10 +23,11 @@ import io.synod.runtime.config.Variant;
 import io.synod.runtime.node.backup.BackupReader;
 import io.synod.runtime.node.backup.NewStore;
 import io.synod.runtime.node.io.ReadOnlyEnvironment;
-import io.synod.runtime.node.snapshot.StatePlace;
+import io.synod.runtime.node.snapshot.SnapshotThread;
 import io.synod.runtime.store.NewDirectory;
 import io.synod.runtime.wiring.AssembledNode;
 import io.synod.runtime.wiring.NodeAssembly;
+import io.synod.serving.snapshot.StatePlace;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -149,7 +150,7 @@ public final class BackupRestorer {
     if (!(machine instanceof DiskStateMachine)) {
       return () -> new BackupSnapshot(backup.header(), backup.content());
     }
-    StatePlace place = StatePlace.of(machine, storage);
+    StatePlace place = SnapshotThread.placeOf(machine, storage);
     try (SnapshotCopy copy = place.receive(storage.identity().node(), backup.header().last())) {
       copy.takeAll(backup.content());
       return place;

@@ -32,13 +32,12 @@ import io.synod.runtime.node.io.Commons;
 import io.synod.runtime.node.io.PassiveAcceptorThreads;
 import io.synod.runtime.node.io.ProcessEnvironment;
 import io.synod.runtime.node.io.ProcessOutput;
-import io.synod.runtime.node.io.ProcessSpace;
 import io.synod.runtime.node.io.TransportNetwork;
 import io.synod.runtime.node.listener.NodeNotifier;
 import io.synod.runtime.node.loop.EventLoop;
 import io.synod.runtime.node.members.NodeMembership;
-import io.synod.runtime.node.monitor.Capacity;
 import io.synod.runtime.node.monitor.CertificateWatch;
+import io.synod.runtime.node.monitor.MachineSpace;
 import io.synod.runtime.node.monitor.Measurements;
 import io.synod.runtime.node.monitor.ProcessResources;
 import io.synod.runtime.node.request.MachineAccess;
@@ -46,6 +45,8 @@ import io.synod.runtime.node.request.RequestContext;
 import io.synod.runtime.wiring.AssembledNode;
 import io.synod.runtime.wiring.NodeEnvironment;
 import io.synod.security.SafeLog;
+import io.synod.serving.space.Capacity;
+import io.synod.serving.space.ProcessSpace;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -107,7 +108,7 @@ final class LogNode implements NodeKind<Node> {
     this.measurements = measurements;
     ProtocolStack layers = assembled.layers();
     Capacity capacity =
-        new Capacity(config.node(), environment.space(), environment.commons().heap());
+        MachineSpace.capacity(config.node(), environment.space(), environment.commons().heap());
     long requestBytes = config.get(ReplicationSettings.MAX_COMMAND);
     queueBytes = HeapShare.limited(config).get(RuntimeSettings.QUEUE_BYTES);
     network = new TransportNetwork(assembled, config, threads.shared(), measurements, running);
@@ -184,7 +185,7 @@ final class LogNode implements NodeKind<Node> {
 
   @Override
   public void prepare() throws StorageException {
-    environment.snapshots().start();
+    environment.snapshots().stored().start();
   }
 
   @Override
@@ -195,7 +196,7 @@ final class LogNode implements NodeKind<Node> {
   @Override
   public void replayed(InstanceId neededSnapshot) throws StorageException {
     refuseWithoutSnapshot(neededSnapshot);
-    environment.snapshots().replayed();
+    environment.snapshots().stored().replayed();
     if (!threads.shared()) {
       logMembers();
     }
@@ -254,7 +255,7 @@ final class LogNode implements NodeKind<Node> {
   public Node handle(Shutdown shutdown) {
     return new NodeHandle(new ProcessResources(config.data(), certificate::end), threads.loop(),
         core, new MachineAccess(requests, core.machine(), core.report()::outage, measurements),
-        shutdown, notifier, environment.snapshots(),
+        shutdown, notifier, environment.snapshots().stored(),
         new NodeMembership.MembershipServices(threads.timers(), threads.clock(),
             threads.completions(), assembled.layers().quorums(), config));
   }

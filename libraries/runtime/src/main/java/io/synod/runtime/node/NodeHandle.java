@@ -29,7 +29,7 @@ import io.synod.runtime.node.request.MachineAccess;
 import io.synod.runtime.node.request.ReadRequest;
 import io.synod.runtime.node.request.RequestContext;
 import io.synod.runtime.node.request.SubmitRequest;
-import io.synod.runtime.node.snapshot.SnapshotThread;
+import io.synod.serving.snapshot.StoredSnapshots;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Objects;
@@ -55,12 +55,12 @@ final class NodeHandle implements Node {
   private final LeadershipTransfer leadership;
   private final NodeMembership membership;
   private final NodeNotifier notifier;
-  private final SnapshotThread snapshots;
+  private final StoredSnapshots snapshots;
   private final Timers timers;
 
   NodeHandle(
       NodeResources resources, EventLoop loop, NodeCore core, MachineAccess machine,
-      Shutdown shutdown, NodeNotifier notifier, SnapshotThread snapshots,
+      Shutdown shutdown, NodeNotifier notifier, StoredSnapshots snapshots,
       NodeMembership.MembershipServices services) {
     this.resources = resources;
     this.config = services.config();

@@ -21,13 +21,13 @@ import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.RuntimeSettings;
 import io.synod.runtime.node.io.ProcessOutput;
 import io.synod.runtime.node.loop.EventLoop;
-import io.synod.runtime.node.monitor.Capacity;
-import io.synod.runtime.node.monitor.DiskSpace;
+import io.synod.runtime.node.monitor.MachineSpace;
 import io.synod.runtime.node.request.RequestContext;
 import io.synod.runtime.wiring.NodeAssembly;
 import io.synod.runtime.wiring.NodeAssembly.StoreAndNetwork;
 import io.synod.runtime.wiring.NodeLog;
 import io.synod.security.SafeLog;
+import io.synod.serving.space.DiskSpace;
 import java.security.SecureRandom;
 import java.util.List;
 
@@ -69,11 +69,12 @@ final class RegisterNode implements NodeKind<AbdNode>, EventLoop.Turn {
         config.settings());
     registers =
         new AbdReplica(context, new Quorums(config::quorum).apply(config.initialConfiguration()));
-    DiskSpace space = DiskSpace.of(self, storage(), config.data());
+    DiskSpace space = MachineSpace.disk(self, storage(), config.data(), false);
     registers.disk(space::isShortForRewrite);
     requests = new RequestContext(threads.loop(), threads.completions(), threads.callbacks(),
         new RequestContext.Limits(
-            queueBytes / 2, queueBytes, new Capacity(self, space, Capacity.heapWatch())));
+            queueBytes / 2, queueBytes,
+            MachineSpace.capacity(self, space, MachineSpace.heapWatch())));
   }
 
   @Override

@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -40,6 +41,9 @@ final class FileMutants {
             LINKED, machine(FileMutants::allImmutable)),
         new Mutant("copy-unchecked", "received files are not checked", LINKED,
             volume(FileMutants::unchecked)),
+        new Mutant("checkpoint-unchecked", "a snapshot takes over the live files unchecked",
+            "a checkpoint is checked before it replaces a snapshot and the journal",
+            machine(FileMutants::trusting)),
         new Mutant("io-error-rejects", "an I/O error in apply rejects the command",
             "an I/O error stops the replica (A6)", machine(FileMutants::rejecting)));
   }
@@ -110,6 +114,13 @@ final class FileMutants {
       public boolean isImmutable(String file) {
         return true;
       }
+    };
+  }
+
+  private static DiskStateMachine trusting(DiskStateMachine sound) {
+    return new ForwardingDiskMachine(sound) {
+      @Override
+      public void checkSnapshotFiles(Path directory, Set<String> newFiles) {}
     };
   }
 

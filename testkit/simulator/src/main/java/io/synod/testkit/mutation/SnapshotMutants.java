@@ -7,6 +7,7 @@ import io.synod.api.model.Ballot;
 import io.synod.api.model.Era;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.KnownConfigurations;
+import io.synod.api.model.NodeId;
 import io.synod.api.register.LocalAcceptor;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.api.storage.SnapshotInfo;
@@ -19,8 +20,10 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -65,6 +68,10 @@ final class SnapshotMutants {
             "the log is deleted only when a complete snapshot replaces it",
             parts -> parts.snapshots(SnapshotMutants::alwaysWritten)),
         new Mutant(
+            "copy-continued", "a new copy of a snapshot continues one that was interrupted",
+            "a received snapshot has the bytes of one snapshot of one peer",
+            parts -> parts.snapshots(SnapshotMutants::continuing)),
+        new Mutant(
             "snapshot-drops-tail", "restoring a snapshot drops votes for later instances",
             "votes are dropped only when everything up to them is decided and stored (P P1bInv)",
             SnapshotMutants::dropTail));
@@ -76,6 +83,34 @@ final class SnapshotMutants {
       @Override
       public void write(InstanceId last, SnapshotContent content, Writing done) {
         inner.write(last.plus(shift), out -> out.write(change.apply(bytes(content))), done);
+      }
+    };
+  }
+
+  private static Snapshots continuing(Snapshots snapshots) {
+    return new ForwardingSnapshots(snapshots) {
+      private final ByteArrayOutputStream unfinished = new ByteArrayOutputStream();
+      private int offset;
+
+      @Override
+      public void beginReceive(NodeId source, InstanceId last, long length) {
+        offset = 0;
+        inner.beginReceive(source, last, length);
+      }
+
+      @Override
+      public void receiveChunk(byte[] bytes, Consumer<Long> then) {
+        int present = Math.min(bytes.length, unfinished.size() - offset);
+        unfinished.write(bytes, present, bytes.length - present);
+        offset += bytes.length;
+        inner.receiveChunk(
+            Arrays.copyOfRange(unfinished.toByteArray(), offset - bytes.length, offset), then);
+      }
+
+      @Override
+      public void commitReceived(Consumer<Boolean> then) {
+        unfinished.reset();
+        inner.commitReceived(then);
       }
     };
   }

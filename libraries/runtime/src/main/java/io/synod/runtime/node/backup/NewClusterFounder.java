@@ -20,11 +20,12 @@ import io.synod.reconfig.master.MasterSettings;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.node.MasterKeyCheck;
 import io.synod.runtime.node.io.ReadOnlyEnvironment;
-import io.synod.runtime.node.snapshot.StatePlace;
+import io.synod.runtime.node.snapshot.SnapshotThread;
 import io.synod.runtime.store.NewDirectory;
 import io.synod.runtime.store.ScratchCopy;
 import io.synod.runtime.wiring.AssembledNode;
 import io.synod.runtime.wiring.NodeAssembly;
+import io.synod.serving.snapshot.StatePlace;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,7 +103,7 @@ public final class NewClusterFounder implements AutoCloseable {
   /** The new cluster will have no other copy of these files. */
   private static StatePlace verified(StateMachine machine, Storage storage)
       throws StorageException {
-    StatePlace place = StatePlace.of(machine, storage);
+    StatePlace place = SnapshotThread.placeOf(machine, storage);
     place.verify();
     return place;
   }

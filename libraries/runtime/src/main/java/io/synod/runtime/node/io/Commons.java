@@ -1,9 +1,9 @@
 package io.synod.runtime.node.io;
 
 import io.synod.codec.KryoCodec;
-import io.synod.runtime.node.monitor.Capacity;
 import io.synod.runtime.node.monitor.HeapWatch;
 import io.synod.runtime.node.monitor.LogMemory;
+import io.synod.runtime.node.monitor.MachineSpace;
 import io.synod.runtime.node.snapshot.SnapshotThread;
 import java.security.SecureRandom;
 import java.util.concurrent.ExecutorService;
@@ -25,7 +25,7 @@ public record Commons(Supplier<KryoCodec> codecs, RandomGenerator random,
   /** For a single node. */
   public static Commons alone() {
     return new Commons(oneCodec(), new SecureRandom(), SnapshotThread::ownThread,
-        new LogMemory(HeapWatch.oldPools())::bytes, Capacity.heapWatch());
+        new LogMemory(HeapWatch.oldPools())::bytes, MachineSpace.heapWatch());
   }
 
   static Supplier<KryoCodec> oneCodec() {

@@ -22,14 +22,14 @@ import io.synod.runtime.master.MasterKey;
 import io.synod.runtime.master.MasterServers;
 import io.synod.runtime.node.loop.EventLoop;
 import io.synod.runtime.node.loop.LoopTimers;
-import io.synod.runtime.node.monitor.DiskSpace;
+import io.synod.runtime.node.monitor.MachineSpace;
 import io.synod.runtime.node.monitor.MeasuredMachine;
 import io.synod.runtime.node.monitor.Measurements;
 import io.synod.runtime.node.snapshot.ArchiveThread;
 import io.synod.runtime.node.snapshot.SnapshotThread;
-import io.synod.runtime.node.snapshot.StatePlace;
 import io.synod.runtime.wiring.NodeEnvironment;
 import io.synod.runtime.wiring.NodeLog;
+import io.synod.serving.space.DiskSpace;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -119,14 +119,13 @@ public final class ProcessEnvironment implements NodeEnvironment {
 
   @Override
   public Snapshots snapshots(Storage storage) throws StorageException {
-    space = machine instanceof DiskStateMachine
-        ? DiskSpace.withStateOnDisk(self, storage, data) : DiskSpace.of(self, storage, data);
+    space = MachineSpace.disk(self, storage, data, machine instanceof DiskStateMachine);
     String name = "synod-" + self;
-    snapshots = new SnapshotThread(name, StatePlace.of(machine, storage),
+    snapshots = new SnapshotThread(name, SnapshotThread.placeOf(machine, storage),
         ArchiveThread.open(name, storage, keepBytes, space, eventLog(), loop::post), space,
         watchdog, loop::post,
         commons.background().apply(name + "-snapshots"), commons.logMemory());
-    return snapshots;
+    return snapshots.stored();
   }
 
   /** The state is restored. A start with the wrong state machine fails before, and costs no log. */

@@ -20,10 +20,10 @@ import io.synod.callbacks.Watchdog;
 import io.synod.node.plugin.PluginHost;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.node.loop.SystemClock;
-import io.synod.runtime.node.monitor.DiskSpace;
 import io.synod.runtime.node.snapshot.SnapshotThread;
-import io.synod.runtime.node.snapshot.StatePlace;
 import io.synod.runtime.wiring.NodeEnvironment;
+import io.synod.serving.snapshot.StatePlace;
+import io.synod.serving.space.DiskSpace;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.Optional;
@@ -91,13 +91,13 @@ public final class ReadOnlyEnvironment implements NodeEnvironment {
     place = source.of(machine, storage);
     snapshots = new SnapshotThread("synod-survivor", place, Optional.empty(),
         DiskSpace.unlimited(storage.identity().node()), watchdog, done -> {});
-    snapshots.start();
-    return snapshots;
+    snapshots.stored().start();
+    return snapshots.stored();
   }
 
   /** Starts the first snapshot of a new store, with the files of the present state. */
   public SnapshotStore.Sink firstSnapshot(Storage storage, InstanceId last) throws IOException {
-    return place.begin().finish().create(StatePlace.of(machine, storage), last);
+    return place.begin().finish().create(SnapshotThread.placeOf(machine, storage), last);
   }
 
   public void close() {

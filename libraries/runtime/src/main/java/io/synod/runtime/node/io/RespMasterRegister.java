@@ -5,7 +5,7 @@ import io.synod.reconfig.master.MasterValues;
 import io.synod.runtime.master.MasterKey;
 import io.synod.runtime.master.MasterServers;
 import io.synod.runtime.master.RespClient;
-import io.synod.runtime.node.loop.LoopTask;
+import io.synod.serving.LoopTask;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

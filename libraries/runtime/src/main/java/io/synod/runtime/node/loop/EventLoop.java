@@ -9,6 +9,7 @@ import io.synod.api.transport.Transport;
 import io.synod.callbacks.DeferredWakeUp;
 import io.synod.callbacks.Watchdog;
 import io.synod.security.SafeLog;
+import io.synod.serving.LoopTask;
 import java.lang.invoke.VarHandle;
 import java.util.Objects;
 import java.util.Optional;

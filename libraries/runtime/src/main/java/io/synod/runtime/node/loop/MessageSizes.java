@@ -2,6 +2,7 @@ package io.synod.runtime.node.loop;
 
 import io.synod.api.message.ClientMessage;
 import io.synod.api.message.Message;
+import io.synod.serving.LoopTask;
 
 /** Estimates the bytes of a message, for the limit of the loop's queue. */
 public final class MessageSizes {

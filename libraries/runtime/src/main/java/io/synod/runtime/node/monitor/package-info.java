@@ -1,9 +1,8 @@
 /**
- * Measures a node, and watches its heap, its disk and its certificate. It decides whether there is
- * space for more commands.
+ * Measures a node, and watches its heap, its disk and its certificate.
  *
- * <p>May use the configuration, {@code security} and the algorithms, and no other part of a running
- * node.
+ * <p>May use the configuration, {@code security}, {@code serving}, the log of {@code wiring} and
+ * the algorithms, and no other part of a running node.
  */
 @Internal
 package io.synod.runtime.node.monitor;

@@ -1,6 +1,6 @@
 package io.synod.runtime.node.request;
 
-import io.synod.runtime.node.loop.LoopTask;
+import io.synod.serving.LoopTask;
 
 /**
  * A caller's request that the loop has taken and not answered yet. Linked into the list of waiting

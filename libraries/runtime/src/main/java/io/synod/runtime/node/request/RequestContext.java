@@ -5,7 +5,7 @@ import io.synod.api.replication.ReadOutcome;
 import io.synod.callbacks.CallbackExecutor;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.runtime.node.loop.EventLoop;
-import io.synod.runtime.node.monitor.Capacity;
+import io.synod.serving.space.Capacity;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 

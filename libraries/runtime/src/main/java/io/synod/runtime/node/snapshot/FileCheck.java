@@ -3,20 +3,20 @@ package io.synod.runtime.node.snapshot;
 import io.synod.api.storage.StorageException;
 import io.synod.files.FilePool;
 import io.synod.files.SnapshotFile;
+import io.synod.files.StoreWithFiles;
 import io.synod.security.SafeLog;
+import io.synod.serving.snapshot.StateOnDisk;
 import java.io.IOException;
-import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
  * Checks the hashes of the newest snapshot's files: soon after the start, once a day, and when
  * asked. The start itself checks only lengths, so that its time does not grow with the state.
  */
-final class FileCheck {
+final class FileCheck implements StateOnDisk.Check {
   private static final SafeLog LOG = SafeLog.of(FileCheck.class);
   private static final long FIRST_NANOS = TimeUnit.SECONDS.toNanos(2);
   private static final long LATER_NANOS = TimeUnit.DAYS.toNanos(1);
@@ -24,20 +24,21 @@ final class FileCheck {
   private static final int REST = 9;
 
   private final FilePool pool;
-  private final Supplier<List<SnapshotFile>> newest;
+  private final String name;
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Semaphore asked = new Semaphore(0);
 
-  FileCheck(FilePool pool, Supplier<List<SnapshotFile>> newest) {
+  FileCheck(FilePool pool, String name) {
     this.pool = pool;
-    this.newest = newest;
+    this.name = name;
   }
 
-  void start(String name, Consumer<StorageException> damaged) {
+  @Override
+  public void start(StoreWithFiles store, Consumer<StorageException> damaged) {
     Thread thread = new Thread(() -> {
       try {
         for (long pause = FIRST_NANOS; isDueAfter(pause); pause = LATER_NANOS) {
-          checkAll();
+          checkAll(store);
         }
       } catch (StorageException e) {
         damaged.accept(e);
@@ -49,8 +50,8 @@ final class FileCheck {
     thread.start();
   }
 
-  /** Any thread. */
-  void soon() {
+  @Override
+  public void soon() {
     asked.release();
   }
 
@@ -65,13 +66,13 @@ final class FileCheck {
     return !closed.await(nanos, TimeUnit.NANOSECONDS);
   }
 
-  private void checkAll() throws StorageException, InterruptedException {
-    for (SnapshotFile file : newest.get()) {
+  private void checkAll(StoreWithFiles store) throws StorageException, InterruptedException {
+    for (SnapshotFile file : store.newestFiles()) {
       long began = System.nanoTime();
       try {
         pool.check(file);
       } catch (IOException e) {
-        if (newest.get().contains(file)) { // otherwise a later snapshot has deleted it
+        if (store.newestFiles().contains(file)) { // otherwise a later snapshot has deleted it
           report(file, e);
         }
       }
@@ -88,7 +89,8 @@ final class FileCheck {
     LOG.warn("{} could not be checked: check the disk", pool.of(file), failure);
   }
 
-  void close() {
+  @Override
+  public void close() {
     closed.countDown();
     asked.release();
   }

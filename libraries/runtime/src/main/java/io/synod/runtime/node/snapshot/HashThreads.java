@@ -1,8 +1,8 @@
 package io.synod.runtime.node.snapshot;
 
-import io.synod.api.storage.ContentHash;
 import io.synod.api.storage.SnapshotContent;
-import io.synod.runtime.node.loop.LoopTask;
+import io.synod.serving.LoopTask;
+import io.synod.serving.snapshot.SnapshotWorkers;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -20,13 +20,7 @@ final class HashThreads {
 
   void hash(SnapshotContent content, Consumer<String> then, Consumer<Throwable> failed) {
     Thread thread = new Thread(() -> {
-      LoopTask outcome;
-      try {
-        String hash = ContentHash.of(content);
-        outcome = () -> then.accept(hash);
-      } catch (Throwable e) { // the user's code may throw anything
-        outcome = () -> failed.accept(e);
-      }
+      LoopTask outcome = SnapshotWorkers.hashed(content, then, failed);
       running.remove(Thread.currentThread());
       poster.accept(outcome);
     }, name);

@@ -17,7 +17,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.StorageException;
 import io.synod.node.DurabilityRule;
-import io.synod.runtime.node.loop.LoopTask;
+import io.synod.serving.LoopTask;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

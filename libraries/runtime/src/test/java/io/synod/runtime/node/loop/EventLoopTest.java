@@ -7,6 +7,7 @@ import io.synod.api.storage.StorageException;
 import io.synod.callbacks.CallbackExecutor;
 import io.synod.runtime.node.io.TracingTransport;
 import io.synod.runtime.node.request.CallerFutures;
+import io.synod.serving.LoopTask;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

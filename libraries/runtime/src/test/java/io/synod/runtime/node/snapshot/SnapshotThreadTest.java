@@ -12,8 +12,9 @@ import io.synod.api.storage.SnapshotInfo;
 import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.Storage;
 import io.synod.callbacks.Watchdog;
-import io.synod.runtime.node.loop.LoopTask;
-import io.synod.runtime.node.monitor.DiskSpace;
+import io.synod.serving.LoopTask;
+import io.synod.serving.snapshot.StatePlace;
+import io.synod.serving.space.DiskSpace;
 import io.synod.storage.memory.MemoryStoragePlugin;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,9 +46,9 @@ class SnapshotThreadTest {
     SnapshotThread snapshots =
         new SnapshotThread("n1", () -> store, Optional.empty(),
               DiskSpace.unlimited(N1), null, loop::add);
-    snapshots.beginReceive(RECEIVED, 1);
-    snapshots.receiveChunk(new byte[] {2}, reached -> {});
-    snapshots.commitReceived(ok -> assertThat(ok).isTrue());
+    snapshots.stored().beginReceive(RECEIVED, 1);
+    snapshots.stored().receiveChunk(new byte[] {2}, reached -> {});
+    snapshots.stored().commitReceived(ok -> assertThat(ok).isTrue());
     for (int i = 0; i < 3; i++) {
       loop.take().run();
     }
@@ -58,7 +59,7 @@ class SnapshotThreadTest {
   void aSnapshotThatCannotBeRestoredIsDeleted() throws Exception {
     SnapshotStore store = storeWithASnapshot();
     SnapshotThread snapshots = received(store);
-    assertThatThrownBy(() -> snapshots.restoreReceived(content -> {
+    assertThatThrownBy(() -> snapshots.stored().restoreReceived(content -> {
       throw new IllegalStateException("not what it should be");
     })).hasMessage("not what it should be");
     assertThat(store.newest().orElseThrow().last()).isEqualTo(OWN);
@@ -69,7 +70,7 @@ class SnapshotThreadTest {
   void aRestoredSnapshotReplacesThePreviousOne() throws Exception {
     SnapshotStore store = storeWithASnapshot();
     SnapshotThread snapshots = received(store);
-    snapshots.restoreReceived(content -> assertThat(content.read()).isEqualTo(2));
+    snapshots.stored().restoreReceived(content -> assertThat(content.read()).isEqualTo(2));
     assertThat(snapshots.close()).isTrue();
     assertThat(store.newest().orElseThrow().last()).isEqualTo(RECEIVED);
     assertThat(store.openNewest().read()).isEqualTo(2);
@@ -82,9 +83,9 @@ class SnapshotThreadTest {
     SnapshotStore store = storeWithASnapshot();
     SnapshotThread snapshots = new SnapshotThread(
         "n1", () -> store, Optional.empty(), DiskSpace.unlimited(N1), null, loop::add);
-    snapshots.beginReceive(RECEIVED, 0);
-    snapshots.cancelReceive();
-    snapshots.commitReceived(ok -> assertThat(ok).isFalse());
+    snapshots.stored().beginReceive(RECEIVED, 0);
+    snapshots.stored().cancelReceive();
+    snapshots.stored().commitReceived(ok -> assertThat(ok).isFalse());
     for (int i = 0; i < 3; i++) {
       loop.take().run();
     }
@@ -99,10 +100,10 @@ class SnapshotThreadTest {
       SnapshotThread snapshots =
           new SnapshotThread("n1", () -> store, Optional.empty(),
               DiskSpace.unlimited(N1), watchdog, loop::add);
-      snapshots.beginReceive(RECEIVED, 1);
-      snapshots.write(RECEIVED, out -> out.write(3), Snapshots.Writing.NOBODY);
-      snapshots.receiveChunk(new byte[] {2}, reached -> assertThat(reached).isOne());
-      snapshots.commitReceived(ok -> assertThat(ok).isFalse());
+      snapshots.stored().beginReceive(RECEIVED, 1);
+      snapshots.stored().write(RECEIVED, out -> out.write(3), Snapshots.Writing.NOBODY);
+      snapshots.stored().receiveChunk(new byte[] {2}, reached -> assertThat(reached).isOne());
+      snapshots.stored().commitReceived(ok -> assertThat(ok).isFalse());
       for (int i = 0; i < 4; i++) {
         loop.take().run();
       }
@@ -118,7 +119,7 @@ class SnapshotThreadTest {
       SnapshotThread snapshots =
           new SnapshotThread("n1", () -> store, Optional.empty(),
               DiskSpace.unlimited(N1), watchdog, loop::add);
-      snapshots.write(OWN, out -> out.write(2), Snapshots.Writing.NOBODY);
+      snapshots.stored().write(OWN, out -> out.write(2), Snapshots.Writing.NOBODY);
       loop.take().run();
       assertThat(snapshots.close()).isTrue();
     }
@@ -148,7 +149,7 @@ class SnapshotThreadTest {
     try (Watchdog watchdog = new Watchdog("watch")) {
       SnapshotThread snapshots = new SnapshotThread(
           "n1", place, Optional.empty(), DiskSpace.unlimited(N1), watchdog, loop::add);
-      snapshots.write(RECEIVED, out -> {}, new Snapshots.Writing() {
+      snapshots.stored().write(RECEIVED, out -> {}, new Snapshots.Writing() {
         @Override
         public void written(SnapshotInfo info) {}
 
@@ -178,10 +179,10 @@ class SnapshotThreadTest {
         checks.incrementAndGet();
       }
     }, Optional.empty(), DiskSpace.unlimited(N1), null, loop::add);
-    snapshots.readChunk(OWN, 0, 1, bytes -> {});
-    snapshots.readChunk(OWN, 1, 1, bytes -> {});
+    snapshots.stored().readChunk(OWN, 0, 1, bytes -> {});
+    snapshots.stored().readChunk(OWN, 1, 1, bytes -> {});
     assertThat(checks).hasValue(0);
-    snapshots.readChunk(OWN, 0, 1, bytes -> {});
+    snapshots.stored().readChunk(OWN, 0, 1, bytes -> {});
     assertThat(checks).hasValue(1);
     assertThat(snapshots.close()).isTrue();
   }

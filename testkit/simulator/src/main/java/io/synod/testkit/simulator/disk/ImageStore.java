@@ -10,13 +10,16 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** The snapshots of a simulated disk as a store, for one run. Only the newest outlasts a crash. */
 public final class ImageStore implements SnapshotStore {
   private final SimulatedDisk disk;
   private final Runnable crashPoint;
   private final TreeMap<InstanceId, SnapshotImage> images = new TreeMap<>();
+  private final Set<InstanceId> unfinished = new TreeSet<>();
 
   /** {@code crashPoint} is called immediately before and after a commit. */
   public ImageStore(SimulatedDisk disk, Runnable crashPoint) {
@@ -26,13 +29,15 @@ public final class ImageStore implements SnapshotStore {
   }
 
   @Override
-  public Optional<SnapshotInfo> newest() throws StorageException {
-    return images.isEmpty() ? Optional.empty() : Optional.of(
-        new SnapshotInfo(images.lastKey(), images.lastEntry().getValue().verified()));
+  public Optional<SnapshotInfo> newest() {
+    return Optional.ofNullable(images.lastEntry()).map(newest -> newest.getValue().info());
   }
 
   @Override
   public Sink create(InstanceId last) {
+    if (!unfinished.add(last)) { // the file store would write both into one file
+      throw new IllegalStateException("two snapshots as of " + last + " are written at a time");
+    }
     ByteArrayOutputStream content = new ByteArrayOutputStream();
     return new Sink() {
       @Override
@@ -42,15 +47,18 @@ public final class ImageStore implements SnapshotStore {
 
       @Override
       public SnapshotInfo commit() {
-        images.put(last, SnapshotImage.of(last, content.toByteArray()));
+        SnapshotImage image = SnapshotImage.of(last, content.toByteArray());
         crashPoint.run();
-        disk.snapshot(images.get(last));
+        disk.snapshot(image);
+        images.put(last, image);
         crashPoint.run();
         return new SnapshotInfo(last, content.size());
       }
 
       @Override
-      public void close() {}
+      public void close() {
+        unfinished.remove(last);
+      }
     };
   }
 
@@ -66,10 +74,17 @@ public final class ImageStore implements SnapshotStore {
     if (image == null) {
       return -1;
     }
-    long left = Math.max(0, image.verified() - offset);
+    long left = Math.max(0, image.info().length() - offset);
     byte[] part = image.part(offset, (int) Math.min(into.remaining(), left));
     into.put(part);
     return part.length;
+  }
+
+  @Override
+  public void delete(InstanceId last) {
+    crashPoint.run();
+    images.remove(last);
+    disk.fallBackTo(images.isEmpty() ? null : images.lastEntry().getValue());
   }
 
   @Override

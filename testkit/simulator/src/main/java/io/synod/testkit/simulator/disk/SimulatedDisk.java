@@ -1,7 +1,10 @@
 package io.synod.testkit.simulator.disk;
 
+import io.synod.api.effect.EventLog;
 import io.synod.api.model.Incarnation;
+import io.synod.api.model.NodeId;
 import io.synod.api.storage.StorageException;
+import io.synod.serving.space.DiskSpace;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
@@ -10,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * The disk of one node: a journal, the newest snapshot, and the identity of the store. Appended
@@ -96,7 +100,7 @@ public final class SimulatedDisk implements RecordDisk {
   private void take(int bytes) {
     if (room < bytes) {
       faults.counts().add(FaultKind.FULL_DISK);
-      throw new UncheckedIOException(new StorageException("no space is left on the disk"));
+      throw new UncheckedIOException(new DiskFaultException("no space is left on the disk"));
     }
     room -= room == Long.MAX_VALUE ? 0 : bytes;
   }
@@ -118,6 +122,13 @@ public final class SimulatedDisk implements RecordDisk {
   /** Whether a fault limits the free space. */
   public boolean isLimited() {
     return room != Long.MAX_VALUE;
+  }
+
+  /** The rules of real nodes for this disk, which is so small that its reserve has 1 to 8 kB. */
+  public DiskSpace space(NodeId self, LongSupplier nanos) {
+    long total = 1L << 13 + snapshots.nextInt(4);
+    return new DiskSpace(
+        self, new DiskSpace.Size(total, total / 32, false), () -> room, nanos, EventLog.NONE);
   }
 
   /** Ends the lack of space. */
@@ -234,8 +245,11 @@ public final class SimulatedDisk implements RecordDisk {
     forcing = appended;
   }
 
-  /** Flips a bit of the journal or of the snapshot; false if there is nothing to damage yet. */
+  /** Flips a bit of the journal, the snapshot or a live file; false if there is none yet. */
   public boolean flipBit() {
+    if (files.isPresent() && random.nextBoolean() && files.get().flipLiveBit(random)) {
+      return true;
+    }
     if (snapshot != null && random.nextBoolean()) {
       snapshot = snapshot.flipped(random.nextInt(snapshot.bytes().length * 8));
       return true;
@@ -276,6 +290,11 @@ public final class SimulatedDisk implements RecordDisk {
     if (snapshot == null || !complete.last().before(snapshot.last())) {
       snapshot = complete;
     }
+  }
+
+  /** The newest of the snapshots that a deletion has left; null if there is none. */
+  void fallBackTo(SnapshotImage newest) {
+    snapshot = newest;
   }
 
   /** Whether the state machine fails to write the next snapshot. */

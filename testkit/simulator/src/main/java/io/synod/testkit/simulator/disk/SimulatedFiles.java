@@ -9,10 +9,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -62,6 +65,31 @@ public final class SimulatedFiles {
       int kept = forced + random.nextInt(bytes.length - forced + 1);
       Arrays.fill(bytes, kept, bytes.length, (byte) 0);
       Files.write(path, random.nextBoolean() ? bytes : Arrays.copyOf(bytes, kept));
+    }
+  }
+
+  /** Damages a file that the state machine works with, and that no snapshot shares. */
+  boolean flipLiveBit(SeededRandom random) {
+    List<Path> live = new ArrayList<>();
+    Set<Object> shared = new HashSet<>();
+    each(path -> {
+      if (!path.getParent().endsWith("work")) { // these come first
+        shared.add(identity(path));
+      } else if (Files.size(path) > 0 && !shared.contains(identity(path))) {
+        live.add(path);
+      }
+    });
+    if (live.isEmpty()) {
+      return false;
+    }
+    try {
+      Path file = live.get(random.nextInt(live.size()));
+      byte[] bytes = Files.readAllBytes(file);
+      bytes[random.nextInt(bytes.length)] ^= (byte) (1 << random.nextInt(Byte.SIZE));
+      Files.write(file, bytes);
+      return true;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

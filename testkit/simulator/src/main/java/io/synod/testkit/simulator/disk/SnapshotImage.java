@@ -22,14 +22,8 @@ public record SnapshotImage(InstanceId last, byte[] bytes, int hurtAt) {
     return new SnapshotImage(last, bytes, -1);
   }
 
-  /** A snapshot received from a peer; null if its checksum is wrong. */
-  public static SnapshotImage received(InstanceId last, byte[] bytes) {
-    SnapshotImage image = new SnapshotImage(last, bytes, -1);
-    return image.whole() ? image : null;
-  }
-
   public SnapshotInfo info() {
-    return new SnapshotInfo(last, bytes.length);
+    return new SnapshotInfo(last, bytes.length - TRAILER);
   }
 
   /** A copy with one flipped bit. */

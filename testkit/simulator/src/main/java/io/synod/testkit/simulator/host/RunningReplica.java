@@ -28,9 +28,10 @@ import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.machine.BrokenCommand;
 import io.synod.testkit.simulator.machine.CheckedStateMachine;
 import io.synod.testkit.simulator.node.Failures;
+import io.synod.testkit.simulator.node.SeededSettings;
 import io.synod.testkit.simulator.node.SimulatedEffects;
 import io.synod.testkit.simulator.node.SimulatedReplica;
-import io.synod.testkit.simulator.node.SimulatedSnapshots;
+import io.synod.testkit.simulator.node.SnapshotDriver;
 import io.synod.testkit.simulator.world.EventSimulator;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -117,9 +118,10 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
         world.shapes.initial(plan), effects, host.clock(), replica.timers(),
         simulator.stream("replica " + run), line -> world.log(() -> this + ": " + line),
         variant.settings());
-    Snapshots snapshots = new SimulatedSnapshots(stored.snapshots(),
+    Snapshots snapshots = SnapshotDriver.inHeap(new SnapshotDriver.Site(stored.snapshots(),
         (delay, turn) -> simulator.after(delay, () -> loop.post(turn)), host::crashPoint,
-        Long.MAX_VALUE);
+        simulator.stream("files " + run), host.disk().main().space(run.node(), host.clock()::nanos),
+        SeededSettings.logMemory(group.variant().settings(), run.number())));
     CompareAndSetRegister master = plan.group().shape().mastered()
         ? group.watched(replica.register(plan.group().id())) : CompareAndSetRegister.NONE;
     return new NodeInputs(run, context, snapshots, plan.master().orElseGet(machine::orElseThrow),

@@ -4,6 +4,7 @@ import io.synod.api.replication.DiskStateMachine;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.api.storage.StorageException;
 import io.synod.files.Volume;
+import io.synod.testkit.simulator.disk.DiskFaultException;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -14,6 +15,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -55,8 +58,9 @@ public final class MachineWithFiles implements DiskStateMachine {
         throw new StorageException("the disk of the state has failed");
       }
       byte[] result = ledger.apply(context, command);
-      sum += ledger.digest();
-      append(TAIL, ByteBuffer.allocate(Long.BYTES).putLong(ledger.digest()).array());
+      long entry = ledger.digest() ^ (Long.bitCount(ledger.digest()) & 1);
+      sum += entry;
+      append(TAIL, ByteBuffer.allocate(Long.BYTES).putLong(entry).array());
       context.emit(ByteBuffer.allocate(Long.BYTES).putLong(ledger.count()).array());
       return result;
     } catch (IOException e) {
@@ -112,6 +116,19 @@ public final class MachineWithFiles implements DiskStateMachine {
     }
     byte[] tail = Files.readAllBytes(directory.resolve(TAIL));
     return () -> Files.write(target.resolve(TAIL), tail);
+  }
+
+  /** Each entry has an even number of ones. */
+  @Override
+  public void checkSnapshotFiles(Path place, Set<String> newFiles) throws IOException {
+    for (String name : new TreeSet<>(newFiles)) {
+      ByteBuffer entries = ByteBuffer.wrap(Files.readAllBytes(place.resolve(name)));
+      while (entries.remaining() >= Long.BYTES) {
+        if (Long.bitCount(entries.getLong()) % 2 != 0) {
+          throw new DiskFaultException(name + " has a flipped bit");
+        }
+      }
+    }
   }
 
   @Override

@@ -68,7 +68,7 @@ public final class SeededSettings {
    * The memory for the log after that start of a node. In runs with frequent snapshots, every
    * second start has a small heap: the journal does not fit, and the log outgrows its snapshots.
    */
-  static long logMemory(Settings settings, int start) {
+  public static long logMemory(Settings settings, int start) {
     long everyBytes = settings.get(ReplicationSettings.SNAPSHOT_EVERY_BYTES);
     return start % 2 == 0 ? everyBytes / 2 : Long.MAX_VALUE;
   }

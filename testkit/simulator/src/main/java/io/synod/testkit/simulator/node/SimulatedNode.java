@@ -1,6 +1,5 @@
 package io.synod.testkit.simulator.node;
 
-import io.synod.api.effect.Snapshots;
 import io.synod.api.message.Labeled;
 import io.synod.api.message.LinkMessage;
 import io.synod.api.message.Message;
@@ -63,6 +62,7 @@ public final class SimulatedNode extends SimulatedMachine
   private NodeProcess process;
   private PassiveAcceptorDriver passiveDriver;
   private CheckedStateMachine machine;
+  private SnapshotDriver snapshots;
   private NodeRun nodeRun;
   /** The configuration file of the current run; null if it is the usual one. */
   private OtherFile file;
@@ -186,6 +186,7 @@ public final class SimulatedNode extends SimulatedMachine
   private void takePart(boolean fresh) {
     try {
       disk.replay(this::recover);
+      snapshots.replayed();
     } catch (StorageException e) {
       throw new UncheckedIOException(e);
     }
@@ -217,9 +218,7 @@ public final class SimulatedNode extends SimulatedMachine
     passiveDriver = PassiveProxies.create(
         spec.passives(), own, () -> own == nodeRun && process != null,
         (from, message) -> event(() -> take(from, message)));
-    SimulatedSnapshots snapshots =
-        new SimulatedSnapshots(disk, (delay, turn) -> later(own, delay, turn),
-            this::snapshotCrashPoint, SeededSettings.logMemory(spec.settings(), starts));
+    snapshots = SnapshotDriver.inHeap(site(own));
     Configuration initial = spec.initialConfiguration();
     if (file != null) {
       initial = initial.quorum(file.quorum().orElse(initial.quorum()));
@@ -238,11 +237,15 @@ public final class SimulatedNode extends SimulatedMachine
 
   private NodeInputs withFiles(NodeInputs plain, DiskParts parts) throws IOException {
     DiskStateMachine state = parts.machine().apply(new MachineWithFiles(machine, () -> stateFails));
-    Snapshots snapshots = new SnapshotsWithFiles(disk,
-        (delay, turn) -> later(plain.run(), delay, turn), this::snapshotCrashPoint, parts.volume(),
-        state, simulator.stream("files " + id() + " start " + starts));
+    snapshots = SnapshotDriver.onDisk(site(plain.run()), parts.volume(), state);
     return new NodeInputs(plain.run(), plain.context(), snapshots, state, observer, plain.master(),
         plain.passives());
+  }
+
+  private SnapshotDriver.Site site(NodeRun own) {
+    return new SnapshotDriver.Site(disk, (delay, turn) -> later(own, delay, turn),
+        this::snapshotCrashPoint, simulator.stream("files " + id() + " start " + starts),
+        disk.space(id(), clock()::nanos), SeededSettings.logMemory(spec.settings(), starts));
   }
 
   private void recover(ByteBuffer bytes) {

@@ -1,12 +1,9 @@
-package io.synod.runtime.node.snapshot;
+package io.synod.serving.snapshot;
 
 import io.synod.api.effect.Snapshots;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
-import io.synod.api.replication.DiskStateMachine;
-import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotStore;
-import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.files.SnapshotCopy;
 import java.io.IOException;
@@ -30,16 +27,10 @@ public interface StatePlace {
     SnapshotStore.Sink create(StatePlace target, InstanceId last) throws IOException;
   }
 
-  /** For that machine in that store. */
-  static StatePlace of(StateMachine machine, Storage storage) throws StorageException {
-    return machine instanceof DiskStateMachine onDisk
-        ? new StateOnDisk(onDisk, storage) : storage::snapshots;
-  }
-
   SnapshotStore store();
 
   /** Before the first other call of the machine. {@code damaged} may be called at any time. */
-  default void start(String threadName, Consumer<StorageException> damaged) throws IOException {}
+  default void start(Consumer<StorageException> damaged) throws IOException {}
 
   /** Reads all files of the newest snapshot, and fails if one is damaged. */
   default void verify() throws StorageException {}

@@ -1,4 +1,4 @@
-package io.synod.runtime.node.loop;
+package io.synod.serving;
 
 import io.synod.api.storage.StorageException;
 

@@ -1,8 +1,7 @@
-package io.synod.runtime.node.io;
+package io.synod.serving.space;
 
 import io.synod.api.membership.DiskState;
 import io.synod.node.peers.OwnSpace;
-import io.synod.runtime.node.monitor.Capacity;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 

@@ -1,18 +1,16 @@
-package io.synod.runtime.node.snapshot;
+package io.synod.serving.snapshot;
 
 import io.synod.api.effect.Snapshots;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.replication.DiskStateMachine;
 import io.synod.api.storage.SnapshotStore;
-import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.files.FilePool;
 import io.synod.files.Manifest;
 import io.synod.files.SnapshotCopy;
 import io.synod.files.StoreWithFiles;
 import io.synod.files.WorkingDirectory;
-import io.synod.runtime.store.OsVolume;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -20,20 +18,28 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The state of a {@link DiskStateMachine} in the directory of its store. */
-final class StateOnDisk implements StatePlace {
+public final class StateOnDisk implements StatePlace {
   private static final int PART_OF_LOG_MEMORY = 8;
 
   private final StoreWithFiles store;
   private final WorkingDirectory work;
-  private final FileCheck check;
+  private final Check check;
 
-  StateOnDisk(DiskStateMachine machine, Storage storage) throws StorageException {
-    FilePool pool = FilePool.in(storage.filesDirectory().orElseThrow(() -> new StorageException(
-        "the state machine keeps its state on disk, but the storage of this node has no directory"
-            + " for it: set synod.storage = file or rocksdb")), new OsVolume());
-    this.store = new StoreWithFiles(storage.snapshots(), pool);
+  /** Reads the files of the newest snapshot in the background. */
+  public interface Check {
+    void start(StoreWithFiles store, Consumer<StorageException> damaged);
+
+    /** Any thread. */
+    void soon();
+
+    void close();
+  }
+
+  public StateOnDisk(DiskStateMachine machine, SnapshotStore snapshots, FilePool pool, Check check)
+      throws StorageException {
+    this.store = new StoreWithFiles(snapshots, pool);
     this.work = new WorkingDirectory(machine, pool);
-    this.check = new FileCheck(pool, store::newestFiles);
+    this.check = check;
   }
 
   @Override
@@ -42,12 +48,12 @@ final class StateOnDisk implements StatePlace {
   }
 
   @Override
-  public void start(String threadName, Consumer<StorageException> damaged) throws IOException {
+  public void start(Consumer<StorageException> damaged) throws IOException {
     work.unstage();
     if (store.newest().isEmpty()) {
       work.open(Manifest.NONE);
     }
-    check.start(threadName, damaged);
+    check.start(store, damaged);
   }
 
   @Override

@@ -1,19 +1,18 @@
-package io.synod.runtime.node.snapshot;
+package io.synod.serving.snapshot;
 
+import io.synod.api.effect.EventLog;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.storage.SnapshotInfo;
 import io.synod.api.storage.StorageException;
 import io.synod.files.DamagedCopyException;
 import io.synod.files.SnapshotCopy;
-import io.synod.security.SafeLog;
 import java.io.IOException;
 import java.util.Optional;
 
 /** The snapshot that is being copied from a peer. Store's thread only. */
 final class IncomingSnapshot {
-  private static final SafeLog LOG = SafeLog.of(IncomingSnapshot.class);
-
+  private final EventLog log;
   private final NodeId source;
   private final InstanceId last;
   private final long length;
@@ -21,8 +20,9 @@ final class IncomingSnapshot {
   private SnapshotCopy copy;
   private long received;
 
-  IncomingSnapshot(StatePlace place, NodeId source, InstanceId last, long length)
+  IncomingSnapshot(StatePlace place, NodeId source, InstanceId last, long length, EventLog log)
       throws StorageException {
+    this.log = log;
     this.source = source;
     this.last = last;
     this.length = length;
@@ -41,8 +41,8 @@ final class IncomingSnapshot {
   }
 
   private void giveUp(DamagedCopyException why) {
-    LOG.warn("the snapshot of {} is not used: {}. If this repeats, see the log of {}", source,
-        why.getMessage(), source);
+    log.warn("the snapshot of " + source + " is not used: " + why.getMessage()
+        + ". If this repeats, see the log of " + source);
     close();
   }
 

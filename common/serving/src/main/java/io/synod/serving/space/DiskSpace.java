@@ -1,10 +1,8 @@
-package io.synod.runtime.node.monitor;
+package io.synod.serving.space;
 
+import io.synod.api.effect.EventLog;
 import io.synod.api.model.NodeId;
-import io.synod.api.storage.Storage;
 import io.synod.replication.SnapshotPolicy;
-import io.synod.security.SafeLog;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -18,7 +16,6 @@ import java.util.function.LongSupplier;
  * accepted since.
  */
 public final class DiskSpace {
-  private static final SafeLog LOG = SafeLog.of(DiskSpace.class);
   private static final long RESERVE = 16L << 20;
   private static final long RESERVE_FOR_STATE = 2L << 30;
   private static final int PART = 8;
@@ -29,10 +26,12 @@ public final class DiskSpace {
   private static final long CHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   private final NodeId self;
+  private final LongSupplier nanos;
+  private final EventLog log;
   private final LongSupplier free;
   private final long growth;
   private final long reserve;
-  private final AtomicLong lookedAt = new AtomicLong(System.nanoTime() - CHECK_NANOS);
+  private final AtomicLong lookedAt;
   /** Bytes of commands accepted since the last reading, and between the two last readings. */
   private final AtomicLong accepted = new AtomicLong();
   private volatile long acceptedBefore;
@@ -42,52 +41,35 @@ public final class DiskSpace {
   private volatile Optional<String> refusedByCluster = Optional.empty();
 
   /**
-   * For a file system of {@code total} bytes.
+   * A file system of {@code total} bytes.
    *
    * @param growth the bytes that the journal allocates at once
+   * @param stateOnDisk keeps more in reserve, because a database needs space to compact its files
    */
-  DiskSpace(NodeId self, long total, long growth, LongSupplier free) {
-    this(self, growth, free, growth + Math.min(RESERVE, total / PART));
-  }
+  public record Size(long total, long growth, boolean stateOnDisk) {}
 
-  private DiskSpace(NodeId self, long growth, LongSupplier free, long reserve) {
+  public DiskSpace(NodeId self, Size size, LongSupplier free, LongSupplier nanos, EventLog log) {
     this.self = self;
     this.free = free;
-    this.growth = growth;
-    this.reserve = reserve;
-  }
-
-  /** For the store in this directory. Storage that does not survive the process is never full. */
-  public static DiskSpace of(NodeId self, Storage storage, Path directory) {
-    return keeping(RESERVE, self, storage, directory);
-  }
-
-  /** The same with more reserve, because a database needs space to compact its files. */
-  public static DiskSpace withStateOnDisk(NodeId self, Storage storage, Path directory) {
-    return keeping(RESERVE_FOR_STATE, self, storage, directory);
-  }
-
-  private static DiskSpace keeping(long reserve, NodeId self, Storage storage, Path directory) {
-    if (!storage.durable()) {
-      return unlimited(self);
-    }
-    long total = directory.toFile().getTotalSpace();
-    if (total == 0) {
-      LOG.warn("[{}] the free space of {} cannot be read: the node will not reject writes before"
-          + " the disk is full. Watch the free space yourself", self, directory);
-      return unlimited(self);
-    }
-    return new DiskSpace(self, storage.growth(), () -> directory.toFile().getUsableSpace(),
-        storage.growth() + Math.min(reserve, total / PART));
+    this.nanos = nanos;
+    this.log = log;
+    this.growth = size.growth;
+    this.reserve =
+        growth + Math.min(size.stateOnDisk ? RESERVE_FOR_STATE : RESERVE, size.total / PART);
+    this.lookedAt = new AtomicLong(nanos.getAsLong() - CHECK_NANOS);
   }
 
   public static DiskSpace unlimited(NodeId self) {
-    return new DiskSpace(self, 0, 0, () -> Long.MAX_VALUE);
+    return new DiskSpace(self, new Size(0, 0, false), () -> Long.MAX_VALUE, () -> 0, EventLog.NONE);
+  }
+
+  public NodeId node() {
+    return self;
   }
 
   /** Whether the free space is less than the node keeps for its own records. */
   public boolean isFull() {
-    return isFull(System.nanoTime());
+    return isFull(nanos.getAsLong());
   }
 
   private boolean isFull(long now) {
@@ -103,10 +85,10 @@ public final class DiskSpace {
     left = free.getAsLong();
     boolean now = left < reserve;
     if (now && !full) {
-      LOG.warn("[{}] the disk is almost full ({} bytes free): the node rejects writes until {}"
-          + " bytes are free, and still serves reads. Free some space", self, left, reserve);
+      log.warn("the disk is almost full (" + left + " bytes free): the node rejects writes until "
+          + reserve + " bytes are free, and still serves reads. Free some space");
     } else if (!now && full) {
-      LOG.info("[{}] the disk has free space again: the node accepts writes", self);
+      log.info("the disk has free space again: the node accepts writes");
     }
     full = now;
   }

@@ -1,18 +1,15 @@
-package io.synod.runtime.node.snapshot;
+package io.synod.serving.snapshot;
 
 import io.synod.api.model.InstanceId;
 import io.synod.api.storage.SnapshotInfo;
 import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.StorageException;
-import io.synod.security.SafeLog;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 
 /** Deletes the snapshots that are neither the newest nor being copied. Store's thread only. */
 final class OlderSnapshots {
-  private static final SafeLog LOG = SafeLog.of(OlderSnapshots.class);
-
   private final SnapshotStore store;
   private final NavigableSet<InstanceId> existing = new TreeSet<>();
   private NavigableSet<InstanceId> copied = new TreeSet<>();
@@ -37,18 +34,18 @@ final class OlderSnapshots {
     store.deleteOlderThan(oldest);
     existing.headSet(oldest).clear();
     for (InstanceId between : new TreeSet<>(existing.headSet(last))) {
-      if (!copied.contains(between)) {
-        delete(between);
+      if (!copied.contains(between) && deleted(between)) {
+        existing.remove(between);
       }
     }
   }
 
-  private void delete(InstanceId last) {
+  private boolean deleted(InstanceId last) {
     try {
       store.delete(last);
-      existing.remove(last);
+      return true;
     } catch (StorageException e) { // a plugin of an earlier release cannot delete a single one
-      LOG.debug("the snapshot as of instance {} stays until the older ones are deleted", last, e);
+      return false; // it stays until the older ones are deleted
     }
   }
 }
