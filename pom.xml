@@ -52,6 +52,7 @@
     <module>common/codec</module>
     <module>common/callbacks</module>
     <module>common/files</module>
+    <module>common/client-core</module>
     <module>common/serving</module>
     <module>common/injection</module>
     <module>common/security</module>
@@ -237,6 +238,7 @@
       <dependency><groupId>io.synod.modules</groupId><artifactId>synod-codec</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod.modules</groupId><artifactId>synod-callbacks</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod.modules</groupId><artifactId>synod-files</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.synod.modules</groupId><artifactId>synod-client-core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod.modules</groupId><artifactId>synod-serving</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod.modules</groupId><artifactId>synod-injection</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-linearizability</artifactId><version>${project.version}</version></dependency>

@@ -19,7 +19,11 @@
   <dependencies>
     <dependency><groupId>io.synod</groupId><artifactId>synod-api</artifactId></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-replication</artifactId></dependency>
+    <dependency><groupId>io.synod.modules</groupId><artifactId>synod-election</artifactId></dependency>
+    <dependency><groupId>io.synod.modules</groupId><artifactId>synod-broadcast</artifactId></dependency>
+    <dependency><groupId>io.synod.modules</groupId><artifactId>synod-reconfig</artifactId></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-node</artifactId></dependency>
+    <dependency><groupId>io.synod.modules</groupId><artifactId>synod-host</artifactId></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-files</artifactId></dependency>
   </dependencies>
 </project>

@@ -2,40 +2,32 @@ package io.synod.client;
 
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
+import io.synod.client.core.CoreSettings;
 import java.time.Duration;
 import java.util.List;
 
 /** The configuration keys of a {@link SynodClient}. */
 public final class ClientSettings {
   /** Time-out of a command or read. */
-  public static final Setting<Duration> REQUEST_TIMEOUT = duration("request-timeout", 10_000,
-      "time after which an unanswered command or read ends with a time-out");
+  public static final Setting<Duration> REQUEST_TIMEOUT = CoreSettings.REQUEST_TIMEOUT;
 
   /** Time-out of one node. */
-  public static final Setting<Duration> ATTEMPT_TIMEOUT = duration("attempt-timeout", 1_000,
-      "time without an answer after which the client tries another node, unless the request or"
-          + " its answer is still on its way, or the node is working on it");
+  public static final Setting<Duration> ATTEMPT_TIMEOUT = CoreSettings.ATTEMPT_TIMEOUT;
 
   /** Time-out of a connection attempt. */
-  public static final Setting<Duration> CONNECT_TIMEOUT = duration("connect-timeout", 2_000,
-      "longest time for connecting to one node");
+  public static final Setting<Duration> CONNECT_TIMEOUT = CoreSettings.CONNECT_TIMEOUT;
 
   /** Interval of pings. */
-  public static final Setting<Duration> PING_INTERVAL = duration("ping-interval", 1_000,
-      "time between two pings, which keep a connection and its session open");
+  public static final Setting<Duration> PING_INTERVAL = CoreSettings.PING_INTERVAL;
 
   /** Time-out of a connection without any message. */
-  public static final Setting<Duration> SILENCE_TIMEOUT = duration("silence-timeout", 4_000,
-      "time without any message from the node, pongs included, after which the client closes a"
-          + " connection");
+  public static final Setting<Duration> SILENCE_TIMEOUT = CoreSettings.SILENCE_TIMEOUT;
 
   /** First pause between connection attempts. */
-  public static final Setting<Duration> BACKOFF_MIN = duration("backoff-min", 10,
-      "pause before the next node is tried; after each round of all nodes it doubles, with jitter");
+  public static final Setting<Duration> BACKOFF_MIN = CoreSettings.BACKOFF_MIN;
 
   /** Longest pause between connection attempts. */
-  public static final Setting<Duration> BACKOFF_MAX = duration("backoff-max", 500,
-      "longest pause between attempts");
+  public static final Setting<Duration> BACKOFF_MAX = CoreSettings.BACKOFF_MAX;
 
   /** @deprecated Use {@link #BACKOFF_MIN}. */
   @Deprecated
@@ -46,41 +38,25 @@ public final class ClientSettings {
   public static final Setting<Duration> BACKOFF_MOST = BACKOFF_MAX;
 
   /** Whether the client also uses the addresses that nodes tell it. */
-  public static final Setting<Boolean> LEARN_MEMBERS = Setting.flag(
-      "synod.client.learn-members", true,
-      "also connects to the members that nodes name; switch it off if the client cannot reach"
-          + " their addresses, as behind NAT or a tunnel");
+  public static final Setting<Boolean> LEARN_MEMBERS = CoreSettings.LEARN_MEMBERS;
 
   /** Time-out of closing. */
-  public static final Setting<Duration> CLOSE_TIMEOUT = duration("close-timeout", 5_000,
-      "longest time that close() waits for outstanding commands and reads");
+  public static final Setting<Duration> CLOSE_TIMEOUT = CoreSettings.CLOSE_TIMEOUT;
 
   /** Limit of outstanding commands and reads. */
-  public static final Setting<Integer> OUTSTANDING = Setting.integer(
-      "synod.client.outstanding", 16_384, 1, 1 << 22,
-      "commands and reads that may be outstanding; further ones are refused or wait");
+  public static final Setting<Integer> OUTSTANDING = CoreSettings.OUTSTANDING;
 
   /** Limit of their bytes. */
-  public static final Setting<Long> OUTSTANDING_BYTES = Setting.bytes(
-      "synod.client.outstanding-bytes", 64L << 20, 1L << 10, 1L << 36,
-      "bytes of commands and reads that may be outstanding, by default at most an eighth of the"
-          + " heap; further ones are refused or wait");
+  public static final Setting<Long> OUTSTANDING_BYTES = CoreSettings.OUTSTANDING_BYTES;
 
   /** What happens when a limit is reached. */
-  public static final Setting<String> WHEN_FULL = Setting.choice(
-      "synod.client.when-full", "reject", List.of("reject", "wait"),
-      "when too much is outstanding: reject new requests at once, or block the caller until there"
-          + " is space");
+  public static final Setting<String> WHEN_FULL = CoreSettings.WHEN_FULL;
 
   /** Largest command or query. */
-  public static final Setting<Long> COMMAND_BYTES = Setting.bytes(
-      "synod.client.command-bytes", 1L << 20, 1, 1L << 30,
-      "largest command or query; nodes also have a limit");
+  public static final Setting<Long> COMMAND_BYTES = CoreSettings.COMMAND_BYTES;
 
   /** Bytes of commands in one message. */
-  public static final Setting<Long> BATCH_BYTES = Setting.bytes(
-      "synod.client.batch-bytes", 64L << 10, 1, 1L << 30,
-      "most bytes of commands in one message to a node; a larger command is sent alone");
+  public static final Setting<Long> BATCH_BYTES = CoreSettings.BATCH_BYTES;
 
   private static final int PART_OF_HEAP = 8;
 
@@ -97,10 +73,5 @@ public final class ClientSettings {
     return List.of(REQUEST_TIMEOUT, ATTEMPT_TIMEOUT, CONNECT_TIMEOUT, PING_INTERVAL,
         SILENCE_TIMEOUT, BACKOFF_MIN, BACKOFF_MAX, LEARN_MEMBERS, CLOSE_TIMEOUT, OUTSTANDING,
         OUTSTANDING_BYTES, WHEN_FULL, COMMAND_BYTES, BATCH_BYTES);
-  }
-
-  private static Setting<Duration> duration(String name, int millis, String meaning) {
-    return Setting.duration("synod.client." + name, Duration.ofMillis(millis),
-        Duration.ofMillis(1), Duration.ofDays(1), meaning);
   }
 }

@@ -9,14 +9,12 @@ import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.api.transport.ClientTransport;
-import io.synod.api.transport.PeerAddress;
 import io.synod.callbacks.CallbackExecutor;
+import io.synod.client.core.ClientEngine;
+import io.synod.client.core.ClientRequests;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.LongFunction;
 
 /**
  * A client for programs outside the cluster. It connects to any node that it can reach, and
@@ -44,26 +42,18 @@ import java.util.function.LongFunction;
  */
 public final class SynodClient implements AutoCloseable {
   private final ClientLoop loop;
-  private final Groups groups;
+  private final ClientEngine engine;
   private final Optional<String> group;
-  private final InFlightLimit limit;
-  private final long requestNanos;
+  private final ClientRequests requests;
   private final long closeNanos;
-  private final long commandBytes;
-  private final boolean waitWhenFull;
-  private final Settings settings;
 
-  private SynodClient(ClientLoop loop, Groups groups, Optional<String> group, InFlightLimit limit,
-      Settings settings) {
+  private SynodClient(
+      ClientLoop loop, ClientEngine engine, Optional<String> group, long closeNanos) {
     this.loop = loop;
-    this.groups = groups;
+    this.engine = engine;
     this.group = group;
-    this.settings = settings;
-    this.limit = limit;
-    this.requestNanos = settings.nanos(ClientSettings.REQUEST_TIMEOUT);
-    this.closeNanos = settings.nanos(ClientSettings.CLOSE_TIMEOUT);
-    this.commandBytes = settings.get(ClientSettings.COMMAND_BYTES);
-    this.waitWhenFull = "wait".equals(settings.get(ClientSettings.WHEN_FULL));
+    this.requests = engine.requests(group);
+    this.closeNanos = closeNanos;
   }
 
   /** A builder for a client of this cluster. */
@@ -84,11 +74,7 @@ public final class SynodClient implements AutoCloseable {
    * @throws IllegalArgumentException if no group can have that name
    */
   public SynodClient group(String name) {
-    return new SynodClient(loop, groups, Optional.of(GroupId.checkedName(name)), limit, settings);
-  }
-
-  private boolean offer(Pending<?> request) {
-    return loop.offer(group.isEmpty() ? request : groups.addressed(group.get(), request));
+    return new SynodClient(loop, engine, Optional.of(GroupId.checkedName(name)), closeNanos);
   }
 
   /**
@@ -96,21 +82,7 @@ public final class SynodClient implements AutoCloseable {
    * {@code synod.client.when-full = wait}. Copies the array.
    */
   public CompletionStage<Outcome> submit(byte[] command) {
-    if (command.length > commandBytes) {
-      return rejected(Outcome.Rejected.Reason.TOO_LARGE, command.length
-          + " bytes are more than synod.client.command-bytes = " + commandBytes);
-    }
-    if (!reserve(command.length)) {
-      return rejected(Outcome.Rejected.Reason.OVERLOADED, "too much is outstanding: see "
-          + "synod.client.outstanding and synod.client.outstanding-bytes");
-    }
-    PendingCommand pending =
-        new PendingCommand(command.clone(), System.nanoTime() + requestNanos);
-    if (!offer(pending)) {
-      limit.release(1, command.length);
-      return rejected(Outcome.Rejected.Reason.CLOSED, ClientCore.CLOSED);
-    }
-    return pending.stage();
+    return requests.submit(command);
   }
 
   /**
@@ -118,11 +90,7 @@ public final class SynodClient implements AutoCloseable {
    * in the same case as {@link #submit}.
    */
   public CompletionStage<ReadOutcome> read(ReadMode mode, InstanceId minIndex, byte[] query) {
-    if (query.length > commandBytes) {
-      return CompletableFuture.completedStage(new ReadOutcome.Failed(
-          query.length + " bytes are more than synod.client.command-bytes = " + commandBytes));
-    }
-    return ask(query.length, deadline -> new PendingRead(mode, minIndex, query.clone(), deadline));
+    return requests.read(mode, minIndex, query);
   }
 
   /** Reads from the state machine, linearizably. */
@@ -137,21 +105,7 @@ public final class SynodClient implements AutoCloseable {
    * Blocks like {@link #submit}.
    */
   public CompletionStage<LogOutcome> readLog(Position after, int maxBytes) {
-    Objects.requireNonNull(after, "after");
-    return ask(0, deadline -> new PendingLogRead(after, maxBytes, deadline));
-  }
-
-  private <T> CompletionStage<T> ask(int bytes, LongFunction<Question<T>> withDeadline) {
-    boolean reserved = reserve(bytes);
-    Question<T> pending = withDeadline.apply(System.nanoTime() + requestNanos);
-    if (!reserved) {
-      return CompletableFuture.completedStage(pending.unavailable("too much is outstanding: see"
-          + " synod.client.outstanding and synod.client.outstanding-bytes"));
-    } else if (!offer(pending)) {
-      limit.release(1, bytes);
-      return CompletableFuture.completedStage(pending.unavailable(ClientCore.CLOSED));
-    }
-    return pending.stage();
+    return requests.readLog(after, maxBytes);
   }
 
   /**
@@ -159,7 +113,7 @@ public final class SynodClient implements AutoCloseable {
    * timeout, and those of all groups.
    */
   public int outstanding() {
-    return limit.count();
+    return requests.outstanding();
   }
 
   /**
@@ -176,37 +130,24 @@ public final class SynodClient implements AutoCloseable {
     }
   }
 
-  private boolean reserve(int bytes) {
-    return waitWhenFull ? limit.reserve(bytes, requestNanos) : limit.tryReserve(bytes);
-  }
-
-  private static CompletionStage<Outcome> rejected(
-      Outcome.Rejected.Reason reason, String detail) {
-    return CompletableFuture.completedStage(new Outcome.Rejected(reason, detail));
-  }
-
   /** Creates the parts of the client and starts to connect. */
   static SynodClient start(SynodClientBuilder from, ClientTransport transport, boolean own) {
-    Settings settings = from.settings();
-    InFlightLimit limit = new InFlightLimit(settings.get(ClientSettings.OUTSTANDING),
-        ClientSettings.outstandingBytes(settings, Runtime.getRuntime().maxMemory()));
-    ClientLoop loop = new ClientLoop(transport, "synod-client-" + from.cluster());
+    Settings settings = from.settings().with(ClientSettings.OUTSTANDING_BYTES,
+        ClientSettings.outstandingBytes(from.settings(), Runtime.getRuntime().maxMemory()));
+    ClientLoop loop = new ClientLoop("synod-client-" + from.cluster());
     CallbackExecutor callbacks =
         new CallbackExecutor("a client of cluster '" + from.cluster() + "'",
             "synod-client-" + from.cluster(), Optional.of(from.executor()));
-    List<PeerAddress> given = List.copyOf(from.nodes());
-    ClientLimits limits = ClientLimits.of(settings);
-    Completions completions =
-        new Completions(batch -> callbacks.run(loop.wakeUp().after(batch)), limit);
-    ClientCore core = new ClientCore(given, loop, limits, from.random(), completions, loop::warn);
-    Groups groups = new Groups(new HostPool(given, transport, loop::offer, limits, from.random()),
-        limits, from.random(), completions, loop::warn);
-    loop.start(core, groups, () -> {
+    ClientEngine engine = new ClientEngine(List.copyOf(from.nodes()), settings, transport,
+        new ClientEngine.Driver(System::nanoTime, from.random(), loop::onEvent,
+            batch -> callbacks.run(loop.wakeUp().after(batch)), loop::warn));
+    loop.start(engine, () -> {
       callbacks.close();
       if (own) {
         transport.close();
       }
     });
-    return new SynodClient(loop, groups, Optional.empty(), limit, settings);
+    return new SynodClient(
+        loop, engine, Optional.empty(), settings.nanos(ClientSettings.CLOSE_TIMEOUT));
   }
 }

@@ -4,28 +4,21 @@ import io.synod.api.host.GroupSpec;
 import io.synod.api.membership.Seat;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.Member;
-import io.synod.api.model.NodeId;
-import io.synod.api.model.Role;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Settings;
 import io.synod.api.plugin.Slot;
-import io.synod.broadcast.BroadcastSettings;
-import io.synod.election.omega.OmegaPlugin;
 import io.synod.host.ReplicaPlan;
 import io.synod.host.directory.Copy;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Shape;
-import io.synod.reconfig.change.Suspension;
-import io.synod.reconfig.master.MasterSettings;
 import io.synod.replication.apply.TokenFloor;
-import io.synod.replication.limits.ReplicationSettings;
 import io.synod.runtime.config.HeapShare;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.PassiveMembers;
 import io.synod.runtime.config.RuntimeSettings;
 import io.synod.runtime.node.GroupBackup;
-import java.time.Duration;
+import io.synod.serving.host.HostedVariant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -43,12 +36,6 @@ import java.util.stream.Stream;
  * Thread-safe; the first call for a shape reads files.
  */
 final class GroupConfigs {
-  private static final int USUAL_COPIES = 3;
-  /** Failures are the hosts' business; these only find a replica that hangs or is cut off. */
-  private static final Duration HEARTBEAT = Duration.ofMillis(400);
-  private static final Duration TIMEOUT = Duration.ofSeconds(2);
-  private static final Duration TIMEOUT_MAX = Duration.ofSeconds(4);
-
   private final NodeConfig host;
   private final InheritedKeys inherited;
   private final HostInputs.Configurations configurations;
@@ -68,7 +55,7 @@ final class GroupConfigs {
       return hosts -> shape;
     }
     List<Supplier<Shape>> bySize = new ArrayList<>();
-    int usual = isMastered(spec.variant()) || !spec.passives().isEmpty() ? 2 : USUAL_COPIES;
+    int usual = variant(spec.variant()).usualCopies(spec.passives());
     for (int copies = 1; copies < usual; copies++) {
       bySize.add(shapeOrRefusal(spec, copies));
     }
@@ -99,14 +86,8 @@ final class GroupConfigs {
   }
 
   private Shape shape(GroupSpec spec, int copies) {
-    List<Seat> passives = spec.passives().stream().map(Seat::parse).toList();
-    passives.forEach(this::refuseUnlessAllowed);
-    boolean proposers = passives.stream().anyMatch(seat -> seat.role() == Role.PASSIVE);
-    boolean cheap = passives.isEmpty() && is(spec.variant(), Slot.QUORUM, Suspension.CHEAP);
-    int main = cheap ? copies / 2 + 1 : copies;
-    List<Role> roles = IntStream.range(0, copies).mapToObj(
-        i -> proposers ? Role.PROPOSER : i < main ? Role.ACCEPTOR : Role.AUXILIARY).toList();
-    Shape shape = new Shape(spec.variant(), roles, spec.passives(), isMastered(spec.variant()));
+    spec.passives().stream().map(Seat::parse).forEach(this::refuseUnlessAllowed);
+    Shape shape = variant(spec.variant()).shape(copies, spec.passives());
     try {
       if (template(shape).variant().keepsRegisters()) {
         throw new IllegalArgumentException(
@@ -130,10 +111,6 @@ final class GroupConfigs {
         });
   }
 
-  private boolean isMastered(String variant) {
-    return is(variant, Slot.RECONFIG, "master");
-  }
-
   private synchronized Map<Slot, Plugin> plugins(String variant)
       throws InvalidConfigurationException {
     if (!variants.containsKey(variant)) {
@@ -142,14 +119,12 @@ final class GroupConfigs {
     return variants.get(variant);
   }
 
-  private boolean is(String variant, Slot slot, String plugin) {
-    Plugin chosen;
+  private HostedVariant variant(String name) {
     try {
-      chosen = plugins(variant).get(slot);
+      return new HostedVariant(name, plugins(name));
     } catch (InvalidConfigurationException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
-    return chosen != null && chosen.name().equals(plugin);
   }
 
   NodeConfig of(ReplicaPlan plan) throws InvalidConfigurationException {
@@ -180,6 +155,7 @@ final class GroupConfigs {
       plugins.addAll(plugins(shape.variant()).values());
       Map<String, String> keys = new HashMap<>(inherited.withheld(plugins));
       keys.putAll(keys(shape));
+      HostedVariant.fixed(shape).forEach((setting, value) -> keys.put(setting.key(), value));
       NodeConfig config = configurations.resolve(keys);
       templates.put(shape, new NodeConfig(config.node(), config.cluster(), config.members(),
           config.initialConfiguration(), config.listen(), config.data(), config.variant(),
@@ -190,17 +166,14 @@ final class GroupConfigs {
   }
 
   private Map<String, String> keys(Shape shape) {
-    Stream<String> processes = IntStream.range(0, shape.roles().size()).mapToObj(
-        i -> new Copy(i + 1, NodeId.of("copy"), 0).seat(shape.roles().get(i)).toString());
+    List<Copy> copies = HostedVariant.placeholders(shape.roles().size());
+    Stream<String> processes = IntStream.range(0, copies.size()).mapToObj(
+        i -> copies.get(i).seat(shape.roles().get(i)).toString());
     return Map.of(
         RuntimeSettings.VARIANT.key(), shape.variant(),
         RuntimeSettings.MEMBERS.key(),
         Stream.concat(processes, shape.passives().stream()).collect(Collectors.joining(",")),
-        RuntimeSettings.LISTEN.key(), host.listen().toString(),
-        // The plugin demands an address, although the host gives it the register.
-        MasterSettings.SERVERS.key(), shape.mastered() ? "hosts:1" : "",
-        // A replica in memory, or a founder of the master with a new disk, waits to be replaced.
-        ReplicationSettings.NEW_INCARNATION.key(), "true");
+        RuntimeSettings.LISTEN.key(), host.listen().toString());
   }
 
   private static Settings hosted(NodeConfig config) {
@@ -209,13 +182,6 @@ final class GroupConfigs {
     if (GroupBackup.fits(config)) {
       settings = settings.with(GroupBackup.VARIANT, config.get(RuntimeSettings.VARIANT));
     }
-    if (!settings.has(BroadcastSettings.PROGRESS)) {
-      settings = settings.with(BroadcastSettings.PROGRESS, HEARTBEAT);
-    }
-    boolean tuned = config.modules().get(Slot.ELECTION).name().equals("lease")
-        || Stream.of(OmegaPlugin.HEARTBEAT, OmegaPlugin.TIMEOUT, OmegaPlugin.TIMEOUT_MAX)
-            .anyMatch(config.settings()::has);
-    return tuned ? settings : settings.with(OmegaPlugin.HEARTBEAT, HEARTBEAT)
-        .with(OmegaPlugin.TIMEOUT, TIMEOUT).with(OmegaPlugin.TIMEOUT_MAX, TIMEOUT_MAX);
+    return new HostedVariant(config.get(RuntimeSettings.VARIANT), config.modules()).paced(settings);
   }
 }

@@ -28,6 +28,7 @@ import io.synod.host.replica.Liveness;
 import io.synod.runtime.config.HeapShare;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.config.RuntimeSettings;
 import io.synod.runtime.host.store.HostStore;
 import io.synod.runtime.node.HostedNode;
 import io.synod.runtime.node.NodeStarter;
@@ -37,6 +38,9 @@ import io.synod.runtime.node.loop.LoopTimers;
 import io.synod.runtime.node.loop.SystemClock;
 import io.synod.runtime.wiring.NodeLog;
 import io.synod.security.SafeLog;
+import io.synod.serving.host.GroupFinder;
+import io.synod.serving.host.HostClients;
+import io.synod.serving.host.KnownGroups;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -95,7 +99,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
           config.members(), store.own(), clock, timers, new SecureRandom(), log, config.settings(),
           this));
       this.parts = new ReplicaParts(config, inputs, store);
-      this.clients = HostClients.of(this);
+      this.clients = newClients();
     } catch (RuntimeException | Error e) {
       store.close();
       throw e;
@@ -233,7 +237,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
           .run(() -> inputs.onReplica().accept(plan.group().id(), started.node())));
     }
     node.start(() -> {
-      node.started().thenAccept(clients::ended);
+      node.started().thenAccept(started -> clients.ended(started.serving()));
       replicas.remove(node).complete(null);
     });
     return node;
@@ -308,6 +312,17 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
 
   ReplicaParts parts() {
     return parts;
+  }
+
+  private HostClients newClients() {
+    GroupFinder finder = new GroupFinder(config.node(), known,
+        group -> replica(group).thenApply(found -> found.map(HostedNode.Started::serving)),
+        () -> ask(request -> core.administration().catchUp(request)),
+        config.get(RuntimeSettings.ADVERTISE_MEMBERS),
+        millis -> CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Runnable::run));
+    return new HostClients(config.node(), finder,
+        HostClients.Limits.of(parts.queueBytes() / 2, Runtime.getRuntime().maxMemory()),
+        System::nanoTime, new NodeLog(SafeLog.of("io.synod.host"), config.node()));
   }
 
   KnownGroups known() {

@@ -38,6 +38,7 @@ import io.synod.runtime.wiring.AssembledNode;
 import io.synod.runtime.wiring.NodeEnvironment;
 import io.synod.security.SafeLog;
 import io.synod.serving.LoopTask;
+import io.synod.serving.host.ServingReplica;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -63,7 +64,11 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
   private Shutdown shutdown;
 
   /** The node for the application, and its end for clients. */
-  public record Started(GroupId group, Node node, ClientReceiver clients) {}
+  public record Started(GroupId group, Node node, ClientReceiver clients) {
+    public ServingReplica serving() {
+      return new ServingReplica(group, clients);
+    }
+  }
 
   /** What the host provides. The methods that may block are called on the replica's loop. */
   public interface Parts {

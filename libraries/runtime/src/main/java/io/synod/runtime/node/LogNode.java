@@ -26,8 +26,6 @@ import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.RuntimeSettings;
 import io.synod.runtime.config.check.FrameLimit;
 import io.synod.runtime.config.check.SwapWarnings;
-import io.synod.runtime.node.gateway.ClientGateway;
-import io.synod.runtime.node.gateway.ClientGuide;
 import io.synod.runtime.node.io.Commons;
 import io.synod.runtime.node.io.PassiveAcceptorThreads;
 import io.synod.runtime.node.io.ProcessEnvironment;
@@ -44,7 +42,10 @@ import io.synod.runtime.node.request.MachineAccess;
 import io.synod.runtime.node.request.RequestContext;
 import io.synod.runtime.wiring.AssembledNode;
 import io.synod.runtime.wiring.NodeEnvironment;
+import io.synod.runtime.wiring.NodeLog;
 import io.synod.security.SafeLog;
+import io.synod.serving.gateway.ClientGateway;
+import io.synod.serving.gateway.ClientGuide;
 import io.synod.serving.space.Capacity;
 import io.synod.serving.space.ProcessSpace;
 import java.util.Optional;
@@ -130,7 +131,8 @@ final class LogNode implements NodeKind<Node> {
             queueBytes / 2, requestBytes, config.get(ReplicationSettings.MAX_WAITING), capacity,
             environment.machine()::isForMembers, notifier::isMember),
         new ClientGuide(config.node(), layers.configurations(), core.report()::status,
-            config.get(RuntimeSettings.ADVERTISE_MEMBERS)));
+            config.get(RuntimeSettings.ADVERTISE_MEMBERS), System::nanoTime),
+        System::nanoTime, new NodeLog(SafeLog.of(ClientGateway.class), config.node()));
   }
 
   private void fromPassive(NodeId from, Message message) {

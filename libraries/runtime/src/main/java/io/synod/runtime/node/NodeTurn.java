@@ -4,10 +4,10 @@ import io.synod.api.effect.MessageHandler;
 import io.synod.api.storage.StorageException;
 import io.synod.node.DurabilityRule;
 import io.synod.node.NodeCore;
-import io.synod.runtime.node.gateway.ClientGateway;
 import io.synod.runtime.node.listener.NodeNotifier;
 import io.synod.runtime.node.loop.EventLoop;
 import io.synod.runtime.node.request.CallerFutures;
+import io.synod.serving.gateway.ClientGateway;
 
 /** The end of a turn: first the core, then disk and network, then the callers. */
 record NodeTurn(

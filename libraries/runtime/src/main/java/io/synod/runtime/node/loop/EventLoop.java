@@ -9,7 +9,9 @@ import io.synod.api.transport.Transport;
 import io.synod.callbacks.DeferredWakeUp;
 import io.synod.callbacks.Watchdog;
 import io.synod.security.SafeLog;
+import io.synod.serving.LoopQueue;
 import io.synod.serving.LoopTask;
+import io.synod.serving.MessageSizes;
 import java.lang.invoke.VarHandle;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,7 +29,7 @@ import org.jctools.queues.atomic.MpscUnboundedAtomicArrayQueue;
  *
  * <p>Any exception on the loop ends it: nothing of that turn reaches disk, network or callers.
  */
-public final class EventLoop implements Watchdog.Work {
+public final class EventLoop implements LoopQueue, Watchdog.Work {
   /** The part of a turn besides its tasks. */
   public interface Turn {
     /** Called before the tasks. Returns whether {@link #end} must follow in any case. */
@@ -115,16 +117,13 @@ public final class EventLoop implements Watchdog.Work {
    * Adds a task without a limit: for results of the node's own threads, which are few and must not
    * be lost. May be called on any thread.
    */
+  @Override
   public void post(LoopTask task) {
     queue.offer(task);
     wake();
   }
 
-  /**
-   * Adds a task unless more than {@code limitBytes} would then wait. May be called on any thread. A
-   * task counts for half of the limit at most: a larger one, such as a promise with many votes, is
-   * taken while little else waits. Otherwise it would be refused each time it is sent again.
-   */
+  @Override
   public boolean offer(LoopTask task, long limitBytes) {
     boolean added = offerQuietly(task, limitBytes);
     if (added) {
@@ -136,7 +135,7 @@ public final class EventLoop implements Watchdog.Work {
   /** As {@link #offer}, but the task may wait until {@link #wake}, which must follow. */
   public boolean offerQuietly(LoopTask task, long limitBytes) {
     int weight = task.weight();
-    if (queuedBytes.getAndAdd(weight) + Math.min(weight, limitBytes / 2) > limitBytes) {
+    if (!LoopQueue.fits(queuedBytes.getAndAdd(weight), weight, limitBytes)) {
       queuedBytes.addAndGet(-weight);
       return false;
     }

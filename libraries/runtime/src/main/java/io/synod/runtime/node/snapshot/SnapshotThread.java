@@ -35,6 +35,7 @@ import java.util.function.LongSupplier;
 public final class SnapshotThread implements SnapshotWorkers {
   private static final SafeLog LOG = SafeLog.of(SnapshotThread.class);
   private static final long CLOSE_SECONDS = 10;
+
   private final String name;
   private final StatePlace place;
   private final Optional<ArchiveThread> logFiles;
@@ -45,6 +46,7 @@ public final class SnapshotThread implements SnapshotWorkers {
   private final HashThreads hashes;
   /** Loop thread only; null if none was written yet. */
   private SnapshotWriter writing;
+
   /** With a thread of its own, and all the memory for logs. */
   public SnapshotThread(
       String name, StatePlace place, Optional<ArchiveThread> logFiles, DiskSpace space,

@@ -1,0 +1,368 @@
+package io.synod.client.core;
+
+import io.synod.api.message.ClientMessage;
+import io.synod.api.replication.Outcome;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.LongStream;
+
+/**
+ * The commands of one session. Those that were sent at least once have a sequence number, which
+ * never changes. Those that wait have none yet.
+ *
+ * <pre>
+ * head ........ next ........ end | waiting
+ * first         first not yet      sequence of the
+ * unanswered    sent on this       next new command
+ *               connection
+ * </pre>
+ *
+ * A command that was sent keeps its place until it is answered, even if its caller was already told
+ * about a time-out: nodes apply the commands of a session strictly in the order of their numbers,
+ * so a number must never be used for another command.
+ */
+final class CommandWindow {
+  private static final long FIRST_SEQUENCE = 1;
+  private static final int MAX_PER_MESSAGE = 4_096;
+  private static final int LEAST_RING = 64;
+  private static final long NEVER = Long.MAX_VALUE;
+
+  private final Completions completions;
+  private final long batchBytes;
+  private final ArrayDeque<PendingCommand> waiting = new ArrayDeque<>();
+  private final BatchesInFlight runs = new BatchesInFlight();
+  private PendingCommand[] ring = new PendingCommand[LEAST_RING];
+  private long waitingBytes;
+  private long session;
+  private long head = FIRST_SEQUENCE;
+  private long next = FIRST_SEQUENCE;
+  private long end = FIRST_SEQUENCE;
+  private long timedOut = FIRST_SEQUENCE;
+  private long invalidAt = NEVER;
+  private long waitingSince;
+  private boolean probing;
+
+  CommandWindow(Completions completions, long batchBytes) {
+    this.completions = completions;
+    this.batchBytes = batchBytes;
+  }
+
+  void add(PendingCommand command) {
+    waiting.add(command);
+    waitingBytes += command.command().length;
+  }
+
+  boolean isEmpty() {
+    return head == end && waiting.isEmpty();
+  }
+
+  long session() {
+    return session;
+  }
+
+  boolean needsSession() {
+    return session == 0 && !waiting.isEmpty();
+  }
+
+  void opened(long session) {
+    this.session = session;
+  }
+
+  /**
+   * The time since which the current connection has owed an answer; only if
+   * {@link #awaitsAnswer()}.
+   */
+  long waitingSince() {
+    return waitingSince;
+  }
+
+  boolean awaitsAnswer() {
+    return next > head;
+  }
+
+  /** The size of the unanswered commands that were sent on the current connection. */
+  long sentBytes() {
+    return LongStream.range(head, next).map(sequence -> at(sequence).command().length).sum();
+  }
+
+  /** After a new connection or a refusal, everything unanswered must be sent again. */
+  void rewind(boolean probe) {
+    next = head;
+    probing |= probe;
+    runs.clear();
+  }
+
+  /**
+   * Sends the commands that may be sent now. While several messages are unanswered, small ones are
+   * delayed, so that later commands can share the next message.
+   */
+  void send(MessageSender link, long now) {
+    if (session == 0) {
+      return;
+    }
+    if (next == head) {
+      waitingSince = now;
+    }
+    long limit = Math.min(end, invalidAt);
+    while (next < limit) {
+      link.send(submit(limit));
+    }
+    while (hasMore() && (runs.hasRoom(now) || waitingBytes >= batchBytes)) {
+      takeRun(probing ? 1 : MAX_PER_MESSAGE);
+      link.send(submit(end));
+      runs.add(end, now);
+    }
+  }
+
+  /**
+   * While no node is known to accept commands, new ones stay unsent, so that their outcome can be a
+   * plain rejection.
+   */
+  private boolean hasMore() {
+    return session != 0 && !waiting.isEmpty() && !(probing && end > head) && invalidAt == NEVER;
+  }
+
+  /** The time at which {@link #send} must be called next, if a connection is ready. */
+  long nextSend(long otherwise) {
+    return hasMore() ? NanoTime.earlier(otherwise, runs.roomAt()) : otherwise;
+  }
+
+  private void takeRun(int max) {
+    long bytes = 0;
+    for (int n = 0; n < max && !waiting.isEmpty(); n++) {
+      int size = waiting.peek().command().length;
+      if (n > 0 && bytes + size > batchBytes) {
+        return;
+      }
+      bytes += size;
+      waitingBytes -= size;
+      append(waiting.poll());
+    }
+  }
+
+  /**
+   * One message with commands from {@code next} on, up to {@code limit}; moves {@code next} behind
+   * them.
+   */
+  private ClientMessage.Submit submit(long limit) {
+    long sequence = next;
+    List<byte[]> commands = new ArrayList<>((int) Math.min(limit - next, MAX_PER_MESSAGE));
+    long bytes = 0;
+    while (next < limit && commands.size() < MAX_PER_MESSAGE) {
+      PendingCommand command = at(next);
+      bytes += command.command().length;
+      if (!commands.isEmpty() && bytes > batchBytes) {
+        break;
+      }
+      command.sent();
+      commands.add(command.command());
+      next++;
+    }
+    // One less than possible: this is correct whether a node forgets below this number or up to it.
+    return new ClientMessage.Submit(session, sequence, head - 1, commands);
+  }
+
+  void answered(ClientMessage.Result result, long now) {
+    long sequence = result.sequence();
+    if (result.session() != session || sequence < head || sequence >= end) {
+      return;
+    }
+    PendingCommand command = at(sequence);
+    if (!command.answered()) {
+      command.answered(true);
+      probing = false;
+      tell(command, result.outcome());
+    }
+    advance(now);
+  }
+
+  private void advance(long now) {
+    while (head < end && at(head).answered()) {
+      completions.free(at(head).command().length);
+      ring[slot(head)] = null;
+      head++;
+      waitingSince = now;
+    }
+    runs.answered(head);
+    next = Math.max(next, head);
+    if (head == invalidAt) {
+      leaveInvalidBehind();
+    }
+  }
+
+  /**
+   * No node will accept this command, and the commands after it cannot be applied in this session.
+   */
+  void invalid(long sequence, String reason, long now) {
+    if (sequence < head || sequence >= Math.min(end, invalidAt)
+        || at(sequence).answered()) {
+      return;
+    }
+    PendingCommand command = at(sequence);
+    invalidAt = sequence;
+    if (command.sentBefore()) {
+      tell(command, new Outcome.Indeterminate("refused as invalid when it was sent again; an"
+          + " earlier copy may still take effect: " + reason));
+    } else {
+      tell(command, new Outcome.Rejected(Outcome.Rejected.Reason.TOO_LARGE, reason));
+    }
+    advance(now);
+  }
+
+  /**
+   * The first unanswered command is invalid. If it was sent only once, its number stays unused, and
+   * no later command of this session can be applied: these commands can be sent again in another
+   * session. Otherwise their outcome is unknown.
+   */
+  private void leaveInvalidBehind() {
+    boolean unknown = at(head).sentBefore();
+    for (long s = end - 1; s > head; s--) {
+      PendingCommand command = at(s);
+      if (unknown) {
+        drop(command, new Outcome.Indeterminate("sent after a command whose outcome is unknown"));
+      } else {
+        startAnew(command);
+      }
+    }
+    completions.free(at(head).command().length);
+    forgetSession();
+  }
+
+  /** Sends a command that was not applied in the next session, if its caller still waits. */
+  private void startAnew(PendingCommand command) {
+    if (command.settled()) {
+      completions.free(command.command().length);
+      return;
+    }
+    command.forgetSends();
+    waiting.addFirst(command);
+    waitingBytes += command.command().length;
+  }
+
+  /**
+   * The nodes no longer know the session. The commands from {@code notAppliedFrom} on can be sent
+   * again in another session; the outcome of the others is unknown.
+   */
+  void expired(long notAppliedFrom) {
+    // A log that lacks answered commands has lost data, and proves nothing about later ones.
+    long unknownBelow = notAppliedFrom < head ? end : Math.min(end, notAppliedFrom);
+    for (long s = head; s < unknownBelow; s++) {
+      drop(at(s), new Outcome.Indeterminate("the session expired before an answer came"));
+    }
+    for (long s = end - 1; s >= unknownBelow; s--) {
+      startAnew(at(s));
+    }
+    forgetSession();
+  }
+
+  /**
+   * Called for a new connection. The session may have expired without one, and this node may not
+   * know its last command, so that the outcome of the next one would be unknown.
+   */
+  void leaveIdleSession() {
+    if (head == end) {
+      forgetSession();
+    }
+  }
+
+  private void forgetSession() {
+    for (long s = head; s < end; s++) {
+      ring[slot(s)] = null;
+    }
+    session = 0;
+    head = FIRST_SEQUENCE;
+    next = FIRST_SEQUENCE;
+    end = FIRST_SEQUENCE;
+    timedOut = FIRST_SEQUENCE;
+    invalidAt = NEVER;
+    runs.clear();
+  }
+
+  /** Tells callers about time-outs. Commands that were sent continue in the background. */
+  void timeOut(long now, Failures failures) {
+    timedOut = Math.max(timedOut, head);
+    while (timedOut < end && at(timedOut).deadline() - now <= 0) {
+      tell(at(timedOut), new Outcome.Indeterminate(
+          failures.explain("no answer within the request timeout", now)));
+      timedOut++;
+    }
+    while (!waiting.isEmpty() && waiting.peek().deadline() - now <= 0) {
+      PendingCommand command = waiting.poll();
+      waitingBytes -= command.command().length;
+      drop(command, new Outcome.Rejected(Outcome.Rejected.Reason.UNAVAILABLE,
+          failures.explain("no node accepted it within the request timeout", now)));
+    }
+  }
+
+  /** The time at which {@link #timeOut} must be called next. */
+  long nextTimeout(long otherwise) {
+    long at = Math.max(timedOut, head);
+    if (at < end) {
+      return NanoTime.earlier(otherwise, at(at).deadline());
+    }
+    return waiting.isEmpty() ? otherwise : NanoTime.earlier(otherwise, waiting.peek().deadline());
+  }
+
+  /** Gives up the session, and the commands that were sent in it. */
+  void abandon(String detail) {
+    for (long s = head; s < end; s++) {
+      drop(at(s), new Outcome.Indeterminate(detail));
+    }
+    forgetSession();
+  }
+
+  /** Rejects the unsent commands with a deadline up to that one. */
+  void refuse(String reason, long deadline) {
+    while (!waiting.isEmpty() && waiting.peek().deadline() - deadline <= 0) {
+      PendingCommand command = waiting.poll();
+      waitingBytes -= command.command().length;
+      drop(command, new Outcome.Rejected(Outcome.Rejected.Reason.UNAVAILABLE, reason));
+    }
+  }
+
+  /** The client closes and does not wait any longer. */
+  void close() {
+    abandon("the client was closed before an answer came");
+    for (PendingCommand command : waiting) {
+      drop(command, new Outcome.Rejected(Outcome.Rejected.Reason.CLOSED, ClientCore.CLOSED));
+    }
+    waiting.clear();
+    waitingBytes = 0;
+  }
+
+  private void drop(PendingCommand command, Outcome outcome) {
+    tell(command, outcome);
+    completions.free(command.command().length);
+  }
+
+  private void tell(PendingCommand command, Outcome outcome) {
+    if (command.settle(outcome)) {
+      completions.add(command);
+    }
+  }
+
+  private void append(PendingCommand command) {
+    if (end - head == ring.length) {
+      grow();
+    }
+    ring[slot(end)] = command;
+    end++;
+  }
+
+  private void grow() {
+    PendingCommand[] wider = new PendingCommand[ring.length * 2];
+    for (long s = head; s < end; s++) {
+      wider[(int) (s & (wider.length - 1))] = at(s);
+    }
+    ring = wider;
+  }
+
+  private PendingCommand at(long sequence) {
+    return ring[slot(sequence)];
+  }
+
+  private int slot(long sequence) {
+    return (int) (sequence & (ring.length - 1));
+  }
+}

@@ -1,0 +1,403 @@
+package io.synod.serving.gateway;
+
+import io.synod.api.effect.EventLog;
+import io.synod.api.message.ClientMessage;
+import io.synod.api.message.ClientMessage.Refusal.Kind;
+import io.synod.api.model.NodeId;
+import io.synod.api.replication.ReadOutcome;
+import io.synod.api.replication.ReplicatedStateMachine;
+import io.synod.api.transport.ClientReceiver;
+import io.synod.replication.apply.UserCode;
+import io.synod.replication.limits.ReplicationSettings;
+import io.synod.serving.LoopQueue;
+import io.synod.serving.LoopTask;
+import io.synod.serving.MessageSizes;
+import io.synod.serving.space.Capacity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+
+/**
+ * Handles the requests of clients on the loop. Replies are sent at the end of a turn, and only if
+ * the turn succeeded. Replies for a disconnected client are dropped.
+ *
+ * <p>The bytes of requests and answers are limited, for each connection and for all together, so
+ * that clients cannot fill the heap. Requests beyond the limit are refused as overload, and reads
+ * wait until their client has received earlier answers. If many answers wait, clients that do not
+ * read are disconnected. The result of a command cannot wait, but its session keeps it: a client
+ * that was disconnected asks for it again.
+ */
+public final class ClientGateway implements ClientReceiver {
+  /**
+   * Limits for the requests of clients.
+   *
+   * @param bytes limit of waiting requests, and the same limit again for waiting answers
+   * @param requestBytes the largest command or query
+   * @param waiting most reads and new sessions that wait for an answer
+   * @param forMembers the commands that clients may not submit
+   * @param isMember whether a node is a member, on any thread
+   */
+  public record Limits(long bytes, long requestBytes, int waiting, Capacity capacity,
+      Predicate<byte[]> forMembers, Predicate<String> isMember) {
+    long requestsOfOne() {
+      return bytes / 2;
+    }
+
+    long answersOfOne() {
+      return bytes / 4;
+    }
+  }
+
+  private static final long COUNT_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+
+  private final NodeId self;
+  private final String cluster;
+  private final LoopQueue loop;
+  private final ReplicatedStateMachine machine;
+  private final Limits limits;
+  private final ClientGuide guide;
+  private final LongSupplier nanos;
+  private final EventLog log;
+  private final Map<ClientLink, ConnectedClient> clients = new ConcurrentHashMap<>();
+  private final List<ConnectedClient> receivers = new ArrayList<>();
+  /** The number of reads and new sessions that wait for an answer. */
+  private int waiting;
+  /**
+   * An upper bound of the bytes of answers that wait for all clients; corrected from time to time.
+   */
+  private long unsent;
+  private long countedNanos;
+  private Optional<ClientMessage.Members> toldMembers = Optional.empty();
+
+  public ClientGateway(
+      NodeId self, String cluster, LoopQueue loop, ReplicatedStateMachine machine, Limits limits,
+      ClientGuide guide, LongSupplier nanos, EventLog log) {
+    this.nanos = nanos;
+    this.log = log;
+    this.countedNanos = nanos.getAsLong() - COUNT_NANOS;
+    this.self = self;
+    this.cluster = cluster;
+    this.loop = loop;
+    this.machine = machine;
+    this.limits = limits;
+    this.guide = guide;
+  }
+
+  @Override
+  public void onClientMessage(ClientLink client, ClientMessage message) {
+    ConnectedClient from = clients.computeIfAbsent(client, ConnectedClient::new);
+    if (message instanceof ClientMessage.Ping ping) {
+      Optional<ClientMessage> busy = from.pings().arrived(ping, nanos.getAsLong());
+      if (busy.isPresent()) {
+        client.send(busy.get());
+        return;
+      }
+    }
+    int weight = MessageSizes.of(message);
+    long before = from.addRequested(weight);
+    boolean fits = before == 0 || before + weight <= limits.requestsOfOne();
+    if (!fits || !loop.offer(new Arrived(this, from, message, weight), limits.bytes)) {
+      taken(from, message, weight);
+      client.send(refusal(message, Kind.OVERLOADED, fits ? "too many bytes of requests wait at "
+          + self
+          : "this client has sent more than " + limits.requestsOfOne() + " bytes that wait at "
+              + self));
+    }
+  }
+
+  /** The message no longer waits for the loop. */
+  private static void taken(ConnectedClient from, ClientMessage message, int weight) {
+    from.addRequested(-weight);
+    if (message instanceof ClientMessage.Ping) {
+      from.pings().taken();
+    }
+  }
+
+  @Override
+  public boolean isMember(String node) {
+    return limits.isMember().test(node);
+  }
+
+  @Override
+  public void onClientClosed(ClientLink link) {
+    Optional.ofNullable(clients.get(link)).ifPresent(ConnectedClient::disconnected);
+    loop.post(() -> {
+      ConnectedClient gone = clients.remove(link);
+      if (gone != null) {
+        forget(gone);
+      }
+    });
+  }
+
+  private void cut(ConnectedClient client) {
+    clients.remove(client.link());
+    forget(client);
+    client.link().close();
+  }
+
+  /** Sends nothing more to this client. Its sessions continue at another node, or expire. */
+  private void forget(ConnectedClient gone) {
+    gone.close();
+    gone.sessions().forEach(machine::detach);
+    gone.sessions().clear();
+  }
+
+  /** Sends the replies of a turn. Called on the loop at the end of the turn. */
+  public void sendReplies() {
+    if (!guide.members().equals(toldMembers)) {
+      toldMembers = guide.members();
+      clients.values().forEach(this::tellMembers);
+    }
+    for (int i = 0; i < receivers.size(); i++) {
+      receivers.get(i).sendReplies();
+    }
+    receivers.clear();
+  }
+
+  private void tellMembers(ConnectedClient client) {
+    guide.members().filter(client::learns).ifPresent(members -> reply(client, members));
+  }
+
+  private record Arrived(
+      ClientGateway gateway, ConnectedClient client, ClientMessage message, int weight)
+      implements LoopTask {
+    @Override
+    public void run() {
+      taken(client, message, weight);
+      if (client.isOpen()) {
+        gateway.handle(client, message);
+      }
+    }
+
+    @Override
+    public void abandoned() {
+      client.link().close();
+    }
+  }
+
+  private void handle(ConnectedClient client, ClientMessage message) {
+    if (message instanceof ClientMessage.Ping) {
+      tellMembers(client); // at each ping, because an overloaded node refuses the greeting, too
+    }
+    Optional<String> outside = guide.refusal();
+    if (outside.isPresent()) {
+      reply(client, refusal(message, Kind.UNAVAILABLE, outside.get()));
+    } else if (message instanceof ClientMessage.Submit submit) {
+      submit(client, submit);
+    } else if (message instanceof ClientMessage.Query query) {
+      read(client, query);
+    } else if (message instanceof ClientMessage.ReadLog read) {
+      machine.readLog(cluster, read.after(), read.maxBytes(), new LogReading(
+          read.request(), guide, () -> hasRoomFor(client), answer -> reply(client, answer)));
+    } else if (message instanceof ClientMessage.OpenSession open) {
+      openSession(client, open);
+    } else if (message instanceof ClientMessage.Ping ping) {
+      keepOnly(client, ping.session());
+      reply(client, client.pings().hasGreeted() ? guide.state() : new ClientMessage.Pong());
+    } else {
+      log.warn("a client sent a " + message.getClass().getSimpleName() + ", which only nodes send;"
+          + " the node closes its connection");
+      cut(client);
+    }
+  }
+
+  /** Keeps the client's session open, and lets those expire that it has left. */
+  private void keepOnly(ConnectedClient client, long session) {
+    client.sessions().entrySet().removeIf(each -> {
+      boolean left = each.getKey() != session && each.getValue().isComplete();
+      if (left) {
+        machine.detach(each.getKey(), each.getValue());
+      }
+      return left;
+    });
+    if (session > 0) {
+      machine.keepAlive(session);
+    }
+  }
+
+  private void openSession(ConnectedClient client, ClientMessage.OpenSession open) {
+    if (waiting >= limits.waiting()) {
+      reply(client, refusal(open, Kind.OVERLOADED, "too many requests wait at " + self));
+      return;
+    }
+    keepOnly(client, 0); // the client of a group pings only while it waits
+    waiting++;
+    machine.openSession(open.nonce(), session -> {
+      waiting--;
+      reply(client, session < 0
+          ? refusal(open, Kind.UNAVAILABLE, "no session can be opened now")
+          : new ClientMessage.SessionOpened(open.nonce(), session));
+    });
+  }
+
+  /**
+   * If a command is refused, all commands after it are refused too, because a session has no gaps.
+   */
+  private void submit(ConnectedClient client, ClientMessage.Submit submit) {
+    if (submit.session() < 1 || submit.sequence() < 1) {
+      reply(client, refusal(submit, Kind.INVALID, "sessions and commands are numbered from 1"));
+      return;
+    }
+    Optional<String> full = limits.capacity.refusal(submit.size());
+    if (full.isPresent()) {
+      reply(client, refusal(submit, Kind.OVERLOADED, full.get()));
+      return;
+    }
+    List<byte[]> commands = submit.commands();
+    int fit = 0;
+    Optional<String> error = Optional.empty();
+    while (fit < commands.size() && (error = validationError(commands.get(fit))).isEmpty()) {
+      fit++;
+    }
+    if (fit > 0 || commands.isEmpty()) {
+      SessionReplies replies = new SessionReplies(
+          self, submit.session(), submit.sequence(), fit, message -> reply(client, message));
+      client.sessions().put(submit.session(), replies);
+      machine.submit(submit.session(), submit.sequence(), submit.answered(),
+          fit == commands.size() ? commands : commands.subList(0, fit), replies);
+    }
+    if (fit < commands.size()) {
+      reply(client, new ClientMessage.Refusal(
+          Kind.INVALID, submit.session(), submit.sequence() + fit,
+          error.orElseThrow()));
+    }
+  }
+
+  private Optional<String> validationError(byte[] command) {
+    if (command.length > limits.requestBytes) {
+      return Optional.of(tooLarge(command.length));
+    }
+    try {
+      return limits.forMembers.test(command)
+          ? Optional.of("only members may submit this command") : Optional.empty();
+    } catch (Throwable e) { // from user code, which must not stop the node
+      return Optional.of(UserCode.threw("isForMembers()", e));
+    }
+  }
+
+  private void read(ConnectedClient client, ClientMessage.Query query) {
+    if (query.query().length > limits.requestBytes) {
+      reply(client, refusal(query, Kind.INVALID, tooLarge(query.query().length)));
+    } else if (waiting >= limits.waiting()) {
+      reply(client, refusal(query, Kind.OVERLOADED, "too many requests wait at " + self));
+    } else {
+      waiting++;
+      client.addRequested(query.size());
+      machine.read(query.mode(), query.minIndex(), query.query(), new Reading(client, query));
+    }
+  }
+
+  /**
+   * A read of a client, which is answered after the client has received enough of the earlier
+   * answers.
+   */
+  private final class Reading implements ReplicatedStateMachine.Reader {
+    private final ConnectedClient client;
+    private final ClientMessage.Query query;
+
+    Reading(ConnectedClient client, ClientMessage.Query query) {
+      this.client = client;
+      this.query = query;
+    }
+
+    @Override
+    public boolean hasRoom() {
+      return hasRoomFor(client);
+    }
+
+    @Override
+    public void starts() {
+      client.pings().inQuery(true);
+    }
+
+    @Override
+    public void accept(ReadOutcome outcome) {
+      waiting--;
+      client.addRequested(-query.size());
+      reply(client, answer(query, outcome));
+    }
+  }
+
+  private boolean hasRoomFor(ConnectedClient client) {
+    return client.isOpen() && !client.isDisconnected()
+        && client.unsent() < limits.answersOfOne() && isBelow(limits.bytes)
+        && client.othersLeaveRoom();
+  }
+
+  /**
+   * Whether less than this waits for all clients; if not, counts again and disconnects clients that
+   * do not read.
+   */
+  private boolean isBelow(long bytes) {
+    long now = nanos.getAsLong();
+    if (unsent > bytes && now - countedNanos > COUNT_NANOS) {
+      countedNanos = now;
+      unsent = 0;
+      for (ConnectedClient client : clients.values()) {
+        unsent += client.unsent();
+      }
+      if (unsent > bytes) {
+        cutSilentOnes(now);
+      }
+    }
+    return unsent <= bytes;
+  }
+
+  private void cutSilentOnes(long now) {
+    for (ConnectedClient client : clients.values()) {
+      long held = client.unsent();
+      if (client.doesNotRead(now)) {
+        log.warn(ReaderWatch.warning(held, unsent));
+        cut(client);
+      }
+    }
+  }
+
+  private static ClientMessage answer(ClientMessage.Query query, ReadOutcome outcome) {
+    if (outcome instanceof ReadOutcome.Answer answer) {
+      return new ClientMessage.QueryResult(query.request(), answer.index(), answer.result());
+    } else if (outcome instanceof ReadOutcome.Failed failed) {
+      return refusal(query, Kind.INVALID, failed.detail());
+    }
+    return refusal(
+        query, Kind.UNAVAILABLE, ((ReadOutcome.Unavailable) outcome).detail());
+  }
+
+  private String tooLarge(int bytes) {
+    return bytes + " bytes are more than " + ReplicationSettings.MAX_COMMAND.key() + " = "
+        + limits.requestBytes;
+  }
+
+  private void reply(ConnectedClient client, ClientMessage message) {
+    if (client.isOpen()) {
+      if (client.reply(message)) {
+        receivers.add(client);
+      }
+      unsent += message.size();
+    }
+  }
+
+  /** A refusal with the numbers of that request. */
+  public static ClientMessage.Refusal refusal(
+      ClientMessage request, Kind kind, String reason) {
+    long session = 0;
+    long about = 0;
+    if (request instanceof ClientMessage.Submit submit) {
+      session = submit.session();
+      about = submit.sequence();
+    } else if (request instanceof ClientMessage.OpenSession open) {
+      about = open.nonce();
+    } else if (request instanceof ClientMessage.Query query) {
+      about = query.request();
+    } else if (request instanceof ClientMessage.ReadLog read) {
+      about = read.request();
+    }
+    return new ClientMessage.Refusal(kind, session, about, reason);
+  }
+}

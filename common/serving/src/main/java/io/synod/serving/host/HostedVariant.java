@@ -1,0 +1,79 @@
+package io.synod.serving.host;
+
+import io.synod.api.membership.Seat;
+import io.synod.api.model.Authority;
+import io.synod.api.model.NodeId;
+import io.synod.api.model.Role;
+import io.synod.api.plugin.Plugin;
+import io.synod.api.plugin.Setting;
+import io.synod.api.plugin.Settings;
+import io.synod.api.plugin.Slot;
+import io.synod.broadcast.BroadcastSettings;
+import io.synod.election.lease.LeaseElectionPlugin;
+import io.synod.election.omega.OmegaPlugin;
+import io.synod.host.directory.Copy;
+import io.synod.host.directory.Shape;
+import io.synod.reconfig.change.Suspension;
+import io.synod.reconfig.master.MasterSettings;
+import io.synod.replication.limits.ReplicationSettings;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** How hosts run the variant with that name and these plugins: the copies and their settings. */
+public record HostedVariant(String name, Map<Slot, Plugin> plugins) {
+  private static final int USUAL_COPIES = 3;
+  /** Failures are the hosts' business; these only find a replica that hangs or is cut off. */
+  private static final Duration HEARTBEAT = Duration.ofMillis(400);
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration TIMEOUT_MAX = Duration.ofSeconds(4);
+
+  /** The copies of a group that names no number. */
+  public int usualCopies(List<String> passives) {
+    return isMastered() || !passives.isEmpty() ? 2 : USUAL_COPIES;
+  }
+
+  public Shape shape(int copies, List<String> passives) {
+    boolean proposers = passives.stream().anyMatch(seat -> Seat.parse(seat).role() == Role.PASSIVE);
+    int main = passives.isEmpty() && is(Slot.QUORUM, Suspension.CHEAP) ? copies / 2 + 1 : copies;
+    List<Role> roles = IntStream.range(0, copies).mapToObj(
+        i -> proposers ? Role.PROPOSER : i < main ? Role.ACCEPTOR : Role.AUXILIARY).toList();
+    return new Shape(name, roles, passives, isMastered());
+  }
+
+  /** Stand-ins for the first copies, from which each replica makes its era 0. */
+  public static List<Copy> placeholders(int copies) {
+    return IntStream.rangeClosed(1, copies)
+        .mapToObj(i -> new Copy(i, NodeId.of("copy"), Copy.ANY_STORE)).toList();
+  }
+
+  /** The settings that no configuration of a group can change. */
+  public static Map<Setting<?>, String> fixed(Shape shape) {
+    return Map.of(
+        // The plugin demands an address, although the host gives it the register.
+        MasterSettings.SERVERS, shape.mastered() ? "hosts:1" : "",
+        // A replica in memory, or a founder of the master with a new disk, waits to be replaced.
+        ReplicationSettings.NEW_INCARNATION, "true");
+  }
+
+  /** With longer periods than single nodes have, unless they are configured. */
+  public Settings paced(Settings configured) {
+    Settings settings = configured.has(BroadcastSettings.PROGRESS)
+        ? configured : configured.with(BroadcastSettings.PROGRESS, HEARTBEAT);
+    boolean tuned = is(Slot.ELECTION, LeaseElectionPlugin.NAME)
+        || Stream.of(OmegaPlugin.HEARTBEAT, OmegaPlugin.TIMEOUT, OmegaPlugin.TIMEOUT_MAX)
+            .anyMatch(configured::has);
+    return tuned ? settings : settings.with(OmegaPlugin.HEARTBEAT, HEARTBEAT)
+        .with(OmegaPlugin.TIMEOUT, TIMEOUT).with(OmegaPlugin.TIMEOUT_MAX, TIMEOUT_MAX);
+  }
+
+  private boolean isMastered() {
+    return is(Slot.RECONFIG, Authority.MASTER.label());
+  }
+
+  private boolean is(Slot slot, String plugin) {
+    return plugins.containsKey(slot) && plugins.get(slot).name().equals(plugin);
+  }
+}

@@ -1,0 +1,60 @@
+package io.synod.serving.host;
+
+import io.synod.api.host.GroupInfo;
+import io.synod.api.host.HostInfo;
+import io.synod.host.directory.GroupEntry;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** What the loop of a host has last said about groups and hosts, for any thread. */
+public final class KnownGroups {
+  private final Map<String, GroupEntry> groups = new ConcurrentHashMap<>();
+  private final AtomicLong changes = new AtomicLong();
+  private volatile Map<String, String> constants = Map.of();
+  private volatile List<HostInfo> hosts = List.of();
+
+  public void changed(GroupEntry group) {
+    if (!group.isMaster()) {
+      groups.put(group.id().name(), group);
+    }
+    changes.incrementAndGet();
+  }
+
+  public void changed(List<HostInfo> all) {
+    hosts = all;
+    changes.incrementAndGet();
+  }
+
+  public Optional<GroupInfo> group(String name) {
+    return entry(name).map(GroupEntry::info);
+  }
+
+  public void defined(Map<String, String> all) {
+    constants = all;
+  }
+
+  public Optional<String> constant(String name) {
+    return Optional.ofNullable(constants.get(name));
+  }
+
+  public Optional<GroupEntry> entry(String name) {
+    return last(name).filter(group -> !group.isDeleted());
+  }
+
+  /** Also if it is deleted. */
+  public Optional<GroupEntry> last(String name) {
+    return Optional.ofNullable(groups.get(name));
+  }
+
+  /** Rises after each change. */
+  public long changes() {
+    return changes.get();
+  }
+
+  public List<HostInfo> hosts() {
+    return hosts;
+  }
+}

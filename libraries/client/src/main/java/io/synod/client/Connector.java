@@ -1,8 +1,0 @@
-package io.synod.client;
-
-import io.synod.api.transport.PeerAddress;
-
-/** Starts connection attempts. The result of {@code attempt} is reported with its number. */
-interface Connector {
-  void connect(PeerAddress node, long attempt);
-}

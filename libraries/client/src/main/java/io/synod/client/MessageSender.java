@@ -1,8 +1,0 @@
-package io.synod.client;
-
-import io.synod.api.message.ClientMessage;
-
-/** Sends messages to the connected node; never blocks. */
-interface MessageSender {
-  void send(ClientMessage message);
-}
