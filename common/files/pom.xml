@@ -19,5 +19,6 @@
   <dependencies>
     <dependency><groupId>io.synod</groupId><artifactId>synod-api</artifactId></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-replication</artifactId></dependency>
+    <dependency><groupId>io.synod.modules</groupId><artifactId>synod-security</artifactId></dependency>
   </dependencies>
 </project>

@@ -25,5 +25,6 @@
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-node</artifactId></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-host</artifactId></dependency>
     <dependency><groupId>io.synod.modules</groupId><artifactId>synod-files</artifactId></dependency>
+    <dependency><groupId>io.synod.modules</groupId><artifactId>synod-codec</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -34,6 +34,7 @@ class ArchitectureRulesTest {
         Arguments.of(PURITY.noLogging(), "register.Logs"),
         Arguments.of(PURITY.logsThroughSafeLogOnly(), "api.UsesLibrary"),
         Arguments.of(PURITY.noThreadStartsOutsideTheRim(), "api.StartsThread"),
+        Arguments.of(PURITY.renamesThroughDiskOnly(), "runtime.Renames"),
         Arguments.of(PURITY.noMutableStatics(), "api.KeepsStatic"));
   }
 

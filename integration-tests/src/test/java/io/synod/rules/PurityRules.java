@@ -60,6 +60,7 @@ final class PurityRules {
         noLogging(),
         logsThroughSafeLogOnly(),
         noThreadStartsOutsideTheRim(),
+        renamesThroughDiskOnly(),
         noMutableStatics());
   }
 
@@ -128,7 +129,8 @@ final class PurityRules {
 
   ArchRule noThreadStartsOutsideTheRim() {
     Stream<String> others =
-        Stream.of("api", "codec", "testkit.sim", "testkit.simulation", "testkit.simulator");
+        Stream.of("api", "codec", "files", "serving", "client.core",
+            "testkit.sim", "testkit.simulation", "testkit.simulator");
     String[] threadless = packages(Stream.concat(pure(), others));
     return noClasses()
         .that()
@@ -136,6 +138,21 @@ final class PurityRules {
         .should()
         .accessTargetWhere(access("starts a thread", PurityRules::startsThread))
         .because("only the runtime, the plugins, client and server start threads")
+        .allowEmptyShould(true);
+  }
+
+  /** Tools and the transport over shared memory keep nothing that must survive. */
+  ArchRule renamesThroughDiskOnly() {
+    return noClasses()
+        .that()
+        .resideOutsideOfPackages(
+            packages(Stream.of("tools", "examples", "transport.shm")))
+        .and()
+        .doNotHaveFullyQualifiedName(root + ".files.OsDisk")
+        .should()
+        .accessTargetWhere(access("renames a file", access -> access.getTarget().getFullName()
+            .matches("java\\.(nio\\.file\\.Files\\.move|io\\.File\\.renameTo)\\(.*")))
+        .because("the model of power loss sees only the renames of a Disk")
         .allowEmptyShould(true);
   }
 

@@ -14,13 +14,13 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** The files of all snapshots of a store, named by their hashes. One thread changes it. */
-public record FilePool(Volume volume, Path root) {
+public record FilePool(Disk disk, Path root) {
   /** The directory of a state on disk, within that of its store. */
   public static final String NAME = "synod-state";
 
   /** That of the store in this directory. Nothing has to exist yet. */
-  public static FilePool in(Path store, Volume volume) {
-    return new FilePool(volume, store.resolve(NAME));
+  public static FilePool in(Path store, Disk disk) {
+    return new FilePool(disk, store.resolve(NAME));
   }
 
   public Path directory() {
@@ -28,8 +28,8 @@ public record FilePool(Volume volume, Path root) {
   }
 
   public void create() throws IOException {
-    volume.created(root);
-    volume.created(directory());
+    disk.created(root);
+    disk.created(directory());
   }
 
   /** For links that are needed only as long as a process runs. Each start empties it. */
@@ -45,22 +45,22 @@ public record FilePool(Volume volume, Path root) {
   public void add(Manifest manifest, Function<SnapshotFile, Path> places) throws IOException {
     Path unnamed = directory().resolve("new");
     for (SnapshotFile file : manifest.files()) {
-      if (!volume.isSameFile(places.apply(file), of(file))) {
-        volume.delete(unnamed);
-        volume.link(places.apply(file), unnamed);
-        volume.rename(unnamed, of(file));
+      if (!disk.isSameFile(places.apply(file), of(file))) {
+        disk.deleteTree(unnamed);
+        disk.link(places.apply(file), unnamed);
+        disk.move(unnamed, of(file));
       }
     }
-    volume.force(directory());
+    disk.forceDirectory(directory());
   }
 
   /** Deletes the files of all other snapshots. */
   void retain(Collection<Manifest> manifests) throws IOException {
     Set<Path> needed = manifests.stream().flatMap(manifest -> manifest.files().stream())
         .map(this::of).collect(Collectors.toSet());
-    for (Path file : Volume.list(directory())) {
+    for (Path file : Disk.list(directory())) {
       if (!needed.contains(file)) {
-        volume.delete(file);
+        disk.deleteTree(file);
       }
     }
   }
@@ -94,7 +94,7 @@ public record FilePool(Volume volume, Path root) {
   /** Reads the whole file. Any thread. */
   public void check(SnapshotFile file) throws IOException {
     checkLength(file);
-    if (!volume.matches(of(file), file.hash())) {
+    if (!disk.matches(of(file), file.hash())) {
       throw damaged(file, "has a wrong checksum");
     }
   }

@@ -24,7 +24,7 @@ final class IncomingFiles {
   private static final Pattern MARKER = Pattern.compile("copy-(\\d{1,18})-from-(.+)");
 
   private final FilePool pool;
-  private final Volume volume;
+  private final Disk disk;
   private final Path directory;
   /** Parts of an earlier copy, which a power failure may have damaged. */
   private final Set<Path> inherited = new HashSet<>();
@@ -33,7 +33,7 @@ final class IncomingFiles {
 
   IncomingFiles(FilePool pool) throws IOException {
     this.pool = pool;
-    this.volume = pool.volume();
+    this.disk = pool.disk();
     this.directory = Files.createDirectories(pool.root().resolve("incoming"));
     survey();
   }
@@ -42,7 +42,7 @@ final class IncomingFiles {
     Optional<NodeId> source = Optional.empty();
     long bytes = 0;
     inherited.clear();
-    for (Path file : Volume.list(directory)) {
+    for (Path file : Disk.list(directory)) {
       Matcher marker = MARKER.matcher(file.getFileName().toString());
       if (marker.matches()) {
         wanted = InstanceId.of(Long.parseLong(marker.group(1)));
@@ -64,8 +64,8 @@ final class IncomingFiles {
     Set<Path> useful = new HashSet<>();
     for (SnapshotFile file : manifest.files()) {
       if (!hasLength(complete(file), file) && hasLength(pool.of(file), file)) {
-        volume.delete(complete(file));
-        volume.link(pool.of(file), complete(file));
+        disk.deleteTree(complete(file));
+        disk.link(pool.of(file), complete(file));
       } else if (file.length() == 0) {
         append(file, new byte[0], 0);
       }
@@ -75,9 +75,9 @@ final class IncomingFiles {
         useful.add(partial(file));
       }
     }
-    for (Path file : Volume.list(directory)) {
+    for (Path file : Disk.list(directory)) {
       if (!useful.contains(file)) {
-        volume.delete(file);
+        disk.deleteTree(file);
       }
     }
     Files.createFile(directory.resolve("copy-" + last.number() + "-from-" + source.name()));
@@ -116,7 +116,7 @@ final class IncomingFiles {
     if (before + count == file.length()) {
       finish(file);
     } else if ((before + count) / FORCE_BYTES > before / FORCE_BYTES) {
-      volume.force(partial(file));
+      disk.force(partial(file));
     }
   }
 
@@ -126,12 +126,12 @@ final class IncomingFiles {
   }
 
   private void finish(SnapshotFile file) throws IOException {
-    if (volume.matches(partial(file), file.hash())) {
-      volume.force(partial(file));
-      volume.rename(partial(file), complete(file));
+    if (disk.matches(partial(file), file.hash())) {
+      disk.force(partial(file));
+      disk.move(partial(file), complete(file));
       return;
     }
-    volume.delete(partial(file));
+    disk.deleteTree(partial(file));
     grown(-file.length());
     if (!inherited.remove(partial(file))) {
       throw new DamagedCopyException("the file " + file.name() + " has a wrong checksum");
@@ -141,7 +141,7 @@ final class IncomingFiles {
   /** The node has a snapshot up to that instance, by this copy or in another way. */
   void reached(InstanceId last) throws IOException {
     if (!last.before(wanted)) {
-      volume.emptied(directory);
+      disk.emptied(directory);
       unfinished = Optional.empty();
     }
   }

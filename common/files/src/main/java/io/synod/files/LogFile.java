@@ -80,8 +80,8 @@ final class LogFile {
   }
 
   /** Cuts off what follows that instance, which ends at this offset. */
-  void cut(long instance, long end, Volume volume) throws IOException {
-    moveTo(String.format(OPEN, first), volume);
+  void cut(long instance, long end, Disk disk) throws IOException {
+    moveTo(String.format(OPEN, first), disk);
     try (FileChannel file = FileChannel.open(path, StandardOpenOption.WRITE)) {
       file.truncate(end);
     }
@@ -138,15 +138,14 @@ final class LogFile {
     }
   }
 
-  void seal(Volume volume) throws IOException {
-    volume.force(path);
-    moveTo(String.format("%016x-%016x.log", first, last), volume);
+  void seal(Disk disk) throws IOException {
+    disk.force(path);
+    moveTo(String.format("%016x-%016x.log", first, last), disk);
   }
 
-  private void moveTo(String name, Volume volume) throws IOException {
-    volume.rename(path, path.resolveSibling(name));
+  private void moveTo(String name, Disk disk) throws IOException {
+    disk.moveDurably(path, path.resolveSibling(name));
     path = path.resolveSibling(name);
-    volume.force(path.getParent());
   }
 
   /** At least one value, and more while all together have at most {@code maxBytes}. */

@@ -32,7 +32,7 @@ public final class LogFiles {
   private static final int LEAST_FILES = 8;
   private static final String ELSEWHERE = "; consumers get these commands from other replicas";
 
-  private final Volume volume;
+  private final Disk disk;
   private final Path directory;
   private final long keepBytes;
   private final BooleanSupplier diskIsShort;
@@ -45,16 +45,16 @@ public final class LogFiles {
   private long bytes;
 
   /** Opens or creates the log of the store in that directory, whose newest snapshot is given. */
-  public LogFiles(Volume volume, Path store, InstanceId snapshot, long keepBytes,
+  public LogFiles(Disk disk, Path store, InstanceId snapshot, long keepBytes,
       BooleanSupplier diskIsShort, EventLog log) throws IOException {
-    this.volume = volume;
-    this.directory = volume.created(store.resolve(NAME));
+    this.disk = disk;
+    this.directory = disk.created(store.resolve(NAME));
     this.keepBytes = keepBytes;
     this.diskIsShort = diskIsShort;
     this.log = log;
     this.last = snapshot.number();
     this.forced = last;
-    List<Path> found = new ArrayList<>(Volume.list(directory));
+    List<Path> found = new ArrayList<>(Disk.list(directory));
     Collections.reverse(found);
     boolean unbroken = true;
     for (Path path : found) {
@@ -63,7 +63,7 @@ public final class LogFiles {
         unbroken = prepend(file.get());
       }
       if (file.isEmpty() || !unbroken) {
-        volume.delete(path);
+        disk.deleteTree(path);
       }
     }
   }
@@ -79,7 +79,7 @@ public final class LogFiles {
         return false;
       }
       if (end.isPresent()) {
-        file.cut(last, end.getAsLong(), volume);
+        file.cut(last, end.getAsLong(), disk);
       }
     }
     if (file.last() == first() - 1) {
@@ -115,7 +115,7 @@ public final class LogFiles {
   public static Map<Path, String> check(Path store, InstanceId snapshot) throws IOException {
     Map<Path, String> damaged = new TreeMap<>();
     Path directory = store.resolve(NAME);
-    for (Path path : Files.isDirectory(directory) ? Volume.list(directory) : List.<Path>of()) {
+    for (Path path : Files.isDirectory(directory) ? Disk.list(directory) : List.<Path>of()) {
       try {
         Optional<LogFile> file =
             LogFile.found(path).filter(named -> named.first() <= snapshot.number());
@@ -160,7 +160,7 @@ public final class LogFiles {
     bytes += file.size();
     last = file.last();
     if (file.size() >= Math.min(FILE_BYTES, keepBytes / LEAST_FILES)) {
-      file.seal(volume);
+      file.seal(disk);
     }
   }
 
@@ -172,8 +172,8 @@ public final class LogFiles {
   void force() throws IOException {
     forced = last;
     if (open().isPresent()) {
-      volume.force(open().get().path());
-      volume.force(directory);
+      disk.force(open().get().path());
+      disk.forceDirectory(directory);
     }
   }
 
@@ -187,7 +187,7 @@ public final class LogFiles {
     while (!files.isEmpty() && oldest.test(files.firstEntry().getValue())) {
       LogFile file = files.pollFirstEntry().getValue();
       bytes -= file.size();
-      volume.delete(file.path());
+      disk.deleteTree(file.path());
     }
   }
 

@@ -45,7 +45,7 @@ public final class RocksManifest {
   /** Empty also if the directory is no database of RocksDB. */
   public static Optional<Damage> damageIn(Path directory) throws IOException {
     List<String> names =
-        Volume.list(directory).stream().map(file -> file.getFileName().toString()).toList();
+        Disk.list(directory).stream().map(file -> file.getFileName().toString()).toList();
     return damageIn(names, directory::resolve);
   }
 

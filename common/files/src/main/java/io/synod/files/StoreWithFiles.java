@@ -40,7 +40,7 @@ public final class StoreWithFiles extends ForwardingSnapshotStore {
     try {
       pool.create();
       incoming = new IncomingFiles(pool);
-      reading = pool.volume().emptied(pool.reading());
+      reading = pool.disk().emptied(pool.reading());
       Optional<InstanceId> newest = inner.newest().map(SnapshotInfo::last);
       if (newest.isPresent()) {
         int length = Manifest.lengthIn(start(newest.get(), Manifest.HEAD));

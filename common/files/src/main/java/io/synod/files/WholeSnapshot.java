@@ -38,10 +38,10 @@ final class WholeSnapshot extends InputStream {
     WholeSnapshot whole = new WholeSnapshot(pool, state, links, damaged);
     try {
       Manifest manifest = Manifest.take(state);
-      pool.volume().emptied(links);
+      pool.disk().emptied(links);
       for (SnapshotFile file : manifest.files()) {
         pool.checkLength(file);
-        pool.volume().link(pool.of(file), links.resolve(file.name()));
+        pool.disk().link(pool.of(file), links.resolve(file.name()));
       }
       whole.left.addAll(manifest.files());
       whole.current = new ByteArrayInputStream(manifest.bytes());
@@ -88,7 +88,7 @@ final class WholeSnapshot extends InputStream {
   public void close() throws IOException {
     try (state) {
       current.close();
-      pool.volume().delete(links);
+      pool.disk().deleteTree(links);
     }
   }
 }

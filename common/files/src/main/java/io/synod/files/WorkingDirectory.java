@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 public final class WorkingDirectory {
   private final DiskStateMachine machine;
   private final FilePool pool;
-  private final Volume volume;
+  private final Disk disk;
   private final Path work;
   private final Path staging;
   /** Keeps the machine from being closed while it finishes the files of a snapshot. */
@@ -46,7 +46,7 @@ public final class WorkingDirectory {
   public WorkingDirectory(DiskStateMachine machine, FilePool pool) {
     this.machine = machine;
     this.pool = pool;
-    this.volume = pool.volume();
+    this.disk = pool.disk();
     this.work = pool.root().resolve("work");
     this.staging = pool.root().resolve("staging");
   }
@@ -62,7 +62,7 @@ public final class WorkingDirectory {
   public void open(Manifest manifest) throws IOException {
     close();
     try {
-      volume.emptied(work);
+      disk.emptied(work);
       for (SnapshotFile file : manifest.files()) {
         checkOut(file);
       }
@@ -83,7 +83,7 @@ public final class WorkingDirectory {
   private void checkOut(SnapshotFile file) throws IOException {
     if (machine.isImmutable(file.name())) {
       pool.checkLength(file);
-      volume.link(pool.of(file), work.resolve(file.name()));
+      disk.link(pool.of(file), work.resolve(file.name()));
     } else {
       pool.check(file);
       Files.copy(pool.of(file), work.resolve(file.name()));
@@ -106,11 +106,11 @@ public final class WorkingDirectory {
   public Staging stage() throws IOException {
     Object begunIn = opening;
     DiskStateMachine.Remainder rest = Objects.requireNonNull(
-        machine.snapshotFiles(volume.emptied(staging)), "snapshotFiles() returned null");
+        machine.snapshotFiles(disk.emptied(staging)), "snapshotFiles() returned null");
     return () -> {
       finish(begunIn, rest);
       List<SnapshotFile> files = new ArrayList<>();
-      for (Path file : Volume.list(staging)) {
+      for (Path file : Disk.list(staging)) {
         files.add(durable(file, file.getFileName().toString()));
       }
       Manifest manifest = Manifest.of(files);
@@ -141,7 +141,7 @@ public final class WorkingDirectory {
 
   private Set<String> stagedVersions() throws IOException {
     Set<String> versions = new HashSet<>();
-    for (Path file : Volume.list(staging)) {
+    for (Path file : Disk.list(staging)) {
       versions.add(file + " " + Files.size(file) + " " + Files.getLastModifiedTime(file));
     }
     return versions;
@@ -171,25 +171,25 @@ public final class WorkingDirectory {
     if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
       throw new IOException(name + " is no plain file: a snapshot has no subdirectories and no"
           + " symbolic links");
-    } else if (!machine.isImmutable(name) && volume.isSameFile(file, work.resolve(name))) {
+    } else if (!machine.isImmutable(name) && disk.isSameFile(file, work.resolve(name))) {
       throw new IOException(name + " is a link to a file that may change: copy it, or let"
           + " isImmutable() say that it never changes");
-    } else if (before != null && volume.isSameFile(file, pool.of(before))) {
+    } else if (before != null && disk.isSameFile(file, pool.of(before))) {
       pool.checkLength(before, file); // the snapshot of a peer may empty the pool at any time
       return before;
     }
     try {
-      volume.force(file);
+      disk.force(file);
     } catch (IOException e) { // a second force could report success for pages that are lost
       throw new StorageException(file + " cannot be forced to the disk (" + e + "): free some space"
           + " or repair the disk, and start the node again", e);
     }
-    return new SnapshotFile(name, Files.size(file), Volume.hash(file));
+    return new SnapshotFile(name, Files.size(file), Disk.hash(file));
   }
 
   /** The snapshot is committed, or has failed. Any thread. */
   public void unstage() throws IOException {
-    volume.emptied(staging);
+    disk.emptied(staging);
   }
 
   /** The bytes of these files that later snapshots can share. Any thread. */

@@ -1,6 +1,7 @@
 /**
- * The files of a state on disk, and the log files. The runtime and the simulator run this code on
- * different file systems. It blocks, but starts no thread and reads no clock.
+ * The file system ({@link io.synod.files.Disk}), the files of a state on disk, and the log files.
+ * The runtime and the simulator run this code on different file systems. It blocks, but starts no
+ * thread and reads no clock.
  *
  * <pre>
  * synod-state/work       the state machine works here; emptied at each start
@@ -11,8 +12,8 @@
  * synod-log              the applied log
  * </pre>
  *
- * <p>May use the API, and {@code replication} for the version of snapshots. Never the runtime or a
- * storage.
+ * <p>May use the API, {@code security}, and {@code replication} for the version of snapshots. Never
+ * the runtime or a storage.
  */
 @Internal
 package io.synod.files;

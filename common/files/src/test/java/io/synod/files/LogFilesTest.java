@@ -26,7 +26,7 @@ class LogFilesTest {
   private Path store;
 
   private LogFiles open(long snapshot) throws IOException {
-    return new LogFiles(path -> {}, store, InstanceId.of(snapshot), (long) KEPT * VALUE,
+    return new LogFiles(new UnforcedDisk(), store, InstanceId.of(snapshot), (long) KEPT * VALUE,
         () -> diskIsShort, warnings::add);
   }
 
@@ -46,7 +46,7 @@ class LogFilesTest {
   }
 
   private Path file(int index) throws IOException {
-    return Volume.list(store.resolve(LogFiles.NAME)).get(index);
+    return Disk.list(store.resolve(LogFiles.NAME)).get(index);
   }
 
   @Test
@@ -69,7 +69,7 @@ class LogFilesTest {
       append(open(snapshot), snapshot + 1, snapshot + 2).force();
     }
     assertThat(open(3).read(1, Integer.MAX_VALUE)).hasSize(3);
-    assertThat(Volume.list(store.resolve(LogFiles.NAME))).hasSize(1);
+    assertThat(Disk.list(store.resolve(LogFiles.NAME))).hasSize(1);
     assertThat(open(9).first()).as("after a gap").isEqualTo(10);
   }
 

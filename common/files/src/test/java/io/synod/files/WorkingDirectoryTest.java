@@ -70,7 +70,7 @@ class WorkingDirectoryTest {
       entered.release();
       leave.acquireUninterruptibly();
     };
-    WorkingDirectory work = open(FilePool.in(store, path -> {}));
+    WorkingDirectory work = open(FilePool.in(store, new UnforcedDisk()));
     FutureTask<WorkingDirectory.Staged> snapshot = new FutureTask<>(work.stage()::finish);
     new Thread(snapshot).start();
     entered.acquire();
@@ -84,14 +84,11 @@ class WorkingDirectoryTest {
 
   @Test
   void aFileThatLeavesThePoolDuringASnapshotIsNoDamage() throws IOException {
-    FilePool pool = FilePool.in(store, path -> {});
-    WorkingDirectory work = open(FilePool.in(store, new Volume() {
-      @Override
-      public void force(Path path) {}
-
+    FilePool pool = FilePool.in(store, new UnforcedDisk());
+    WorkingDirectory work = open(FilePool.in(store, new ForwardingDisk(new UnforcedDisk()) {
       @Override
       public boolean isSameFile(Path one, Path other) throws IOException {
-        boolean same = Volume.super.isSameFile(one, other);
+        boolean same = super.isSameFile(one, other);
         emptied(pool.directory()); // as when the snapshot of a peer arrives
         return same;
       }

@@ -9,11 +9,12 @@ import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.StorageException;
 import io.synod.examples.disk.Inventory;
 import io.synod.examples.disk.Warehouse;
+import io.synod.files.Disk;
 import io.synod.files.FilePool;
 import io.synod.files.Manifest;
 import io.synod.files.RocksManifest;
 import io.synod.files.SnapshotFile;
-import io.synod.files.Volume;
+import io.synod.files.UnforcedDisk;
 import io.synod.files.WorkingDirectory;
 import io.synod.testkit.decorator.ForwardingDiskMachine;
 import java.io.IOException;
@@ -69,7 +70,7 @@ class FlippedBitsTest {
         }
       }
     };
-    pool = FilePool.in(directory, path -> {});
+    pool = FilePool.in(directory, new UnforcedDisk());
     pool.create();
     work = new WorkingDirectory(machine, pool);
     work.open(Manifest.NONE);
@@ -97,7 +98,7 @@ class FlippedBitsTest {
   }
 
   private Path newest(String place, String kind) throws IOException {
-    return Volume.list(pool.root().resolve(place)).stream()
+    return Disk.list(pool.root().resolve(place)).stream()
         .filter(file -> file.getFileName().toString().contains(kind))
         .reduce((one, later) -> later).orElseThrow();
   }
@@ -194,8 +195,8 @@ class FlippedBitsTest {
       flip(newest("staging", "MANIFEST"), 8 * (earlier.length + 5) + 4); // in a length
     }
     List<SnapshotFile> files = new ArrayList<>();
-    for (Path file : Volume.list(staged)) {
-      files.add(new SnapshotFile("" + file.getFileName(), Files.size(file), Volume.hash(file)));
+    for (Path file : Disk.list(staged)) {
+      files.add(new SnapshotFile("" + file.getFileName(), Files.size(file), Disk.hash(file)));
     }
     pool.add(Manifest.of(files), file -> staged.resolve(file.name()));
     assertThatThrownBy(() -> work.open(Manifest.of(files))).isInstanceOf(StorageException.class)

@@ -11,8 +11,8 @@ import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.model.Role;
 import io.synod.api.node.Node;
 import io.synod.examples.disk.Warehouse;
+import io.synod.files.Disk;
 import io.synod.files.LogFiles;
-import io.synod.files.Volume;
 import io.synod.runtime.NodeBuilder;
 import io.synod.runtime.Synod;
 import io.synod.runtime.node.backup.NewClusterFounder;
@@ -63,7 +63,7 @@ class StateOnDiskTest {
   }
 
   private static Path largestFile(Path store) throws IOException {
-    return Collections.max(Volume.list(store.resolve("synod-state/files")),
+    return Collections.max(Disk.list(store.resolve("synod-state/files")),
         Comparator.comparing(path -> path.toFile().length()));
   }
 
@@ -221,7 +221,7 @@ class StateOnDiskTest {
       all.restock(2, 1);
       all.snapshot(2);
       all.restock(2, ITEMS);
-      for (Path file : Volume.list(all.nodes.data(2).resolve("synod-state/work"))) {
+      for (Path file : Disk.list(all.nodes.data(2).resolve("synod-state/work"))) {
         if (file.toString().contains("MANIFEST")) {
           Files.write(file, new byte[4], StandardOpenOption.WRITE);
         }

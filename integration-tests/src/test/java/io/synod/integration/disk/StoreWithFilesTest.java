@@ -8,12 +8,13 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Settings;
 import io.synod.files.DamagedCopyException;
+import io.synod.files.Disk;
 import io.synod.files.FilePool;
 import io.synod.files.Manifest;
 import io.synod.files.SnapshotCopy;
 import io.synod.files.SnapshotFile;
 import io.synod.files.StoreWithFiles;
-import io.synod.files.Volume;
+import io.synod.files.UnforcedDisk;
 import io.synod.files.WorkingDirectory;
 import io.synod.storage.memory.MemoryStoragePlugin;
 import java.io.IOException;
@@ -51,7 +52,7 @@ class StoreWithFilesTest {
   }
 
   private FilePool pool(String name) {
-    return FilePool.in(directory.resolve(name), path -> {});
+    return FilePool.in(directory.resolve(name), new UnforcedDisk());
   }
 
   private StoreWithFiles store(String name) throws IOException {
@@ -67,7 +68,7 @@ class StoreWithFilesTest {
       byte[] content = new byte[seed == 0 ? 0 : FILE];
       new Random(seed).nextBytes(content);
       Path file = Files.write(staging.resolve("f" + files.size()), content);
-      files.add(new SnapshotFile("f" + files.size(), content.length, Volume.hash(file)));
+      files.add(new SnapshotFile("f" + files.size(), content.length, Disk.hash(file)));
     }
     last = last.next();
     try (var sink = source.create(last, new WorkingDirectory.Staged(Manifest.of(files), staging))) {
@@ -136,7 +137,7 @@ class StoreWithFilesTest {
   @Test
   void aDamagedFileReachesNeitherAPeerNorABackup() throws IOException {
     snapshot(1);
-    damage(Volume.list(pool("source").directory()).get(0));
+    damage(Disk.list(pool("source").directory()).get(0));
     assertThatThrownBy(() -> copy(Integer.MAX_VALUE)).isInstanceOf(DamagedCopyException.class);
     assertThat(target.newest()).isEmpty();
     assertThatThrownBy(() -> whole(source)).hasMessageContaining("(f0) has a wrong checksum");
@@ -148,7 +149,7 @@ class StoreWithFilesTest {
     byte[] expected = whole(source);
     try (InputStream backup = source.openWhole(damage -> {})) {
       snapshot(3);
-      assertThat(Volume.list(pool("source").directory())).hasSize(1);
+      assertThat(Disk.list(pool("source").directory())).hasSize(1);
       assertThat(backup.readAllBytes()).isEqualTo(expected);
     }
     assertThat(pool("source").root().resolve("reading")).isEmptyDirectory();

@@ -14,6 +14,9 @@ import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
 import io.synod.codec.KryoCodec;
+import io.synod.files.Disk;
+import io.synod.files.ForwardingDisk;
+import io.synod.files.OsDisk;
 import io.synod.storage.file.FileStoragePlugin;
 import io.synod.storage.rocksdb.RocksStoragePlugin;
 import java.io.IOException;
@@ -36,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Converts a store with promises, a checkpoint and a snapshot, in real directories. */
 class StoreConversionTest {
+  private static final Disk DISK = new OsDisk();
   private static final Stores FILE = stores(new FileStoragePlugin());
   private static final Stores ROCKS = stores(new RocksStoragePlugin());
   private static final byte[] SNAPSHOT = "the state".getBytes(StandardCharsets.UTF_8);
@@ -130,11 +134,11 @@ class StoreConversionTest {
   void aStoreKeepsItsContentInBothDirectionsAndOtherFilesStay() throws IOException {
     Path notes = Files.writeString(directory.resolve("notes.txt"), "mine");
 
-    assertThat(new StoreConversion(FILE, ROCKS, directory).run().converted()).isTrue();
+    assertThat(new StoreConversion(FILE, ROCKS, directory, DISK).run().converted()).isTrue();
     assertWhole(ROCKS);
     assertThat(directory).isDirectoryNotContaining("glob:**/journal-*");
-    assertThat(new StoreConversion(FILE, ROCKS, directory).run().converted()).isFalse();
-    new StoreConversion(ROCKS, FILE, directory).run();
+    assertThat(new StoreConversion(FILE, ROCKS, directory, DISK).run().converted()).isFalse();
+    new StoreConversion(ROCKS, FILE, directory, DISK).run();
 
     assertWhole(FILE);
     assertThat(directory.resolve("db")).doesNotExist();
@@ -144,21 +148,37 @@ class StoreConversionTest {
 
   @Test
   void aCheckpointStillBeginsASegment() throws IOException {
-    new StoreConversion(FILE, other(storage -> storage), directory).run();
+    new StoreConversion(FILE, other(storage -> storage), directory, DISK).run();
 
     assertThat(directory).isDirectoryContaining(
         "glob:**/journal-%016x.seg".formatted(assertWhole(FILE).get(1)));
+  }
+
+  private static Disk afterEachStep(Runnable then) {
+    return new ForwardingDisk(DISK) {
+      @Override
+      public void moveDurably(Path from, Path to) throws IOException {
+        DISK.moveDurably(from, to);
+        then.run();
+      }
+
+      @Override
+      public void deleteTree(Path path) throws IOException {
+        DISK.deleteTree(path);
+        then.run();
+      }
+    };
   }
 
   /** Whether the conversion has got as far as that step. */
   private boolean crashesAt(int step, Stores from, Stores to) throws IOException {
     AtomicInteger steps = new AtomicInteger();
     try {
-      new StoreConversion(from, to, directory, () -> {
+      new StoreConversion(from, to, directory, afterEachStep(() -> {
         if (steps.incrementAndGet() == step) {
           throw new Crash();
         }
-      }).run();
+      })).run();
       return false;
     } catch (Crash e) {
       return true;
@@ -179,7 +199,7 @@ class StoreConversionTest {
       }
       crashesAt(2, FILE, to); // also while it cleans up
 
-      new StoreConversion(FILE, to, directory).run();
+      new StoreConversion(FILE, to, directory, DISK).run();
 
       assertWhole(to);
       assertThat(identities()).hasSize(1);
@@ -195,7 +215,7 @@ class StoreConversionTest {
       Files.writeString(directory.resolve("notes.txt"), "mine");
       boolean crashed = crashesAt(step, from, FILE);
       if (crashed) {
-        new StoreConversion(from, FILE, directory).run();
+        new StoreConversion(from, FILE, directory, DISK).run();
       }
 
       assertWhole(FILE);
@@ -215,7 +235,7 @@ class StoreConversionTest {
     Path state = Files.createDirectory(directory.resolve("synod-state"));
     Path log = Files.createDirectory(directory.resolve("synod-log"));
 
-    new StoreConversion(other(storage -> storage), FILE, directory).run();
+    new StoreConversion(other(storage -> storage), FILE, directory, DISK).run();
 
     assertThat(state).isDirectory();
     assertThat(log).isDirectory();
@@ -227,7 +247,7 @@ class StoreConversionTest {
       throw new UncheckedIOException(new IOException("No space left on device"));
     }));
 
-    assertThatThrownBy(() -> new StoreConversion(FILE, full, directory).run())
+    assertThatThrownBy(() -> new StoreConversion(FILE, full, directory, DISK).run())
         .hasMessageContainingAll("No space left", "as it was");
 
     assertWhole(FILE);
@@ -239,7 +259,7 @@ class StoreConversionTest {
     Stores careless = other(storage -> replacing(storage, "identity",
         () -> new StoreIdentity("c", NodeId.of("n1"), new Incarnation(5))));
 
-    assertThatThrownBy(() -> new StoreConversion(FILE, careless, directory).run())
+    assertThatThrownBy(() -> new StoreConversion(FILE, careless, directory, DISK).run())
         .hasMessageContaining("does not return what was written");
 
     assertWhole(FILE);
@@ -249,7 +269,7 @@ class StoreConversionTest {
   void aFileWithANameOfTheNewStoreIsNotReplaced() throws IOException {
     Path mine = Files.writeString(directory.resolve("db"), "mine");
 
-    assertThatThrownBy(() -> new StoreConversion(FILE, ROCKS, directory).run())
+    assertThatThrownBy(() -> new StoreConversion(FILE, ROCKS, directory, DISK).run())
         .hasMessageContainingAll("needs the name", "as it was");
 
     assertWhole(FILE);
@@ -259,7 +279,7 @@ class StoreConversionTest {
   @Test
   void theStoreOfARunningNodeIsRefused() throws IOException {
     try (Storage running = FILE.open(directory)) {
-      assertThatThrownBy(() -> new StoreConversion(FILE, ROCKS, directory).run())
+      assertThatThrownBy(() -> new StoreConversion(FILE, ROCKS, directory, DISK).run())
           .hasMessageContaining("in use by a running node");
       assertThat(running.identity()).isEqualTo(identity);
     }
@@ -270,12 +290,12 @@ class StoreConversionTest {
   void aSecondConversionAtTheSameTimeIsRefused() throws IOException {
     Stores to = other(storage -> storage);
 
-    new StoreConversion(FILE, to, directory, () -> {
+    new StoreConversion(FILE, to, directory, afterEachStep(() -> {
       if (Staging.existsIn(directory)) {
-        assertThatThrownBy(() -> new StoreConversion(FILE, to, directory).run())
+        assertThatThrownBy(() -> new StoreConversion(FILE, to, directory, DISK).run())
             .hasMessageContaining("another conversion");
       }
-    }).run();
+    })).run();
 
     assertWhole(to);
   }
@@ -285,7 +305,7 @@ class StoreConversionTest {
     Path lock = Files.createFile(Files.createDirectory(temporary.resolve("empty")).resolve("lock"));
 
     for (Path none : List.of(temporary.resolve("missing"), lock.getParent())) {
-      assertThatThrownBy(() -> new StoreConversion(FILE, ROCKS, none).run())
+      assertThatThrownBy(() -> new StoreConversion(FILE, ROCKS, none, DISK).run())
           .hasMessageContaining("there is no store");
     }
 

@@ -1,5 +1,7 @@
 package io.synod.server.backup;
 
+import io.synod.files.OsDisk;
+import io.synod.files.OwnerOnlyFiles;
 import io.synod.runtime.node.BackupHeader;
 import io.synod.server.admin.client.AdminConnection;
 import io.synod.server.admin.client.GroupOption;
@@ -10,7 +12,6 @@ import io.synod.server.cli.JsonLine;
 import io.synod.server.cli.Progress;
 import io.synod.server.cli.Sizes;
 import io.synod.server.cli.Table;
-import io.synod.storage.file.OwnerOnlyFiles;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,7 +20,6 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -66,12 +66,13 @@ public final class BackupCommand implements Callable<Integer> {
     try {
       copy(part);
       BackupHeader header = checked(part);
-      Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+      new OsDisk().moveDurably(part, file);
       report(header);
       return ExitCodes.DONE;
     } catch (IOException e) {
       throw CommandFailedException.failed("the backup from " + admin.server() + " is not complete: "
-          + IoErrors.reason(e) + "; what has arrived is in " + part, e);
+          + IoErrors.reason(e) + "; what has arrived is in " + (Files.exists(file) ? file : part),
+          e);
     }
   }
 

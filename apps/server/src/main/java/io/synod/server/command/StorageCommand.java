@@ -2,6 +2,7 @@ package io.synod.server.command;
 
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Slot;
+import io.synod.files.OsDisk;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.store.StoreContent;
@@ -68,7 +69,7 @@ public final class StorageCommand implements Callable<Integer> {
     StoreConversion.Result result;
     try {
       refuseToMove(file, source);
-      result = new StoreConversion(stores(source), converted, source.data()).run();
+      result = new StoreConversion(stores(source), converted, source.data(), new OsDisk()).run();
     } catch (IOException e) {
       boolean same = from == null && stores(source).plugin().name().equals(to);
       throw CommandFailedException.failed(IoErrors.withFile(e)

@@ -1,14 +1,15 @@
 package io.synod.server.keys;
 
+import io.synod.files.OsDisk;
 import io.synod.security.Identity;
 import io.synod.security.Role;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.PrivateKey;
@@ -89,8 +90,7 @@ final class PemFiles {
     Path fresh = Files.createTempFile(file.getParent(), file.getFileName().toString(), ".new",
         permissions(secret ? "rw-------" : "rw-r--r--"));
     try {
-      Files.write(fresh, content);
-      Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+      new OsDisk().replace(file, fresh, out -> out.write(ByteBuffer.wrap(content), 0));
     } finally {
       Files.deleteIfExists(fresh);
     }

@@ -14,7 +14,7 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.Outcome.Rejected.Reason;
 import io.synod.api.replication.ReadOutcome;
-import io.synod.typed.cache.Link;
+import io.synod.client.core.ClientHarness.Link;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

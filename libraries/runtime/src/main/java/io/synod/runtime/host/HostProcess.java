@@ -16,6 +16,7 @@ import io.synod.api.transport.PeerAddress;
 import io.synod.api.transport.Transport;
 import io.synod.api.transport.TransportException;
 import io.synod.codec.ClusterLabel;
+import io.synod.files.OsDisk;
 import io.synod.host.HostContext;
 import io.synod.host.HostCore;
 import io.synod.host.HostSettings;
@@ -84,7 +85,8 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
     this.config = config;
     this.inputs = inputs;
     this.loop = new EventLoop("synod-" + config.node(), timers, 0);
-    this.store = HostStore.open(config, config.get(HostSettings.JOURNAL_BYTES), this::fail);
+    this.store =
+        HostStore.open(config, new OsDisk(), config.get(HostSettings.JOURNAL_BYTES), this::fail);
     try {
       NodeLog log = new NodeLog(LOG, config.node());
       Incarnation incarnation = store.identity().incarnation();

@@ -13,6 +13,7 @@ import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.files.DamagedCopyException;
+import io.synod.files.OsDisk;
 import io.synod.files.SnapshotCopy;
 import io.synod.node.SurvivorState;
 import io.synod.replication.apply.UserCode;
@@ -70,7 +71,7 @@ public final class BackupRestorer {
     BackupReader reader = BackupReader.open(backup);
     BackupHeader header = reader.header();
     refuse(config, header);
-    NewDirectory.fill(config.data(), unfinished -> {
+    NewDirectory.fill(new OsDisk(), config.data(), unfinished -> {
       NodeAssembly inside = assembly.with(NewStore.at(config, unfinished));
       write(inside.config(), inside::compose, machine, reader);
     });

@@ -1,7 +1,6 @@
 package io.synod.runtime.store;
 
-import io.synod.files.Volume;
-import io.synod.storage.file.OsDisk;
+import io.synod.files.Disk;
 import io.synod.storage.file.VolumeEntries;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -10,7 +9,6 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 
 /** Operations on directories, whatever storage has filled them. */
@@ -20,12 +18,7 @@ final class FileTrees {
 
   /** The entries of a directory, sorted; without those of the system, such as lost+found. */
   static List<Path> list(Path directory) throws IOException {
-    return Volume.list(directory).stream().filter(entry -> !VolumeEntries.contains(entry)).toList();
-  }
-
-  /** Deletes a file or a whole directory, if it exists. Does not follow links. */
-  static void delete(Path path) throws IOException {
-    new OsVolume().delete(path);
+    return Disk.list(directory).stream().filter(entry -> !VolumeEntries.contains(entry)).toList();
   }
 
   static void copy(Path from, Path to) throws IOException {
@@ -60,17 +53,5 @@ final class FileTrees {
       }
       return next > 0;
     }
-  }
-
-  /** Renames in one step, which is durable on return. */
-  static void move(Path from, Path to) throws IOException {
-    Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-    force(to.getParent());
-    force(from.getParent());
-  }
-
-  /** Makes the names in a directory durable. */
-  static void force(Path directory) throws IOException {
-    new OsDisk().forceDirectory(directory);
   }
 }

@@ -1,7 +1,8 @@
 package io.synod.runtime.store;
 
 import io.synod.api.storage.StorageException;
-import io.synod.storage.file.OwnerOnlyFiles;
+import io.synod.files.Disk;
+import io.synod.files.OwnerOnlyFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,12 +25,12 @@ public final class NewDirectory {
   }
 
   /** Replaces nothing. The store is durable on return; if the writer throws, nothing is left. */
-  public static void fill(Path directory, Writer writer) throws StorageException {
+  public static void fill(Disk disk, Path directory, Writer writer) throws StorageException {
     try {
       if (Files.exists(directory)) {
-        fillExisting(directory.toAbsolutePath(), writer);
+        fillExisting(disk, directory.toAbsolutePath(), writer);
       } else {
-        create(directory.toAbsolutePath(), writer);
+        create(disk, directory.toAbsolutePath(), writer);
       }
     } catch (StorageException e) {
       throw e;
@@ -38,37 +39,37 @@ public final class NewDirectory {
     }
   }
 
-  private static void create(Path directory, Writer writer) throws IOException {
+  private static void create(Disk disk, Path directory, Writer writer) throws IOException {
     Path unfinished = directory.resolveSibling(directory.getFileName() + ".unfinished");
     if (Files.exists(unfinished)) {
       throw new StorageException(unfinished + " is left from an earlier attempt: delete it first");
     }
     try {
       writer.writeTo(unfinished);
-      FileTrees.move(unfinished, directory);
+      disk.moveDurably(unfinished, directory);
     } finally {
-      FileTrees.delete(unfinished);
+      disk.deleteTree(unfinished);
     }
   }
 
-  private static void fillExisting(Path directory, Writer writer) throws IOException {
+  private static void fillExisting(Disk disk, Path directory, Writer writer) throws IOException {
     refuseUnfinished(directory);
     refuseOtherEntries(directory, List.of());
     Path unfinished = Files.createDirectory(directory.resolve(INSIDE));
     try {
-      FileTrees.force(directory);
+      disk.forceDirectory(directory);
       writer.writeTo(unfinished);
       refuseOtherEntries(directory, List.of(unfinished)); // A node may have started just before.
     } catch (IOException | RuntimeException e) {
-      FileTrees.delete(unfinished);
+      disk.deleteTree(unfinished);
       throw e;
     }
     OwnerOnlyFiles.restrict(directory);
     for (Path entry : FileTrees.list(unfinished)) {
-      FileTrees.move(entry, directory.resolve(entry.getFileName()));
+      disk.moveDurably(entry, directory.resolve(entry.getFileName()));
     }
-    FileTrees.delete(unfinished);
-    FileTrees.force(directory);
+    disk.deleteTree(unfinished);
+    disk.forceDirectory(directory);
   }
 
   private static void refuseOtherEntries(Path directory, List<Path> own) throws IOException {

@@ -2,8 +2,8 @@ package io.synod.runtime.store;
 
 import io.synod.api.plugin.Plugins;
 import io.synod.api.storage.StorageException;
+import io.synod.files.Disk;
 import io.synod.files.FilePool;
-import io.synod.files.Volume;
 import io.synod.security.SafeLog;
 import io.synod.storage.file.DirectoryLock;
 import io.synod.storage.file.IdentityFile;
@@ -24,19 +24,21 @@ public final class ScratchCopy implements AutoCloseable {
   private static final SafeLog LOG = SafeLog.of(ScratchCopy.class);
   private static final String LOCK = "lock";
 
+  private final Disk disk;
   private final Path original;
   private Optional<DirectoryLock> lock = Optional.empty();
   private Optional<Path> copy = Optional.empty();
 
-  private ScratchCopy(Path original) {
+  private ScratchCopy(Disk disk, Path original) {
+    this.disk = disk;
     this.original = original;
   }
 
   /** Copies the files of that storage. Refuses the store of a running node. */
-  public static ScratchCopy of(Plugins.StoragePlugin storage, Path directory)
+  public static ScratchCopy of(Disk disk, Plugins.StoragePlugin storage, Path directory)
       throws StorageException {
     Staging.refuseUnfinished(directory);
-    ScratchCopy scratch = new ScratchCopy(directory);
+    ScratchCopy scratch = new ScratchCopy(disk, directory);
     try {
       scratch.fill(storage);
       return scratch;
@@ -66,15 +68,15 @@ public final class ScratchCopy implements AutoCloseable {
     }
     if (Files.isDirectory(stateFiles(original))) {
       Path links = Files.createDirectories(stateFiles(directory()));
-      for (Path file : Volume.list(stateFiles(original))) {
-        new OsVolume().link(file, links.resolve(file.getFileName()));
+      for (Path file : Disk.list(stateFiles(original))) {
+        disk.link(file, links.resolve(file.getFileName()));
       }
     }
   }
 
   /** These never change, and may be far too large for a copy. */
-  private static Path stateFiles(Path store) {
-    return FilePool.in(store, new OsVolume()).directory();
+  private Path stateFiles(Path store) {
+    return FilePool.in(store, disk).directory();
   }
 
   /** The storage of a plugin may lock any of its files. */
@@ -106,7 +108,7 @@ public final class ScratchCopy implements AutoCloseable {
     List<Path> places = new ArrayList<>();
     if (Files.isDirectory(stateFiles(original))) {
       // Links need the same file system. If this process is killed, the node deletes them.
-      places.add(FilePool.in(original, new OsVolume()).reading());
+      places.add(FilePool.in(original, disk).reading());
     }
     places.add(Path.of(System.getProperty("java.io.tmpdir")));
     Optional.ofNullable(original.toRealPath().getParent()).ifPresent(places::add);
@@ -137,7 +139,7 @@ public final class ScratchCopy implements AutoCloseable {
     lock.ifPresent(DirectoryLock::close);
     try {
       if (copy.isPresent()) {
-        FileTrees.delete(copy.get());
+        disk.deleteTree(copy.get());
       }
     } catch (IOException e) {
       LOG.warn("could not delete the temporary copy {}", directory(), e);

@@ -2,6 +2,7 @@ package io.synod.runtime.store;
 
 import io.synod.api.plugin.Plugins;
 import io.synod.api.storage.StorageException;
+import io.synod.files.Disk;
 import io.synod.storage.file.DirectoryLock;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,18 +37,14 @@ final class Staging implements AutoCloseable {
   private final Path directory;
   private final Path root;
   private final DirectoryLock lock;
-  private final Runnable afterStep;
+  private final Disk disk;
 
-  /**
-   * Creates the subdirectory, or takes over that of a conversion that has crashed.
-   *
-   * @param afterStep called after each change of names
-   */
-  Staging(Path directory, Runnable afterStep) throws IOException {
+  /** Creates the subdirectory, or takes over that of a conversion that has crashed. */
+  Staging(Path directory, Disk disk) throws IOException {
     this.directory = directory.toRealPath();
     this.root = Files.createDirectories(this.directory.resolve(NAME));
-    this.afterStep = afterStep;
-    FileTrees.force(this.directory);
+    this.disk = disk;
+    disk.forceDirectory(this.directory);
     try {
       this.lock = DirectoryLock.take(root);
     } catch (StorageException e) {
@@ -103,17 +100,17 @@ final class Staging implements AutoCloseable {
 
   /** Renames the closed store, so that its check shows that it works at another place. */
   Path moveWritten() throws IOException {
-    move(writing(), written());
+    disk.moveDurably(writing(), written());
     return written();
   }
 
   /** Steps 2 and 3. Both stores are closed; {@code former} has made the old one. */
   void commit(Plugins.StoragePlugin former) throws IOException {
     Path aside = Files.createDirectory(former.ownFiles().isPresent() ? old() : kept());
-    FileTrees.force(root);
+    disk.forceDirectory(root);
     for (Path entry : FileTrees.list(directory)) {
       if (!entry.equals(root) && StoreOwners.mayBelongTo(former, entry.getFileName().toString())) {
-        move(entry, aside.resolve(entry.getFileName()));
+        disk.moveDurably(entry, aside.resolve(entry.getFileName()));
       }
     }
     for (Path entry : FileTrees.list(written())) {
@@ -122,7 +119,7 @@ final class Staging implements AutoCloseable {
         throw new StorageException("the new store needs the name " + taken + ": move that away");
       }
     }
-    move(written(), complete());
+    disk.moveDurably(written(), complete());
   }
 
   /** Whether step 3 is done. */
@@ -150,32 +147,26 @@ final class Staging implements AutoCloseable {
   private void keep() throws IOException {
     if (Files.exists(kept())) {
       Path replaced = Files.createDirectories(directory.resolve(REPLACED));
-      FileTrees.force(directory);
+      disk.forceDirectory(directory);
       int number = 1;
       while (Files.exists(replaced.resolve(Integer.toString(number)), LinkOption.NOFOLLOW_LINKS)) {
         number++;
       }
-      move(kept(), replaced.resolve(Integer.toString(number)));
+      disk.moveDurably(kept(), replaced.resolve(Integer.toString(number)));
     }
   }
 
   private void moveUp(Path from) throws IOException {
     if (Files.exists(from)) {
       for (Path entry : FileTrees.list(from)) {
-        move(entry, directory.resolve(entry.getFileName()));
+        disk.moveDurably(entry, directory.resolve(entry.getFileName()));
       }
     }
   }
 
-  private void move(Path from, Path to) throws IOException {
-    FileTrees.move(from, to);
-    afterStep.run();
-  }
-
   private void delete(Path path) throws IOException {
-    FileTrees.delete(path);
-    FileTrees.force(path.getParent());
-    afterStep.run();
+    disk.deleteTree(path);
+    disk.forceDirectory(path.getParent());
   }
 
   @Override

@@ -5,6 +5,8 @@ import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.MessageCodec;
 import io.synod.codec.KryoCodec;
+import io.synod.files.Disk;
+import io.synod.files.OsDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -42,13 +44,14 @@ public final class StoreCheck {
       throw new StorageException(
           "directory " + directory + " holds no store: name the data directory of a node");
     }
+    Disk disk = new OsDisk();
     Path temporary = Files.createTempDirectory("synod-check");
     try {
       Path copy = Files.createDirectory(temporary.resolve(Staging.NAME)).resolve("copy");
       FileTrees.copy(directory, copy);
-      return new StoreCheck(visitor).read(stores, copy, directory);
+      return new StoreCheck(visitor).read(disk, stores, copy, directory);
     } finally {
-      FileTrees.delete(temporary);
+      disk.deleteTree(temporary);
     }
   }
 
@@ -57,9 +60,9 @@ public final class StoreCheck {
     Staging.refuseUnfinished(directory);
   }
 
-  private Result read(Stores stores, Path copy, Path original) throws IOException {
+  private Result read(Disk disk, Stores stores, Path copy, Path original) throws IOException {
     StoreContent content;
-    try (Storage storage = stores.openExisting(copy)) {
+    try (Storage storage = stores.openExisting(disk, copy)) {
       content = StoreContent.read(storage, this::record);
     } catch (IOException | RuntimeException e) {
       String why = e instanceof StorageException ? e.getMessage() : e.toString();

@@ -2,6 +2,7 @@ package io.synod.runtime.store;
 
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
+import io.synod.files.Disk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -27,25 +28,21 @@ public final class StoreConversion {
   private final Stores from;
   private final Stores to;
   private final Path directory;
-  private final Runnable afterStep;
+  private final Disk disk;
 
   /** Converts {@code directory} from one storage to the other. */
-  public StoreConversion(Stores from, Stores to, Path directory) {
-    this(from, to, directory, () -> { });
-  }
-
-  StoreConversion(Stores from, Stores to, Path directory, Runnable afterStep) {
+  public StoreConversion(Stores from, Stores to, Path directory, Disk disk) {
     this.from = from;
     this.to = to;
     this.directory = directory;
-    this.afterStep = afterStep;
+    this.disk = disk;
   }
 
   /** Blocks. After a crash or a failure, it may be called again. */
   public Result run() throws IOException {
     refuseImpossible();
     if (Staging.existsIn(directory)) {
-      try (Staging left = new Staging(directory, afterStep)) {
+      try (Staging left = new Staging(directory, disk)) {
         left.settle();
       }
     }
@@ -54,7 +51,7 @@ public final class StoreConversion {
     }
     Storage source;
     try {
-      source = from.openExisting(directory);
+      source = from.openExisting(disk, directory);
     } catch (StorageException e) {
       return alreadyConverted(e);
     }
@@ -97,7 +94,7 @@ public final class StoreConversion {
 
   private StoreContent convert(Storage source) throws IOException {
     // The subdirectory appears while the source is locked, and keeps nodes out from then on.
-    try (source; Staging staging = new Staging(directory, afterStep)) {
+    try (source; Staging staging = new Staging(directory, disk)) {
       StoreContent content;
       try {
         content = copy(source, staging.writing());
@@ -143,7 +140,7 @@ public final class StoreConversion {
   }
 
   private StoreContent contentAt(Path place) throws IOException {
-    try (Storage storage = to.openExisting(place)) {
+    try (Storage storage = to.openExisting(disk, place)) {
       return StoreContent.read(storage, (position, bytes) -> { });
     }
   }

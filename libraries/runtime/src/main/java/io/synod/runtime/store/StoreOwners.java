@@ -5,6 +5,7 @@ import io.synod.api.storage.Storage;
 import io.synod.api.storage.StoreIdentity;
 import io.synod.files.FilePool;
 import io.synod.files.LogFiles;
+import io.synod.files.OsDisk;
 import io.synod.storage.file.IdentityFile;
 import io.synod.storage.file.VolumeEntries;
 import java.io.IOException;
@@ -61,7 +62,7 @@ public record StoreOwners(List<Plugins.StoragePlugin> storages) {
     if (Staging.existsIn(directory)) {
       return Optional.empty();
     }
-    try (Storage store = stores.openExisting(directory)) {
+    try (Storage store = stores.openExisting(new OsDisk(), directory)) {
       return Optional.of(store.identity());
     } catch (IOException | RuntimeException e) {
       return Optional.empty();

@@ -6,6 +6,7 @@ import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
+import io.synod.files.Disk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ public record Stores(
   }
 
   /** Opens a store that exists. If there is none, the directory stays as it is. */
-  Storage openExisting(Path directory) throws IOException {
+  Storage openExisting(Disk disk, Path directory) throws IOException {
     List<Path> before = Files.isDirectory(directory) ? FileTrees.list(directory) : List.of();
     if (!before.isEmpty()) {
       Storage storage = openAs(directory, newIncarnation());
@@ -50,7 +51,7 @@ public record Stores(
       storage.close();
       for (Path entry : FileTrees.list(directory)) {
         if (!before.contains(entry)) {
-          FileTrees.delete(entry);
+          disk.deleteTree(entry);
         }
       }
     }

@@ -1,9 +1,9 @@
 package io.synod.storage.disk;
 
-import io.synod.storage.file.Disk;
-import io.synod.storage.file.DiskFile;
-import io.synod.storage.file.ForwardingDisk;
-import io.synod.storage.file.ForwardingFile;
+import io.synod.files.Disk;
+import io.synod.files.DiskFile;
+import io.synod.files.ForwardingDisk;
+import io.synod.files.ForwardingFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -6,9 +6,9 @@ import io.synod.api.model.NodeId;
 import io.synod.api.passive.ProcessNote;
 import io.synod.api.plugin.Plugins.PassiveClient;
 import io.synod.api.storage.StorageException;
+import io.synod.files.Disk;
+import io.synod.files.DiskFile;
 import io.synod.storage.file.DirectoryLock;
-import io.synod.storage.file.Disk;
-import io.synod.storage.file.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.DirectoryIteratorException;
@@ -165,13 +165,8 @@ final class DirectoryBlocks implements DiskBlocks {
   private boolean openHeader(BlockWrite first, Path path) throws IOException {
     boolean found = Files.exists(path);
     if (!found) {
-      Path made = area.resolve("header.new");
-      try (DiskFile file = disk.create(made)) {
-        file.write(first.bytes().duplicate(), first.at());
-        file.force(true);
-      }
-      disk.move(made, path);
-      disk.forceDirectory(area);
+      disk.replace(path, area.resolve("header.new"),
+          file -> file.write(first.bytes().duplicate(), first.at()));
     }
     header = disk.update(path);
     return found;

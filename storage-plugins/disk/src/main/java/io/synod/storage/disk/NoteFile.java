@@ -2,8 +2,8 @@ package io.synod.storage.disk;
 
 import io.synod.api.passive.ProcessNote;
 import io.synod.api.storage.StorageException;
-import io.synod.storage.file.Disk;
-import io.synod.storage.file.DiskFile;
+import io.synod.files.Disk;
+import io.synod.files.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -30,12 +30,7 @@ record NoteFile(Disk disk, Path path) implements ProcessNote {
   public void write(byte[] note) throws StorageException {
     Path made = path.resolveSibling(path.getFileName() + ".new");
     try {
-      try (DiskFile file = disk.create(made)) {
-        file.write(ByteBuffer.wrap(note), 0);
-        file.force(true);
-      }
-      disk.move(made, path);
-      disk.forceDirectory(path.getParent());
+      disk.replace(path, made, file -> file.write(ByteBuffer.wrap(note), 0));
     } catch (IOException e) {
       throw DiskErrorMessages.unwritable(path, e);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.api.model.Ballot;
+import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Vote;
 import io.synod.api.passive.MergedBlocks;
@@ -13,7 +14,7 @@ import io.synod.api.plugin.Settings;
 import io.synod.api.storage.DurableRecord.Promised;
 import io.synod.api.storage.StorageException;
 import io.synod.codec.KryoCodec;
-import io.synod.storage.file.OsDisk;
+import io.synod.files.OsDisk;
 import io.synod.testkit.contracts.PassiveFixture;
 import java.io.IOException;
 import java.net.URI;
@@ -204,7 +205,7 @@ class DiskErrorMessagesTest extends PassiveFixture {
   void aHeaderOfALaterFormatIsRefused() throws Exception {
     writtenTwice();
     Plugins.PassiveClient use =
-        new Plugins.PassiveClient("contract", N1, NodeId.of("d1"), LossyFiles.INCARNATION);
+        new Plugins.PassiveClient("contract", N1, NodeId.of("d1"), new Incarnation(77));
     try (DiskBlocks blocks = DirectoryBlocks.open(new OsDisk(), directory, use)) {
       int salt = new BlockReader(blocks, use, new KryoCodec()).salt(N1, DiskBlocks.HEADER);
       ByteBuffer slot = new BlockHeader(99, 1, 0, MergedBlocks.EMPTY).slot(salt).putInt(8, 2);

@@ -3,6 +3,7 @@ package io.synod.storage.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
 import io.synod.api.passive.PassiveAcceptorStore;
 import io.synod.api.plugin.Plugins;
@@ -53,7 +54,7 @@ class FailingDiskTest extends PassiveFixture {
   /** Over the disk that fails. */
   private PassiveAcceptorStore open(Duration timeout) throws StorageException {
     Plugins.PassiveClient use = new Plugins.PassiveClient(
-        "contract", N1, NodeId.of("d1"), LossyFiles.INCARNATION);
+        "contract", N1, NodeId.of("d1"), new Incarnation(77));
     MessageCodec codec = new KryoCodec();
     DiskBlocks blocks = TimeoutDiskBlocks.open(directory.toString(), timeout,
         () -> DirectoryBlocks.open(disk, directory, use));
@@ -146,7 +147,7 @@ class FailingDiskTest extends PassiveFixture {
   void aMissingDirectoryIsNotCreated() {
     Path gone = directory.resolve("gone");
     assertThatThrownBy(() -> plugin().open(URI.create("disk://" + gone),
-        new Plugins.PassiveClient("contract", N1, NodeId.of("d1"), LossyFiles.INCARNATION),
+        new Plugins.PassiveClient("contract", N1, NodeId.of("d1"), new Incarnation(77)),
         new KryoCodec(), settings()))
         .isInstanceOf(StorageException.class).hasMessageContaining(gone.toString())
         .hasMessageContaining("missing");

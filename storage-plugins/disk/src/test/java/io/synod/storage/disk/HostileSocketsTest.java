@@ -3,6 +3,7 @@ package io.synod.storage.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
 import io.synod.api.passive.PassiveAcceptorStore;
 import io.synod.api.plugin.Plugins;
@@ -38,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 class HostileSocketsTest extends PassiveFixture {
   private static final NodeId N1 = NodeId.of("n1");
   private static final Plugins.PassiveClient USE =
-      new Plugins.PassiveClient("contract", N1, NodeId.of("d1"), LossyFiles.INCARNATION);
+      new Plugins.PassiveClient("contract", N1, NodeId.of("d1"), new Incarnation(77));
   private static final int TIMEOUT_MILLIS = (int) TimeUnit.SECONDS.toMillis(60);
 
   @TempDir
@@ -213,7 +214,7 @@ class HostileSocketsTest extends PassiveFixture {
   @Test
   void aServerThatAnswersGarbageCausesAnError() throws Exception {
     byte[][] answers = {
-        {1, 2, 3, 4, 5}, DiskProtocol.welcome(LossyFiles.INCARNATION, "").clone(), new byte[0]};
+        {1, 2, 3, 4, 5}, DiskProtocol.welcome(new Incarnation(77), "").clone(), new byte[0]};
     answers[1][4] = 7;
     for (byte[] nonsense : answers) {
       try (ServerSocket odd = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {

@@ -3,6 +3,7 @@ package io.synod.storage.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
 import io.synod.api.passive.BlockUpdate;
 import io.synod.api.passive.PassiveAcceptorStore;
@@ -60,7 +61,7 @@ class LeasedFaultsTest extends PassiveFixture {
   private PassiveAcceptorStore hanging() throws StorageException {
     SharedStorageAddress where =
         SharedStorageAddress.of(URI.create("leased://" + directory + "?write=200ms&lease=6s"));
-    PassiveClient use = new PassiveClient("contract", N1, NodeId.of("d1"), LossyFiles.INCARNATION);
+    PassiveClient use = new PassiveClient("contract", N1, NodeId.of("d1"), new Incarnation(77));
     SharedStorageProcess.Terms terms =
         new SharedStorageProcess.Terms(where, where.times(5), Duration.ofMinutes(1));
     return SharedStorageProcess.open(terms,
@@ -131,7 +132,7 @@ class LeasedFaultsTest extends PassiveFixture {
     withVote(() -> open(N1)).close();
     assertThatThrownBy(() -> plugin().open(
         URI.create("leased://" + directory + "?write=100ms&lease=1500ms"),
-        new PassiveClient("contract", N2, NodeId.of("d1"), LossyFiles.INCARNATION), new KryoCodec(),
+        new PassiveClient("contract", N2, NodeId.of("d1"), new Incarnation(77)), new KryoCodec(),
         settings()).writeThenRead(HIGHER))
         .isInstanceOf(StorageException.class).hasMessageContaining("write=200ms&lease=1500ms")
         .hasMessageContaining("write=100ms&lease=1500ms");
@@ -150,7 +151,7 @@ class LeasedFaultsTest extends PassiveFixture {
   @Test
   void disksWithAndWithoutALeaseAreNotMixed() throws Exception {
     withVote(() -> open(N1)).close();
-    PassiveClient use = new PassiveClient("contract", N1, NodeId.of("d1"), LossyFiles.INCARNATION);
+    PassiveClient use = new PassiveClient("contract", N1, NodeId.of("d1"), new Incarnation(77));
     assertThatThrownBy(() -> new DiskPlugin().open(
         URI.create("disk://" + directory), use, new KryoCodec(), settings()))
         .isInstanceOf(StorageException.class).hasMessageContaining("synod-leased");

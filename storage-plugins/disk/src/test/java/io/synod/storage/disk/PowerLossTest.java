@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Era;
+import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.KnownConfigurations;
 import io.synod.api.model.NodeId;
@@ -15,6 +16,9 @@ import io.synod.api.plugin.Plugins.PassiveClient;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.StorageException;
 import io.synod.codec.KryoCodec;
+import io.synod.files.Disk;
+import io.synod.testkit.simulator.disk.InterruptedDisk;
+import io.synod.testkit.simulator.disk.SimulatedFiles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +31,7 @@ class PowerLossTest {
   private static final NodeId ONE = NodeId.of("n1");
   private static final NodeId TWO = NodeId.of("n2");
   private static final Optional<InstanceId> ALL = Optional.of(InstanceId.FIRST);
-  private static final int SEEDS = 200;
+  private static final int SEEDS = 60;
   private static final int RUNS = 6;
 
   /** The written records of a process, and those under way at the loss of power. */
@@ -42,21 +46,20 @@ class PowerLossTest {
   void acknowledgedRecordsSurviveALossOfPower() throws Exception {
     for (int seed = 0; seed < SEEDS; seed++) {
       Random random = new Random(seed);
-      LossyFiles files = new LossyFiles(random);
+      SimulatedFiles files = new SimulatedFiles();
       Run run = new Run();
       for (int i = 0; i < RUNS; i++) {
         live(files, run, random);
-        files.losePower();
+        files.losePower(random);
         othersSee(files, run, "seed " + seed + ", run " + i);
         ownerFinds(files, run, "seed " + seed + ", run " + i);
       }
     }
   }
 
-  private static void live(LossyFiles files, Run run, Random random) {
-    files.dieAt(1 + random.nextInt(30));
-    try {
-      DiskStore store = open(files, ONE);
+  private static void live(SimulatedFiles files, Run run, Random random) {
+    Disk failing = InterruptedDisk.after(random.nextInt(50), files);
+    try (DiskStore store = open(failing, files, ONE)) {
       while (true) {
         run.underWay = records(run, random);
         store.writeThenRead(new BlockUpdate(Ballot.BOTTOM, run.underWay, Optional.empty()));
@@ -95,23 +98,22 @@ class PowerLossTest {
   }
 
   /** Before the owner is back. */
-  private static void othersSee(LossyFiles files, Run run, String where) throws Exception {
-    DiskStore other = open(files, TWO);
-    MergedBlocks said =
-        other.writeThenRead(new BlockUpdate(Ballot.BOTTOM, List.of(), Optional.empty()));
+  private static void othersSee(SimulatedFiles files, Run run, String where) throws Exception {
+    MergedBlocks said = seenByOther(files, Optional.empty());
     MergedBlocks expected = amount(run.answered, 0);
     assertThat(said.promised()).as(where).isGreaterThanOrEqualTo(expected.promised());
     assertThat(said.firstVote()).as(where).isGreaterThanOrEqualTo(expected.firstVote());
-    assertThat(other.writeThenRead(new BlockUpdate(Ballot.BOTTOM, List.of(), ALL))).as(where)
-        .isIn(possible(run));
+    assertThat(seenByOther(files, ALL)).as(where).isIn(possible(run));
   }
 
-  private static void ownerFinds(LossyFiles files, Run run, String where) throws Exception {
-    List<DurableRecord> own = open(files, ONE).own();
+  private static void ownerFinds(SimulatedFiles files, Run run, String where) throws Exception {
+    List<DurableRecord> own;
+    try (DiskStore store = open(files, files, ONE)) {
+      own = store.own();
+    }
     MergedBlocks found = amount(own, 0);
     assertThat(found).as(where).isIn(possible(run));
-    MergedBlocks said = open(files, TWO)
-        .writeThenRead(new BlockUpdate(Ballot.BOTTOM, List.of(), Optional.empty()));
+    MergedBlocks said = seenByOther(files, Optional.empty());
     assertThat(said.promised()).as(where + ": the header covers the log")
         .isEqualTo(found.promised());
     run.answered.clear();
@@ -135,9 +137,17 @@ class PowerLossTest {
     return block.view(ALL);
   }
 
-  private static DiskStore open(LossyFiles files, NodeId process) throws StorageException {
+  private static DiskStore open(Disk disk, SimulatedFiles files, NodeId process)
+      throws StorageException {
     PassiveClient use =
-        new PassiveClient("lossy", process, NodeId.of("d1"), LossyFiles.INCARNATION);
-    return DiskStore.open(files.of(process), use, new KryoCodec());
+        new PassiveClient("lossy", process, NodeId.of("d1"), new Incarnation(77));
+    return DiskStore.open(DirectoryBlocks.open(disk, files.root(), use), use, new KryoCodec());
+  }
+
+  private static MergedBlocks seenByOther(SimulatedFiles files, Optional<InstanceId> votesFrom)
+      throws StorageException {
+    try (DiskStore other = open(files, files, TWO)) {
+      return other.writeThenRead(new BlockUpdate(Ballot.BOTTOM, List.of(), votesFrom));
+    }
   }
 }

@@ -1,6 +1,7 @@
 package io.synod.storage.file;
 
 import io.synod.api.storage.StorageException;
+import io.synod.files.OwnerOnlyFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;

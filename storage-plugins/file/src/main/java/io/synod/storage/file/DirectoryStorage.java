@@ -5,6 +5,9 @@ import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
+import io.synod.files.Disk;
+import io.synod.files.OsDisk;
+import io.synod.files.OwnerOnlyFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -66,7 +69,7 @@ public final class DirectoryStorage implements Storage {
   static Storage open(Disk disk, Path directory, StoreIdentity wanted, JournalKind kind)
       throws StorageException {
     refuseLongName(wanted.cluster());
-    StoreFiles files = new StoreFiles(created(directory));
+    StoreFiles files = new StoreFiles(created(disk, directory));
     refuseForeign(files);
     OwnerOnlyFiles.restrict(files.directory());
     DirectoryLock lock = DirectoryLock.take(files.directory());
@@ -111,8 +114,9 @@ public final class DirectoryStorage implements Storage {
     }
   }
 
-  private static Path created(Path directory) throws StorageException {
+  private static Path created(Disk disk, Path directory) throws StorageException {
     try {
+      disk.createParents(directory);
       return Files.createDirectories(directory).toRealPath();
     } catch (IOException e) {
       throw new StorageException("directory " + directory + " cannot be created (" + e

@@ -5,6 +5,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.model.Release;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
+import io.synod.files.DiskFile;
 import io.synod.legacy.OldFiles;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;

@@ -3,6 +3,7 @@ package io.synod.storage.file;
 import io.synod.api.storage.Journal;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
+import io.synod.files.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

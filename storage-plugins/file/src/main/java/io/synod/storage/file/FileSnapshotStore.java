@@ -5,6 +5,7 @@ import io.synod.api.storage.SnapshotInfo;
 import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
+import io.synod.files.Disk;
 import io.synod.security.SafeLog;
 import java.io.IOException;
 import java.io.InputStream;

@@ -5,14 +5,20 @@ import io.synod.api.storage.Journal;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
+import io.synod.files.Disk;
 import java.nio.file.Path;
 
 /** Storage in a directory with a journal in segments. */
-final class FileStorage {
+public final class FileStorage {
   /** The kind that the identity of such a store names. */
   static final String KIND = "file";
 
   private FileStorage() {}
+
+  /** The plugin on another file system than that of this machine. */
+  public static FileStoragePlugin on(Disk disk) {
+    return new FileStoragePlugin(disk);
+  }
 
   /** Opens or creates; {@code wanted} holds the incarnation for a new store. */
   static Storage open(Disk disk, Path directory, StoreIdentity wanted, Settings settings)

@@ -9,6 +9,8 @@ import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
+import io.synod.files.Disk;
+import io.synod.files.OsDisk;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -25,8 +27,16 @@ public final class FileStoragePlugin implements Plugins.StoragePlugin {
       64L << 20, 1L << 20, 1L << 30,
       "bytes of the journal that may wait in memory to be written before appends block");
 
+  private final Disk disk;
+
   /** For the service loader. */
-  public FileStoragePlugin() {}
+  public FileStoragePlugin() {
+    this(OsDisk.ownerOnly());
+  }
+
+  FileStoragePlugin(Disk disk) {
+    this.disk = disk;
+  }
 
   @Override
   public String name() {
@@ -56,7 +66,7 @@ public final class FileStoragePlugin implements Plugins.StoragePlugin {
   @Override
   public Optional<SnapshotStore> openSnapshots(
       Path directory, StoreIdentity owner, Settings settings) {
-    return Optional.of(new SeparateSnapshots(directory, owner));
+    return Optional.of(new SeparateSnapshots(disk, directory, owner));
   }
 
   @Override
@@ -64,6 +74,6 @@ public final class FileStoragePlugin implements Plugins.StoragePlugin {
       Path directory, String cluster, NodeId self, Incarnation newIncarnation,
       Settings settings) throws StorageException {
     StoreIdentity identity = new StoreIdentity(cluster, self, newIncarnation);
-    return FileStorage.open(OsDisk.ownerOnly(), directory, identity, settings);
+    return FileStorage.open(disk, directory, identity, settings);
   }
 }

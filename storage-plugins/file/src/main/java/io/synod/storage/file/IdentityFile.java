@@ -6,6 +6,7 @@ import io.synod.api.model.Release;
 import io.synod.api.plugin.Slot;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
+import io.synod.files.Disk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -38,12 +39,8 @@ public final class IdentityFile {
 
   static void write(Disk disk, StoreFiles files, StoreIdentity identity, String kind)
       throws IOException {
-    try (DiskFile file = disk.create(files.newIdentity())) {
-      file.write(ByteBuffer.wrap(bytes(format(kind), identity)), 0);
-      file.force(true);
-    }
-    disk.move(files.newIdentity(), files.identity());
-    disk.forceDirectory(files.directory());
+    disk.replace(files.identity(), files.newIdentity(),
+        file -> file.write(ByteBuffer.wrap(bytes(format(kind), identity)), 0));
   }
 
   /**

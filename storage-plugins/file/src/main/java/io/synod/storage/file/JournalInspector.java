@@ -4,9 +4,12 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.storage.Journal;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
+import io.synod.files.Disk;
+import io.synod.files.DiskFile;
 import io.synod.files.FilePool;
 import io.synod.files.LogFiles;
 import io.synod.files.Manifest;
+import io.synod.files.OsDisk;
 import io.synod.files.SnapshotFile;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -335,7 +338,7 @@ public final class JournalInspector {
   }
 
   private void stateFiles(SnapshotReader reader, Path snapshot) throws StorageException {
-    FilePool pool = FilePool.in(files.directory(), disk::forceDirectory);
+    FilePool pool = FilePool.in(files.directory(), disk);
     Manifest manifest;
     try {
       manifest = Manifest.take(new BufferedInputStream(reader.stream()));

@@ -1,5 +1,7 @@
 package io.synod.storage.file;
 
+import io.synod.files.Disk;
+import io.synod.files.DiskFile;
 import io.synod.security.SafeLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -3,6 +3,8 @@ package io.synod.storage.file;
 import io.synod.api.storage.Journal;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
+import io.synod.files.Disk;
+import io.synod.files.DiskFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.synod.storage.file;
 
+import io.synod.files.DiskFile;
 import io.synod.legacy.OldFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,8 @@
 package io.synod.storage.file;
 
 import io.synod.api.storage.StoreIdentity;
+import io.synod.files.Disk;
+import io.synod.files.DiskFile;
 import io.synod.security.SafeLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -67,9 +69,8 @@ final class SegmentWriter {
       fresh.write(header.encode(), 0);
       fresh.force(false);
     }
-    disk.move(files.prepared(), files.segment(first));
+    disk.moveDurably(files.prepared(), files.segment(first));
     touched = files.segment(first);
-    disk.forceDirectory(files.directory());
     end.write(end.current().newest(first));
     end.force();
     file = disk.direct(files.segment(first));

@@ -5,6 +5,7 @@ import io.synod.api.storage.SnapshotInfo;
 import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
+import io.synod.files.Disk;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -14,6 +15,7 @@ import java.util.Optional;
 
 /** Snapshots in a directory without a store. The first snapshot creates the directory. */
 public final class SeparateSnapshots implements SnapshotStore {
+  private final Disk disk;
   private final Path directory;
   private final StoreIdentity identity;
   /** Null until the directory is seen to exist. */
@@ -22,14 +24,14 @@ public final class SeparateSnapshots implements SnapshotStore {
   private volatile boolean closed;
 
   /** Reads and creates nothing. The parent of the directory must exist. */
-  public SeparateSnapshots(Path directory, StoreIdentity identity) {
+  public SeparateSnapshots(Disk disk, Path directory, StoreIdentity identity) {
+    this.disk = disk;
     this.directory = directory;
     this.identity = identity;
   }
 
   private boolean exists() throws StorageException {
     if (files == null && Files.exists(directory)) {
-      Disk disk = OsDisk.ownerOnly();
       StoreFiles names = new StoreFiles(directory);
       names.deleteLeftovers(disk);
       files = new FileSnapshotStore(disk, names, identity);
@@ -49,8 +51,7 @@ public final class SeparateSnapshots implements SnapshotStore {
     }
     if (!nameIsDurable) { // even if it exists: whoever made it may not have forced its parent
       try {
-        Files.createDirectories(directory);
-        new OsDisk().forceDirectory(directory.toAbsolutePath().getParent());
+        disk.created(directory);
       } catch (IOException e) {
         throw FileErrorMessages.unwritable(directory, e);
       }

@@ -1,5 +1,10 @@
 package io.synod.storage.file;
 
+import io.synod.files.ChannelFile;
+import io.synod.files.DiskFile;
+import io.synod.files.ForwardingDisk;
+import io.synod.files.ForwardingFile;
+import io.synod.files.OsDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -40,11 +45,6 @@ public final class SharedDisk extends ForwardingDisk {
   /** New files get the usual permissions, so that processes of several users can share them. */
   public SharedDisk() {
     super(new OsDisk());
-  }
-
-  @Override
-  protected DiskFile wrap(Path path, DiskFile file) {
-    return file;
   }
 
   @Override

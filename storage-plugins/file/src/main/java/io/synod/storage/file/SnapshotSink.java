@@ -5,6 +5,8 @@ import io.synod.api.storage.SnapshotInfo;
 import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
+import io.synod.files.Disk;
+import io.synod.files.DiskFile;
 import io.synod.security.SafeLog;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -59,9 +61,8 @@ final class SnapshotSink implements SnapshotStore.Sink {
       file.write(format.footer(length), SnapshotFormat.footerAt(length));
       file.force(true);
       file.close();
-      disk.move(files.newSnapshot(last.number()), files.snapshot(last.number()));
+      disk.moveDurably(files.newSnapshot(last.number()), files.snapshot(last.number()));
       done = true;
-      disk.forceDirectory(files.directory());
     } catch (IOException e) {
       throw FileErrorMessages.unwritable(files.newSnapshot(last.number()), e);
     }

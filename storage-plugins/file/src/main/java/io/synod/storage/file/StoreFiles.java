@@ -1,6 +1,7 @@
 package io.synod.storage.file;
 
 import io.synod.api.storage.StorageException;
+import io.synod.files.Disk;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;

@@ -2,6 +2,10 @@ package io.synod.storage.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.files.Disk;
+import io.synod.files.DiskFile;
+import io.synod.files.ForwardingFile;
+import io.synod.files.OsDisk;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

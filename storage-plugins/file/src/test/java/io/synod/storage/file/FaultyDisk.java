@@ -1,5 +1,9 @@
 package io.synod.storage.file;
 
+import io.synod.files.DiskFile;
+import io.synod.files.ForwardingDisk;
+import io.synod.files.ForwardingFile;
+import io.synod.files.OsDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

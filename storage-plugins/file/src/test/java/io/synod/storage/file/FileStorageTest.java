@@ -10,6 +10,7 @@ import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
 import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.Storage;
+import io.synod.files.OsDisk;
 import io.synod.testkit.contracts.StorageContract;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

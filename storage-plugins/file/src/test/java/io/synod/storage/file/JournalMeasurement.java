@@ -4,6 +4,8 @@ import io.synod.api.plugin.Settings;
 import io.synod.api.storage.Journal;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
+import io.synod.files.DiskFile;
+import io.synod.files.OsDisk;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;

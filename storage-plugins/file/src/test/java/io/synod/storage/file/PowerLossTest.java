@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.api.storage.Journal;
 import io.synod.api.storage.Storage;
+import io.synod.files.Disk;
+import io.synod.testkit.simulator.disk.InterruptedDisk;
+import io.synod.testkit.simulator.disk.SimulatedFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -13,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -24,8 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PowerLossTest {
   private static final int RUNS = 60;
 
-  @TempDir
-  Path temp;
+  private SimulatedFiles disk = new SimulatedFiles();
 
   /** What was appended from the first kept record on, and how much of it was acknowledged. */
   private final List<String> appended = new ArrayList<>();
@@ -37,18 +38,15 @@ class PowerLossTest {
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
   void acknowledgedRecordsSurvive(long seed) throws Exception {
     Random random = new Random(seed);
-    Path store = temp.toRealPath().resolve("store");
-    Path trash = Files.createDirectory(temp.resolve("trash"));
-    Files.createDirectory(store);
+    Path store = disk.root().resolve("new/parent/store");
     for (int run = 0; run < RUNS; run++) {
-      LossyDisk disk = new LossyDisk(random, trash, 1 + random.nextInt(90));
       try {
-        live(disk, store, random);
+        live(InterruptedDisk.after(1 + random.nextInt(90), disk), store, random);
       } catch (IOException e) {
         assertThat(e.toString()).as("seed %s run %s", seed, run)
             .containsAnyOf("the power is gone", "closed");
       }
-      disk.losePower();
+      disk.losePower(random);
     }
     assertThat(number).isGreaterThan(RUNS);
   }
@@ -57,20 +55,21 @@ class PowerLossTest {
   @Test
   void recordsInSegmentsOfVersion1SurviveEachStepOfTheFirstStart() throws Exception {
     for (int step = 1; step <= RUNS; step++) {
-      Path store = temp.toRealPath().resolve("store" + step);
+      disk = new SimulatedFiles();
+      Path store = disk.root().resolve("store");
       writeVersion1(store, "a", "b", "c");
       Random random = new Random(step);
-      LossyDisk disk =
-          new LossyDisk(random, Files.createDirectory(temp.resolve("trash" + step)), step);
-      assertThatThrownBy(() -> live(disk, store, random)).isInstanceOf(IOException.class);
-      disk.losePower();
-      check(Stores.contents(store));
+      disk.forceAll();
+      Disk failing = InterruptedDisk.after(step, disk);
+      assertThatThrownBy(() -> live(failing, store, random)).isInstanceOf(IOException.class);
+      disk.losePower(random);
+      check(contents(store));
     }
   }
 
   /** A store as a82f4a2 left it: the checksums of its segment contain no position. */
   private void writeVersion1(Path store, String... records) throws IOException {
-    Stores.contents(store);
+    contents(store);
     StoreFiles files = new StoreFiles(store);
     ByteBuffer segment = Frames.buffer(4 << 10).put(
         new FileHeader(FileHeader.SEGMENT, 1, 1, false, Stores.IDENTITY).encode());
@@ -81,7 +80,7 @@ class PowerLossTest {
     byte[] bytes = new byte[segment.capacity()];
     segment.get(0, bytes);
     Files.write(files.segment(1), bytes);
-    try (DurableEndFile end = DurableEndFile.open(new OsDisk(), files, Stores.IDENTITY)) {
+    try (DurableEndFile end = DurableEndFile.open(disk, files, Stores.IDENTITY)) {
       end.write(end.current().newest(1).durable(records.length));
     }
     appended.clear();
@@ -92,9 +91,8 @@ class PowerLossTest {
 
   @Test
   void recordsOfAFailedForceAreWrittenAgainBeforeTheyCount() throws Exception {
-    Path store = temp.toRealPath().resolve("store");
-    LossyDisk disk =
-        new LossyDisk(new Random(1), Files.createDirectory(temp.resolve("trash")), 10_000);
+    Path store = disk.root().resolve("store");
+    Random random = new Random(1);
     try (Storage storage = Stores.open(disk, store)) {
       Stores.replay(storage.journal());
       storage.journal().append(Stores.bytes("a"));
@@ -109,12 +107,18 @@ class PowerLossTest {
       storage.journal().append(Stores.bytes("c"));
       Stores.force(storage.journal());
     }
-    disk.losePower();
-    assertThat(Stores.contents(store)).containsExactly("a", "b", "c");
+    disk.losePower(random);
+    assertThat(contents(store)).containsExactly("a", "b", "c");
   }
 
-  private void live(Disk disk, Path store, Random random) throws IOException {
+  private List<String> contents(Path store) throws IOException {
     try (Storage storage = Stores.open(disk, store)) {
+      return Stores.replay(storage.journal());
+    }
+  }
+
+  private void live(Disk failing, Path store, Random random) throws IOException {
+    try (Storage storage = Stores.open(failing, store)) {
       Journal journal = storage.journal();
       check(Stores.replay(journal));
       for (int i = 0; i < 200; i++) {

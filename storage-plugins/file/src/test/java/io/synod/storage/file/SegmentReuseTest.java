@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.storage.Journal;
 import io.synod.api.storage.Storage;
+import io.synod.files.Disk;
+import io.synod.files.DiskFile;
+import io.synod.files.ForwardingDisk;
+import io.synod.files.UnforcedDisk;
+import io.synod.testkit.simulator.disk.InterruptedDisk;
+import io.synod.testkit.simulator.disk.SimulatedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -118,21 +124,23 @@ class SegmentReuseTest {
   /** At each change that is made to the disk, of which there are some hundreds. */
   @Test
   void aLossOfPowerLosesNoRecordAndRestoresNoDeletedOne() throws IOException {
-    Path trash = Files.createDirectory(temp.resolve("trash"));
     boolean gone = true;
     for (int changes = 30; gone; changes += 7) {
       kept.clear();
       acknowledged = 0;
-      LossyDisk disk = new LossyDisk(new Random(changes), trash, changes);
-      Path store = Files.createDirectory(temp.toRealPath().resolve("store" + changes));
+      SimulatedFiles disk = new SimulatedFiles();
+      Path store = disk.root().resolve("store");
       try {
-        live(disk, store);
+        live(InterruptedDisk.after(changes, disk), store);
         gone = false;
       } catch (IOException e) {
         assertThat(e.toString()).containsAnyOf("the power is gone", "closed");
       }
-      disk.losePower();
-      List<String> found = Stores.contents(store);
+      disk.losePower(new Random(changes));
+      List<String> found;
+      try (Storage storage = Stores.open(disk, store)) {
+        found = Stores.replay(storage.journal());
+      }
       int first = found.isEmpty() ? 0 : kept.indexOf(found.get(0));
       assertThat(first).as("first record found after %s changes", changes).isNotNegative();
       assertThat(found).as("found after %s changes", changes)

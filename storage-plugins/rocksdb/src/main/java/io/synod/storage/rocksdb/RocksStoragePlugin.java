@@ -10,6 +10,7 @@ import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
+import io.synod.files.OsDisk;
 import io.synod.storage.file.DirectoryStorage;
 import io.synod.storage.file.DurableEndFile;
 import io.synod.storage.file.JournalInspector;
@@ -76,7 +77,7 @@ public final class RocksStoragePlugin
   @Override
   public Optional<SnapshotStore> openSnapshots(
       Path directory, StoreIdentity owner, Settings settings) {
-    return Optional.of(new SeparateSnapshots(directory, owner));
+    return Optional.of(new SeparateSnapshots(OsDisk.ownerOnly(), directory, owner));
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.files.FilePool;
 import io.synod.files.Manifest;
+import io.synod.files.UnforcedDisk;
 import io.synod.files.WorkingDirectory;
 import io.synod.replication.log.LogFormatUpgrade;
 import java.io.ByteArrayInputStream;
@@ -66,7 +67,7 @@ final class DiskMachineRun implements AutoCloseable {
 
   DiskMachineRun(DiskStateMachine machine, Path parent) throws IOException {
     this.machine = machine;
-    this.pool = FilePool.in(Files.createTempDirectory(parent, "node"), path -> {});
+    this.pool = FilePool.in(Files.createTempDirectory(parent, "node"), new UnforcedDisk());
     this.work = new WorkingDirectory(machine, pool);
     pool.create();
     work.open(Manifest.NONE);

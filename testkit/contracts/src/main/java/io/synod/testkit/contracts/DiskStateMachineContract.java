@@ -3,8 +3,8 @@ package io.synod.testkit.contracts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.replication.DiskStateMachine;
+import io.synod.files.Disk;
 import io.synod.files.SnapshotFile;
-import io.synod.files.Volume;
 import io.synod.testkit.contracts.DiskMachineRun.Step;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -102,7 +102,7 @@ public abstract class DiskStateMachineContract {
     }
     for (DiskMachineRun.Saved saved : all) {
       for (SnapshotFile file : saved.files().files()) {
-        assertThat(Volume.hash(saved.pool().directory().resolve(file.hash())))
+        assertThat(Disk.hash(saved.pool().directory().resolve(file.hash())))
             .as("the hash of %s, which isImmutable() has named", file.name())
             .isEqualTo(file.hash());
       }

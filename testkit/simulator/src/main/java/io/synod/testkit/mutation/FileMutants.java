@@ -2,7 +2,8 @@ package io.synod.testkit.mutation;
 
 import io.synod.api.replication.CommandRejectedException;
 import io.synod.api.replication.DiskStateMachine;
-import io.synod.files.Volume;
+import io.synod.files.Disk;
+import io.synod.files.ForwardingDisk;
 import io.synod.testkit.decorator.ForwardingDiskMachine;
 import io.synod.testkit.simulator.Alteration;
 import io.synod.testkit.simulator.node.DiskParts;
@@ -52,20 +53,30 @@ final class FileMutants {
     return new DiskParts(UnaryOperator.identity(), change, Alteration.NONE);
   }
 
-  private static DiskParts volume(UnaryOperator<Volume> change) {
+  private static DiskParts volume(UnaryOperator<Disk> change) {
     return new DiskParts(change, UnaryOperator.identity(), Alteration.NONE);
   }
 
   private static DiskParts unforced(Predicate<Path> skipped) {
-    return volume(sound -> path -> {
-      if (!skipped.test(path)) {
-        sound.force(path);
+    return volume(sound -> new ForwardingDisk(sound) {
+      @Override
+      public void force(Path path) throws IOException {
+        if (!skipped.test(path)) {
+          sound.force(path);
+        }
+      }
+
+      @Override
+      public void forceDirectory(Path path) throws IOException {
+        if (!skipped.test(path)) {
+          sound.forceDirectory(path);
+        }
       }
     });
   }
 
-  private static Volume kept(Volume sound) {
-    return new Forcing(sound) {
+  private static Disk kept(Disk sound) {
+    return new ForwardingDisk(sound) {
       @Override
       public void delete(Path path) throws IOException {
         if (!path.toString().contains("work/run")) {
@@ -81,8 +92,8 @@ final class FileMutants {
     };
   }
 
-  private static Volume byName(Volume sound) {
-    return new Forcing(sound) {
+  private static Disk byName(Disk sound) {
+    return new ForwardingDisk(sound) {
       @Override
       public boolean isSameFile(Path one, Path other) throws IOException {
         return one.toString().contains("run") ? Files.exists(other) : sound.isSameFile(one, other);
@@ -90,8 +101,8 @@ final class FileMutants {
     };
   }
 
-  private static Volume unchecked(Volume sound) {
-    return new Forcing(sound) {
+  private static Disk unchecked(Disk sound) {
+    return new ForwardingDisk(sound) {
       @Override
       public boolean matches(Path file, String hash) {
         return true;
@@ -135,18 +146,5 @@ final class FileMutants {
         }
       }
     };
-  }
-
-  private static class Forcing implements Volume {
-    private final Volume forces;
-
-    Forcing(Volume forces) {
-      this.forces = forces;
-    }
-
-    @Override
-    public void force(Path path) throws IOException {
-      forces.force(path);
-    }
   }
 }

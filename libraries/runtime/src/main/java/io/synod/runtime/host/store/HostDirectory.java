@@ -2,17 +2,16 @@ package io.synod.runtime.host.store;
 
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
-import io.synod.files.Volume;
+import io.synod.files.Disk;
+import io.synod.files.OwnerOnlyFiles;
 import io.synod.host.journal.Damage;
-import io.synod.runtime.store.OsVolume;
 import io.synod.storage.file.FileErrorMessages;
 import io.synod.storage.file.IdentityFile;
-import io.synod.storage.file.OwnerOnlyFiles;
 import io.synod.storage.file.VolumeEntries;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 
@@ -66,39 +65,37 @@ record HostDirectory(Path root) {
 
   private List<Path> entries() throws StorageException {
     try {
-      return Files.isDirectory(root) ? Volume.list(root) : List.of();
+      return Files.isDirectory(root) ? Disk.list(root) : List.of();
     } catch (IOException e) {
       throw FileErrorMessages.unreadable(root, e);
     }
   }
 
   /** Completes the directory, after both stores exist and before the first record is written. */
-  void claim(StoreIdentity owner) throws StorageException {
+  void claim(Disk disk, StoreIdentity owner) throws StorageException {
     OwnerOnlyFiles.restrict(root);
-    Volume volume = new OsVolume();
     try {
       Files.createDirectories(groups());
-      if (!Files.exists(identity())) {
-        Files.write(newIdentity(), IdentityFile.bytes(IdentityFile.HOST, owner));
-        volume.force(newIdentity());
-        Files.move(newIdentity(), identity(), StandardCopyOption.ATOMIC_MOVE);
-        Path parent = root.toRealPath().getParent();
-        if (parent != null) {
-          volume.force(parent);
-        }
+      if (Files.exists(identity())) {
+        disk.forceDirectory(root);
+        return;
       }
-      volume.force(root);
+      Path parent = root.toRealPath().getParent();
+      if (parent != null) {
+        disk.forceDirectory(parent);
+      }
+      disk.replace(identity(), newIdentity(),
+          file -> file.write(ByteBuffer.wrap(IdentityFile.bytes(IdentityFile.HOST, owner)), 0));
     } catch (IOException e) {
       throw FileErrorMessages.unwritable(root, e);
     }
   }
 
-  void erase(long number) throws StorageException {
+  void erase(Disk disk, long number) throws StorageException {
     try {
       if (Files.exists(replica(number))) {
-        Volume volume = new OsVolume();
-        volume.delete(replica(number));
-        volume.force(groups());
+        disk.deleteTree(replica(number));
+        disk.forceDirectory(groups());
       }
     } catch (IOException e) {
       throw new StorageException(replica(number) + " is no longer needed but cannot be deleted ("

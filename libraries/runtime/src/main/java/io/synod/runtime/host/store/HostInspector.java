@@ -2,7 +2,7 @@ package io.synod.runtime.host.store;
 
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
-import io.synod.files.Volume;
+import io.synod.files.Disk;
 import io.synod.storage.file.IdentityFile;
 import io.synod.storage.file.JournalInspector;
 import io.synod.storage.file.JournalInspector.Damaged;
@@ -42,7 +42,7 @@ public final class HostInspector {
         collector.damaged(new Damaged(journal, 0, e.getMessage()));
       }
     }
-    for (Path replica : Volume.list(directory.groups())) {
+    for (Path replica : Disk.list(directory.groups())) {
       try {
         JournalInspector.inspectSnapshots(replica, collector).ifPresent(parts::add);
       } catch (StorageException e) {

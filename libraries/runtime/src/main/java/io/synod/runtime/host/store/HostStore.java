@@ -10,6 +10,7 @@ import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
+import io.synod.files.Disk;
 import io.synod.host.journal.Damage;
 import io.synod.host.journal.SharedJournal;
 import io.synod.runtime.config.HeapShare;
@@ -40,6 +41,7 @@ public final class HostStore implements AutoCloseable {
   private final Plugins.StoragePlugin plugin;
   private final Settings settings;
   private final HostDirectory directory;
+  private final Disk disk;
   /** Closed in this order; the main store is the last, because it has the lock. */
   private final Deque<Storage> stores = new ArrayDeque<>();
   /** Without a disk, the snapshots of a replica exist only here, until it is erased. */
@@ -48,8 +50,9 @@ public final class HostStore implements AutoCloseable {
   private final JournalDriver journal;
   private final Journal own;
 
-  private HostStore(NodeConfig config, long collectAboveBytes, Consumer<StorageException> onFailure)
-      throws StorageException {
+  private HostStore(NodeConfig config, Disk disk, long collectAboveBytes,
+      Consumer<StorageException> onFailure) throws StorageException {
+    this.disk = disk;
     plugin = config.module(Slot.STORAGE, Plugins.StoragePlugin.class);
     settings = HeapShare.limited(config);
     directory = new HostDirectory(config.data());
@@ -69,7 +72,7 @@ public final class HostStore implements AutoCloseable {
       SharedJournal shared =
           SharedJournal.recover(main.journal(), cold.journal(), limits(collectAboveBytes));
       if (plugin.durable()) {
-        directory.claim(main.identity());
+        directory.claim(disk, main.identity());
       }
       journal = new JournalDriver(
           shared, config.node().name(), cause -> onFailure.accept(forHost(cause)));
@@ -88,10 +91,10 @@ public final class HostStore implements AutoCloseable {
    *     a thread of its own
    */
   public static HostStore open(
-      NodeConfig config, long collectAboveBytes, Consumer<StorageException> onFailure)
+      NodeConfig config, Disk disk, long collectAboveBytes, Consumer<StorageException> onFailure)
       throws StorageException {
     try {
-      return new HostStore(config, collectAboveBytes, onFailure);
+      return new HostStore(config, disk, collectAboveBytes, onFailure);
     } catch (StorageException e) {
       throw forHost(e);
     }
@@ -188,7 +191,7 @@ public final class HostStore implements AutoCloseable {
   public void erase(long number) throws StorageException {
     journal.remove(ofReplica(number));
     if (durable()) {
-      directory.erase(number);
+      directory.erase(disk, number);
     } else {
       Optional.ofNullable(volatileSnapshots.remove(number)).ifPresent(SnapshotStore::close);
     }

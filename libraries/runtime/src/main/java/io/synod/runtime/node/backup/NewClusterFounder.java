@@ -14,6 +14,7 @@ import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.MessageCodec;
 import io.synod.codec.KryoCodec;
+import io.synod.files.OsDisk;
 import io.synod.node.SurvivorState;
 import io.synod.quorum.MajorityPlugin;
 import io.synod.reconfig.master.MasterSettings;
@@ -82,7 +83,7 @@ public final class NewClusterFounder implements AutoCloseable {
     if (!Files.isDirectory(config.data())) {
       throw new StorageException("there is no store in " + config.data());
     }
-    ScratchCopy copy = ScratchCopy.of(storage, config.data());
+    ScratchCopy copy = ScratchCopy.of(new OsDisk(), storage, config.data());
     ReadOnlyEnvironment environment = new ReadOnlyEnvironment(machine, NewClusterFounder::verified);
     AssembledNode assembled = null;
     try {
@@ -156,7 +157,7 @@ public final class NewClusterFounder implements AutoCloseable {
       throw new StorageException("the new cluster needs another name than '" + cluster + "':"
           + " otherwise the old members would join it");
     }
-    NewDirectory.fill(directory, unfinished -> write(cluster, unfinished));
+    NewDirectory.fill(new OsDisk(), directory, unfinished -> write(cluster, unfinished));
     return seat();
   }
 

@@ -6,8 +6,8 @@ import io.synod.api.storage.SnapshotInfo;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.files.LogFiles;
+import io.synod.files.OsDisk;
 import io.synod.files.QueuedArchive;
-import io.synod.runtime.store.OsVolume;
 import io.synod.serving.LoopTask;
 import io.synod.serving.space.DiskSpace;
 import java.io.IOException;
@@ -59,7 +59,7 @@ public final class ArchiveThread implements QueuedArchive.Worker {
         storage.snapshots().newest().map(SnapshotInfo::last).orElse(InstanceId.NONE);
     try {
       return Optional.of(new ArchiveThread(name, store,
-          new LogFiles(new OsVolume(), store, snapshot, keepBytes, space::isShort, log), poster));
+          new LogFiles(new OsDisk(), store, snapshot, keepBytes, space::isShort, log), poster));
     } catch (IOException e) {
       throw failure(store, e);
     }
@@ -71,7 +71,7 @@ public final class ArchiveThread implements QueuedArchive.Worker {
     if (Files.exists(directory)) {
       log.info("deleting " + directory + ", because synod.log.keep-bytes is 0");
       try {
-        new OsVolume().delete(directory);
+        new OsDisk().deleteTree(directory);
       } catch (IOException e) {
         throw failure(store, e);
       }

@@ -7,10 +7,10 @@ import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.callbacks.Watchdog;
 import io.synod.files.FilePool;
+import io.synod.files.OsDisk;
 import io.synod.replication.apply.UserCode;
 import io.synod.runtime.node.monitor.HeapWatch;
 import io.synod.runtime.node.monitor.LogMemory;
-import io.synod.runtime.store.OsVolume;
 import io.synod.runtime.wiring.NodeLog;
 import io.synod.security.SafeLog;
 import io.synod.serving.LoopTask;
@@ -78,7 +78,7 @@ public final class SnapshotThread implements SnapshotWorkers {
     }
     FilePool pool = FilePool.in(storage.filesDirectory().orElseThrow(() -> new StorageException(
         "the state machine keeps its state on disk, but the storage of this node has no directory"
-            + " for it: set synod.storage = file or rocksdb")), new OsVolume());
+            + " for it: set synod.storage = file or rocksdb")), new OsDisk());
     return new StateOnDisk(onDisk, storage.snapshots(), pool,
         new FileCheck(pool, "synod-" + storage.identity().node()));
   }

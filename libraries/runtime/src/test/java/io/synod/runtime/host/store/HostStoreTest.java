@@ -19,13 +19,13 @@ import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
-import io.synod.files.Volume;
+import io.synod.files.Disk;
+import io.synod.files.OsDisk;
 import io.synod.runtime.BreakableStorage;
 import io.synod.runtime.Synod;
 import io.synod.runtime.config.ConfigurationInputs;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.store.Journals;
-import io.synod.runtime.store.OsVolume;
 import io.synod.runtime.store.Stores;
 import io.synod.storage.file.FileStoragePlugin;
 import io.synod.storage.file.JournalInspector;
@@ -83,7 +83,7 @@ class HostStoreTest {
 
   private void restart() throws Exception {
     close();
-    store = HostStore.open(config(), LIMIT, failures::add);
+    store = HostStore.open(config(), new OsDisk(), LIMIT, failures::add);
   }
 
   private Storage started(long number) throws StorageException {
@@ -246,7 +246,7 @@ class HostStoreTest {
   @Test
   void aDirectoryInUseIsRefused() throws Exception {
     restart();
-    assertThatThrownBy(() -> HostStore.open(config(), LIMIT, failures::add))
+    assertThatThrownBy(() -> HostStore.open(config(), new OsDisk(), LIMIT, failures::add))
         .hasMessageContaining("in use");
   }
 
@@ -323,7 +323,7 @@ class HostStoreTest {
     assertThat(HostInspector.inspect(data, List.of(), silent))
         .matches(report -> report.damaged() == 0 && report.snapshots() == 1);
     damagePromiseIn("cold");
-    Path snapshot = Volume.list(data.resolve("groups/3")).get(0);
+    Path snapshot = Disk.list(data.resolve("groups/3")).get(0);
     byte[] content = Files.readAllBytes(snapshot);
     content[content.length - 1]++;
     Files.write(snapshot, content);
@@ -334,7 +334,7 @@ class HostStoreTest {
   void aLostJournalStopsEveryStart() throws Exception {
     withARecordInTheColdJournal();
     for (String journal : List.of("cold", "main")) {
-      new OsVolume().delete(data.resolve(journal));
+      new OsDisk().deleteTree(data.resolve(journal));
       for (int start = 0; start < 2; start++) {
         assertThatThrownBy(this::restart).hasMessageContainingAll(journal, "join again");
       }

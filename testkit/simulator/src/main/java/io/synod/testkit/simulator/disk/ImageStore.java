@@ -25,6 +25,11 @@ public final class ImageStore implements SnapshotStore {
   public ImageStore(SimulatedDisk disk, Runnable crashPoint) {
     this.disk = disk;
     this.crashPoint = crashPoint;
+    seeDamage();
+  }
+
+  /** A fault replaces the newest image at any time. */
+  private void seeDamage() {
     Optional.ofNullable(disk.snapshot()).ifPresent(image -> images.put(image.last(), image));
   }
 
@@ -64,12 +69,14 @@ public final class ImageStore implements SnapshotStore {
 
   @Override
   public InputStream openNewest() throws StorageException {
+    seeDamage();
     SnapshotImage newest = images.lastEntry().getValue();
     return new ByteArrayInputStream(newest.bytes(), 0, newest.verified());
   }
 
   @Override
   public int read(InstanceId last, long offset, ByteBuffer into) throws StorageException {
+    seeDamage();
     SnapshotImage image = images.get(last);
     if (image == null) {
       return -1;
@@ -83,6 +90,7 @@ public final class ImageStore implements SnapshotStore {
   @Override
   public void delete(InstanceId last) {
     crashPoint.run();
+    seeDamage();
     images.remove(last);
     disk.fallBackTo(images.isEmpty() ? null : images.lastEntry().getValue());
   }

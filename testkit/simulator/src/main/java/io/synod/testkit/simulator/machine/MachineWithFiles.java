@@ -3,7 +3,7 @@ package io.synod.testkit.simulator.machine;
 import io.synod.api.replication.DiskStateMachine;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.api.storage.StorageException;
-import io.synod.files.Volume;
+import io.synod.files.Disk;
 import io.synod.testkit.simulator.disk.DiskFaultException;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -109,7 +109,7 @@ public final class MachineWithFiles implements DiskStateMachine {
 
   @Override
   public Remainder snapshotFiles(Path target) throws IOException {
-    for (Path file : Volume.list(directory)) {
+    for (Path file : Disk.list(directory)) {
       if (isImmutable(file.getFileName().toString())) {
         Files.createLink(target.resolve(file.getFileName()), file);
       }
@@ -143,7 +143,7 @@ public final class MachineWithFiles implements DiskStateMachine {
     ledger.restore(snapshot);
     long found = 0;
     long bytes = 0;
-    for (Path file : Volume.list(directory)) {
+    for (Path file : Disk.list(directory)) {
       ByteBuffer digests = ByteBuffer.wrap(Files.readAllBytes(file));
       bytes += digests.remaining();
       while (digests.remaining() >= Long.BYTES) {

@@ -7,19 +7,19 @@ import io.synod.api.storage.SnapshotContent;
 import io.synod.api.storage.SnapshotInfo;
 import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.StorageException;
+import io.synod.files.Disk;
 import io.synod.files.FilePool;
 import io.synod.files.LogFiles;
 import io.synod.files.QueuedArchive;
 import io.synod.files.StoreWithFiles;
-import io.synod.files.Volume;
 import io.synod.serving.snapshot.StateOnDisk;
 import io.synod.serving.snapshot.StatePlace;
 import io.synod.serving.snapshot.StoredSnapshots;
 import io.synod.serving.space.DiskSpace;
 import io.synod.testkit.decorator.ForwardingSnapshots;
 import io.synod.testkit.simulator.disk.ImageStore;
+import io.synod.testkit.simulator.disk.InterruptedDisk;
 import io.synod.testkit.simulator.disk.SimulatedDisk;
-import io.synod.testkit.simulator.disk.SimulatedFiles;
 import io.synod.testkit.simulator.world.SeededRandom;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -78,9 +78,9 @@ public final class SnapshotDriver extends ForwardingSnapshots {
 
   /** For a state on disk, with log files. A mutant may change the file system. */
   public static SnapshotDriver onDisk(
-      Site site, UnaryOperator<Volume> change, DiskStateMachine machine) throws IOException {
+      Site site, UnaryOperator<Disk> change, DiskStateMachine machine) throws IOException {
     BackgroundWork work = new BackgroundWork(site);
-    Volume volume = change.apply(new CrashingVolume(site.disk.files(), work::crashPoint));
+    Disk volume = change.apply(new InterruptedDisk(site.disk.files(), work::crashPoint));
     Path root = site.disk.files().root();
     StatePlace place = new StateOnDisk(machine, new ImageStore(site.disk, work::crashPoint),
         FilePool.in(root, volume), new CheckOnRequest(work));
@@ -182,31 +182,5 @@ public final class SnapshotDriver extends ForwardingSnapshots {
 
     @Override
     public void close() {}
-  }
-
-  private record CrashingVolume(SimulatedFiles files, Runnable crashPoint) implements Volume {
-    @Override
-    public void force(Path path) throws IOException {
-      crashPoint.run();
-      files.force(path);
-    }
-
-    @Override
-    public void link(Path existing, Path name) throws IOException {
-      crashPoint.run();
-      Volume.super.link(existing, name);
-    }
-
-    @Override
-    public void rename(Path from, Path to) throws IOException {
-      crashPoint.run();
-      Volume.super.rename(from, to);
-    }
-
-    @Override
-    public void delete(Path path) throws IOException {
-      crashPoint.run();
-      Volume.super.delete(path);
-    }
   }
 }

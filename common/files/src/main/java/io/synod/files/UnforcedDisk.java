@@ -1,10 +1,10 @@
-package io.synod.storage.file;
+package io.synod.files;
 
 import java.nio.file.Path;
 
 /** Files without forces: fast, and sufficient if only the process fails. */
-final class UnforcedDisk extends ForwardingDisk {
-  UnforcedDisk() {
+public final class UnforcedDisk extends ForwardingDisk {
+  public UnforcedDisk() {
     super(new OsDisk());
   }
 

@@ -1,4 +1,4 @@
-package io.synod.storage.file;
+package io.synod.files;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -9,7 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
 /** An open file of the operating system. */
-record ChannelFile(FileChannel channel) implements DiskFile {
+public record ChannelFile(FileChannel channel) implements DiskFile {
   private static final Optional<OpenOption> DIRECT = directOption();
 
   /**
@@ -17,7 +17,7 @@ record ChannelFile(FileChannel channel) implements DiskFile {
    *
    * @throws IOException also if the file system or the Java runtime has no direct I/O
    */
-  static ChannelFile direct(Path path, StandardOpenOption access) throws IOException {
+  public static ChannelFile direct(Path path, StandardOpenOption access) throws IOException {
     OpenOption direct = DIRECT.orElseThrow(() -> new IOException(
         "direct I/O needs the module jdk.unsupported, which this Java runtime lacks"));
     try {

@@ -1,4 +1,4 @@
-package io.synod.storage.file;
+package io.synod.files;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,7 +16,9 @@ public abstract class ForwardingDisk implements Disk {
   }
 
   /** The file to use in place of {@code file}, which was just opened. */
-  protected abstract DiskFile wrap(Path path, DiskFile file) throws IOException;
+  protected DiskFile wrap(Path path, DiskFile file) throws IOException {
+    return file;
+  }
 
   @Override
   public DiskFile read(Path path) throws IOException {
@@ -36,6 +38,11 @@ public abstract class ForwardingDisk implements Disk {
   @Override
   public void move(Path from, Path to) throws IOException {
     disk.move(from, to);
+  }
+
+  @Override
+  public void link(Path existing, Path name) throws IOException {
+    disk.link(existing, name);
   }
 
   @Override

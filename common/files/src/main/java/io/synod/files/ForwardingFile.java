@@ -1,4 +1,4 @@
-package io.synod.storage.file;
+package io.synod.files;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,4 +1,4 @@
-package io.synod.storage.file;
+package io.synod.files;
 
 import io.synod.security.SafeLog;
 import java.io.IOException;

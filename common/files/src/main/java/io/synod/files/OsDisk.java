@@ -1,4 +1,4 @@
-package io.synod.storage.file;
+package io.synod.files;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -27,7 +28,7 @@ public final class OsDisk implements Disk {
   }
 
   /** Only their owner may read new files. */
-  static OsDisk ownerOnly() {
+  public static OsDisk ownerOnly() {
     return new OsDisk(OwnerOnlyFiles.file());
   }
 
@@ -89,6 +90,16 @@ public final class OsDisk implements Disk {
       try (DiskFile renamed = update(to)) {
         renamed.force(true);
       }
+    }
+  }
+
+  @Override
+  public void link(Path existing, Path name) throws IOException {
+    try {
+      Files.createLink(name, existing);
+    } catch (UnsupportedOperationException | FileSystemException e) {
+      Files.copy(existing, name);
+      force(name);
     }
   }
 

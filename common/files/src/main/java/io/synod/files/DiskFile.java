@@ -1,4 +1,4 @@
-package io.synod.storage.file;
+package io.synod.files;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -18,6 +18,6 @@ public interface DiskFile extends Closeable {
   /** Shortens the file to {@code length}. */
   void truncate(long length) throws IOException;
 
-  /** Makes what was written durable; with {@code metadata} also a changed length. */
+  /** Makes what was written durable: fsync with {@code metadata}, and fdatasync without. */
   void force(boolean metadata) throws IOException;
 }
