@@ -35,6 +35,11 @@ public record Surroundings(
         other, space, passives, settings, equalAtFounders, refusedLimits, concerns);
   }
 
+  public Surroundings with(OwnSpace other) {
+    return new Surroundings(
+        network, other, passives, settings, equalAtFounders, refusedLimits, concerns);
+  }
+
   public Surroundings with(PassiveAcceptors other) {
     return new Surroundings(
         network, space, other, settings, equalAtFounders, refusedLimits, concerns);

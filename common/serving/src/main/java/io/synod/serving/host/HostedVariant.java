@@ -50,12 +50,12 @@ public record HostedVariant(String name, Map<Slot, Plugin> plugins) {
   }
 
   /** The settings that no configuration of a group can change. */
-  public static Map<Setting<?>, String> fixed(Shape shape) {
+  public static Map<Setting<?>, Object> fixed(Shape shape) {
     return Map.of(
         // The plugin demands an address, although the host gives it the register.
         MasterSettings.SERVERS, shape.mastered() ? "hosts:1" : "",
         // A replica in memory, or a founder of the master with a new disk, waits to be replaced.
-        ReplicationSettings.NEW_INCARNATION, "true");
+        ReplicationSettings.NEW_INCARNATION, true);
   }
 
   /** With longer periods than single nodes have, unless they are configured. */

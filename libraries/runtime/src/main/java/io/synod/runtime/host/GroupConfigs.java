@@ -155,7 +155,8 @@ final class GroupConfigs {
       plugins.addAll(plugins(shape.variant()).values());
       Map<String, String> keys = new HashMap<>(inherited.withheld(plugins));
       keys.putAll(keys(shape));
-      HostedVariant.fixed(shape).forEach((setting, value) -> keys.put(setting.key(), value));
+      HostedVariant.fixed(shape)
+          .forEach((setting, value) -> keys.put(setting.key(), value.toString()));
       NodeConfig config = configurations.resolve(keys);
       templates.put(shape, new NodeConfig(config.node(), config.cluster(), config.members(),
           config.initialConfiguration(), config.listen(), config.data(), config.variant(),

@@ -9,19 +9,21 @@ import io.synod.testkit.simulator.layer.ObservedRegister;
 /** The parts of a node after an {@link Alteration}, with what users must not see of them. */
 public final class AlteredParts {
   private final NodeParts parts;
+  private final NodeInputs unaltered;
 
-  private AlteredParts(NodeParts parts) {
+  private AlteredParts(NodeInputs unaltered, NodeParts parts) {
+    this.unaltered = unaltered;
     this.parts = parts;
   }
 
   public static AlteredParts of(Variant variant, NodeInputs world, Alteration alteration) {
-    return new AlteredParts(alteration.apply(NodeParts.of(variant, world)));
+    return new AlteredParts(world, alteration.apply(NodeParts.of(variant, world)));
   }
 
   /** Reports what happens between the layers to the oracles. */
   public AlteredParts observed() {
     NodeInputs world = parts.world();
-    return new AlteredParts(parts.register(inner -> new ObservedRegister(inner, world))
+    return new AlteredParts(unaltered, parts.register(inner -> new ObservedRegister(inner, world))
         .consensus(inner -> new ObservedConsensus(inner, world))
         .election((context, inner) -> new ObservedElection(inner, world))
         .broadcast(inner -> new ObservedBroadcast(inner, world)));
@@ -33,6 +35,10 @@ public final class AlteredParts {
 
   public NodeInputs world() {
     return parts.world();
+  }
+
+  public NodeInputs unaltered() {
+    return unaltered;
   }
 
   public NodeContext context() {

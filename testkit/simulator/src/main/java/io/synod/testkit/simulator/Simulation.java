@@ -168,6 +168,7 @@ public final class Simulation {
   public Simulation sabotage(Alteration alteration) {
     return with(o -> {
       o.processes = variant -> SimulatedReplica.factory(variant, alteration);
+      o.alteration = alteration;
       if (alteration instanceof DiskParts parts) {
         o.onDisk = Optional.of(parts);
       }

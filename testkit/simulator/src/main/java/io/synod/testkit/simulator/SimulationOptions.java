@@ -36,6 +36,7 @@ public final class SimulationOptions implements Cloneable {
   /** Whether changes also move the cluster to and from a master. */
   boolean changesVariant;
   Optional<DiskParts> onDisk = Optional.empty();
+  Alteration alteration = Alteration.NONE;
   /** The least number of nodes if members change: members, and nodes that may become members. */
   int candidates = 7;
   int clients = 3;
@@ -108,6 +109,10 @@ public final class SimulationOptions implements Cloneable {
 
   public Optional<DiskParts> onDisk() {
     return onDisk;
+  }
+
+  public Alteration alteration() {
+    return alteration;
   }
 
   public int candidates() {

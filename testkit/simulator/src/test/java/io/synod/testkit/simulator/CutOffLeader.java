@@ -84,7 +84,7 @@ final class CutOffLeader {
     }
     workload = new Workload(
         simulator, oracle, nodes, application,
-        new Workload.Load(6, 10 * EventSimulator.MILLI, false, true));
+        new Workload.Load(6, 10 * EventSimulator.MILLI, false, true, Alteration.NONE));
   }
 
   private final class Proposers implements Observer {

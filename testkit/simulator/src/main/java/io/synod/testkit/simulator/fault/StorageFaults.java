@@ -67,7 +67,7 @@ final class StorageFaults implements FaultInjector {
 
   private void fill() {
     SimulatedMachine node = context.any();
-    store(node).disk().fill(random.nextInt(SPACE_LEFT));
+    store(node).disk().fill(random.nextInt(SPACE_LEFT << random.nextInt(5)));
     context.later(random.exponential(2 * EventSimulator.SECOND), store(node).disk()::free);
   }
 

@@ -51,7 +51,7 @@ public final class HostCluster implements Subject {
     this.world = new HostWorld(options, hosts,
         random.nextBoolean() ? settings : settings.with(HostSettings.REPLACE_AFTER, SOON), founders,
         Optional.of(new Workload.Load(options.clients(), options.thinkNanos(), true,
-            !choice.on().contains(FaultKind.CLOCK_BEYOND))));
+            !choice.on().contains(FaultKind.CLOCK_BEYOND), hosts.alteration())));
     this.faults = scheduler(choice);
     this.operator = new HostOperator(world);
     this.recovery = new HostRecovery(world, operator);

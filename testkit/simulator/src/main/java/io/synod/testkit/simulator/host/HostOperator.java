@@ -117,7 +117,7 @@ final class HostOperator {
 
   private void create(int group) {
     List<Variant> variants = world.options.variants();
-    Shape shape = GroupShapes.shape(variants.get((firstVariant + group) % variants.size()));
+    Shape shape = GroupVariants.shape(variants.get((firstVariant + group) % variants.size()));
     create(
         GroupSpec.named(name(group)).variant(shape.variant()).copies(shape.roles().size()), shape);
   }

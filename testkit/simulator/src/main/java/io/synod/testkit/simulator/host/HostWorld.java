@@ -45,7 +45,7 @@ final class HostWorld implements SimulatedNetwork.Receiver {
   final SeededRandom pace;
   final Settings settings;
   final SharedJournal.Limits journalLimits;
-  final GroupShapes shapes;
+  final GroupVariants shapes;
   final Application application;
 
   /** That of each group; empty if there are no clients. */
@@ -83,7 +83,7 @@ final class HostWorld implements SimulatedNetwork.Receiver {
     this.pace = simulator.stream("pace");
     long limit = settings.get(HostSettings.JOURNAL_BYTES) / (1 + pace.nextInt(8));
     this.journalLimits = new SharedJournal.Limits(limit, limit / SPANS);
-    this.shapes = new GroupShapes(run.variant(), options.variants(), simulator.stream("settings"));
+    this.shapes = new GroupVariants(run.variant(), options.variants(), simulator.stream("settings"));
     this.application = run.application().apply(17 + pace.nextInt(200));
     SortedMap<NodeId, PeerAddress> first = new TreeMap<>();
     IntStream.range(0, founders).forEach(i -> first.put(name(i), address(name(i))));

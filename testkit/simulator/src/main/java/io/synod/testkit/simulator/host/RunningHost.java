@@ -1,5 +1,6 @@
 package io.synod.testkit.simulator.host;
 
+import io.synod.api.host.HostInfo;
 import io.synod.api.message.HostMessage;
 import io.synod.api.message.Message;
 import io.synod.api.model.NodeId;
@@ -9,6 +10,7 @@ import io.synod.host.HostContext;
 import io.synod.host.HostCore;
 import io.synod.host.HostStoppedException;
 import io.synod.host.ReplicaPlan;
+import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.HostEntry;
 import io.synod.host.replica.Liveness;
 import io.synod.node.store.StoreRefusedException;
@@ -38,6 +40,7 @@ final class RunningHost implements HostContext.Environment {
   private final HostWorld world;
   private final SimulatedHost host;
   private final SimulatedLoop loop;
+  private final HostGateway clients;
   private final SortedMap<Long, RunningReplica> replicas = new TreeMap<>();
   private Set<NodeId> reached = Set.of();
   private Optional<Arrived> arriving = Optional.empty();
@@ -64,6 +67,7 @@ final class RunningHost implements HostContext.Environment {
     this.world = world;
     this.host = host;
     this.loop = host.newLoop(tasks -> guarded(tasks::run));
+    this.clients = new HostGateway(world, this);
   }
 
   void boot(RandomGenerator random) {
@@ -177,6 +181,7 @@ final class RunningHost implements HostContext.Environment {
 
   void crash() {
     loop.end();
+    clients.port().end();
     replicas.values().forEach(RunningReplica::crash);
   }
 
@@ -248,6 +253,20 @@ final class RunningHost implements HostContext.Environment {
       stored.group().removes(stored.id());
     });
     storage.erase(number, then);
+  }
+
+  @Override
+  public void changed(GroupEntry group) {
+    clients.known().changed(group);
+  }
+
+  @Override
+  public void changed(List<HostInfo> hosts) {
+    clients.known().changed(hosts);
+  }
+
+  HostGateway clients() {
+    return clients;
   }
 
   /** Empty unless it runs. */

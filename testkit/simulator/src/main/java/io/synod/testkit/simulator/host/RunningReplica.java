@@ -19,6 +19,8 @@ import io.synod.replication.apply.ApplyFailedException;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.limits.SkippedCommand;
 import io.synod.replication.log.LogPosition;
+import io.synod.serving.gateway.ClientGateway;
+import io.synod.serving.host.ServingReplica;
 import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.oracle.ReplicaState;
 import io.synod.testkit.simulator.AlteredParts;
@@ -28,6 +30,7 @@ import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.machine.BrokenCommand;
 import io.synod.testkit.simulator.machine.CheckedStateMachine;
 import io.synod.testkit.simulator.node.Failures;
+import io.synod.testkit.simulator.node.GatewayLoop;
 import io.synod.testkit.simulator.node.SeededSettings;
 import io.synod.testkit.simulator.node.SimulatedEffects;
 import io.synod.testkit.simulator.node.SimulatedReplica;
@@ -64,6 +67,7 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
 
   private SimulatedEffects effects;
   private NodeProcess process;
+  private ClientGateway gateway;
 
   RunningReplica(HostWorld world, RunningHost host, ReplicaPlan plan) {
     this.world = world;
@@ -103,6 +107,8 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
           }
         }));
     process = parts.finished(node);
+    gateway = GatewayLoop.gateway(
+        node, process.machine(), loop::post, world.simulator.stream("gateway " + run));
     records.replay(this::recover);
     process.start(plan.fresh());
     if (!plan.fresh()) {
@@ -145,6 +151,7 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
         tasks.run();
         if (loop.runs()) {
           effects.endTurn(replica);
+          gateway.sendReplies();
           restart.ifPresent(watch -> watch.endOfTurn(process, replica::willAnswer));
           if (process.votes()) {
             world.host(host.name()).votesIn(group);
@@ -239,6 +246,7 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
   private void end(Optional<Throwable> failure) {
     crash();
     records.close();
+    host.clients().ended(serving());
     plan.link().ended(failure);
   }
 
@@ -247,6 +255,10 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
       loop.end();
       group.observer().stopped(run);
     }
+  }
+
+  ServingReplica serving() {
+    return new ServingReplica(group.id(), gateway);
   }
 
   boolean hosts(HostedReplica other) {

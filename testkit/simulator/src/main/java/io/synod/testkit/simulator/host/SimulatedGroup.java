@@ -83,8 +83,9 @@ final class SimulatedGroup implements ViolationReporter {
     this.machines = MachineObservers.oracles(this, world.application.model());
     List<GroupEndpoint> endpoints = IntStream.range(0, first.shape().roles().size())
         .mapToObj(i -> new GroupEndpoint(world, this, i)).toList();
-    this.workload = first.isMaster() ? Optional.empty() : world.load.map(load ->
-        new Workload(world.simulator, observer, endpoints, world.application, load, id() + " "));
+    this.workload = first.isMaster() ? Optional.empty() : world.load.map(load -> new Workload(
+        world.simulator, observer, endpoints, world.application, load,
+        new GroupRoutes(world, this)));
   }
 
   @Override

@@ -17,6 +17,7 @@ import io.synod.api.transport.MessageCodec;
 import io.synod.node.store.StoreRefusedException;
 import io.synod.replication.apply.ApplyFailedException;
 import io.synod.replication.limits.ReplicationSettings;
+import io.synod.serving.gateway.ClientGateway;
 import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.oracle.Observer;
 import io.synod.testkit.oracle.ReplicaState;
@@ -63,6 +64,8 @@ public final class SimulatedNode extends SimulatedMachine
   private PassiveAcceptorDriver passiveDriver;
   private CheckedStateMachine machine;
   private SnapshotDriver snapshots;
+  private Optional<ClientGateway> gateway = Optional.empty();
+  private Optional<ClientPort> clientPort = Optional.empty();
   private NodeRun nodeRun;
   /** The configuration file of the current run; null if it is the usual one. */
   private OtherFile file;
@@ -174,6 +177,7 @@ public final class SimulatedNode extends SimulatedMachine
       unopened = Optional.of(e);
     }
     process = (other == null ? spec.processes() : other.processes()).create(inputs);
+    openClientPort();
     effects.crashAfter(startStepsToCrash, FaultKind.CRASH_AT_START);
     startStepsToCrash = -1;
     starting = true;
@@ -181,6 +185,19 @@ public final class SimulatedNode extends SimulatedMachine
     unopened.ifPresentOrElse(
         e -> failed(new UncheckedIOException(e)), () -> loop.run(() -> takePart(fresh)));
     starting = false;
+  }
+
+  private void openClientPort() {
+    if (process instanceof SimulatedReplica.Altered node) {
+      gateway = Optional.of(GatewayLoop.gateway(
+          node.replica(), node.machine(), this::event, simulator.stream("gateway " + nodeRun)));
+      clientPort = gateway.map(ClientPort::new);
+    }
+  }
+
+  /** Empty if it is down, or has no log. */
+  public Optional<ClientPort> clientPort() {
+    return clientPort.filter(port -> up());
   }
 
   private void takePart(boolean fresh) {
@@ -266,6 +283,7 @@ public final class SimulatedNode extends SimulatedMachine
     simulator.trace(TraceHash.mix(index(), simulator.now()));
     process = null;
     loop.clear();
+    clientPort.ifPresent(ClientPort::end);
     snapshotStepsToCrash = -1;
     stateFails = false;
     disk.crash();
@@ -427,6 +445,7 @@ public final class SimulatedNode extends SimulatedMachine
     }
     try {
       effects.endTurn(process);
+      gateway.ifPresent(ClientGateway::sendReplies);
     } catch (StorageException e) {
       throw new UncheckedIOException(e);
     }

@@ -22,6 +22,10 @@ import io.synod.node.settings.NodeSettings;
 import io.synod.reconfig.change.ReconfigurationClient;
 import io.synod.reconfig.log.LogReconfigPlugin;
 import io.synod.register.readlease.LeaseSettings;
+import io.synod.serving.space.Capacity;
+import io.synod.serving.space.DiskSpace;
+import io.synod.serving.space.ProcessSpace;
+import io.synod.testkit.decorator.ForwardingProcess;
 import io.synod.testkit.simulator.Alteration;
 import io.synod.testkit.simulator.AlteredParts;
 import io.synod.testkit.simulator.NodeInputs;
@@ -38,8 +42,10 @@ import java.util.TreeMap;
 public final class SimulatedReplica implements NodeProcess {
   private final NodeCore core;
   private final ProtocolStack layers;
+  private final Capacity capacity;
 
-  private SimulatedReplica(NodeCore core, ProtocolStack layers) {
+  private SimulatedReplica(NodeCore core, ProtocolStack layers, Capacity capacity) {
+    this.capacity = capacity;
     this.core = core;
     this.layers = layers;
   }
@@ -63,7 +69,7 @@ public final class SimulatedReplica implements NodeProcess {
       @Override
       public NodeProcess create(NodeInputs world) {
         AlteredParts parts = AlteredParts.of(variant, world, alteration).observed();
-        return parts.finished(of(variant, parts, PeerNetwork.BY_ID));
+        return new Altered(parts, of(variant, parts, PeerNetwork.BY_ID));
       }
     };
   }
@@ -80,7 +86,31 @@ public final class SimulatedReplica implements NodeProcess {
       around = around.with(PassiveProxies.compose(inputs.passives(), parts.context(),
           context -> new LogReconfigPlugin().create(context)));
     }
-    return new SimulatedReplica(new NodeCore(layers, around), layers);
+    NodeId self = parts.context().self();
+    DiskSpace disk = parts.unaltered().snapshots() instanceof SnapshotDriver driver
+        ? driver.space() : DiskSpace.unlimited(self);
+    Capacity capacity = new Capacity(self, disk, now -> false, parts.context().clock()::nanos);
+    return new SimulatedReplica(
+        new NodeCore(layers, around.with(new ProcessSpace(capacity, () -> false))), layers,
+        capacity);
+  }
+
+  /** A replica within the wrappers of its alteration. */
+  static final class Altered extends ForwardingProcess {
+    private final SimulatedReplica replica;
+
+    Altered(AlteredParts parts, SimulatedReplica replica) {
+      super(parts.finished(replica));
+      this.replica = replica;
+    }
+
+    SimulatedReplica replica() {
+      return replica;
+    }
+  }
+
+  Capacity capacity() {
+    return capacity;
   }
 
   public NodeCore core() {

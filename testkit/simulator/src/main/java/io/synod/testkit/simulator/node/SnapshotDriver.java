@@ -107,6 +107,10 @@ public final class SnapshotDriver extends ForwardingSnapshots {
     return new SnapshotDriver(site, work, stored, place.store());
   }
 
+  DiskSpace space() {
+    return site.space;
+  }
+
   /** The journal is replayed. */
   public void replayed() {
     stored.replayed();

@@ -131,7 +131,7 @@ public final class NodeCluster implements Subject {
     Set<FaultKind> on = faults.on();
     this.workload = new Workload(simulator, observer, nodes, application, new Workload.Load(
         options.clients(), options.thinkNanos(), on.contains(FaultKind.REPEATED_REQUESTS),
-        !on.contains(FaultKind.CLOCK_BEYOND)));
+        !on.contains(FaultKind.CLOCK_BEYOND), options.alteration()));
     this.parts = new RunParts(simulator, variant, nodes, workload, reconfigurer, eras, faults,
         networkFaults, passives, master, copies, findings);
     master.onRequest(eras::masterAsked);

@@ -2,8 +2,10 @@ package io.synod.testkit.simulator.workload;
 
 import io.synod.api.replication.ReadMode;
 import io.synod.testkit.oracle.Observer;
+import io.synod.testkit.simulator.Alteration;
 import io.synod.testkit.simulator.machine.Application;
 import io.synod.testkit.simulator.node.Endpoint;
+import io.synod.testkit.simulator.node.SimulatedNode;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
 import java.util.ArrayList;
@@ -13,8 +15,11 @@ import java.util.List;
 public final class Workload {
   private final String name;
   private final Observer observer;
-  private final List<SimulatedClient> clients = new ArrayList<>();
+  private final List<ClientProgram> clients = new ArrayList<>();
   private final List<LocalSubmitter> submitters = new ArrayList<>();
+  private final RawClient raw;
+  private final ClientRoutes routes;
+  private final ClientParts parts;
   private final long thinkNanos;
   private final boolean repeats;
   private final Application application;
@@ -22,17 +27,21 @@ public final class Workload {
   private final boolean clocksHold;
   private long commands;
   private long reads;
+  private long expiredSessions;
   private boolean idle;
+  private boolean finishing;
 
-  public Workload(EventSimulator simulator, Observer observer, List<? extends Endpoint> nodes,
+  public Workload(EventSimulator simulator, Observer observer, List<SimulatedNode> nodes,
       Application application, Load load) {
-    this(simulator, observer, nodes, application, load, "");
+    this(simulator, observer, nodes, application, load, ClientRoutes.to(nodes));
   }
 
-  /** {@code name} gives it other random numbers than the other workloads of the run. */
+  /** Each group gets other random numbers than the other workloads of the run. */
   public Workload(EventSimulator simulator, Observer observer, List<? extends Endpoint> nodes,
-      Application application, Load load, String name) {
-    this.name = name;
+      Application application, Load load, ClientRoutes routes) {
+    this.name = routes.group().map(group -> group + " ").orElse("");
+    this.routes = routes;
+    this.parts = ClientParts.of(load.alteration());
     this.observer = observer;
     this.repeats = load.repeats();
     this.clocksHold = load.clocksHold();
@@ -41,8 +50,9 @@ public final class Workload {
     this.application = application;
     this.history = new HistoryRecorder(simulator, application.history());
     for (int i = 0; i < load.clients(); i++) {
-      clients.add(new SimulatedClient(this, simulator, nodes, i));
+      clients.add(new ClientProgram(this, simulator, i));
     }
+    this.raw = new RawClient(this, simulator, nodes, load.clients());
     for (Endpoint node : nodes) {
       submitters.add(new LocalSubmitter(this, simulator, node));
     }
@@ -53,10 +63,14 @@ public final class Workload {
    *
    * @param clocksHold whether clocks stay within the bound that leases rely on
    */
-  public record Load(int clients, long thinkNanos, boolean repeats, boolean clocksHold) {}
+  public record Load(
+      int clients, long thinkNanos, boolean repeats, boolean clocksHold, Alteration alteration) {}
 
   public void start() {
-    clients.forEach(SimulatedClient::start);
+    clients.forEach(ClientProgram::start);
+    if (!clients.isEmpty()) {
+      raw.start();
+    }
     submitters.forEach(LocalSubmitter::start);
   }
 
@@ -86,31 +100,36 @@ public final class Workload {
 
   /** How often a client has been told that its session has expired. */
   public long expiredSessions() {
-    return clients.stream().mapToLong(SimulatedClient::expiredSessions).sum();
+    return expiredSessions;
+  }
+
+  void sessionExpired() {
+    expiredSessions++;
   }
 
   /** Makes a client read at that node under the lease. */
   public void leaseRead(int node) {
     if (!clients.isEmpty()) {
-      clients.get((int) (reads % clients.size())).leaseRead(node);
+      raw.read(node, ReadMode.LEASE);
     }
   }
 
   /** Every client sends one more request and then waits for its answers. */
   public void finish() {
-    clients.forEach(SimulatedClient::finish);
+    finishing = true;
+    clients.forEach(ClientProgram::finish);
     submitters.forEach(LocalSubmitter::finish);
   }
 
   public boolean satisfied() {
-    return clients.stream().allMatch(SimulatedClient::satisfied)
+    return clients.stream().allMatch(ClientProgram::satisfied)
         && submitters.stream().allMatch(LocalSubmitter::satisfied);
   }
 
   /** The clients that still wait, for messages. */
   public String waiting() {
     return clients.stream().filter(client -> !client.satisfied()).findFirst()
-        .map(SimulatedClient::waitingFor)
+        .map(ClientProgram::waitingFor)
         .orElse("a command that a node submitted by itself is not answered");
   }
 
@@ -139,8 +158,25 @@ public final class Workload {
     return 0.3;
   }
 
-  boolean repeats() {
-    return repeats;
+  /** Whether connections break, and the raw client repeats its commands. */
+  boolean hasFaults() {
+    return repeats && !finishing;
+  }
+
+  boolean isFinishing() {
+    return finishing;
+  }
+
+  RawClient raw() {
+    return raw;
+  }
+
+  ClientRoutes routes() {
+    return routes;
+  }
+
+  ClientParts parts() {
+    return parts;
   }
 
   Application application() {

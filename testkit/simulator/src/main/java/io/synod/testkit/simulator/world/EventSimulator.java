@@ -54,6 +54,11 @@ public final class EventSimulator {
     return now;
   }
 
+  /** As {@link #now}, without the time that was skipped. */
+  public long runningNanos() {
+    return now - skipped;
+  }
+
   /** The seconds that were simulated, without those that were skipped. */
   public double seconds() {
     return (now - skipped) / 1e9;

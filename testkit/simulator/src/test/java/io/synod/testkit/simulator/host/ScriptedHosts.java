@@ -38,7 +38,7 @@ final class ScriptedHosts implements NodeWatcher {
         HOSTS, 1, HostSimulations.variants(List.of(variant)), alteration, Optional.of(log::add));
     world = new HostWorld(OptionsAccess.of(HostSimulations.of(options).seed(1)), options,
         Settings.DEFAULTS, FOUNDERS,
-        Optional.of(new Workload.Load(6, 200 * EventSimulator.MILLI, true, true)));
+        Optional.of(new Workload.Load(6, 200 * EventSimulator.MILLI, true, true, alteration)));
     operator = new HostOperator(world);
     recovery = new HostRecovery(world, operator);
     world.hosts.forEach(host -> host.watch(this));
@@ -58,7 +58,7 @@ final class ScriptedHosts implements NodeWatcher {
 
   /** Creates the group, and lets its clients work for a while. */
   void create() {
-    Shape shape = GroupShapes.shape(world.options.variants().get(0));
+    Shape shape = GroupVariants.shape(world.options.variants().get(0));
     GroupSpec spec = GroupSpec.named(GROUP).variant(shape.variant()).on(
         IntStream.range(0, shape.roles().size()).mapToObj(i -> host(i).name()).toList());
     operator.create(spec, shape);
