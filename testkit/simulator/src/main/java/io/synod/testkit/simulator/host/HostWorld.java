@@ -11,6 +11,7 @@ import io.synod.host.journal.SharedJournal;
 import io.synod.testkit.simulator.SimulationOptions;
 import io.synod.testkit.simulator.disk.DiskFaults;
 import io.synod.testkit.simulator.machine.Application;
+import io.synod.testkit.simulator.network.Addresses;
 import io.synod.testkit.simulator.network.NetworkFaults;
 import io.synod.testkit.simulator.network.SimulatedNetwork;
 import io.synod.testkit.simulator.node.Findings;
@@ -98,7 +99,7 @@ final class HostWorld implements SimulatedNetwork.Receiver {
   }
 
   static PeerAddress address(NodeId host) {
-    return new PeerAddress(host.name(), 1);
+    return Addresses.of(host);
   }
 
   SimulatedHost host(NodeId name) {
@@ -136,9 +137,8 @@ final class HostWorld implements SimulatedNetwork.Receiver {
     };
   }
 
-  void send(SimulatedHost from, NodeId to, HostMessage message) {
+  void sent(SimulatedHost from, NodeId to, HostMessage message) {
     tap.sent(from, host(to), message);
-    network.send(from.index(), host(to).index(), message);
   }
 
   @Override

@@ -16,6 +16,7 @@ import io.synod.host.replica.Liveness;
 import io.synod.node.store.StoreRefusedException;
 import io.synod.replication.limits.SkippedCommand;
 import io.synod.testkit.simulator.FaultKind;
+import io.synod.testkit.simulator.network.SimulatedTransport;
 import io.synod.testkit.simulator.node.Failures;
 import io.synod.testkit.simulator.world.CrashSignal;
 import io.synod.testkit.simulator.world.EventSimulator;
@@ -24,7 +25,6 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -42,7 +42,7 @@ final class RunningHost implements HostContext.Environment {
   private final SimulatedLoop loop;
   private final HostGateway clients;
   private final SortedMap<Long, RunningReplica> replicas = new TreeMap<>();
-  private Set<NodeId> reached = Set.of();
+  private final SimulatedTransport transport;
   private Optional<Arrived> arriving = Optional.empty();
   private Liveness liveness = Liveness.UNKNOWN;
   private int stepsToCrash = -1;
@@ -66,6 +66,7 @@ final class RunningHost implements HostContext.Environment {
   RunningHost(HostWorld world, SimulatedHost host) {
     this.world = world;
     this.host = host;
+    this.transport = host.listen();
     this.loop = host.newLoop(tasks -> guarded(tasks::run));
     this.clients = new HostGateway(world, this);
   }
@@ -182,6 +183,7 @@ final class RunningHost implements HostContext.Environment {
   void crash() {
     loop.end();
     clients.port().end();
+    transport.close();
     replicas.values().forEach(RunningReplica::crash);
   }
 
@@ -206,14 +208,15 @@ final class RunningHost implements HostContext.Environment {
 
   @Override
   public void send(NodeId to, HostMessage message) {
-    if (reached.contains(to)) {
-      world.send(host, to, message);
+    if (transport.addressOf(to).isPresent()) {
+      world.sent(host, to, message);
+      transport.send(to, message, false);
     }
   }
 
   @Override
   public void reach(Map<NodeId, PeerAddress> hosts) {
-    reached = hosts.keySet();
+    transport.reach(hosts);
   }
 
   @Override

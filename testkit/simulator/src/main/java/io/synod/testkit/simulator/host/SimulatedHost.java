@@ -1,11 +1,14 @@
 package io.synod.testkit.simulator.host;
 
+import io.synod.api.model.ClusterId;
+import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
 import io.synod.api.transport.PeerAddress;
 import io.synod.host.ReplicaPlan;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.NodeProcess;
 import io.synod.testkit.simulator.Variant;
+import io.synod.testkit.simulator.network.SimulatedTransport;
 import io.synod.testkit.simulator.node.SimulatedMachine;
 import io.synod.testkit.simulator.node.StopReason;
 import io.synod.testkit.simulator.world.EventSimulator;
@@ -54,6 +57,15 @@ final class SimulatedHost extends SimulatedMachine {
     this.founders = founders;
     this.disk = new HostDisk(world, id().name());
     this.random = world.simulator.stream("host " + id());
+    listen().close();
+  }
+
+  /** Hosts name their store and their cluster in heartbeats, and a new one introduces itself. */
+  SimulatedTransport listen() {
+    SimulatedTransport transport = new SimulatedTransport(
+        world.network, index(), id(), Incarnation.FIRST_STORE, () -> ClusterId.NONE);
+    transport.listenToAll(true);
+    return transport;
   }
 
   /** Does nothing if it runs. */

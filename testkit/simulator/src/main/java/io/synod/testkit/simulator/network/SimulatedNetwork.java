@@ -3,6 +3,7 @@ package io.synod.testkit.simulator.network;
 import io.synod.api.message.BroadcastMessage.SnapshotChunk;
 import io.synod.api.message.Labeled;
 import io.synod.api.message.Message;
+import io.synod.api.model.NodeId;
 import io.synod.api.transport.MessageCodec;
 import io.synod.testkit.simulator.MessageChange;
 import io.synod.testkit.simulator.world.EventSimulator;
@@ -31,6 +32,7 @@ public final class SimulatedNetwork {
   private final DelayedDuplicates copies;
   private final LinkQueues queues;
   private final Refusals refusals;
+  private final Addresses addresses = new Addresses();
   private final long[][] lastArrival;
   private final long[][] payload;
   private final Set<List<Object>> chunks = new HashSet<>();
@@ -45,6 +47,11 @@ public final class SimulatedNetwork {
   public interface Receiver {
     /** Bytes from {@code from} have arrived at {@code to}. */
     void arrived(int from, int to, byte[] bytes);
+
+    /** Bytes from a process of another cluster have arrived. */
+    default void arrivedFromOutside(NodeId from, int to, byte[] bytes) {
+      throw new UnsupportedOperationException("no other cluster reaches this one");
+    }
 
     /** A part of a message has arrived. */
     default void partArrived(int from, int to) {}
@@ -76,6 +83,20 @@ public final class SimulatedNetwork {
     this.refusals = new Refusals(simulator, faults, receiver);
     this.lastArrival = new long[nodes][nodes];
     this.payload = new long[nodes][nodes];
+  }
+
+  public Addresses addresses() {
+    return addresses;
+  }
+
+  boolean isCut(int from, int to) {
+    return faults.cut(from, to);
+  }
+
+  /** Links between clusters have no faults. */
+  void sendFromOutside(NodeId from, int to, Message message) {
+    byte[] bytes = encode(message);
+    simulator.after(EventSimulator.MILLI, () -> receiver.arrivedFromOutside(from, to, bytes));
   }
 
   public void send(int from, int to, Message message) {

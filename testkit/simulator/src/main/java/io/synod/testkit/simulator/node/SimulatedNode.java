@@ -14,6 +14,7 @@ import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.MessageCodec;
+import io.synod.node.NodeCore;
 import io.synod.node.store.StoreRefusedException;
 import io.synod.replication.apply.ApplyFailedException;
 import io.synod.replication.limits.ReplicationSettings;
@@ -31,7 +32,9 @@ import io.synod.testkit.simulator.disk.SimulatedDisk;
 import io.synod.testkit.simulator.machine.BrokenCommand;
 import io.synod.testkit.simulator.machine.CheckedStateMachine;
 import io.synod.testkit.simulator.machine.MachineWithFiles;
+import io.synod.testkit.simulator.network.Addresses;
 import io.synod.testkit.simulator.network.SimulatedNetwork;
+import io.synod.testkit.simulator.network.SimulatedTransport;
 import io.synod.testkit.simulator.world.CrashSignal;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
@@ -41,6 +44,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * One node with all its restarts. A turn consists of one event, messages of the node to itself
@@ -61,6 +65,7 @@ public final class SimulatedNode extends SimulatedMachine
   private final SeededRandom pace;
   private SimulatedEffects effects;
   private NodeProcess process;
+  private SimulatedTransport transport;
   private PassiveAcceptorDriver passiveDriver;
   private CheckedStateMachine machine;
   private SnapshotDriver snapshots;
@@ -87,6 +92,8 @@ public final class SimulatedNode extends SimulatedMachine
     this.observer = spec.observer();
     this.pace = simulator.stream("pace " + id());
     this.loop = new NodeLoop(simulator, pace, this::turn);
+    listen();
+    transport.close();
   }
 
   /** From the next start on, the state is on disk. */
@@ -176,7 +183,8 @@ public final class SimulatedNode extends SimulatedMachine
     } catch (IOException e) {
       unopened = Optional.of(e);
     }
-    process = (other == null ? spec.processes() : other.processes()).create(inputs);
+    listen();
+    process = create(other == null ? spec.processes() : other.processes(), inputs);
     openClientPort();
     effects.crashAfter(startStepsToCrash, FaultKind.CRASH_AT_START);
     startStepsToCrash = -1;
@@ -198,6 +206,28 @@ public final class SimulatedNode extends SimulatedMachine
   /** Empty if it is down, or has no log. */
   public Optional<ClientPort> clientPort() {
     return clientPort.filter(port -> up());
+  }
+
+  private void listen() {
+    transport = new SimulatedTransport(network, index(), id(), disk.incarnation(),
+        () -> process.cluster());
+  }
+
+  private NodeProcess create(NodeProcess.Factory factory, NodeInputs inputs) {
+    if (factory instanceof SimulatedReplica.Composer composer) {
+      return composer.create(inputs, transport);
+    }
+    transport.reach(spec.ids().stream().collect(Collectors.toMap(peer -> peer, Addresses::of)));
+    return factory.create(inputs);
+  }
+
+  /** That of the current run of a node with a log. */
+  public NodeCore core() {
+    return ((SimulatedReplica.Altered) process).replica().core();
+  }
+
+  public SimulatedTransport transport() {
+    return transport;
   }
 
   private void takePart(boolean fresh) {
@@ -282,6 +312,7 @@ public final class SimulatedNode extends SimulatedMachine
   protected void powerOff() {
     simulator.trace(TraceHash.mix(index(), simulator.now()));
     process = null;
+    transport.close();
     loop.clear();
     clientPort.ifPresent(ClientPort::end);
     snapshotStepsToCrash = -1;
@@ -362,6 +393,12 @@ public final class SimulatedNode extends SimulatedMachine
       return;
     }
     event(() -> take(from, Labeled.receivedBy(process.cluster(), network.decode(bytes))));
+  }
+
+  /** The oracles of this cluster must not take these bytes for those of a peer. */
+  public void arrivedFromOutside(NodeId from, byte[] bytes) {
+    event(() ->
+        process.onMessage(from, Labeled.receivedBy(process.cluster(), network.decode(bytes))));
   }
 
   /** A part of a message of that peer has arrived. */
@@ -453,9 +490,8 @@ public final class SimulatedNode extends SimulatedMachine
 
   @Override
   public void leave(NodeId to, Message message) {
-    int target = spec.ids().indexOf(to);
-    if (target >= 0) {
-      network.send(index(), target, Labeled.sentBy(process.cluster(), message));
+    if (spec.ids().contains(to) || transport.addressOf(to).isPresent()) {
+      transmit(to, message, false);
     } else {
       PassiveProxies.send(passiveDriver, to, message);
     }
@@ -463,8 +499,14 @@ public final class SimulatedNode extends SimulatedMachine
 
   @Override
   public void leaveAhead(NodeId to, Message message) {
-    network.send(
-        index(), spec.ids().indexOf(to), Labeled.sentBy(process.cluster(), message), true);
+    transmit(to, message, true);
+  }
+
+  private void transmit(NodeId to, Message message, boolean ahead) {
+    boolean wanted = !(process instanceof SimulatedReplica.Altered) || core().peers().sendsTo(to);
+    if (!(wanted && transport.send(to, message, ahead)) && spec.ids().contains(to)) {
+      simulator.observer().lost(index(), spec.ids().indexOf(to), message, "no connection");
+    }
   }
 
   private void timerFired(Runnable timer) {

@@ -60,18 +60,25 @@ public final class SimulatedReplica implements NodeProcess {
     if (VariantTraits.of(variant).sharesMemory()) {
       return SimulatedAbdNode.factory(variant, alteration);
     }
-    return new Factory() {
-      @Override
-      public boolean stable() {
-        return variant.register().stable();
-      }
+    return new Composer(variant, alteration);
+  }
 
-      @Override
-      public NodeProcess create(NodeInputs world) {
-        AlteredParts parts = AlteredParts.of(variant, world, alteration).observed();
-        return new Altered(parts, of(variant, parts, PeerNetwork.BY_ID));
-      }
-    };
+  /** Creates nodes with a log, which can be given a network. */
+  record Composer(Variant variant, Alteration alteration) implements Factory {
+    @Override
+    public boolean stable() {
+      return variant.register().stable();
+    }
+
+    @Override
+    public NodeProcess create(NodeInputs world) {
+      return create(world, PeerNetwork.BY_ID);
+    }
+
+    NodeProcess create(NodeInputs world, PeerNetwork network) {
+      AlteredParts parts = AlteredParts.of(variant, world, alteration).observed();
+      return new Altered(parts, of(variant, parts, network));
+    }
   }
 
   /** The node inside the wrappers of these parts. A replica in a host has no passive acceptors. */

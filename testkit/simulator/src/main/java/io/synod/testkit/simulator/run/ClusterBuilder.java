@@ -84,6 +84,11 @@ public final class ClusterBuilder {
           }
 
           @Override
+          public void arrivedFromOutside(NodeId from, int to, byte[] bytes) {
+            nodes.get(to).arrivedFromOutside(from, bytes);
+          }
+
+          @Override
           public void partArrived(int from, int to) {
             nodes.get(to).partArrived(ids.get(from));
           }

@@ -1,0 +1,71 @@
+package io.synod.testkit.simulator.network;
+
+import io.synod.api.model.NodeId;
+import io.synod.api.transport.PeerAddress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * Who listens at which address, as the machines of one cluster see it. An address may lead to a
+ * machine of another cluster.
+ */
+public final class Addresses {
+  private final Map<PeerAddress, SimulatedTransport> own = new HashMap<>();
+  private final Map<PeerAddress, Supplier<SimulatedTransport>> foreign = new HashMap<>();
+  private String cluster = "synod";
+  private boolean comparesIds = true;
+  private Duration timeToBeCalled = Duration.ZERO;
+
+  /** Where the machine of that name listens. */
+  public static PeerAddress of(NodeId machine) {
+    return new PeerAddress(machine.name(), 1);
+  }
+
+  /** The name of the cluster, for processes that start from now on. */
+  public void cluster(String name) {
+    cluster = name;
+  }
+
+  String cluster() {
+    return cluster;
+  }
+
+  void bind(PeerAddress address, SimulatedTransport listener) {
+    own.put(address, listener);
+  }
+
+  /** The last process that has listened there; null if there was none. */
+  SimulatedTransport listenerAt(PeerAddress address) {
+    return foreign.containsKey(address) ? foreign.get(address).get() : own.get(address);
+  }
+
+  /** From now on, that address leads to that machine of the other cluster. */
+  public void lead(PeerAddress address, Addresses other, NodeId machine) {
+    foreign.put(address, () -> other.own.get(of(machine)));
+  }
+
+  /** No address leads to another cluster any more. */
+  public void separate() {
+    foreign.clear();
+  }
+
+  /** The handshake of {@code netty} has the cluster id; other transports leave it to the node. */
+  public void compareIds(boolean compare) {
+    comparesIds = compare;
+  }
+
+  boolean comparesIds() {
+    return comparesIds;
+  }
+
+  /** How long empty nodes that start from now on listen before they found a cluster. */
+  public void timeToBeCalled(Duration time) {
+    timeToBeCalled = time;
+  }
+
+  public Duration timeToBeCalled() {
+    return timeToBeCalled;
+  }
+}
