@@ -79,7 +79,7 @@ final class Phase2 {
   private final Set<NodeId> spared = new TreeSet<>();
   private final boolean hasAuxiliaryProcess;
   /** The requests for a confirmation that no quorum has answered; only the last one of a turn. */
-  private final ArrayDeque<Long> confirms = new ArrayDeque<>();
+  private final ArrayDeque<Confirm> confirms = new ArrayDeque<>();
   private boolean mustAskConfirm;
   private Set<NodeId> suspected = new TreeSet<>();
   /** How often these requests were repeated since a quorum has answered one. */
@@ -103,6 +103,9 @@ final class Phase2 {
   record BallotStart(
       StartBallot startBallot, boolean opens, boolean confirmedByWriteQuorum,
       Set<NodeId> reserve, Set<NodeId> withoutVote) {}
+
+  /** Each request has its own time: the echo of an earlier probe does not show that it is lost. */
+  private record Confirm(long round, long askedNanos) {}
 
   Phase2(
       BallotStart ballotStart, NodeContext context, QuorumSystem quorums,
@@ -442,24 +445,30 @@ final class Phase2 {
     if (mustAskConfirm) {
       confirms.removeLast(); // one message of this turn is enough for both
     }
-    confirms.add(request);
+    confirms.add(new Confirm(request, clock.nanos()));
     mustAskConfirm = true;
   }
 
   /** Repeats the request if an answer may have been lost; called by the register's timer. */
-  void remind(long askedNanos) {
-    if (!confirms.isEmpty() && !mustAskConfirm) {
+  void remind() {
+    if (confirms.isEmpty()) {
+      return;
+    }
+    if (!mustAskConfirm) {
       askConfirm();
     }
-    if (!confirms.isEmpty() && !isConfirmUnderWay(askedNanos)
-        && ++unconfirmed == AcceptorProgress.SILENT) {
-      onSilent(); // without writes, nothing else would call the acceptors in reserve
+    if (!isUnderWay(confirms.getFirst())) {
+      // From now on the copy counts, which may have to wait behind a large value.
+      confirms.addFirst(new Confirm(confirms.removeFirst().round(), clock.nanos()));
+      if (++unconfirmed == AcceptorProgress.SILENT) {
+        onSilent(); // without writes, nothing else would call the acceptors in reserve
+      }
     }
   }
 
-  private boolean isConfirmUnderWay(long askedNanos) {
-    return acceptorsWhere(stream -> stream.confirmed() < confirms.getFirst()).stream()
-        .allMatch(id -> effects.links().isUnderWay(id, askedNanos));
+  private boolean isUnderWay(Confirm request) {
+    return acceptorsWhere(stream -> stream.confirmed() < request.round()).stream()
+        .allMatch(id -> effects.links().isUnderWay(id, request.askedNanos()));
   }
 
   boolean confirming() {
@@ -467,14 +476,14 @@ final class Phase2 {
   }
 
   private void askConfirm() {
-    ConfirmLeadership request = new ConfirmLeadership(ballot(), confirms.getLast());
+    ConfirmLeadership request = new ConfirmLeadership(ballot(), confirms.getLast().round());
     acceptors.keySet().forEach(acceptor -> effects.sendNow(acceptor, request));
   }
 
   private void completeConfirms() {
-    while (!confirms.isEmpty() && confirmedByQuorum(confirms.getFirst())) {
+    while (!confirms.isEmpty() && confirmedByQuorum(confirms.getFirst().round())) {
       unconfirmed = 0;
-      events.accept(new RegisterEvent.LeadershipConfirmed(confirms.removeFirst()));
+      events.accept(new RegisterEvent.LeadershipConfirmed(confirms.removeFirst().round()));
     }
   }
 

@@ -69,8 +69,6 @@ public final class QuorumRegister implements RoundBasedRegister {
 
   /** When they were called. */
   private long calledNanos;
-  /** Since when a confirmation of the ballot is missing. */
-  private long confirmAskedNanos;
   private Consumer<RegisterEvent> events = event -> {};
   private Phase1 reading;
   /** The last ballot of this proposer that this node's own acceptor has promised. */
@@ -268,9 +266,6 @@ public final class QuorumRegister implements RoundBasedRegister {
 
   @Override
   public void confirm(long request) {
-    if (!writing.confirming()) {
-      confirmAskedNanos = context.clock().nanos();
-    }
     reminder.start();
     writing.confirm(request);
   }
@@ -384,7 +379,7 @@ public final class QuorumRegister implements RoundBasedRegister {
       callReserveIf(reading.called());
       reading.ask();
     } else if (writing != null) {
-      writing.remind(confirmAskedNanos);
+      writing.remind();
     }
   }
 }
