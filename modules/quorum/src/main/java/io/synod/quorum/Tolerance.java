@@ -35,10 +35,24 @@ public record Tolerance(Optional<NodeId> fixedLeader, boolean leaderLease, boole
       return quorums.acceptors();
     }
     List<NodeId> voters = ToleratedFailures.smallestLoss(quorums, new TreeSet<>());
-    List<NodeId> leaders = configuration.ids().stream().filter(configuration::mayLead).toList();
-    int needed = leaderLease && !configuration.passive().isEmpty()
-        ? (leaders.size() + 1) / 2 : leaders.size();
-    return needed < voters.size() ? leaders.subList(0, needed) : voters;
+    int needed = fatalLossOfLeaders(configuration);
+    return needed < voters.size() ? leaders(configuration).subList(0, needed) : voters;
+  }
+
+  private static List<NodeId> leaders(Configuration configuration) {
+    return configuration.ids().stream().filter(configuration::mayLead).toList();
+  }
+
+  private int fatalLossOfLeaders(Configuration configuration) {
+    int all = leaders(configuration).size();
+    return leaderLease && !configuration.passive().isEmpty() ? (all + 1) / 2 : all;
+  }
+
+  /** Whether this configuration has its quorums and enough processes without exactly these. */
+  public boolean survives(Configuration configuration, QuorumSystem quorums, Set<NodeId> failed) {
+    return ToleratedFailures.tolerates(quorums, failed) >= 0
+        && failed.stream().filter(configuration::mayLead).count()
+            < fatalLossOfLeaders(configuration);
   }
 
   /** Whether fewer members that vote or may lead have failed than the smallest loss has. */

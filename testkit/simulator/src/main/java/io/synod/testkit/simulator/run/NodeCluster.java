@@ -138,6 +138,9 @@ public final class NodeCluster implements Subject {
     if (VariantTraits.of(variant).mayHaveOneLeft()) {
       faults.budget().onlyWhile(parts::tolerates);
       faults.budget().votesAgain(this::isReplaced);
+    } else if (nodes.stream().anyMatch(node -> !parts.goesOnWithout(Set.of(node.id())))) {
+      // Drawn configurations survive one loss, but the size or the quorums of the first may not.
+      faults.budget().onlyWhile(parts::goesOnWithout);
     }
   }
 
@@ -156,13 +159,8 @@ public final class NodeCluster implements Subject {
   private FaultBudget budget(Configuration initial, int size) {
     boolean changes = options.reconfigure() || VariantTraits.of(variant).hasPassive()
         || VariantTraits.of(variant).mayHaveOneLeft();
-    // Quorums that a user has chosen may need every acceptor.
-    boolean fragile = !VariantTraits.of(variant).mayHaveOneLeft()
-    && !VariantTraits.of(variant).countsCrashes()
-        && !variant.quorum().name().equals("majority")
-        && ToleratedFailures.tolerates(variant.quorums(initial), Set.of()) == 0;
     QuorumSystem quorums =
-        changes ? new AllBut(ClusterBuilder.ids(size), fragile ? 0 : 1) : variant.quorums(initial);
+        changes ? new AllBut(ClusterBuilder.ids(size), 1) : variant.quorums(initial);
     FaultBudget budget = new FaultBudget(
         variant.election().fixedLeader(variant.settings())
             .<QuorumSystem>map(leader -> new QuorumsContaining(quorums, leader)).orElse(quorums),

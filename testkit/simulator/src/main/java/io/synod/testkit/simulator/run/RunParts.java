@@ -41,4 +41,13 @@ record RunParts(
   boolean tolerates(Set<NodeId> failed) {
     return eras.without(failed).stream().allMatch(each -> tolerates(each, failed));
   }
+
+  /**
+   * Whether quorums and a leader are left without exactly these nodes, in every configuration that
+   * the cluster may need. {@link #tolerates} promises nothing beside a single passive acceptor.
+   */
+  boolean goesOnWithout(Set<NodeId> lost) {
+    return eras.without(lost).stream().allMatch(each ->
+        VariantTraits.of(variant).tolerance(each).survives(each, variant.quorums(each), lost));
+  }
 }
