@@ -246,7 +246,7 @@ public final class CommandSkipper {
       drop(position, "the log ends before " + position);
     } else if (request.inLog && nanos >= REPORTED_ENTRY_NANOS) {
       drop(position, "the log does not say to skip " + position);
-    } else {
+    } else if (reached || members.get().contains(context.self())) { // an auxiliary gets no log
       boolean all = true;
       for (NodeId member : members.get()) {
         if (!member.equals(context.self()) && !request.wait.contains(member)) {

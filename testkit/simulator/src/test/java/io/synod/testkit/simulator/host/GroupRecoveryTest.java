@@ -9,6 +9,7 @@ import io.synod.host.HostContext;
 import io.synod.testkit.decorator.ForwardingEnvironment;
 import io.synod.testkit.simulator.Alteration;
 import io.synod.testkit.simulator.world.EventSimulator;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,25 @@ class GroupRecoveryTest {
     hosts.run(15);
     assertThat(hosts.log).anyMatch(line -> line.contains("Its host deletes it"))
         .noneMatch(line -> line.contains("Switch it off") || line.contains("synod members add"));
+  }
+
+  @Test
+  void aGroupRestsAlthoughItsAuxiliaryIsToldToSkipACommand() {
+    ScriptedHosts hosts = new ScriptedHosts("cheap-paxos", Alteration.NONE);
+    hosts.create();
+    hosts.replica(0).submitBroken();
+    hosts.run(15);
+    String command = hosts.host(0).failedAt();
+    assertThat(command).startsWith("g@");
+
+    for (int position = 0; position < 3; position++) {
+      hosts.host(position).skip(List.of(command));
+      hosts.restart(hosts.host(position));
+    }
+    hosts.run(15);
+    hosts.restart(hosts.host(2));
+
+    assertThat(hosts.finish()).isEmpty();
   }
 
   private static void restoreWhileIdle(
