@@ -34,6 +34,7 @@ class HostSimulationTest {
       incarnation-of-host       crash-at-start      1  1 OneHistory
       founder-returns           none                5  1 OneHistory
       old-host-goes-on          old-copy           15  1 OldHostStops
+      skip-in-every-group       broken-command     10  1 ReplicaDeterminism
       missing-removes           none                1  1 Invariant
       removed-while-running     none                5  1 StoppedBeforeRemoval
       retired-at-once           none                5  1 NeededCopyKept

@@ -26,11 +26,13 @@ final class Campaign {
   private final List<Simulation> variants;
   private final SeedRange seeds;
   private final boolean keepGoing;
-  private final CampaignTotals campaignTotals = new CampaignTotals();
+  private final CampaignTotals campaignTotals;
   private final Deque<Future<FinishedRun>> underWay = new ArrayDeque<>();
   private final long began = System.nanoTime();
 
-  Campaign(List<Simulation> variants, SeedRange seeds, boolean keepGoing) {
+  Campaign(List<Simulation> variants, SeedRange seeds, boolean keepGoing,
+      CampaignTotals campaignTotals) {
+    this.campaignTotals = campaignTotals;
     this.variants = variants;
     this.seeds = seeds;
     this.keepGoing = keepGoing;

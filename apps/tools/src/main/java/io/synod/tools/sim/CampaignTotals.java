@@ -4,13 +4,17 @@ import io.synod.server.cli.JsonLine;
 import io.synod.server.cli.Table;
 import io.synod.testkit.oracle.Exemption;
 import io.synod.testkit.simulator.FaultKind;
+import io.synod.testkit.simulator.MissedFaults;
+import io.synod.testkit.simulator.Scenario;
 import io.synod.testkit.simulator.SimulationReport;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Sums over all runs, in total and by variant. One thread adds the runs, in the order of seeds. */
@@ -20,14 +24,24 @@ final class CampaignTotals {
 
   private final Map<String, Sum> variants = new LinkedHashMap<>();
   private final Sum all = new Sum();
+  private final MissedFaults missed;
   private double wallSeconds;
   private final List<Map<String, Object>> failing = new ArrayList<>();
   private FinishedRun first;
   private FinishedRun firstFailing;
 
+  CampaignTotals(Scenario asked) {
+    this.missed = new MissedFaults(asked);
+  }
+
+  MissedFaults missed() {
+    return missed;
+  }
+
   void add(FinishedRun run) {
     SimulationReport report = run.report();
     all.add(run);
+    missed.add(report.variant(), report);
     first = first == null ? run : first;
     variants.computeIfAbsent(report.variant(), v -> new Sum()).add(run);
     if (report.firstViolation().isPresent()) {
@@ -87,12 +101,28 @@ final class CampaignTotals {
     if (!happened.isEmpty()) {
       print(out, "fault that happened", happened);
     }
+    printImpossible(out);
     print(out, "exemption of an oracle", all.exemptions);
   }
 
-  private static void print(PrintWriter out, String what, Map<String, Tally> tallies) {
-    Table table = new Table(what, "runs", "times");
-    tallies.forEach((name, tally) -> table.row(name, tally.runs, tally.times));
+  /** One line for each reason. */
+  private void printImpossible(PrintWriter out) {
+    Map<String, List<String>> variantsByLine = new LinkedHashMap<>();
+    missed.impossible().forEach((variant, reasons) -> reasons.keySet().stream()
+        .collect(Collectors.groupingBy(reasons::get, LinkedHashMap::new, Collectors.joining(", ")))
+        .forEach((why, kinds) -> variantsByLine
+            .computeIfAbsent(kinds + " (" + why + ")", first -> new ArrayList<>()).add(variant)));
+    if (!variantsByLine.isEmpty()) {
+      out.println();
+    }
+    variantsByLine.forEach(
+        (line, names) -> out.println("cannot apply to " + String.join(", ", names) + ": " + line));
+  }
+
+  private void print(PrintWriter out, String what, Map<String, Tally> tallies) {
+    Table table = new Table(what, "runs", "times", "% of runs");
+    tallies.forEach((name, tally) -> table.row(name, tally.runs, tally.times,
+        String.format(Locale.ROOT, "%.1f", percent(tally))));
     out.println();
     table.print(out);
   }
@@ -122,6 +152,7 @@ final class CampaignTotals {
         .put("violations", all.violations)
         .put("notFullyChecked", all.notFullyChecked)
         .put("faults", fields(all.faults))
+        .put("impossibleFaults", missed.impossible())
         .put("exemptions", fields(all.exemptions))
         .put("firstFailingSeed", failing == null ? null : failing.seed())
         .put("firstFailingVariant", failing == null ? null : failing.variant())
@@ -145,10 +176,15 @@ final class CampaignTotals {
     return line.put("variants", byVariant);
   }
 
-  private static Map<String, Object> fields(Map<String, Tally> tallies) {
+  private double percent(Tally tally) {
+    return Math.round(1000.0 * tally.runs / Math.max(1, all.seeds)) / 10.0;
+  }
+
+  private Map<String, Object> fields(Map<String, Tally> tallies) {
     Map<String, Object> fields = new LinkedHashMap<>();
     tallies.forEach((name, tally) ->
-        fields.put(name, new TreeMap<>(Map.of("runs", tally.runs, "times", tally.times))));
+        fields.put(name, new TreeMap<>(
+            Map.of("runs", tally.runs, "times", tally.times, "percentOfRuns", percent(tally)))));
     return fields;
   }
 

@@ -8,6 +8,7 @@ import io.synod.testkit.simulator.Scenario;
 import io.synod.testkit.simulator.SimulationReport;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Describes a failing run: the seed, the violated property, the two facts that contradict each
@@ -23,20 +24,19 @@ record FailureReport(SimulationReport report, String replay, Shrunk shrunk, Stri
    * Searches for a smaller run that also fails.
    *
    * @param budget the most runs for the search; 0 skips it
-   * @param more further options of the failing run, each after a space
+   * @param command gives the command that runs the failing seed with a scenario
    */
-  static FailureReport of(FinishedRun failing, int budget, String more, Progress progress) {
+  static FailureReport of(
+      FinishedRun failing, int budget, Function<Scenario, String> command, Progress progress) {
     SimulationReport report = failing.report();
-    String command =
-        "synod sim --variant " + word(report.variant()) + " --seed " + report.seed() + more + " ";
     Scenario scenario = failing.simulation().scenario();
     if (budget == 0) {
-      return new FailureReport(report, command + scenario.options(), null, null);
+      return new FailureReport(report, command.apply(scenario), null, null);
     }
     progress.show("seed " + report.seed() + " fails; searching for a smaller run that fails");
     Shrunk shrunk = new Shrinker(failing.simulation(), budget).shrink();
     return new FailureReport(
-        report, command + scenario.options(), shrunk, command + shrunk.scenario().options());
+        report, command.apply(scenario), shrunk, command.apply(shrunk.scenario()));
   }
 
   /** A text as one word for a shell. */
@@ -53,7 +53,7 @@ record FailureReport(SimulationReport report, String replay, Shrunk shrunk, Stri
           + (shrunk.minimal() ? "" : " (the budget of --shrink-runs is used up)") + ":");
       out.println(shrunk.report());
       out.println("replay: " + shrunkReplay);
-      if (!shrunkReplay.contains(" --config ") && !shrunkReplay.contains("'")
+      if (!shrunkReplay.matches(".* --(config|hosts|mix) .*") && !shrunkReplay.contains("'")
           && !VariantText.mayHavePath(report.variant())) {
         out.println("change its messages: run synod play, and open its page " + address());
       }

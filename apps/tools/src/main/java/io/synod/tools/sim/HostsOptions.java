@@ -23,9 +23,9 @@ import picocli.CommandLine.Spec;
 
 /** The options for runs of hosts with many groups. */
 final class HostsOptions {
-  /** These describe a cluster of nodes, or need its trace. */
+  /** These describe a cluster of nodes. */
   private static final List<String> ONLY_FOR_NODES = List.of("--nodes", "--election", "--config",
-      "-D", "--reconfigure", "--change-variant", "--state-on-disk", "--trace", "--diagram");
+      "-D", "--reconfigure", "--change-variant", "--state-on-disk");
 
   private static final List<Integer> SIZES = List.of(3, 10, 30, 100);
   private static final int GROUPS_PER_HOST = 2;
@@ -41,6 +41,10 @@ final class HostsOptions {
       description = "the number of groups in these hosts (default: 4)")
   private Integer groups;
 
+  @Option(names = "--group", paramLabel = "NAME", description = "the group that --trace and"
+      + " --diagram show (default: the one that fails, or else g1)")
+  private String group;
+
   @Option(names = "--log", description = "prints the faults of one seed, the requests of its"
       + " operator, and what its hosts log")
   private boolean log;
@@ -53,6 +57,8 @@ final class HostsOptions {
   boolean given() {
     if (hosts == null && (groups != null || log || growth)) {
       throw CommandFailedException.usage("--groups, --log and --growth need --hosts N");
+    } else if (group != null && (hosts == null || !isGiven("--trace") && !isGiven("--diagram"))) {
+      throw CommandFailedException.usage("--group needs --hosts N, and --trace or --diagram");
     } else if (log && isGiven("--seeds")) {
       throw CommandFailedException.usage("--log prints one run: give --seed instead of --seeds");
     }
@@ -82,16 +88,28 @@ final class HostsOptions {
 
   private Simulation simulation(
       Optional<String> variants, int size, int number, Alteration alteration) {
-    PrintWriter out = spec.commandLine().getOut();
     List<String> names = VariantText.list(variants.orElse(HostOptions.USUAL_VARIANTS)).stream()
         .map(name -> ConfigurationOptions.spelled(name.trim())).toList();
     return HostSimulations.of(new HostOptions(size, number, HostSimulations.variants(names),
-        alteration, log ? Optional.of(out::println) : Optional.empty()));
+        alteration, log ? Optional.of(this::print) : Optional.empty(), Optional.ofNullable(group)));
   }
 
-  /** What a replay needs, after a space. */
-  String replay() {
-    return hosts == null ? "" : " --hosts " + hosts + (groups == null ? "" : " --groups " + groups);
+  private void print(String line) {
+    if (log) {
+      spec.commandLine().getOut().println(line);
+    }
+  }
+
+  /** The runs that shrink or draw the first one print nothing. */
+  void endLog() {
+    log = false;
+  }
+
+  /** The options for a replay of that scenario, whose nodes may be hosts. */
+  String replay(Scenario scenario) {
+    return hosts == null ? scenario.options()
+        : "--hosts " + (scenario.nodes() == 0 ? hosts : scenario.nodes())
+            + (groups == null ? "" : " --groups " + groups) + " " + scenario.nodes(0).options();
   }
 
   /** Refuses with an IllegalArgumentException. */

@@ -19,8 +19,8 @@ final class ScenarioOptions {
 
   @Option(names = "--faults", paramLabel = "LIST", defaultValue = "all",
       completionCandidates = Kinds.class,
-      description = {"all, none, or names separated by commas; each seed uses about half of them"
-          + " (default: all)",
+      description = {"all, none, or names separated by commas; each seed uses all of up to eight,"
+          + " and otherwise about half (default: all)",
           "names: ${COMPLETION-CANDIDATES}"})
   private String faults;
 
@@ -81,7 +81,7 @@ final class ScenarioOptions {
 
   private static void refuseUnknown(String name) {
     int dot = name.indexOf('.');
-    if (dot < 0 || !name.substring(dot + 1).matches("[1-9]\\d{0,8}")) {
+    if (dot < 0 || !name.substring(dot + 1).matches("0|[1-9]\\d{0,8}")) {
       throw new IllegalArgumentException(
           "expected a kind of fault and a number, such as crash.3, not '" + name + "'");
     }

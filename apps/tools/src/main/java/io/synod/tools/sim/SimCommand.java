@@ -17,6 +17,7 @@ import io.synod.testkit.simulator.Alteration;
 import io.synod.testkit.simulator.ClusterSizes;
 import io.synod.testkit.simulator.Scenario;
 import io.synod.testkit.simulator.Simulation;
+import io.synod.testkit.simulator.SimulationReport;
 import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.VariantMarks;
 import io.synod.testkit.simulator.Variants;
@@ -28,6 +29,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,6 +46,8 @@ import picocli.CommandLine.Spec;
 public final class SimCommand implements Tool {
   /** Most sabotages are found within this number of seeds. */
   private static final long SABOTAGE_SEEDS = 200;
+
+  private final List<String> warnings = new ArrayList<>();
 
   @Spec
   private CommandSpec spec;
@@ -113,13 +118,20 @@ public final class SimCommand implements Tool {
   public Integer call() throws InterruptedException {
     List<Mutant> mutants = hosts.given() ? HostMutants.all() : Mutants.all();
     if ("list".equals(sabotage)) {
+      warnOfUnused("--sabotage list",
+          Predicate.not(Set.of("--sabotage", "--hosts", "--mix", "--json")::contains));
       return MutantTable.list(mutants, spec.commandLine().getOut(), json);
     }
     diagram.check();
     SeedRange range = range();
     if ("all".equals(sabotage)) {
+      warnOfUnused("--sabotage all", Set.of("--trace", "--diagram", "--from", "--to", "--group",
+          "--keep-going", "--shrink-runs", "--growth")::contains);
       return new MutantTable(mutants, this::broken, range, json).hunt(spec.commandLine().getOut());
     } else if (hosts.wantsGrowth()) {
+      warnOfUnused("--growth", Predicate.not(
+          Set.of("--growth", "--hosts", "--groups", "--variant", "--seed", "--log", "--json")
+              ::contains));
       return growth(range);
     }
     List<Simulation> simulations = simulations();
@@ -130,7 +142,7 @@ public final class SimCommand implements Tool {
     try (InterruptHandler interruptHandler = new InterruptHandler();
         Progress progress = Progress.onTerminal(json)) {
       CampaignTotals campaignTotals =
-          new Campaign(simulations, range, keepGoing).run(progress, interruptHandler);
+          new Campaign(simulations, range, keepGoing, totals()).run(progress, interruptHandler);
       return print(campaignTotals, progress, interruptHandler);
     }
   }
@@ -235,6 +247,9 @@ public final class SimCommand implements Tool {
       throw CommandFailedException.usage(
           "abd has neither leader nor log: omit --election and --reconfigure");
     }
+    if (VariantMarks.keepsRegisters(chosen)) {
+      warnOfUnused("abd, which has no state machine", "--state-on-disk"::equals);
+    }
     ClusterSizes.require(chosen, size.nodes());
     return Simulation.of(chosen).scenario(size).reconfigure(reconfigure)
         .changeVariant(changeVariant).stateOnDisk(stateOnDisk);
@@ -256,13 +271,30 @@ public final class SimCommand implements Tool {
         .sabotage(rule.alteration());
   }
 
-  /** The options that a replay needs besides the scenario, each after a space. */
-  private String replayOptions() {
-    return configuration.replay() + hosts.replay()
+  private CampaignTotals totals() {
+    return new CampaignTotals(scenario.scenario());
+  }
+
+  /** The command that runs that seed again, with this scenario. */
+  private String replay(SimulationReport report, Scenario size) {
+    return "synod sim --variant " + FailureReport.word(report.variant())
+        + " --seed " + report.seed() + configuration.replay()
         + (election == null ? "" : " --election " + election)
         + (reconfigure ? " --reconfigure" : "") + (changeVariant ? " --change-variant" : "")
         + (stateOnDisk ? " --state-on-disk" : "")
-        + (sabotage == null ? "" : " --sabotage " + sabotage);
+        + (sabotage == null ? "" : " --sabotage " + sabotage) + " " + hosts.replay(size);
+  }
+
+  /** Scripts may pass such options, so they are not refused. */
+  private void warnOfUnused(String mode, Predicate<String> unused) {
+    spec.commandLine().getParseResult().matchedOptionsSet().stream()
+        .map(CommandLine.Model.OptionSpec::longestName).filter(unused)
+        .forEach(option -> warn(option + " has no effect with " + mode + ": omit it"));
+  }
+
+  private void warn(String line) {
+    warnings.add(line);
+    ConfigurationLoader.warn(Set.of(line), spec.commandLine().getErr());
   }
 
   private int traced(List<Simulation> simulations, SeedRange range) {
@@ -273,7 +305,7 @@ public final class SimCommand implements Tool {
     Simulation simulation = simulations.get(0).seed(range.first());
     try (Progress progress = Progress.onTerminal(json);
         InterruptHandler interruptHandler = new InterruptHandler()) {
-      CampaignTotals campaignTotals = new CampaignTotals();
+      CampaignTotals campaignTotals = totals();
       FinishedRun run = writeTrace(simulation);
       campaignTotals.add(run);
       campaignTotals.took(run.report().wallSeconds());
@@ -295,18 +327,26 @@ public final class SimCommand implements Tool {
       InterruptHandler interruptHandler) {
     PrintWriter out = spec.commandLine().getOut();
     FinishedRun failing = campaignTotals.firstFailing();
+    hosts.endLog();
     FailureReport story = failing == null ? null : FailureReport.of(failing,
-        interruptHandler.requested() || hosts.given() ? 0 : shrinkRuns, replayOptions(), progress);
+        interruptHandler.requested() ? 0 : shrinkRuns,
+            size -> replay(failing.report(), size), progress);
     progress.close();
     if (story != null) {
       story.print(out);
+    } else {
+      campaignTotals.missed().warnings().forEach(this::warn);
     }
     out.flush();
     Path drawn = null;
     try {
-      drawn = hosts.given() ? null : draw(campaignTotals, story);
+      drawn = draw(campaignTotals, story);
     } finally { // the totals are printed even if nothing can be drawn
       printTotals(campaignTotals, story, drawn);
+    }
+    if (failing == null && campaignTotals.missed().all()) {
+      throw CommandFailedException.usage("none of the faults in --faults was injected, so these"
+          + " runs say nothing about them. Follow the warnings above, or give --faults none");
     }
     return failing == null ? ExitCodes.DONE : ExitCodes.FAILED;
   }
@@ -318,7 +358,7 @@ public final class SimCommand implements Tool {
       out.println();
     }
     if (json) {
-      withStory(campaignTotals.json(), story)
+      withStory(campaignTotals.json(), story).put("warnings", warnings)
           .put("diagram", drawn == null ? null : drawn.toString()).print(out);
     } else {
       campaignTotals.printFailing(out);

@@ -63,19 +63,56 @@ class SimCommandTest {
     String campaign = "sim --sim-seconds 1 --nodes 1 --seeds 1-6 --faults slow-loop,wiped-disk";
     assertThat(run(campaign)).isZero();
     assertThat(out.toString()).containsPattern("not fully checked +0").contains("slow-loop")
-        .doesNotContain("wiped-disk")
+        .doesNotContainPattern("wiped-disk +\\d")
         .contains(Stream.of(Exemption.values()).map(Exemption::label).toList());
     assertThat(run(campaign + " --json")).isZero();
-    assertThat(lastLine().at("/faults/slow-loop/runs").asInt()).isPositive();
+    assertThat(lastLine().at("/faults/slow-loop/percentOfRuns").asInt()).isEqualTo(100);
+    assertThat(err.toString()).contains("wiped-disk cannot apply");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--hosts 3, passive-away, no passive acceptors", "--nodes 1, partition, no link",
+      "--nodes 3, passive-torn, no passive acceptors", "--variant diskless, torn-writes, on disk",
+      "--variant abd, wiped-disk, must not return", "--nodes 2, stays-down, do not survive"})
+  void aFaultThatCannotApplyIsNoSuccess(String subject, String kind, String why)
+      throws IOException {
+    assertThat(run("sim --json --sim-seconds 0.1 " + subject + " --faults " + kind)).isEqualTo(2);
+    assertThat(err.toString()).contains(kind + " cannot apply", why);
+    assertThat(lastLine().get("impossibleFaults").findValue(kind).asText()).contains(why);
   }
 
   @Test
-  void aFailingRunOfHostsPrintsTheCommandThatRepeatsIt() throws IOException {
-    assertThat(run("sim --hosts 3 --groups 2 --faults none --sabotage retired-at-once --json"))
-        .isEqualTo(1);
+  void aFaultThatWasNeverInjectedIsNoSuccess() {
+    assertThat(run("sim --sim-seconds 0.001 --faults lease-cut")).isEqualTo(2);
+    assertThat(err.toString()).contains("lease-cut was never injected");
+  }
+
+  @Test
+  void aHostNoticesItsHangingDisk() {
+    assertThat(run("sim --hosts 3 --groups 1 --sim-seconds 9 --faults hanging-disk --log"))
+        .isZero();
+    assertThat(out.toString()).contains("so the host takes no part", "the disk answers again");
+  }
+
+  @Test
+  void anOptionWithoutAnEffectIsNamed() {
+    assertThat(run(SMALL + "--variant abd --state-on-disk --only-faults crash.99")).isZero();
+    assertThat(err.toString())
+        .contains("--state-on-disk has no effect", "crash.99 was never injected");
+  }
+
+  @Test
+  void aFailingRunOfHostsIsShrunkDrawnAndRepeated() throws IOException {
+    Path page = directory.resolve("hosts.html");
+    assertThat(run("sim --hosts 4 --groups 2 --faults loss --sabotage retired-at-once --json"
+        + " --shrink-runs 6 --diagram " + page)).isEqualTo(1);
     JsonNode first = lastLine();
-    assertThat(run(first.get("replay").asText().replace("synod ", "") + " --json")).isEqualTo(1);
-    assertThat(lastLine().get("failing")).isEqualTo(first.get("failing"));
+    assertThat(page).content().contains("in the group", first.get("property").asText());
+    assertThat(first.get("shrunkReplay").asText()).contains("--faults none");
+    for (String replay : List.of("replay", "shrunkReplay")) {
+      run(first.get(replay).asText().replace("synod ", "") + " --json --shrink-runs 0");
+      assertThat(lastLine().get("failing")).isEqualTo(first.get("failing"));
+    }
   }
 
   @Test

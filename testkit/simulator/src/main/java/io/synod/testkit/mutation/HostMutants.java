@@ -4,6 +4,7 @@ import io.synod.api.message.HostMessage;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
+import io.synod.api.plugin.Settings;
 import io.synod.api.replication.ReadMode;
 import io.synod.host.HostContext;
 import io.synod.host.ReplicaPlan;
@@ -12,6 +13,7 @@ import io.synod.host.replica.HostedReplica;
 import io.synod.host.replica.Liveness;
 import io.synod.host.replica.ReplicaReport;
 import io.synod.node.peers.PeerNetwork;
+import io.synod.replication.limits.SkippedCommand;
 import io.synod.testkit.decorator.ForwardingEnvironment;
 import io.synod.testkit.decorator.ForwardingReplica;
 import io.synod.testkit.simulator.NodeParts;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Mutants of hosts and of their master. They need a run of hosts, so they have their own list. */
@@ -50,6 +53,14 @@ public final class HostMutants {
             "each new replica draws its own (C1)", environment(Inheriting::new)),
         mutant("old-host-goes-on", "only the replica that finds the old copy stops",
             "the whole host stops (C3)", environment((inner, store) -> new Hiding(inner))),
+        mutant("skip-in-every-group", "all groups of a host skip the command that stopped one",
+            "a skip names its group", new HostAlteration() {
+              @Override
+              public String skipped(Settings host, String group) {
+                return SkippedCommand.allOf(host).stream().map(skip -> skip.position().toString())
+                    .collect(Collectors.joining(","));
+              }
+            }),
         mutant("restart-impatient", "a restarted replica waits only two seconds for its peers",
             "it waits for each peer that runs (C4)", new HostAlteration() {
               @Override

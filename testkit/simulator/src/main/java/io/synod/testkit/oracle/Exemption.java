@@ -35,7 +35,7 @@ public enum Exemption {
   DISJOINT_READS,
   /** A read under a lease may be stale, because clocks exceed their bound. */
   LEASE_READ_BEYOND_DRIFT,
-  /** Two nodes may hold the leader lease, because clocks exceed their bound or members changed. */
+  /** Two nodes may hold the leader lease: clocks exceed their bound, or their eras differ. */
   LEADER_LEASE_UNCHECKED,
   /** Log time that a clock beyond its bound has lost may come back after a restart. */
   TIME_BEYOND_DRIFT,

@@ -18,6 +18,7 @@ import java.util.TreeSet;
  */
 public final class Shrinker {
   private static final int LINES = 60;
+  private static final int MOST_NODES = 9;
   private static final double SLOWEST = 1000;
 
   private final Simulation failing;
@@ -38,7 +39,9 @@ public final class Shrinker {
     report = failing.run();
     failure = Failure.of(report).orElseThrow(
         () -> new IllegalArgumentException("there is nothing to shrink: " + report));
-    scenario = failing.scenario().nodes(report.nodes()).faults(report.faults());
+    scenario = failing.scenario();
+    // With few kinds, a run adds single faults of its own unless they are named.
+    stillFails(scenario.faults(report.faults()).onlyFaults(new TreeSet<>(report.injected())));
     cutAfterViolation();
     Scenario before;
     do {
@@ -78,7 +81,8 @@ public final class Shrinker {
   }
 
   private void fewerNodes() {
-    for (int nodes = 1; nodes < scenario.nodes(); nodes++) {
+    int most = scenario.nodes() == 0 ? Math.min(report.nodes(), MOST_NODES) : scenario.nodes() - 1;
+    for (int nodes = 1; nodes <= most; nodes++) {
       try {
         if (stillFails(scenario.nodes(nodes))) {
           return;

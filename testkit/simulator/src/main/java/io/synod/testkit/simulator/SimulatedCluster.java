@@ -8,6 +8,7 @@ import io.synod.api.replication.StateMachine;
 import io.synod.node.variant.VariantResolver;
 import io.synod.node.variant.VariantText;
 import io.synod.runtime.injection.ApplicationBindings;
+import io.synod.security.SafeLog;
 import io.synod.testkit.diagram.Diagram;
 import io.synod.testkit.diagram.DiagramRange;
 import io.synod.testkit.oracle.Violation;
@@ -46,6 +47,7 @@ import java.util.random.RandomGenerator;
  * @param <M> your state machine
  */
 public final class SimulatedCluster<M extends StateMachine> {
+  private static final SafeLog LOG = SafeLog.of("io.synod.simulator");
   private static final String SEED = "seed";
 
   private final Supplier<M> machine;
@@ -171,7 +173,7 @@ public final class SimulatedCluster<M extends StateMachine> {
     return option(simulation -> simulation.seconds(seconds));
   }
 
-  /** The faults that seeds may enable; all by default. */
+  /** The faults that seeds may enable, as for {@link Simulation#faults}; all by default. */
   public SimulatedCluster<M> faults(Set<FaultKind> faults) {
     return option(simulation -> simulation.faults(faults));
   }
@@ -215,7 +217,8 @@ public final class SimulatedCluster<M extends StateMachine> {
   }
 
   /**
-   * Runs the seeds one after the other.
+   * Runs the seeds one after the other. Logs a warning for each of the given {@link #faults} that
+   * cannot apply, or has not happened.
    *
    * @throws AssertionError at the first seed that violates a property; the message contains the
    *     seed, the two facts that contradict each other, how to run this seed alone, and the path of
@@ -224,13 +227,17 @@ public final class SimulatedCluster<M extends StateMachine> {
   public void check() {
     Long only = Long.getLong(SEED);
     long to = only == null ? last : only;
+    MissedFaults missed = new MissedFaults(
+        options.apply(Simulation.of(new Variants().multiPaxos())).scenario());
     for (long seed = only == null ? first : only; seed <= to; seed++) {
       SimulationReport report = run(seed);
       if (report.firstViolation().isPresent()) {
         throw new AssertionError(message(report, report.firstViolation().get())
             + System.lineSeparator() + draw(report));
       }
+      missed.add(report.variant(), report);
     }
+    missed.warnings().forEach(LOG::warn);
   }
 
   /** Repeats the run to draw it, as a page in the directory of the build if there is one. */

@@ -4,6 +4,7 @@ import io.synod.api.transport.MessageCodec;
 import io.synod.election.lease.LeaseElectionPlugin;
 import io.synod.testkit.oracle.Observer;
 import io.synod.testkit.simulator.host.HostCluster;
+import io.synod.testkit.simulator.host.HostOptions;
 import io.synod.testkit.simulator.machine.Application;
 import io.synod.testkit.simulator.node.DiskParts;
 import io.synod.testkit.simulator.node.SimulatedReplica;
@@ -118,7 +119,11 @@ public final class Simulation {
     });
   }
 
-  /** The kinds of faults that the seed may enable. */
+  /**
+   * The kinds of faults that the seed may enable. If they are at most eight, it enables all that
+   * can apply, except that at most one fault lasts. {@link SimulationReport#impossible} has the
+   * kinds that cannot apply.
+   */
   public Simulation faults(Set<FaultKind> faults) {
     Set<FaultKind> copy = EnumSet.noneOf(FaultKind.class);
     copy.addAll(faults);
@@ -236,17 +241,22 @@ public final class Simulation {
    */
   public SimulationReport run() {
     ClusterSizes.require(options.variant, options.nodes);
+    Optional<HostOptions> hosts =
+        options.hosts.map(given -> options.nodes == 0 ? given : given.withHosts(options.nodes));
+    if (hosts.isPresent() && !options.messages.isEmpty()) {
+      throw new IllegalArgumentException("single messages can be changed only between nodes");
+    }
     try {
-      return new SimulationRun(subject()).run();
+      return new SimulationRun(subject(hosts)).run();
     } catch (RuntimeException | Error e) {
       throw new IllegalStateException("the simulator itself failed with variant "
           + options.variant.name() + ", seed " + options.seed + ": " + e.getMessage(), e);
     }
   }
 
-  private Subject subject() {
-    if (options.hosts.isPresent()) {
-      return new HostCluster(options, options.hosts.get(), Optional.empty());
+  private Subject subject(Optional<HostOptions> hosts) {
+    if (hosts.isPresent()) {
+      return HostCluster.of(options, hosts.get());
     }
     return VariantTraits.of(options.variant).sharesMemory()
         ? RegisterCluster.of(options) : new NodeCluster(options);

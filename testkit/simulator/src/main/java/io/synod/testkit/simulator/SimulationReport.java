@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The result of a run.
@@ -25,6 +26,8 @@ import java.util.TreeMap;
  * @param injected the single faults, in order: kind, dot, number within the kind. One
  *     that the variant might not have survived had no effect, and is not in {@code counts}
  * @param exemptions how often an oracle has left out a check, by the name of the reason
+ * @param impossible the allowed kinds of faults that cannot apply to this run, each with the reason
+ * @param features the names of the features that have really been used, for {@code sim --mix}
  */
 @MayGrow
 public record SimulationReport(
@@ -32,12 +35,26 @@ public record SimulationReport(
     Map<FaultKind, Long> counts, List<Violation> violations,
     double simulatedSeconds, double wallSeconds, long commands, long crashes, long partitions,
     long elections, long reconfigurations, long events, long traceHash, List<String> injected,
-    Map<String, Long> exemptions) {
+    Map<String, Long> exemptions,
+    Map<FaultKind, String> impossible, Set<String> features) {
   /** Copies the lists and the exemptions. */
   public SimulationReport {
     violations = List.copyOf(violations);
     injected = List.copyOf(injected);
     exemptions = Collections.unmodifiableMap(new TreeMap<>(exemptions));
+    impossible = Collections.unmodifiableMap(new TreeMap<>(impossible));
+    features = Collections.unmodifiableSet(new TreeSet<>(features));
+  }
+
+  /** The report of a run to which all allowed faults can apply. */
+  public SimulationReport(
+      String variant, long seed, int nodes, Set<FaultKind> faults, Map<FaultKind, Long> counts,
+      List<Violation> violations, double simulatedSeconds, double wallSeconds, long commands,
+      long crashes, long partitions, long elections, long reconfigurations, long events,
+      long traceHash, List<String> injected, Map<String, Long> exemptions) {
+    this(variant, seed, nodes, faults, counts, violations, simulatedSeconds, wallSeconds, commands,
+        crashes, partitions, elections, reconfigurations, events, traceHash, injected, exemptions,
+        Map.of(), Set.of());
   }
 
   /** The report of a run without exemptions. */
@@ -80,6 +97,7 @@ public record SimulationReport(
     String run = "variant " + variant + ", seed " + seed + ", " + nodes
         + (nodes == 1 ? " node" : " nodes") + ", faults " + counts;
     return firstViolation().map(violation -> run + ": " + violation)
-        .orElse(run + ": no violation in " + events + " events");
+        .orElse(run + ": no violation in " + events + " events"
+            + (counts.isEmpty() && !impossible.isEmpty() ? "; cannot apply: " + impossible : ""));
   }
 }

@@ -12,9 +12,12 @@ import java.util.function.Consumer;
  */
 public final class History implements Consumer<TraceEvent> {
   private static final int KEPT = 200_000;
+  /** One turn can have hundreds, which would push out their cause. */
+  private static final int VIOLATIONS = 3;
 
   private final int limit;
   private final Deque<TraceEvent> events = new ArrayDeque<>();
+  private int violations;
 
   /** Returns at most {@code limit} lines, the last ones. */
   public History(int limit) {
@@ -24,8 +27,8 @@ public final class History implements Consumer<TraceEvent> {
   /** Ignores events after the violation, which belong to the rest of the same turn. */
   @Override
   public void accept(TraceEvent event) {
-    if (events.peekLast() instanceof TraceEvent.Violated
-        && !(event instanceof TraceEvent.Violated)) {
+    violations += event instanceof TraceEvent.Violated ? 1 : 0;
+    if (violations > (event instanceof TraceEvent.Violated ? VIOLATIONS : 0)) {
       return;
     }
     if (events.size() == KEPT) {

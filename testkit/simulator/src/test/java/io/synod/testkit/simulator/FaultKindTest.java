@@ -9,11 +9,15 @@ import io.synod.api.model.NodeId;
 import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.oracle.Observer;
 import io.synod.testkit.simulator.fault.FaultGroups;
+import io.synod.testkit.simulator.host.HostOptions;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,20 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Every kind really happens in whole clusters, alone and without a violation. */
 @Tag("slow")
 class FaultKindTest {
-  private static final long SEEDS = 80;
-
-  /** Other faults that this kind needs. */
-  private static Set<FaultKind> with(FaultKind kind) {
-    Set<FaultKind> kinds = EnumSet.of(kind);
-    switch (kind) {
-      case SCATTERED_WRITES, TORN_WRITES -> kinds.addAll(
-          Set.of(FaultKind.CRASH_AT_EFFECT, FaultKind.RESTART_STORM, FaultKind.SLOW_DISK));
-      case HELD_COPIES -> kinds.add(FaultKind.CRASH_ALL);
-      case STALE_ANSWERS -> kinds.add(FaultKind.QUORUM_LOSS);
-      default -> { }
-    }
-    return kinds;
-  }
+  private static final long SEEDS = 3;
 
   /** The variant to which it can happen. */
   private static Variant variant(FaultKind kind) {
@@ -44,19 +35,34 @@ class FaultKindTest {
   }
 
   @ParameterizedTest
-  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "REPEATED_REQUESTS")
+  @EnumSource
   void eachFaultHappensWithoutAViolation(FaultKind kind) {
     long happened = 0;
     for (long seed = 1; seed <= SEEDS && happened == 0; seed++) {
       SimulationReport report = Simulation.of(variant(kind))
-          .seed(seed).seconds(4).faults(with(kind)).run();
+          .seed(seed).seconds(4).faults(Set.of(kind)).run();
       assertThat(report.violations()).as("%s", report).isEmpty();
-      assertThat(with(kind)).containsAll(report.counts().keySet());
+      assertThat(Set.of(kind)).containsAll(report.counts().keySet());
       assertThat(report.clocksWithinBound())
           .isEqualTo(!report.counts().containsKey(FaultKind.CLOCK_BEYOND));
       happened = report.counts().getOrDefault(kind, 0L);
     }
     assertThat(happened).isPositive();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void eachFaultHappensToHostsAndRegistersOrSaysWhyNot(FaultKind kind) {
+    Simulation hosts = HostSimulations.of(new HostOptions(3, 1,
+        HostSimulations.variants(List.of("multi-paxos")), Alteration.NONE, Optional.empty()));
+    for (Simulation subject : List.of(
+        hosts.seconds(8).load(1, 100), Simulation.of(new Variants().abd()).nodes(3).seconds(2))) {
+      assertThat(LongStream.rangeClosed(1, SEEDS).anyMatch(seed -> {
+        SimulationReport report = subject.seed(seed).faults(Set.of(kind)).run();
+        assertThat(report.violations()).as("%s", report).isEmpty();
+        return report.counts().containsKey(kind) != report.impossible().containsKey(kind);
+      })).as(subject.scenario().options()).isTrue();
+    }
   }
 
   /** The stores that answer as acceptors. */

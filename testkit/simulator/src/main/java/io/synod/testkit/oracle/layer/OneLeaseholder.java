@@ -18,7 +18,7 @@ import java.util.TreeSet;
 
 /**
  * Leadership by lease (Lampson): no two nodes hold the lease at the same time, while clocks stay
- * within their bound and the members stay the same. A holder says in its requests that it holds the
+ * within their bound and both know the same era. A holder says in its requests that it holds the
  * lease. If another node says so between two requests of a holder that held the lease without
  * interruption, both held it at the same time.
  */
@@ -28,6 +28,7 @@ public final class OneLeaseholder extends Oracle {
    * in the meantime.
    */
   private final Map<NodeId, Set<NodeId>> holders = new TreeMap<>();
+  private final Map<NodeId, Era> eras = new TreeMap<>();
   private boolean judges = true;
 
   /** Reports to {@code reporter}. */
@@ -55,7 +56,10 @@ public final class OneLeaseholder extends Oracle {
       meanwhile.clear();
     }
     holders.forEach((holder, others) -> {
-      if (!holder.equals(run.node())) {
+      if (!era(holder).equals(era(run.node()))) {
+        // Majorities of different members need not intersect.
+        exempted(Exemption.LEADER_LEASE_UNCHECKED);
+      } else if (!holder.equals(run.node())) {
         others.add(run.node());
       }
     });
@@ -73,23 +77,28 @@ public final class OneLeaseholder extends Oracle {
 
   @Override
   public void stopped(NodeRun run) {
+    eras.remove(run.node());
     holders.remove(run.node());
   }
 
-  /** From now on, majorities of different members may grant the lease. */
+  private Era era(NodeId node) {
+    return eras.getOrDefault(node, Era.ZERO);
+  }
+
   @Override
   public void persisted(NodeRun run, DurableRecord record) {
-    if (record instanceof DurableRecord.Activated made && !made.era().equals(Era.ZERO)) {
-      ends();
+    if (record instanceof DurableRecord.Activated made) {
+      eras.put(run.node(), made.era());
     }
   }
 
   @Override
-  public void clocksBreakBound() {
-    ends();
+  public void recovered(NodeRun run, DurableRecord record) {
+    persisted(run, record);
   }
 
-  private void ends() {
+  @Override
+  public void clocksBreakBound() {
     judges = false;
     holders.clear();
   }

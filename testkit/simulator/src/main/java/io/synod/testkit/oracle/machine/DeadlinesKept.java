@@ -76,6 +76,7 @@ public final class DeadlinesKept extends Oracle {
 
   @Override
   public void clocksBreakBound() {
+    least -= (2 * FASTER - fastest) * now.getAsLong() / NANOS; // the limit up to now stays
     fastest = 2 * FASTER;
     boundBroken = true;
   }

@@ -78,17 +78,17 @@ public final class DiskFaults {
 
   /** Whether the next force fails. */
   boolean fails(SeededRandom random) {
-    return happens(FaultKind.FAILING_DISK, failure, random);
+    return counts.happens(FaultKind.FAILING_DISK, failure, random);
   }
 
   /** Whether the next snapshot fails. */
   boolean snapshotFails(SeededRandom random) {
-    return happens(FaultKind.FAILING_SNAPSHOT, failingSnapshots, random);
+    return counts.happens(FaultKind.FAILING_SNAPSHOT, failingSnapshots, random);
   }
 
   /** How long the next force takes. */
   long force(SeededRandom random) {
-    if (happens(FaultKind.HANGING_DISK, hanging, random)) {
+    if (counts.happens(FaultKind.HANGING_DISK, hanging, random)) {
       return EventSimulator.SECOND + random.exponential(HANGING);
     }
     return latency(random);
@@ -97,15 +97,7 @@ public final class DiskFaults {
   /** The duration of an operation in the background. */
   long latency(SeededRandom random) {
     long usual = FASTEST + random.nextLong(USUAL);
-    return happens(FaultKind.SLOW_DISK, slowChance, random)
+    return counts.happens(FaultKind.SLOW_DISK, slowChance, random)
         ? usual + random.exponential(slowMean) : usual;
-  }
-
-  private boolean happens(FaultKind kind, double chance, SeededRandom random) {
-    if (!random.chance(chance)) {
-      return false;
-    }
-    counts.add(kind);
-    return true;
   }
 }

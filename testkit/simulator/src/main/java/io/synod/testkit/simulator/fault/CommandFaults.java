@@ -13,7 +13,7 @@ final class CommandFaults implements FaultInjector {
 
   @Override
   public void start(FaultKind kind) {
-    if (kind == FaultKind.BROKEN_COMMAND && context.budget().stable()) {
+    if (kind == FaultKind.BROKEN_COMMAND) {
       context.every(4 * EventSimulator.SECOND, this::submit);
     }
   }

@@ -1,8 +1,11 @@
 package io.synod.testkit.simulator.fault;
 
+import io.synod.replication.limits.ReplicationSettings;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.SimulationOptions;
+import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.VariantTraits;
+import io.synod.testkit.simulator.node.SeededSettings;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
 import java.util.Collections;
@@ -15,6 +18,11 @@ import java.util.function.Function;
 
 /** The kinds of faults that a seed turns on. It is drawn first, because settings depend on it. */
 public final class FaultChoice {
+  /** Who allows no more kinds than this wants each of them. More would hide each other. */
+  private static final int FEW = 8;
+  /** Such clocks exempt leases and log time from their oracles, so few seeds have them. */
+  private static final int CLOCK_BEYOND_ONE_IN = 20;
+
   private final EventSimulator simulator;
   private final SimulationOptions options;
   private final SeededRandom random;
@@ -37,7 +45,7 @@ public final class FaultChoice {
     options.faults()
         .forEach(kind -> obstacle.apply(kind).ifPresent(why -> impossible.put(kind, why)));
     for (FaultKind kind : FaultKind.values()) {
-      if (!exclusive.contains(kind) && isDrawn(kind) && isPossible(kind)) {
+      if (!exclusive.contains(kind) && (isDrawn(kind) || hasFew()) && isPossible(kind)) {
         on.add(kind);
       }
     }
@@ -48,6 +56,9 @@ public final class FaultChoice {
   private boolean isDrawn(FaultKind kind) {
     if (kind == FaultKind.LEASE_CUT) {
       return simulator.stream("cuts leases").nextBoolean();
+    } else if (kind == FaultKind.CLOCK_BEYOND) {
+      random.nextBoolean(); // its place among the draws of the other kinds
+      return Math.floorMod(options.seed() + 1, CLOCK_BEYOND_ONE_IN) == 0;
     } else if (kind == FaultKind.FAILING_SNAPSHOT || kind.compareTo(FaultKind.CLOCK_SET) >= 0) {
       return simulator.stream(kind.label()).nextBoolean();
     }
@@ -65,7 +76,24 @@ public final class FaultChoice {
   private Optional<FaultKind> oneOf(Set<FaultKind> kinds) {
     SeededRandom draws = simulator.stream("lasting fault");
     boolean wanted = draws.nextBoolean() || VariantTraits.of(options.variant()).mayHaveOneLeft();
-    return draws.shuffled(kinds).stream().filter(kind -> wanted && isPossible(kind)).findFirst();
+    return draws.shuffled(kinds).stream().filter(kind -> (wanted || hasFew()) && isPossible(kind))
+        .findFirst();
+  }
+
+  private boolean hasFew() {
+    return options.faults().size() <= FEW;
+  }
+
+  /** Whether the run brings that kind about if chance does not. This is its single fault 0. */
+  boolean insistsOn(FaultKind kind) {
+    return hasFew() && on.contains(kind) && options.injects(kind.label() + ".0");
+  }
+
+  /** The variant with the settings that these faults need. */
+  public Variant prepared(Variant variant) {
+    return insistsOn(FaultKind.CRASH_AT_SNAPSHOT) || insistsOn(FaultKind.FAILING_SNAPSHOT)
+        ? SeededSettings.unlessGiven(variant, ReplicationSettings.SNAPSHOT_EVERY_BYTES, 4096L)
+        : variant;
   }
 
   public Set<FaultKind> on() {

@@ -67,6 +67,13 @@ public final class FaultContext {
     return nodes.get(anyIndex());
   }
 
+  /** For a kind that shows only after a crash. */
+  void crashIfSurvived(SimulatedMachine machine) {
+    if (budget.mayCrash(machine.id())) {
+      machine.crash();
+    }
+  }
+
   /** The leader, or any node if there is none. */
   int leaderIndex() {
     for (SimulatedMachine node : nodes) {
@@ -102,6 +109,32 @@ public final class FaultContext {
   void starting(FaultKind kind) {
     starting = kind;
     simulator.restart(random, "fault " + kind);
+    if (FaultGroups.withRate().contains(kind)) {
+      insist(() -> later(1, () -> counts.demand(kind)));
+    }
+  }
+
+  /** If the user has asked for the kind that is starting, repeats this until it has happened. */
+  void insist(Runnable attempt) {
+    String name = starting.label() + ".0";
+    if (choice.insistsOn(starting)) {
+      if (!injected.contains(name)) {
+        injected.add(name);
+      }
+      insist(starting, 1, attempt);
+    }
+  }
+
+  private void insist(FaultKind kind, int number, Runnable attempt) {
+    long third = (long) (choice.options().seconds() * EventSimulator.SECOND / 3);
+    later(Math.min(spaced(EventSimulator.SECOND / 2), third + 1), () -> {
+      if (counts.of(kind) == 0) {
+        simulator.observer().fault(kind.label() + ".0");
+        simulator.restart(random, kind.label() + ".0." + number);
+        attempt.run();
+        insist(kind, number + 1, attempt);
+      }
+    });
   }
 
   /**
@@ -117,6 +150,7 @@ public final class FaultContext {
     String kind = starting.label();
     SeededRandom times = simulator.stream("times of " + kind);
     again(kind, 1, times, new Recurring(spaced(mean / 2 + times.nextLong(2 * mean)), fault));
+    insist(fault);
   }
 
   /** A time between faults, at the pace of the subject. */

@@ -27,8 +27,14 @@ final class MessageFaults implements FaultInjector {
       case LOSS -> network.loss(0.3 * random.nextDouble() * random.nextDouble());
       case DUPLICATION -> network.duplication(0.3 * random.nextDouble());
       case REORDERING -> network.reordering(0.5 * random.nextDouble());
-      case STALE_ANSWERS -> network.stale(0.05 + 0.2 * random.nextDouble());
-      case HELD_COPIES -> network.held(0.01 + 0.05 * random.nextDouble());
+      case STALE_ANSWERS -> {
+        network.stale(0.05 + 0.2 * random.nextDouble());
+        context.insist(this::changeBallot);
+      }
+      case HELD_COPIES -> {
+        network.held(0.01 + 0.05 * random.nextDouble());
+        context.insist(() -> context.crashIfSurvived(context.any()));
+      }
       case DELAYS -> context.every(3 * EventSimulator.SECOND, this::reshape);
       case BURSTS -> context.every(3 * EventSimulator.SECOND, this::burst);
       default -> { }
@@ -44,5 +50,9 @@ final class MessageFaults implements FaultInjector {
     context.count(FaultKind.BURSTS);
     network.burst(5 + random.nextInt(50));
     context.later(random.exponential(300 * EventSimulator.MILLI), () -> network.burst(1));
+  }
+
+  private void changeBallot() {
+    context.nodes().get(context.leaderIndex()).pause(context.spaced(EventSimulator.SECOND));
   }
 }

@@ -1,24 +1,55 @@
 package io.synod.testkit.simulator.fault;
 
+import io.synod.api.model.Configuration;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.SimulationOptions;
 import io.synod.testkit.simulator.VariantTraits;
 import java.util.Optional;
+import java.util.Set;
 
 /** Why a kind of fault cannot apply to a subject. Each method returns empty if it can. */
 public final class Obstacles {
   private Obstacles() {}
 
-  /** For a cluster of nodes with a log. */
-  public static Optional<String> ofNodes(FaultKind kind, SimulationOptions options) {
-    return when(FaultGroups.ofPassives().contains(kind)
-        && !VariantTraits.of(options.variant()).hasPassive(), "there are no passive acceptors")
-        .or(() -> when(FaultGroups.lasting().contains(kind) && options.script() != null,
-            "the run follows a script"));
+  /** For a cluster of nodes that begins with these members. */
+  public static Optional<String> ofNodes(
+      FaultKind kind, SimulationOptions options, Configuration initial) {
+    VariantTraits traits = VariantTraits.of(options.variant());
+    boolean stable = options.processes().apply(options.variant()).stable();
+    if (FaultGroups.ofPassives().contains(kind) && !traits.hasPassive()) {
+      return Optional.of("there are no passive acceptors; disk-paxos and witness have them");
+    } else if (FaultGroups.lasting().contains(kind) && options.script() != null) {
+      return Optional.of("the run follows a script");
+    } else if (!stable && FaultGroups.ofStores().contains(kind)) {
+      return Optional.of("the nodes keep nothing on disk; those of multi-paxos do");
+    } else if (kind == FaultKind.REPEATED_REQUESTS && options.clients() == 0) {
+      return Optional.of("there are no clients");
+    }
+    return options.reconfigure() ? Optional.empty() : ofMembers(kind, options, initial, stable);
+  }
+
+  private static Optional<String> ofMembers(
+      FaultKind kind, SimulationOptions options, Configuration members, boolean stable) {
+    VariantTraits traits = VariantTraits.of(options.variant());
+    int nodes = members.members().size() - members.passive().size();
+    if (nodes == 1 && FaultGroups.ofLinks().contains(kind)) {
+      return Optional.of("a single node has no link to another one; use more nodes");
+    } else if (kind == FaultKind.CLOCK_SET) {
+      return when(FaultTargets.Clocks.ofNodes(options, nodes, 0).wrong() == 0,
+          "only a minority of the clocks may be wrong; use three nodes or more");
+    } else if (kind == FaultKind.STAYS_CUT && traits.hasPassive() && !traits.hasWitnesses()) {
+      return Optional.of("processes that share disks or databases must hear each other");
+    }
+    boolean takesMember =
+        FaultGroups.losses().contains(kind) || !stable && FaultGroups.crashes().contains(kind);
+    return when(takesMember && members.ids().stream().noneMatch(id -> traits.tolerance(members)
+        .tolerates(members, options.variant().quorums(members), Set.of(id))),
+        "these members do not survive the loss of one; use more nodes or other quorums");
   }
 
   /** For nodes with atomic registers. */
-  public static Optional<String> ofRegisters(FaultKind kind, SimulationOptions options) {
+  public static Optional<String> ofRegisters(
+      FaultKind kind, SimulationOptions options, Configuration members) {
     return switch (kind) {
       case BIT_FLIP, SECTOR_ERROR, WIPED_DISK, OLD_COPY, BACK_EMPTY ->
           Optional.of("a node of abd that has lost its store must not return");
@@ -29,14 +60,14 @@ public final class Obstacles {
       case OTHER_SETTINGS -> Optional.of("abd has no register, election or lease to choose");
       case STAYS_DOWN, STAYS_CUT, POWER_FAILURE, OUTAGE ->
           Optional.of("its check needs a log; use crash, crash-all or partition with abd");
-      default -> ofNodes(kind, options);
+      default -> ofNodes(kind, options, members);
     };
   }
 
   /** For hosts. */
   public static Optional<String> ofHosts(FaultKind kind, SimulationOptions options) {
     return when(FaultGroups.ofPassives().contains(kind),
-        "the groups of simulated hosts have no passive acceptors");
+        "the groups of simulated hosts have no passive acceptors; simulate nodes of disk-paxos");
   }
 
   private static Optional<String> when(boolean holds, String reason) {

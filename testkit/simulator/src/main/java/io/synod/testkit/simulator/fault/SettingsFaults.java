@@ -43,7 +43,7 @@ public final class SettingsFaults implements FaultInjector {
 
   @Override
   public void start(FaultKind kind) {
-    if (kind == FaultKind.OTHER_SETTINGS && context.budget().stable()) {
+    if (kind == FaultKind.OTHER_SETTINGS) {
       context.every(2 * EventSimulator.SECOND, this::restart);
     }
   }

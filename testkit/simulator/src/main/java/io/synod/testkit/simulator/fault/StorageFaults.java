@@ -39,19 +39,17 @@ final class StorageFaults implements FaultInjector {
     this.random = context.random();
   }
 
-  /** If votes are in memory only, disk faults do not apply; but snapshots may be slow or fail. */
   @Override
   public void start(FaultKind kind) {
-    if (context.budget().stable() || kind == FaultKind.SLOW_DISK
-        || kind == FaultKind.FAILING_SNAPSHOT) {
-      startKind(kind);
-    }
-  }
-
-  private void startKind(FaultKind kind) {
     switch (kind) {
-      case SCATTERED_WRITES -> disks.scattered();
-      case TORN_WRITES -> disks.torn();
+      case SCATTERED_WRITES -> {
+        disks.scattered();
+        context.insist(this::crashWhileWriting);
+      }
+      case TORN_WRITES -> {
+        disks.torn();
+        context.insist(this::crashWhileWriting);
+      }
       case FAILING_DISK -> disks.failing(0.001 * random.nextDouble());
       case SLOW_DISK -> disks.slow(0.05 * random.nextDouble(), 200 * EventSimulator.MILLI);
       case HANGING_DISK -> disks.hanging(0.0003 * random.nextDouble());
@@ -63,6 +61,13 @@ final class StorageFaults implements FaultInjector {
       case OLD_COPY -> context.every(2 * EventSimulator.SECOND, this::copy);
       default -> { }
     }
+  }
+
+  private void crashWhileWriting() {
+    SimulatedMachine node = context.any();
+    long stall = context.spaced(EventSimulator.SECOND / 5);
+    store(node).disk().stall(stall);
+    context.later(stall - 1, () -> context.crashIfSurvived(node));
   }
 
   private void fill() {

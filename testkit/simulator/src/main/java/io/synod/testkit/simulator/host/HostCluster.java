@@ -1,10 +1,12 @@
 package io.synod.testkit.simulator.host;
 
+import io.synod.api.host.GroupId;
 import io.synod.api.plugin.Settings;
 import io.synod.host.HostSettings;
 import io.synod.register.readlease.LeaseSettings;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.SimulationOptions;
+import io.synod.testkit.simulator.SimulationReport;
 import io.synod.testkit.simulator.fault.FaultBudget;
 import io.synod.testkit.simulator.fault.FaultChoice;
 import io.synod.testkit.simulator.fault.FaultScheduler;
@@ -13,6 +15,7 @@ import io.synod.testkit.simulator.fault.LeaseFaults;
 import io.synod.testkit.simulator.fault.Obstacles;
 import io.synod.testkit.simulator.run.IdlePeriod;
 import io.synod.testkit.simulator.run.Phase;
+import io.synod.testkit.simulator.run.SimulationRun;
 import io.synod.testkit.simulator.run.Subject;
 import io.synod.testkit.simulator.workload.Workload;
 import io.synod.testkit.simulator.world.EventSimulator;
@@ -48,7 +51,7 @@ public final class HostCluster implements Subject {
     SeededRandom random = draws.stream("hosts");
     Settings settings = Settings.DEFAULTS.with(HostSettings.JOURNAL_BYTES, JOURNAL_BYTES);
     int founders = Math.min(hosts.hosts(), List.of(1, 3, 3, 3, 5).get(random.nextInt(5)));
-    this.world = new HostWorld(options, hosts,
+    this.world = new HostWorld(options, hosts.with(choice::prepared),
         random.nextBoolean() ? settings : settings.with(HostSettings.REPLACE_AFTER, SOON), founders,
         Optional.of(new Workload.Load(options.clients(), options.thinkNanos(), true,
             !choice.on().contains(FaultKind.CLOCK_BEYOND), hosts.alteration())));
@@ -56,6 +59,29 @@ public final class HostCluster implements Subject {
     this.operator = new HostOperator(world);
     this.recovery = new HostRecovery(world, operator);
     this.program = program.map(present -> new ProgramRun(world, present));
+  }
+
+  /** For a trace, the seed first runs without it, to find the group and all its replicas. */
+  public static HostCluster of(SimulationOptions options, HostOptions hosts) {
+    HostCluster cluster = new HostCluster(options, hosts, Optional.empty());
+    if (options.trace() != null) {
+      HostCluster trial = new HostCluster(options, hosts.withoutLog(), Optional.empty());
+      cluster.world.trace(new GroupTrace(
+          cluster.world, trial.focus(new SimulationRun(trial).run()), options.trace()));
+    }
+    return cluster;
+  }
+
+  private GroupTrace.Focus focus(SimulationReport report) {
+    Optional<String> wanted = world.options.traced();
+    List<SimulatedGroup> groups = world.groups.values().stream()
+        .filter(group -> wanted.stream().allMatch(group.id().name()::equals)).toList();
+    return groups.stream()
+        .filter(group -> report.firstViolation().filter(group::isNamedIn).isPresent()).findFirst()
+        .or(() -> world.busyGroup().filter(groups::contains)).or(() -> groups.stream().findFirst())
+        .map(SimulatedGroup::focus).orElseGet(() -> new GroupTrace.Focus(
+            new GroupId(wanted.orElse(HostOperator.name(0)), Long.MAX_VALUE), "no replica",
+            List.of()));
   }
 
   private FaultScheduler scheduler(FaultChoice choice) {

@@ -1,12 +1,15 @@
 package io.synod.testkit.simulator.host;
 
+import io.synod.host.directory.GroupEntry;
 import io.synod.testkit.simulator.Alteration;
 import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.VariantTraits;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * What a run of hosts has besides the options of every run.
@@ -15,10 +18,11 @@ import java.util.stream.Collectors;
  * @param variants the groups take them in turn
  * @param alteration of each replica, and as a {@link HostAlteration} of each host
  * @param log gets a line for each fault, each request of the operator, and what hosts log
+ * @param traced the group that a trace shows; by default the one that fails, or else the first
  */
 public record HostOptions(
     int hosts, int groups, List<Variant> variants, Alteration alteration,
-    Optional<Consumer<String>> log) {
+    Optional<Consumer<String>> log, Optional<String> traced) {
   /** The variants of the groups, unless others are given. */
   public static final String USUAL_VARIANTS = "multi-paxos,vertical-paxos,cheap-paxos,paxos";
 
@@ -34,6 +38,12 @@ public record HostOptions(
       throw new IllegalArgumentException("a simulation has " + LEAST_HOSTS + " to " + MAX_HOSTS
           + " hosts and 1 to " + MAX_GROUPS + " groups, not " + hosts + " and " + groups);
     }
+    if (traced.filter(name -> !name.equals(GroupEntry.MASTER.name())
+        && IntStream.range(0, groups).mapToObj(HostOperator::name).noneMatch(name::equals))
+        .isPresent()) {
+      throw new IllegalArgumentException("there is no group " + traced.get() + ": name one of g1"
+          + " to g" + groups + ", or " + GroupEntry.MASTER.name());
+    }
     for (Variant variant : variants) {
       VariantTraits traits = VariantTraits.of(variant);
       if (traits.hasPassive() || traits.sharesMemory() || !variant.register().stable()
@@ -42,6 +52,24 @@ public record HostOptions(
             + ": their groups need a log, an election, and processes with disks as acceptors");
       }
     }
+  }
+
+  public HostOptions(int hosts, int groups, List<Variant> variants, Alteration alteration,
+      Optional<Consumer<String>> log) {
+    this(hosts, groups, variants, alteration, log, Optional.empty());
+  }
+
+  public HostOptions withHosts(int other) {
+    return new HostOptions(other, groups, variants, alteration, log, traced);
+  }
+
+  HostOptions with(UnaryOperator<Variant> change) {
+    return new HostOptions(
+        hosts, groups, variants.stream().map(change).toList(), alteration, log, traced);
+  }
+
+  HostOptions withoutLog() {
+    return new HostOptions(hosts, groups, variants, alteration, Optional.empty(), traced);
   }
 
   /** The names of the variants, as for {@code --variant}. */

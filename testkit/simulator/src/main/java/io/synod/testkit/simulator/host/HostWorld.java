@@ -1,5 +1,6 @@
 package io.synod.testkit.simulator.host;
 
+import io.synod.api.host.GroupId;
 import io.synod.api.message.HostMessage;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Settings;
@@ -19,6 +20,8 @@ import io.synod.testkit.simulator.workload.Workload;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.FaultCounts;
 import io.synod.testkit.simulator.world.SeededRandom;
+import io.synod.testkit.trace.TraceRecorder;
+import io.synod.testkit.trace.WorldObserver;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +34,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** The hosts and groups of one run, the network between them, and what all of them share. */
-final class HostWorld implements SimulatedNetwork.Receiver {
+final class HostWorld implements SimulatedNetwork.Receiver, WorldObserver {
   private static final int SPANS = 4;
 
   final EventSimulator simulator;
@@ -61,6 +64,7 @@ final class HostWorld implements SimulatedNetwork.Receiver {
   final SortedMap<Long, SimulatedGroup> groups = new TreeMap<>();
 
   private final Map<NodeId, SimulatedHost> byName = new HashMap<>();
+  private Optional<GroupTrace> trace = Optional.empty();
   private Tap tap = (from, to, message) -> {};
   private Consumer<SimulatedGroup> onGroup = group -> {};
 
@@ -72,6 +76,7 @@ final class HostWorld implements SimulatedNetwork.Receiver {
   HostWorld(SimulationOptions run, HostOptions options, Settings settings, int founders,
       Optional<Workload.Load> load) {
     this.simulator = new EventSimulator(run.seed());
+    simulator.observer(this);
     this.options = options;
     this.settings = settings;
     this.load = load;
@@ -174,5 +179,20 @@ final class HostWorld implements SimulatedNetwork.Receiver {
   void log(Supplier<String> line) {
     options.log().ifPresent(
         log -> log.accept(simulator.now() / EventSimulator.MILLI + " ms: " + line.get()));
+  }
+
+  @Override
+  public void fault(String name) {
+    log(() -> "fault " + name);
+  }
+
+  /** Call it before the first host starts. */
+  void trace(GroupTrace one) {
+    trace = Optional.of(one);
+    simulator.observer(one);
+  }
+
+  Optional<TraceRecorder> recorder(GroupId group) {
+    return trace.flatMap(one -> one.of(group));
   }
 }

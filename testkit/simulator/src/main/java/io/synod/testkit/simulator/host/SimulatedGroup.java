@@ -17,6 +17,7 @@ import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.oracle.Observer;
 import io.synod.testkit.oracle.Observers;
 import io.synod.testkit.oracle.Oracles;
+import io.synod.testkit.oracle.Violation;
 import io.synod.testkit.oracle.ViolationReporter;
 import io.synod.testkit.oracle.ballot.OldCopyRejected;
 import io.synod.testkit.oracle.history.BallotHistory;
@@ -30,12 +31,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -60,6 +63,7 @@ final class SimulatedGroup implements ViolationReporter {
   /** The replicas that have lost votes. */
   private final Set<NodeId> lost = new TreeSet<>();
 
+  private final Map<NodeId, Copy> everyCopy = new LinkedHashMap<>();
   private Optional<MasterState> register = Optional.empty();
 
   SimulatedGroup(HostWorld world, GroupEntry first) {
@@ -75,11 +79,14 @@ final class SimulatedGroup implements ViolationReporter {
     });
     this.firsts = new FirstApplications(world.simulator);
     List<Observer> all = new ArrayList<>(List.of(firsts, copies, eras));
+    world.recorder(id()).ifPresent(recorder -> {
+      all.add(0, recorder); // so that a violation is recorded after its cause
+      ledger.onChosen(recorder);
+    });
+    first.founders().forEach(copy -> everyCopy.put(copy.id(), copy));
     all.addAll(Oracles.all(this, ledger, variant.quorums(initial)));
     this.observer = new Observers(all);
-    if (world.load.filter(load -> !load.clocksHold()).isPresent()) {
-      observer.clocksBreakBound();
-    }
+    world.simulator.whenClocksBreakBound(observer::clocksBreakBound);
     this.machines = MachineObservers.oracles(this, world.application.model());
     List<GroupEndpoint> endpoints = IntStream.range(0, first.shape().roles().size())
         .mapToObj(i -> new GroupEndpoint(world, this, i)).toList();
@@ -101,6 +108,7 @@ final class SimulatedGroup implements ViolationReporter {
   /** A replica that is created again has lost its votes, and must not pass for the first one. */
   NodeRun nextRun(ReplicaPlan plan) {
     NodeId id = plan.copy().id();
+    everyCopy.put(id, plan.copy());
     if (plan.fresh() && !created.add(List.of(id, plan.incarnation()))) {
       violated("OneHistory", id + " had the store " + plan.incarnation(),
           "it is created again, empty, under the same name and number");
@@ -137,6 +145,7 @@ final class SimulatedGroup implements ViolationReporter {
 
   /** The directory has this entry now. */
   void changed(GroupEntry entry) {
+    entry.layout().all().forEach(copy -> everyCopy.put(copy.id(), copy));
     entry.seats().stream().filter(seat -> seat.role() == Role.AUXILIARY).map(Seat::id)
         .forEach(auxiliaries::add);
     checkRegister(entry);
@@ -237,5 +246,16 @@ final class SimulatedGroup implements ViolationReporter {
   /** Empty for the master. */
   Optional<Workload> workload() {
     return workload;
+  }
+
+  /** Whether the violation names this group, or one of its replicas. */
+  boolean isNamedIn(Violation violation) {
+    List<String> words = List.of((violation.first() + " " + violation.second()).split("[ ,;:]+"));
+    return violation.toString().matches("(?s).*group " + Pattern.quote(id().toString()) + "[ ,].*")
+        || everyCopy.keySet().stream().map(NodeId::name).anyMatch(words::contains);
+  }
+
+  GroupTrace.Focus focus() {
+    return new GroupTrace.Focus(id(), variant.name(), List.copyOf(everyCopy.values()));
   }
 }

@@ -131,12 +131,12 @@ public final class NetworkFaults {
 
   /** Whether the next message is lost. */
   boolean loses(SeededRandom random) {
-    return happens(FaultKind.LOSS, loss, random);
+    return counts.happens(FaultKind.LOSS, loss, random);
   }
 
   /** The delay of a second copy of the next message; negative if there is none. */
   long copyDelay(SeededRandom random) {
-    if (!happens(FaultKind.DUPLICATION, duplication, random)) {
+    if (!counts.happens(FaultKind.DUPLICATION, duplication, random)) {
       return -1;
     }
     return random.exponential(random.nextBoolean() ? EventSimulator.MILLI : LATE);
@@ -147,16 +147,8 @@ public final class NetworkFaults {
    * the order.
    */
   long overtaken(SeededRandom random) {
-    return happens(FaultKind.REORDERING, reordering, random)
+    return counts.happens(FaultKind.REORDERING, reordering, random)
         ? random.exponential(OVERTAKEN) : -1;
-  }
-
-  private boolean happens(FaultKind kind, double chance, SeededRandom random) {
-    if (!random.chance(chance)) {
-      return false;
-    }
-    counts.add(kind);
-    return true;
   }
 
   /** Sets what happens to single messages. */

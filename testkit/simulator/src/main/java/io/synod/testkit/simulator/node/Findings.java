@@ -5,12 +5,15 @@ import io.synod.testkit.oracle.Violation;
 import io.synod.testkit.oracle.ViolationReporter;
 import io.synod.testkit.simulator.world.EventSimulator;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** What the oracles of one run report: violations, and the checks that they have left out. */
 public final class Findings implements ViolationReporter {
   private final EventSimulator simulator;
   private final Map<String, Long> exemptions = new TreeMap<>();
+  private final Set<String> features = new TreeSet<>();
 
   public Findings(EventSimulator simulator) {
     this.simulator = simulator;
@@ -39,5 +42,16 @@ public final class Findings implements ViolationReporter {
   /** How often each exemption has applied, by its label. */
   public Map<String, Long> exemptions() {
     return exemptions;
+  }
+
+  /** The run has really used that feature, under its oracle. */
+  public void used(String feature) {
+    if (!simulator.dataLost()) {
+      features.add(feature);
+    }
+  }
+
+  public Set<String> features() {
+    return features;
   }
 }

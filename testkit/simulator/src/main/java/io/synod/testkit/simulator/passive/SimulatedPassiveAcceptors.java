@@ -241,11 +241,7 @@ public final class SimulatedPassiveAcceptors {
   }
 
   private boolean happens(FaultKind kind, double chance) {
-    boolean happens = random.chance(chance);
-    if (happens) {
-      counts.add(kind);
-    }
-    return happens;
+    return counts.happens(kind, chance, random);
   }
 
   /**

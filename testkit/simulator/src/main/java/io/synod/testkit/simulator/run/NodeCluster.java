@@ -105,8 +105,9 @@ public final class NodeCluster implements Subject {
         : ClusterSizes.nearest(options.variant(), size(options.variant(),
         simulator.stream("size")));
     int size = options.reconfigure() ? Math.max(initialSize, options.candidates()) : initialSize;
+    Configuration usual = ClusterBuilder.initial(options.variant(), initialSize);
     FaultChoice choice = new FaultChoice(
-        simulator, options, kind -> Obstacles.ofNodes(kind, options), FaultGroups.lasting());
+        simulator, options, kind -> Obstacles.ofNodes(kind, options, usual), FaultGroups.lasting());
     this.variant = settings(options, choice, initialSize);
     this.processes = options.processes().apply(variant);
     this.ledger = new BallotHistory(variant::quorums);
@@ -192,7 +193,7 @@ public final class NodeCluster implements Subject {
       wanted = wanted.with(MasterSettings.SERVERS, "simulated:1");
     }
     return SeededSettings.forLearners(
-        SeededSettings.drawn(wanted, initialSize, simulator.stream("settings")),
+        SeededSettings.drawn(choice.prepared(wanted), initialSize, simulator.stream("settings")),
         simulator.stream("settings of learners"));
   }
 
@@ -276,9 +277,7 @@ public final class NodeCluster implements Subject {
       // The start of a run is not calm, and a leader may be removed during a change.
       simulator.after(CALM, observer::calm);
     }
-    if (faults.on().contains(FaultKind.CLOCK_BEYOND)) {
-      observer.clocksBreakBound();
-    }
+    simulator.whenClocksBreakBound(observer::clocksBreakBound);
     options.onDisk().ifPresent(disk -> nodes.forEach(node -> node.keepOnDisk(disk)));
     nodes.forEach(SimulatedNode::start);
   }
@@ -286,6 +285,9 @@ public final class NodeCluster implements Subject {
   @Override
   public void begin() {
     workload.start();
+    if (faults.on().contains(FaultKind.REPEATED_REQUESTS)) {
+      faults.happened(FaultKind.REPEATED_REQUESTS); // once: it is a habit of the clients
+    }
     options.program().ifPresent(program -> program.begin(simulator, nodes, workload));
     for (SimulatedNode node : nodes) {
       new StallIsReported(simulator, findings, node, workload.submitter(node.index())).watch();

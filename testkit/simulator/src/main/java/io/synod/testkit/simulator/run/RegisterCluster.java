@@ -109,7 +109,8 @@ public final class RegisterCluster implements Subject {
     this.network = ClusterBuilder.of(spec, networkFaults, disks, nodes);
     OldCopyRejected copies = new OldCopyRejected(findings, findings::loseData);
     this.faults = new FaultScheduler(simulator,
-        new FaultChoice(simulator, options, kind -> Obstacles.ofRegisters(kind, options), Set.of()),
+        new FaultChoice(
+            simulator, options, kind -> Obstacles.ofRegisters(kind, options, members), Set.of()),
         new FaultTargets(nodes, i -> new NodeStore(nodes.get(i), copies), networkFaults, disks,
             new FaultBudget(variant.quorums(members), true),
             FaultTargets.Clocks.ofNodes(options, size, 5), 1));

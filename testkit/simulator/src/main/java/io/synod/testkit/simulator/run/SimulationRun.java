@@ -55,6 +55,7 @@ public final class SimulationRun {
         setup.name(), setup.options().seed(), setup.size(), faults.on(), faults.counts(),
         simulator.violations(), simulator.seconds(), wallSeconds, work.commands(), faults.crashes(),
         faults.partitions(), work.elections(), work.reconfigurations(), simulator.events(),
-        simulator.traceHash(), faults.injected(), setup.findings().exemptions());
+        simulator.traceHash(), faults.injected(), setup.findings().exemptions(),
+        faults.impossible(), setup.findings().features());
   }
 }

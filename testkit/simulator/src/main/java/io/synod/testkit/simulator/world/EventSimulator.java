@@ -19,6 +19,7 @@ public final class EventSimulator {
   private final EventQueue queue = new EventQueue();
   private final TraceHash trace = new TraceHash();
   private final List<Violation> violations = new ArrayList<>();
+  private final List<Runnable> onBrokenBound = new ArrayList<>();
   private WorldObserver observer = new WorldObserver() {};
   private long now;
   private long skipped;
@@ -94,11 +95,17 @@ public final class EventSimulator {
   /** From now on a clock exceeds the bound that leases rely on. */
   public void clocksBeyondBound() {
     clocksBeyondBound = true;
+    onBrokenBound.forEach(Runnable::run);
+    onBrokenBound.clear();
   }
 
-  /** Whether all clocks have stayed within the bound so far; otherwise lease reads may be stale. */
-  boolean clocksWithinBound() {
-    return !clocksBeyondBound;
+  /** Tells the listener when the first clock exceeds the bound; at once if one has. */
+  public void whenClocksBreakBound(Runnable listener) {
+    if (clocksBeyondBound) {
+      listener.run();
+    } else {
+      onBrokenBound.add(listener);
+    }
   }
 
   /** An undetected old copy has given a wrong answer: replicas may have different logs now. */
