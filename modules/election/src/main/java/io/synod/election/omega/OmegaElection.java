@@ -202,6 +202,9 @@ final class OmegaElection implements WeakLeaderElection {
   }
 
   private void onAlive(Peer peer, Alive alive) {
+    if (predatesMove(peer, alive)) {
+      return;
+    }
     boolean wasCandidate = peer.candidate();
     if (peer.mayLead() && alive.trusted().equals(Optional.of(peer.id()))) {
       assumed = null;
@@ -210,6 +213,15 @@ final class OmegaElection implements WeakLeaderElection {
     if (options.keepsLeader() && !wasCandidate && peer.candidate()) {
       keepLeaderBefore(peer);
     }
+  }
+
+  /**
+   * A peer that trusts a process which may no longer lead has not heard of the new members yet.
+   * What is assumed about it is more recent, and holds as long as any report does.
+   */
+  private boolean predatesMove(Peer peer, Alive alive) {
+    return assumed != null && assumed.id().equals(peer.report()) && alive.trusted().isPresent()
+        && alive.trusted().map(peers::find).filter(Peer::mayLead).isEmpty();
   }
 
   private void onRecovered(Peer peer) {
