@@ -16,8 +16,8 @@ final class ClientMutants {
         new Mutant("client-renumbers", "a client gives new numbers to the commands that it repeats",
             "a command keeps its number in its session",
             new ClientParts(ClientMutants::renumbering, UnaryOperator.identity())),
-        new Mutant("overload-as-not-applied",
-            "a gateway without memory for a command says that it was never applied",
+        new Mutant("refused-as-not-applied",
+            "a gateway that refuses a command says that it was never applied",
             "only the log knows whether an earlier copy of a command was applied",
             new ClientParts(UnaryOperator::identity, ClientMutants::notApplied)));
   }
@@ -37,8 +37,7 @@ final class ClientMutants {
 
   private static ClientMessage notApplied(ClientMessage answer) {
     return answer instanceof ClientMessage.Refusal refusal && refusal.session() != 0
-        && refusal.kind() == ClientMessage.Refusal.Kind.OVERLOADED
-        && refusal.reason().contains("bytes")
+        && refusal.kind() != ClientMessage.Refusal.Kind.SESSION_EXPIRED
         ? ClientMessage.Refusal.expiredBefore(refusal.session(), refusal.about()) : answer;
   }
 }

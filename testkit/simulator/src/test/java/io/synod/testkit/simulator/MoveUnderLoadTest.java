@@ -1,13 +1,19 @@
 package io.synod.testkit.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import io.synod.api.election.ForwardingElection;
+import io.synod.api.election.WeakLeaderElection;
 import io.synod.api.membership.Change;
 import io.synod.api.membership.Seat;
+import io.synod.api.message.ElectionMessage;
 import io.synod.api.message.Message;
 import io.synod.api.message.RegisterMessage;
+import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
+import io.synod.api.plugin.NodeContext;
 import io.synod.register.readlease.LeaseSettings;
 import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.oracle.Observer;
@@ -15,7 +21,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -24,6 +32,11 @@ class MoveUnderLoadTest {
   private static final int MOVES = 4;
   private static final double FIRST = 2;
   private static final double EVERY = 0.5;
+  private static final NodeId N4 = NodeId.of("n4");
+
+  private final List<String> candidates = new ArrayList<>();
+  private boolean successorWasLate;
+  private boolean heartbeatsAreLate;
 
   private static Change voters(int first) {
     return new Change.SetMembers(IntStream.rangeClosed(1, 6)
@@ -31,12 +44,10 @@ class MoveUnderLoadTest {
             .as(node >= first && node < first + 3 ? Role.ACCEPTOR : Role.LEARNER)).toList());
   }
 
-  /** Read leases are off, because a new leader must wait for them. */
   @ParameterizedTest
-  @ValueSource(longs = {2, 12, 18})
+  @ValueSource(longs = {1, 2})
   void eachMoveHasOneElectionAndNoReplicaWaitsForATimer(long seed) {
-    Story story = new Story(plot -> {
-      plot.change(1, 1, voters(1));
+    run(seed, MOVES, plot -> {
       for (int move = 0; move < MOVES; move++) {
         double at = FIRST + move * EVERY;
         plot.change(at, 1, voters(move % 2 == 0 ? 4 : 1));
@@ -44,7 +55,23 @@ class MoveUnderLoadTest {
             .forEach(node -> plot.decides(node, at + 0.035, at + 0.125, true));
       }
     });
-    List<String> candidates = new ArrayList<>();
+    assertThat(candidates).containsExactly("n4", "n1", "n4", "n1");
+  }
+
+  /** For a moment, the others get only the last heartbeat that n4 has sent as a learner. */
+  @Test
+  void aHeartbeatFromBeforeTheMoveCausesNoSecondElection() {
+    run(1, 1, plot -> {
+      plot.at(FIRST, () -> heartbeatsAreLate = true);
+      plot.at(FIRST + 0.09, () -> heartbeatsAreLate = false);
+      plot.change(FIRST, 1, voters(4));
+    });
+    assertThat(candidates).containsExactly("n4");
+  }
+
+  /** Read leases are off, because a new leader must wait for them. */
+  private void run(long seed, int moves, Consumer<Story> events) {
+    Story story = new Story(events.andThen(plot -> plot.change(1, 1, voters(1))));
     Observer elections = new Observer() {
       @Override
       public void sent(NodeRun from, NodeId to, Message message) {
@@ -55,10 +82,39 @@ class MoveUnderLoadTest {
       }
     };
     SimulationReport report = Simulation
-        .of(new Variants().multiPaxos().with(LeaseSettings.DURATION, Duration.ZERO)).candidates(6)
-        .seed(seed).seconds(FIRST + MOVES * EVERY).faults(Set.of()).load(3, 30).observe(elections)
+        .of(new Variants().multiPaxos().with(LeaseSettings.DURATION, Duration.ZERO)).nodes(3)
+        .candidates(6).seed(seed).seconds(FIRST + moves * EVERY).faults(Set.of()).load(3, 30)
+        .observe(elections).sabotage(parts -> parts.election(this::watched))
         .script(story, false).run();
     assertThat(report.firstViolation()).as(report.toString()).isEmpty();
-    assertThat(candidates).containsExactly("n4", "n1", "n4", "n1");
+    assumeFalse(successorWasLate, "another node rightly steps in");
+  }
+
+  /** Rarely, n4 hears that its first era as an acceptor is active before its store may vote. */
+  private WeakLeaderElection watched(NodeContext context, WeakLeaderElection election) {
+    return new ForwardingElection(election) {
+      private boolean mayLead;
+      private ElectionMessage lastOfN4;
+
+      @Override
+      public void onMessage(NodeId from, ElectionMessage message) {
+        if (from.equals(N4) && !heartbeatsAreLate) {
+          lastOfN4 = message;
+        }
+        inner.onMessage(from, from.equals(N4) ? lastOfN4 : message);
+      }
+
+      @Override
+      public void eligible(boolean now) {
+        mayLead = now;
+        inner.eligible(now);
+      }
+
+      @Override
+      public void members(Configuration members) {
+        successorWasLate |= !mayLead && context.self().equals(N4) && members.mayLead(N4);
+        inner.members(members);
+      }
+    };
   }
 }

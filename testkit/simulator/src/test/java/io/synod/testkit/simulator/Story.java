@@ -54,6 +54,10 @@ final class Story implements RunScript {
     return nodes.get(number - 1);
   }
 
+  double now() {
+    return simulator.now() / 1e9;
+  }
+
   void at(double seconds, Runnable event) {
     open++;
     simulator.after((long) (seconds * EventSimulator.SECOND) - simulator.now(), () -> {
