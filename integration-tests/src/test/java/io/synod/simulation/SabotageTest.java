@@ -7,6 +7,7 @@ import io.synod.testkit.mutation.Mutant;
 import io.synod.testkit.mutation.Mutants;
 import io.synod.testkit.oracle.Violation;
 import io.synod.testkit.simulator.Alteration;
+import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.Simulation;
 import io.synod.testkit.simulator.SimulationReport;
 import io.synod.testkit.simulator.Variants;
@@ -25,7 +26,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * The default oracles find every rule that is broken on purpose. The search begins at a seed that
  * has shown it before, so that the build is quick; when runs change, it goes on for a while, and
- * the seeds below are to be renewed from {@code synod sim --sabotage all}.
+ * the seeds below are to be renewed from {@code synod sim --sabotage all}. A row may name the
+ * faults that matter, so that most seeds show its mutant.
  */
 @Tag("slow")
 class SabotageTest {
@@ -76,7 +78,6 @@ class SabotageTest {
       retry-with-new-number         2 CLIENT
       timeout-as-rejected           2 CLIENT
       failure-as-result             8 CLIENT
-      read-before-settled        1183 CLIENT
       read-unconfirmed              2 CLIENT
       stale-read                    2 CLIENT
       read-unasked                  2 CLIENT
@@ -107,8 +108,6 @@ class SabotageTest {
       disk-votes-unread             1 CONSENSUS
       disk-read-first               2 CONSENSUS
       leased-unsettled             31 CONSENSUS
-      leased-taken-early          967 CONSENSUS
-      leased-never-over           365 CONSENSUS
       votes-of-any-ballot           7 CONSENSUS
       election-counts-members       3 LIVENESS
       leader-lease-at-once         32 LEADER
@@ -132,6 +131,10 @@ class SabotageTest {
       changing-file-linked          1 CONSENSUS
       copy-unchecked               16 CONSENSUS
       io-error-rejects              6 CLIENT
+      checkpoint-unchecked          2 CONSENSUS bit-flip,crash
+      copy-continued                2 CONSENSUS
+      client-renumbers              1 CLIENT    repeated-requests
+      refused-as-not-applied        2 CLIENT    repeated-requests,full-disk,pause,quorum-loss
       retries-followed              1 CLIENT
       silent-gap                    1 CLIENT
       position-unchecked            1 CLIENT
@@ -139,12 +142,13 @@ class SabotageTest {
 
   /**
    * Few seeds show these, so that their own tests do it step by step: {@code LeaseSimulationTest},
-   * {@code FailedSnapshotTest}, {@code ErasTest}, {@code PowerFailureTest} and
-   * {@code RareSituationsTest}.
+   * {@code FailedSnapshotTest}, {@code ErasTest}, {@code PowerFailureTest},
+   * {@code ReadAfterFailoverTest}, {@code WriteLeaseTest} and {@code RareSituationsTest}.
    */
   private static final Set<String> STEP_BY_STEP = Set.of(
       "lease-from-receipt", "lease-ignores-drift", "snapshot-failure-ignored",
-      "learned-from-above", "witness-mark-unread", "logs-not-compared");
+      "learned-from-above", "witness-mark-unread", "logs-not-compared", "read-before-settled",
+      "leased-taken-early", "leased-never-over");
 
   /** The kind of property that finds it. */
   private enum Shown {
@@ -186,12 +190,13 @@ class SabotageTest {
     }
   }
 
-  private record Row(long seed, Shown shown) {}
+  private record Row(long seed, Shown shown, Set<FaultKind> faults) {}
 
   private static Map<String, Row> rows() {
     Map<String, Row> rows = new LinkedHashMap<>();
     QUICKEST.lines().map(line -> line.trim().split(" +")).forEach(cells ->
-        rows.put(cells[0], new Row(Long.parseLong(cells[1]), Shown.valueOf(cells[2]))));
+        rows.put(cells[0], new Row(Long.parseLong(cells[1]), Shown.valueOf(cells[2]),
+            FaultKind.parse(cells.length > 3 ? cells[3] : "all"))));
     return rows;
   }
 
@@ -204,7 +209,7 @@ class SabotageTest {
   void eachMutantIsFoundByTheDefaultOracles(Mutant mutant) {
     Row row = rows().get(mutant.name());
     assertThat(row).as("a row for %s in this test", mutant.name()).isNotNull();
-    Simulation simulation = mutant.simulation(new Variants());
+    Simulation simulation = mutant.simulation(new Variants()).faults(row.faults());
     Optional<SimulationReport> found = LongStream.range(row.seed(), row.seed() + SEEDS)
         .mapToObj(seed -> simulation.seed(seed).run())
         .filter(report -> report.violations().stream().map(Violation::property)

@@ -12,14 +12,15 @@
  * <p>The parts, from the lowest:
  * <ul>
  * <li>{@code loop} has the threads of the algorithms; {@code monitor} measures and watches.
- * <li>{@code request}, {@code members} and {@code gateway} take the requests of callers and
- *     clients; {@code listener} reports changes.
+ * <li>{@code request} and {@code members} take the requests of callers; {@code listener} reports
+ *     changes.
  * <li>{@code snapshot} and {@code io} do the work on disk and network.
  * <li>{@code backup} reads backups and founds clusters.
  * </ul>
  *
  * <p>May use its sub-packages, the other packages below {@code runtime}, the algorithms,
- * {@code codec}, {@code security} and {@code callbacks}. Never {@code Synod} or its builder.
+ * {@code serving}, {@code files}, {@code codec}, {@code security} and {@code callbacks}. Never
+ * {@code Synod} or its builder.
  */
 @Internal(except = {BackupHeader.class, BackupRestorer.class})
 package io.synod.runtime.node;
