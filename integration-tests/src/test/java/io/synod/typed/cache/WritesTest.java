@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadOutcome;
+import io.synod.typed.ClientTime;
 import io.synod.typed.Requests;
 import io.synod.typed.blocks.Counters;
 import java.util.ArrayList;
@@ -138,7 +139,7 @@ class WritesTest {
     Writes cutOff = Writes.of(Tally.TYPES, command -> {
       sent.add(0, new CompletableFuture<>());
       return sent.get(0);
-    }, null);
+    }, null, ClientTime.REAL);
     List<CompletionStage<Outcome>> results =
         Stream.of("a", "a/b", "a").map(name -> cutOff.submit(new Counters.Add(name, 1))).toList();
 
@@ -152,7 +153,7 @@ class WritesTest {
   @Test
   void allThatWaitHearOfAClosedNode() {
     CompletableFuture<Outcome> closed = new CompletableFuture<>();
-    Writes late = Writes.of(Tally.TYPES, command -> closed, null);
+    Writes late = Writes.of(Tally.TYPES, command -> closed, null, ClientTime.REAL);
     List<CompletableFuture<Outcome>> results = IntStream.range(0, 10_000)
         .mapToObj(i -> late.submit(new Counters.Add(i % 2 == 0 ? "a" : "a/b", 1)))
         .map(CompletionStage::toCompletableFuture).toList();

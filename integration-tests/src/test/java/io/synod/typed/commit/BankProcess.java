@@ -3,6 +3,7 @@ package io.synod.typed.commit;
 import io.synod.api.node.Node;
 import io.synod.client.SynodClient;
 import io.synod.runtime.Synod;
+import io.synod.tools.bank.Bank;
 import io.synod.typed.TypedClient;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.synod.client.SynodClient;
 import io.synod.testkit.cluster.NodeAddresses;
+import io.synod.tools.bank.Bank;
 import io.synod.tools.cluster.ServerProcess;
 import io.synod.typed.CommandFailedException;
 import java.nio.file.Files;

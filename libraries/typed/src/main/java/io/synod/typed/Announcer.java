@@ -1,7 +1,8 @@
 package io.synod.typed;
 
+import io.synod.api.effect.Timers;
+import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
-import io.synod.api.node.Node;
 import io.synod.api.node.NodeStatus;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.Outcome.Rejected.Reason;
@@ -12,37 +13,55 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Repeats the {@link Announcement} of a node until it is applied. The node first catches up,
  * because at its start it knows only the members of its file or its store.
  */
-final class Announcer {
-  private static final long PAUSE_MILLIS = 1_000;
+public final class Announcer {
+  private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final Types<?> types;
-  private final Node node;
+  private final Supplier<CompletionStage<View>> status;
+  private final Function<byte[], CompletionStage<ReadOutcome>> read;
+  private final TypedClient.Submitter submitter;
+  private final Timers timers;
   private final CompletableFuture<Integer> active = new CompletableFuture<>();
 
-  Announcer(Types<?> types, Node node) {
-    this.types = types;
-    this.node = node;
+  /** A node, and the members that it knows. */
+  public record View(NodeId node, Configuration members) {
+    static View of(NodeStatus status) {
+      return new View(status.node(), status.configuration());
+    }
   }
 
-  CompletionStage<Integer> start() {
+  /** {@code read} is a linearizable read at that node. */
+  public Announcer(Types<?> types, Supplier<CompletionStage<View>> status,
+      Function<byte[], CompletionStage<ReadOutcome>> read, TypedClient.Submitter submitter,
+      Timers timers) {
+    this.types = types;
+    this.status = status;
+    this.read = read;
+    this.submitter = submitter;
+    this.timers = timers;
+  }
+
+  public CompletionStage<Integer> start() {
     attempt();
     return active.minimalCompletionStage();
   }
 
   /** The status fails once the node is closed, which ends the attempts. */
   private void attempt() {
-    node.status().thenCompose(status -> isReplica(status) ? catchUp() : later())
+    status.get().thenCompose(view -> isReplica(view) ? catchUp() : later())
         .whenComplete((version, failure) -> {
           if (failure != null) {
             active.completeExceptionally(failure);
           } else {
-            version.ifPresentOrElse(active::complete, () -> CompletableFuture
-                .delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS).execute(this::attempt));
+            version.ifPresentOrElse(
+                active::complete, () -> timers.after(PAUSE_NANOS, this::attempt));
           }
         });
   }
@@ -51,21 +70,21 @@ final class Announcer {
     return CompletableFuture.completedStage(Optional.empty());
   }
 
-  private static boolean isReplica(NodeStatus status) {
-    return status.configuration().learners().contains(status.node());
+  private static boolean isReplica(View view) {
+    return view.members().learners().contains(view.node());
   }
 
   private CompletionStage<Optional<Integer>> catchUp() {
-    return node.read(types.encode(new Announcement("", types.version(), List.of())))
-        .thenCompose(read -> read instanceof ReadOutcome.Unavailable ? later()
-            : node.status().thenCompose(status -> isReplica(status) ? announce(status) : later()));
+    return read.apply(types.encode(new Announcement("", types.version(), List.of())))
+        .thenCompose(answer -> answer instanceof ReadOutcome.Unavailable ? later()
+            : status.get().thenCompose(view -> isReplica(view) ? announce(view) : later()));
   }
 
-  private CompletionStage<Optional<Integer>> announce(NodeStatus status) {
-    List<NodeId> replicas = status.configuration().learners();
+  private CompletionStage<Optional<Integer>> announce(View view) {
+    List<NodeId> replicas = view.members().learners();
     Announcement announcement = new Announcement(
-        status.node().name(), types.version(), replicas.stream().map(NodeId::name).toList());
-    return node.submit(types.encode(announcement))
+        view.node().name(), types.version(), replicas.stream().map(NodeId::name).toList());
+    return submitter.submit(types.encode(announcement))
         .thenApply(outcome -> activeVersion(announcement, outcome));
   }
 

@@ -36,6 +36,7 @@ public final class TypedClient<S> {
   private final Types<S> types;
   private final Function<Command<?, ?>, CompletionStage<Outcome>> commands;
   private final Reader reader;
+  private final ClientTime time;
 
   /** The method {@code submit} of a node or client. */
   @FunctionalInterface
@@ -53,9 +54,14 @@ public final class TypedClient<S> {
 
   /** {@code types} must have the same numbers as those of the state machine. */
   public TypedClient(Types<S> types, Submitter submitter, Reader reader) {
+    this(types, submitter, reader, ClientTime.REAL);
+  }
+
+  TypedClient(Types<S> types, Submitter submitter, Reader reader, ClientTime time) {
+    this.time = time;
     this.types = types;
     this.commands = Leases.In.class.isAssignableFrom(types.state())
-        ? Writes.of(types, submitter, reader)::submit
+        ? Writes.of(types, submitter, reader, time)::submit
         : command -> submitter.submit(types.encode(command));
     this.reader = reader;
   }
@@ -146,7 +152,7 @@ public final class TypedClient<S> {
       Query<? super S, R> query, Duration interval, Consumer<? super R> listener) {
     return new Watch(
         (mode, index) -> reader.read(mode, index, types.encode(query)),
-        outcome -> listener.accept(Requests.answer(types, query, outcome)), interval);
+        outcome -> listener.accept(Requests.answer(types, query, outcome)), interval, time.timers());
   }
 
   /**
@@ -160,6 +166,7 @@ public final class TypedClient<S> {
    * @return completes with the version that is then active; fails if the node is closed before
    */
   public CompletionStage<Integer> announceVersion(Node node) {
-    return new Announcer(types, node).start();
+    return new Announcer(types, () -> node.status().thenApply(Announcer.View::of), node::read,
+        node::submit, time.timers()).start();
   }
 }

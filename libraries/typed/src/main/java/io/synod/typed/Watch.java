@@ -1,5 +1,6 @@
 package io.synod.typed;
 
+import io.synod.api.effect.Timers;
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
@@ -19,12 +20,14 @@ public final class Watch implements AutoCloseable {
   private final BiFunction<ReadMode, InstanceId, CompletionStage<ReadOutcome>> query;
   private final Consumer<ReadOutcome.Answer> changed;
   private final long intervalNanos;
+  private final Timers timers;
   private volatile boolean closed;
   private byte[] last;
   private InstanceId index = InstanceId.NONE;
 
   Watch(BiFunction<ReadMode, InstanceId, CompletionStage<ReadOutcome>> query,
-      Consumer<ReadOutcome.Answer> changed, Duration interval) {
+      Consumer<ReadOutcome.Answer> changed, Duration interval, Timers timers) {
+    this.timers = timers;
     this.query = query;
     this.changed = changed;
     this.intervalNanos = TimeUnit.NANOSECONDS.convert(interval); // does not overflow
@@ -49,7 +52,7 @@ public final class Watch implements AutoCloseable {
   }
 
   private void askAfter(long nanos, InstanceId least) {
-    Delays.after(nanos, () -> ask(ReadMode.STALE, least));
+    timers.after(nanos, () -> ask(ReadMode.STALE, least));
   }
 
   /** The next read begins after this one, so the fields need no lock. */

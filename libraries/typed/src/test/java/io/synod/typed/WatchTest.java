@@ -36,7 +36,8 @@ class WatchTest {
 
   @Test
   void itGoesBackInTheLogOnlyWithALinearizableRead() throws InterruptedException {
-    var watch = new Watch(this::read, got -> reported.add(got.index().number()), Duration.ZERO);
+    var watch = new Watch(
+        this::read, got -> reported.add(got.index().number()), Duration.ZERO, Delays::after);
     try (watch) {
       answer(ReadMode.STALE, 100);
       answer(ReadMode.STALE, 2);
@@ -51,7 +52,8 @@ class WatchTest {
 
   @Test
   void theMarkForTheUseOfTheContextIsNoChange() throws InterruptedException {
-    var watch = new Watch(this::read, got -> reported.add(got.index().number()), Duration.ZERO);
+    var watch = new Watch(
+        this::read, got -> reported.add(got.index().number()), Duration.ZERO, Delays::after);
     try (watch) {
       int index = 0;
       for (byte[] answer : new byte[][] {{1, 5}, {1, 5, 0}, {1, 6, 0}}) {

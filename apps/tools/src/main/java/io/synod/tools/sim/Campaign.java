@@ -1,5 +1,6 @@
 package io.synod.tools.sim;
 
+import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.Progress;
 import io.synod.testkit.simulator.Simulation;
 import java.util.ArrayDeque;
@@ -12,6 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -23,14 +25,14 @@ import java.util.stream.Stream;
 final class Campaign {
   private static final long LOOK_MILLIS = 200;
 
-  private final List<Simulation> variants;
+  private final List<LongFunction<Simulation>> variants;
   private final SeedRange seeds;
   private final boolean keepGoing;
   private final CampaignTotals campaignTotals;
   private final Deque<Future<FinishedRun>> underWay = new ArrayDeque<>();
   private final long began = System.nanoTime();
 
-  Campaign(List<Simulation> variants, SeedRange seeds, boolean keepGoing,
+  Campaign(List<LongFunction<Simulation>> variants, SeedRange seeds, boolean keepGoing,
       CampaignTotals campaignTotals) {
     this.campaignTotals = campaignTotals;
     this.variants = variants;
@@ -64,9 +66,10 @@ final class Campaign {
     }
   }
 
+  /** One at a time, which the iterator of a flat-mapped stream would not do. */
   private Stream<Simulation> simulations() {
-    return variants.stream().flatMap(variant ->
-        LongStream.rangeClosed(seeds.first(), seeds.last()).mapToObj(variant::seed));
+    return LongStream.range(0, variants.size() * seeds.size()).mapToObj(
+        i -> variants.get((int) (i / seeds.size())).apply(seeds.first() + i % seeds.size()));
   }
 
   /** Takes the next result in order, if it is available soon. */
@@ -75,6 +78,9 @@ final class Campaign {
       campaignTotals.add(underWay.element().get(LOOK_MILLIS, TimeUnit.MILLISECONDS));
       underWay.remove();
     } catch (ExecutionException e) {
+      if (e.getCause() instanceof IllegalArgumentException misfit) {
+        throw CommandFailedException.usage(misfit.getMessage(), e);
+      }
       throw new IllegalStateException(e.getCause().getMessage(), e.getCause().getCause());
     } catch (TimeoutException e) {
       // Not available yet: the caller checks whether it must stop.

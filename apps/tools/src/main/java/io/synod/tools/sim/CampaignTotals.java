@@ -7,12 +7,15 @@ import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.MissedFaults;
 import io.synod.testkit.simulator.Scenario;
 import io.synod.testkit.simulator.SimulationReport;
+import io.synod.tools.mix.Meetings;
+import io.synod.tools.mix.Mixture;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,12 +28,15 @@ final class CampaignTotals {
   private final Map<String, Sum> variants = new LinkedHashMap<>();
   private final Sum all = new Sum();
   private final MissedFaults missed;
+  private final Optional<Meetings> meetings;
+  private final Causes causes = new Causes();
   private double wallSeconds;
   private final List<Map<String, Object>> failing = new ArrayList<>();
   private FinishedRun first;
   private FinishedRun firstFailing;
 
-  CampaignTotals(Scenario asked) {
+  CampaignTotals(Scenario asked, boolean mix) {
+    this.meetings = mix ? Optional.of(new Meetings()) : Optional.empty();
     this.missed = new MissedFaults(asked);
   }
 
@@ -41,12 +47,16 @@ final class CampaignTotals {
   void add(FinishedRun run) {
     SimulationReport report = run.report();
     all.add(run);
-    missed.add(report.variant(), report);
+    meetings.ifPresent(
+        pairs -> pairs.add(new Mixture(report.seed()).used(run.simulation(), report)));
+    String variant = meetings.isPresent() ? "mix" : report.variant();
+    missed.add(variant, report);
     first = first == null ? run : first;
-    variants.computeIfAbsent(report.variant(), v -> new Sum()).add(run);
+    variants.computeIfAbsent(variant, v -> new Sum()).add(run);
     if (report.firstViolation().isPresent()) {
       firstFailing = firstFailing == null ? run : firstFailing;
       noteFailing(report);
+      causes.add(report.seed(), report.firstViolation().get());
     }
   }
 
@@ -56,6 +66,7 @@ final class CampaignTotals {
       fields.put("variant", report.variant());
       fields.put("seed", report.seed());
       fields.put("property", report.property());
+      meetings.ifPresent(any -> fields.put("features", new Mixture(report.seed()).toString()));
       failing.add(fields);
     }
   }
@@ -86,9 +97,11 @@ final class CampaignTotals {
   /** Prints every failing seed if there are several; the first one is described elsewhere. */
   void printFailing(PrintWriter out) {
     if (failing.size() > 1) {
-      Table table = new Table("variant", "seed", "property");
+      Table table = new Table(failing.get(0).keySet().toArray(String[]::new));
       failing.forEach(one -> table.row(one.values().toArray()));
       table.print(out);
+      out.println();
+      causes.print(out);
       out.println();
     }
   }
@@ -103,6 +116,7 @@ final class CampaignTotals {
     }
     printImpossible(out);
     print(out, "exemption of an oracle", all.exemptions);
+    meetings.ifPresent(pairs -> pairs.print(out));
   }
 
   /** One line for each reason. */
@@ -158,6 +172,7 @@ final class CampaignTotals {
         .put("firstFailingVariant", failing == null ? null : failing.variant())
         .put("property", failing == null ? null : failing.property())
         .put("failing", this.failing)
+        .put("causes", causes.fields())
         .put("simulatedSeconds", all.simulatedSeconds)
         .put("wallSeconds", wallSeconds)
         .put("cpuSeconds", all.cpuSeconds)
@@ -173,6 +188,7 @@ final class CampaignTotals {
         .put("traceHash", all.hash());
     Map<String, Object> byVariant = new LinkedHashMap<>();
     variants.forEach((name, sum) -> byVariant.put(name, sum.counts()));
+    meetings.ifPresent(pairs -> line.put("mix", pairs.fields()));
     return line.put("variants", byVariant);
   }
 

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -25,7 +26,7 @@ import picocli.CommandLine.Spec;
 final class HostsOptions {
   /** These describe a cluster of nodes. */
   private static final List<String> ONLY_FOR_NODES = List.of("--nodes", "--election", "--config",
-      "-D", "--reconfigure", "--change-variant", "--state-on-disk");
+      "-D", "--reconfigure", "--change-variant");
 
   private static final List<Integer> SIZES = List.of(3, 10, 30, 100);
   private static final int GROUPS_PER_HOST = 2;
@@ -55,7 +56,7 @@ final class HostsOptions {
 
   /** Whether hosts are simulated. Refuses options that do not fit that. */
   boolean given() {
-    if (hosts == null && (groups != null || log || growth)) {
+    if (hosts == null && (groups != null || log && !isGiven("--mix") || growth)) {
       throw CommandFailedException.usage("--groups, --log and --growth need --hosts N");
     } else if (group != null && (hosts == null || !isGiven("--trace") && !isGiven("--diagram"))) {
       throw CommandFailedException.usage("--group needs --hosts N, and --trace or --diagram");
@@ -77,13 +78,11 @@ final class HostsOptions {
   }
 
   /** Time and load have their own defaults here. Refuses with an IllegalArgumentException. */
-  Simulation simulation(Optional<String> variants, Scenario given, Alteration alteration) {
+  Simulation simulation(Optional<String> variants, ScenarioOptions given, Alteration alteration) {
     Simulation run = simulation(
         variants, hosts, Objects.requireNonNullElse(groups, HostOptions.USUAL_GROUPS), alteration);
-    Scenario usual = run.scenario();
-    return run.scenario(given.seconds((isGiven("--sim-seconds") ? given : usual).seconds())
-        .load((isGiven("--clients") ? given : usual).clients(),
-            (isGiven("--think-millis") ? given : usual).thinkMillis()));
+    run = isGiven("--state-on-disk") ? run.stateOnDisk(true) : run;
+    return run.scenario(given.over(run.scenario()));
   }
 
   private Simulation simulation(
@@ -91,7 +90,11 @@ final class HostsOptions {
     List<String> names = VariantText.list(variants.orElse(HostOptions.USUAL_VARIANTS)).stream()
         .map(name -> ConfigurationOptions.spelled(name.trim())).toList();
     return HostSimulations.of(new HostOptions(size, number, HostSimulations.variants(names),
-        alteration, log ? Optional.of(this::print) : Optional.empty(), Optional.ofNullable(group)));
+        alteration, log(), Optional.ofNullable(group)));
+  }
+
+  Optional<Consumer<String>> log() {
+    return log ? Optional.of(this::print) : Optional.empty();
   }
 
   private void print(String line) {

@@ -18,16 +18,18 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 
 /** Lists all sabotages, and measures how many seeds the oracles need to find each. */
 final class MutantTable {
   private final List<Mutant> all;
-  private final Function<Mutant, Simulation> simulations;
+  private final Function<Mutant, LongFunction<Simulation>> simulations;
   private final SeedRange range;
   private final boolean json;
 
   MutantTable(
-      List<Mutant> all, Function<Mutant, Simulation> simulations, SeedRange range, boolean json) {
+      List<Mutant> all, Function<Mutant, LongFunction<Simulation>> simulations,
+      SeedRange range, boolean json) {
     this.all = all;
     this.simulations = simulations;
     this.range = range;
@@ -78,9 +80,9 @@ final class MutantTable {
   }
 
   private Optional<SimulationReport> first(Mutant mutant) {
-    Simulation simulation = simulations.apply(mutant);
+    LongFunction<Simulation> simulation = simulations.apply(mutant);
     for (long seed = range.first(); seed <= range.last(); seed++) {
-      SimulationReport report = simulation.seed(seed).run();
+      SimulationReport report = simulation.apply(seed).run();
       if (report.firstViolation().isPresent()) {
         return Optional.of(report);
       }

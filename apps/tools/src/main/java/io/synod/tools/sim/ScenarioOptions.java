@@ -9,10 +9,16 @@ import java.util.Iterator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options for the size of each run and for its faults. */
 final class ScenarioOptions {
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec;
+
   @Option(names = "--sim-seconds", paramLabel = "S", defaultValue = "10",
       description = "simulated seconds under faults (default: 10)")
   private double seconds;
@@ -57,6 +63,17 @@ final class ScenarioOptions {
     return new Scenario(nodes, seconds, OptionValues.parse("--faults", faults, FaultKind::parse),
         OptionValues.parse("--only-faults", onlyFaults, ScenarioOptions::only), clients,
         thinkMillis);
+  }
+
+  /** That scenario, except for the options that the user has given. */
+  Scenario over(Scenario usual) {
+    Scenario given = scenario();
+    Function<String, Scenario> source =
+        option -> spec.commandLine().getParseResult().hasMatchedOption(option) ? given : usual;
+    return new Scenario((nodes > 0 ? given : usual).nodes(),
+        source.apply("--sim-seconds").seconds(), source.apply("--faults").faults(),
+        given.onlyFaults(), source.apply("--clients").clients(),
+        source.apply("--think-millis").thinkMillis());
   }
 
   private static void require(boolean legal, String option, String expected) {

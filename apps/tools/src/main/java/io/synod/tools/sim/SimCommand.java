@@ -22,6 +22,9 @@ import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.VariantMarks;
 import io.synod.testkit.simulator.Variants;
 import io.synod.testkit.trace.TraceWriter;
+import io.synod.tools.bank.BankMutants;
+import io.synod.tools.bank.Flaw;
+import io.synod.tools.mix.Mixture;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -30,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -82,6 +86,9 @@ public final class SimCommand implements Tool {
   @Mixin
   private HostsOptions hosts;
 
+  @Mixin
+  private MixOptions mix;
+
   @Option(names = "--shrink-runs", paramLabel = "N", defaultValue = "300",
       description = "how many runs may be used to find a smaller failing run; 0: do not search"
           + " (default: 300)")
@@ -116,7 +123,8 @@ public final class SimCommand implements Tool {
 
   @Override
   public Integer call() throws InterruptedException {
-    List<Mutant> mutants = hosts.given() ? HostMutants.all() : Mutants.all();
+    List<Mutant> mutants = hosts.given() && !mix.given() ? HostMutants.all()
+        : mix.given() ? BankMutants.all() : Mutants.all();
     if ("list".equals(sabotage)) {
       warnOfUnused("--sabotage list",
           Predicate.not(Set.of("--sabotage", "--hosts", "--mix", "--json")::contains));
@@ -127,14 +135,15 @@ public final class SimCommand implements Tool {
     if ("all".equals(sabotage)) {
       warnOfUnused("--sabotage all", Set.of("--trace", "--diagram", "--from", "--to", "--group",
           "--keep-going", "--shrink-runs", "--growth")::contains);
-      return new MutantTable(mutants, this::broken, range, json).hunt(spec.commandLine().getOut());
+      return new MutantTable(mutants, this::runsWith, range, json)
+          .hunt(spec.commandLine().getOut());
     } else if (hosts.wantsGrowth()) {
       warnOfUnused("--growth", Predicate.not(
           Set.of("--growth", "--hosts", "--groups", "--variant", "--seed", "--log", "--json")
               ::contains));
       return growth(range);
     }
-    List<Simulation> simulations = simulations();
+    List<LongFunction<Simulation>> simulations = runs();
     ConfigurationLoader.warn(configuration.warnings(), spec.commandLine().getErr());
     if (trace != null) {
       return traced(simulations, range);
@@ -155,7 +164,7 @@ public final class SimCommand implements Tool {
     SimCommand command = new SimCommand();
     try {
       new CommandLine(command).parseArgs(options.toArray(String[]::new));
-      return command.simulations().get(0).seed(command.range().first());
+      return command.runs().get(0).apply(command.range().first());
     } catch (CommandLine.ParameterException | CommandFailedException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
@@ -184,13 +193,27 @@ public final class SimCommand implements Tool {
     return new SeedRange(one, one);
   }
 
+  /** For each variant, the run of each seed. */
+  private List<LongFunction<Simulation>> runs() {
+    if (!mix.given()) {
+      return simulations().stream().<LongFunction<Simulation>>map(run -> run::seed).toList();
+    }
+    return List.of(sabotage == null ? mix.simulations(scenario, Flaw.NONE, hosts.log())
+        : runsWith(OptionValues.parse("--sabotage", sabotage, BankMutants::named)));
+  }
+
+  private LongFunction<Simulation> runsWith(Mutant rule) {
+    return rule.alteration() instanceof Flaw flaw
+        ? mix.simulations(scenario, flaw, hosts.log()) : broken(rule)::seed;
+  }
+
   private List<Simulation> simulations() {
     try {
       if (sabotage != null) {
         return List.of(broken(OptionValues.parse(
             "--sabotage", sabotage, hosts.given() ? HostMutants::named : Mutants::named)));
       } else if (hosts.given()) {
-        return List.of(hosts.simulation(givenVariant(), scenario.scenario(), Alteration.NONE));
+        return List.of(hosts.simulation(givenVariant(), scenario, Alteration.NONE));
       }
       Optional<String> given = givenVariant();
       if (configuration.isFile() && given.isEmpty()) {
@@ -264,7 +287,7 @@ public final class SimCommand implements Tool {
   /** A run of the given variant or, by default, of the variant in which this sabotage is found. */
   private Simulation broken(Mutant rule) {
     if (hosts.given()) {
-      return hosts.simulation(givenVariant(), scenario.scenario(), rule.alteration());
+      return hosts.simulation(givenVariant(), scenario, rule.alteration());
     }
     Simulation honest = simulation(new Variants(), givenVariant().orElse(rule.variant()));
     return honest.reconfigure(reconfigure || changeVariant || rule.reconfigures())
@@ -272,12 +295,13 @@ public final class SimCommand implements Tool {
   }
 
   private CampaignTotals totals() {
-    return new CampaignTotals(scenario.scenario());
+    return new CampaignTotals(scenario.scenario(), mix.given());
   }
 
   /** The command that runs that seed again, with this scenario. */
   private String replay(SimulationReport report, Scenario size) {
-    return "synod sim --variant " + FailureReport.word(report.variant())
+    return "synod sim "
+        + (mix.given() ? "--mix" : "--variant " + FailureReport.word(report.variant()))
         + " --seed " + report.seed() + configuration.replay()
         + (election == null ? "" : " --election " + election)
         + (reconfigure ? " --reconfigure" : "") + (changeVariant ? " --change-variant" : "")
@@ -297,12 +321,12 @@ public final class SimCommand implements Tool {
     ConfigurationLoader.warn(Set.of(line), spec.commandLine().getErr());
   }
 
-  private int traced(List<Simulation> simulations, SeedRange range) {
+  private int traced(List<LongFunction<Simulation>> simulations, SeedRange range) {
     if (seeds != null || simulations.size() > 1) {
       throw CommandFailedException.usage(
           "--trace writes one run: give one --variant, and --seed instead of --seeds");
     }
-    Simulation simulation = simulations.get(0).seed(range.first());
+    Simulation simulation = simulations.get(0).apply(range.first());
     try (Progress progress = Progress.onTerminal(json);
         InterruptHandler interruptHandler = new InterruptHandler()) {
       CampaignTotals campaignTotals = totals();
@@ -332,6 +356,10 @@ public final class SimCommand implements Tool {
         interruptHandler.requested() ? 0 : shrinkRuns,
             size -> replay(failing.report(), size), progress);
     progress.close();
+    if (mix.given() && (failing != null || campaignTotals.seeds() == 1)) {
+      out.println("drawn: "
+          + new Mixture((failing == null ? campaignTotals.first() : failing).report().seed()));
+    }
     if (story != null) {
       story.print(out);
     } else {

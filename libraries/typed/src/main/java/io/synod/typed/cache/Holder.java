@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -40,13 +39,6 @@ final class Holder {
     this.name = name;
     this.link = link;
     this.answers = answers;
-  }
-
-  /** No other client may ever have the same name. */
-  static String randomName() {
-    UUID random = UUID.randomUUID();
-    return Long.toUnsignedString(
-        random.getMostSignificantBits() ^ random.getLeastSignificantBits(), Character.MAX_RADIX);
   }
 
   String nextId() {

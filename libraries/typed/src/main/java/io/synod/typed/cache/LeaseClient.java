@@ -1,5 +1,6 @@
 package io.synod.typed.cache;
 
+import io.synod.typed.ClientTime;
 import io.synod.typed.Command;
 import io.synod.typed.CommandFailedException;
 import io.synod.typed.Context;
@@ -64,7 +65,8 @@ public final class LeaseClient<S extends Leases.In> implements AutoCloseable {
    */
   public LeaseClient(
       Types<S> types, TypedClient.Submitter submitter, TypedClient.Reader reader, long cacheBytes) {
-    this(Holder.randomName(), new Link(types, submitter, reader), cacheBytes);
+    this(ClientTime.REAL.names().get(), new Link(types, submitter, reader, ClientTime.REAL),
+        cacheBytes);
     types.encode(new LeaseCommands.Release(List.of()));
   }
 

@@ -5,9 +5,9 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
+import io.synod.typed.ClientTime;
 import io.synod.typed.Command;
 import io.synod.typed.CommandFailedException;
-import io.synod.typed.Delays;
 import io.synod.typed.Query;
 import io.synod.typed.Requests;
 import io.synod.typed.TypedClient;
@@ -45,9 +45,9 @@ final class Link {
     }
   }
 
-  /** In real time. */
-  Link(Types<?> types, TypedClient.Submitter submitter, TypedClient.Reader reader) {
-    this(types, submitter, reader, System::nanoTime, Delays::after);
+  Link(Types<?> types, TypedClient.Submitter submitter, TypedClient.Reader reader,
+      ClientTime time) {
+    this(types, submitter, reader, time.nanos(), time.timers());
   }
 
   Link(Types<?> types, TypedClient.Submitter submitter, TypedClient.Reader reader,

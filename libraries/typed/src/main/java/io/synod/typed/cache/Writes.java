@@ -1,6 +1,7 @@
 package io.synod.typed.cache;
 
 import io.synod.api.replication.Outcome;
+import io.synod.typed.ClientTime;
 import io.synod.typed.Command;
 import io.synod.typed.Keys;
 import io.synod.typed.TypedClient;
@@ -42,9 +43,9 @@ public final class Writes {
 
   /** For a client without a cache. */
   public static Writes of(
-      Types<?> types, TypedClient.Submitter submitter, TypedClient.Reader reader) {
-    Link link = new Link(types, submitter, reader);
-    return new Writes(link, new Holder(Holder.randomName(), link, new Answers(0)), false);
+      Types<?> types, TypedClient.Submitter submitter, TypedClient.Reader reader, ClientTime time) {
+    Link link = new Link(types, submitter, reader, time);
+    return new Writes(link, new Holder(time.names().get(), link, new Answers(0)), false);
   }
 
   /** Any thread, outside of steps. Throws as {@link Types#encode} does. */

@@ -1,6 +1,8 @@
 package io.synod.typed.commit;
 
 import io.synod.typed.Delays;
+import io.synod.typed.TypedClient;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -8,10 +10,11 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Time and randomness, which a simulation replaces. */
-interface Surroundings {
+public interface Surroundings {
   Surroundings REAL = new Surroundings() {
     @Override
     public long timeMillis() {
@@ -58,5 +61,12 @@ interface Surroundings {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     return cause instanceof TimeoutException ? "no answer in time"
         : Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+  }
+
+  /** A client that lives in these surroundings. */
+  default TransactionClient transactions(
+      Function<String, ? extends TypedClient<? extends Transactions.In>> groups,
+      Duration lifetime) {
+    return new TransactionClient(groups, lifetime, this);
   }
 }

@@ -11,6 +11,9 @@ public interface MachineObserver {
   /** A replica has applied a command. */
   default void applied(NodeRun run, AppliedCommand step) {}
 
+  /** A machine has applied a note, which has a number like a command. */
+  default void noted(NodeRun run, Point at, byte[] note) {}
+
   /** A replica's state has this hash, after applying a command or restoring a snapshot. */
   default void hashed(NodeRun run, Point at, long hash) {}
 
@@ -49,5 +52,6 @@ public interface MachineObserver {
   record AnsweredQuery(long timeMillis, long nowMillis, byte[] query, byte[] answer) {}
 
   /** A command with its position, time and answer. */
-  record AppliedCommand(Point at, int index, long timeMillis, byte[] command, byte[] result) {}
+  record AppliedCommand(Point at, int index, long timeMillis, int logFormat, long tokenFloor,
+      byte[] command, byte[] result) {}
 }

@@ -1,5 +1,6 @@
 package io.synod.testkit.oracle;
 
+import io.synod.api.log.AppliedCommand;
 import io.synod.api.replication.StateMachine;
 import io.synod.testkit.oracle.machine.QueryChangesNothing;
 import io.synod.testkit.oracle.machine.SameResult;
@@ -48,5 +49,10 @@ public record MachineObservers(List<MachineObserver> all) implements MachineObse
   @Override
   public void ended() {
     all.forEach(MachineObserver::ended);
+  }
+
+  @Override
+  public void noted(NodeRun run, Point at, byte[] note) {
+    all.forEach(each -> each.noted(run, at, note));
   }
 }

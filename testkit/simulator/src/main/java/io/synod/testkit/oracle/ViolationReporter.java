@@ -7,4 +7,7 @@ public interface ViolationReporter {
 
   /** A property was not checked, or a violation is allowed, for this reason. */
   default void exempted(Exemption exemption) {}
+
+  /** The run has really used that feature, under its oracle. */
+  default void used(String feature) {}
 }

@@ -1,11 +1,8 @@
 package io.synod.testkit.simulator;
 
-import io.synod.testkit.simulator.host.HostCluster;
 import io.synod.testkit.simulator.host.HostGrowth;
 import io.synod.testkit.simulator.host.HostOptions;
-import io.synod.testkit.simulator.host.HostProgram;
-import io.synod.testkit.simulator.machine.Application;
-import io.synod.testkit.simulator.run.SimulationRun;
+import io.synod.testkit.simulator.node.DiskParts;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,15 +25,12 @@ public final class HostSimulations {
   /** Its load is that of each group. Its own variant is that of the master. */
   public static Simulation of(HostOptions hosts) {
     return Simulation.of(new Variants().multiPaxos()).seconds(SECONDS).load(CLIENTS, THINK_MILLIS)
-        .with(options -> options.hosts = Optional.of(hosts));
-  }
-
-  /** Runs these hosts with that application in each group, and a program that uses the groups. */
-  public static SimulationReport run(
-      Simulation simulation, Application application, HostProgram program) {
-    SimulationOptions options = simulation.application(application).options();
-    return new SimulationRun(
-        new HostCluster(options, options.hosts.orElseThrow(), Optional.of(program))).run();
+        .with(options -> {
+          options.hosts = Optional.of(hosts);
+          if (hosts.alteration() instanceof DiskParts parts) {
+            options.onDisk = Optional.of(parts);
+          }
+        });
   }
 
   /** Measures the hosts of that run without faults. */

@@ -5,6 +5,7 @@ import io.synod.testkit.simulator.network.NetworkFaults;
 import io.synod.testkit.simulator.node.SimulatedMaster;
 import io.synod.testkit.simulator.node.SimulatedNode;
 import io.synod.testkit.simulator.passive.SimulatedPassiveAcceptors;
+import io.synod.testkit.simulator.workload.Workload;
 import io.synod.testkit.simulator.world.EventSimulator;
 import java.util.List;
 
@@ -18,6 +19,9 @@ public interface RunScript {
 
   /** Called before {@code begin}, for a script that cuts links. */
   default void network(NetworkFaults faults) {}
+
+  /** Called before {@code begin}, for a script that submits commands. */
+  default void clients(Workload workload) {}
 
   /** Like the other method, for variants with a configuration master. */
   default void begin(EventSimulator simulator, List<SimulatedNode> nodes, SimulatedMaster master) {

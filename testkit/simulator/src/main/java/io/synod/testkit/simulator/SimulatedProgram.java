@@ -1,19 +1,38 @@
 package io.synod.testkit.simulator;
 
+import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.simulator.machine.Application;
-import io.synod.testkit.simulator.node.SimulatedNode;
-import io.synod.testkit.simulator.workload.Workload;
-import io.synod.testkit.simulator.world.EventSimulator;
-import java.util.List;
+import io.synod.testkit.simulator.run.ProgramRun;
 import java.util.Optional;
+import java.util.function.Supplier;
 
-/** Clients with a protocol of their own, such as a library, beside the usual ones of a run. */
+/**
+ * An application with clients that have a protocol of their own, such as a library. It runs beside
+ * the usual clients, on nodes or on hosts. No group that has served is deleted meanwhile.
+ */
 public interface SimulatedProgram {
-  /** Plans events in virtual time. They must send nothing after the seconds of the run. */
-  void begin(EventSimulator simulator, List<SimulatedNode> nodes, Workload workload);
+  /** The requests of the usual clients, and the model. */
+  Application application();
 
-  /** That run with this program and its state machine. */
-  default Simulation in(Simulation run, Application application) {
-    return run.application(application).with(options -> options.program = Optional.of(this));
+  /** The release with which that replica starts now. */
+  Application release(String group, NodeRun run);
+
+  /** Plans its first events. */
+  void start(ProgramRun run);
+
+  /** All faults have ended: it begins no new work. */
+  void finish();
+
+  /** What it still waits for after {@link #finish}. Once this is empty, it must fall silent. */
+  Optional<String> waiting();
+
+  /** That simulation with a new program in each of its runs. */
+  static Simulation in(Simulation simulation, Supplier<SimulatedProgram> programs) {
+    return simulation.with(options -> options.program = Optional.of(programs));
+  }
+
+  /** That simulation with or without a consumer of each log, wherever the state is kept. */
+  static Simulation withConsumer(Simulation simulation, boolean wanted) {
+    return simulation.with(options -> options.consumer = Optional.of(wanted));
   }
 }

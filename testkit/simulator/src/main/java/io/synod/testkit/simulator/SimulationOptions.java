@@ -47,7 +47,9 @@ public final class SimulationOptions implements Cloneable {
   Map<Long, MessageChange> messages = Map.of();
   Consumer<TraceEvent> trace;
   RunScript script;
-  Optional<SimulatedProgram> program = Optional.empty();
+  Optional<Supplier<SimulatedProgram>> program = Optional.empty();
+  /** Whether a consumer follows the log; if empty, one does with the state on disk. */
+  Optional<Boolean> consumer = Optional.empty();
   boolean restarts = true;
   Optional<HostOptions> hosts = Optional.empty();
 
@@ -143,8 +145,12 @@ public final class SimulationOptions implements Cloneable {
     return trace;
   }
 
-  public Optional<SimulatedProgram> program() {
-    return program;
+  public Optional<SimulatedProgram> newProgram() {
+    return program.map(Supplier::get);
+  }
+
+  public boolean hasConsumer() {
+    return consumer.orElse(onDisk.isPresent());
   }
 
   public RunScript script() {

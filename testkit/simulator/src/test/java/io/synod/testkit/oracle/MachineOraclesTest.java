@@ -27,7 +27,7 @@ class MachineOraclesTest {
 
   private static AppliedCommand command(long number, int content, int result) {
     return new AppliedCommand(
-        at(number), 0, 0, new byte[] {(byte) content}, new byte[] {(byte) result});
+        at(number), 0, 0, 1, 0, new byte[] {(byte) content}, new byte[] {(byte) result});
   }
 
   @Test

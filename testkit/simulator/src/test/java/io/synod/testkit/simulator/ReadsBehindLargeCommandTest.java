@@ -10,12 +10,10 @@ import io.synod.register.proposer.RegisterSettings;
 import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.oracle.Observer;
 import io.synod.testkit.simulator.node.SimulatedNode;
-import io.synod.testkit.simulator.world.EventSimulator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -40,21 +38,19 @@ class ReadsBehindLargeCommandTest {
     };
     Story story = new Story(plot -> {
       plot.at(3, () -> plot.links.narrow(SIZE / 2));
+      plot.at(3.1, () -> plot.workload.submitter(plot.node(1).leading() ? 1 : 0).submitLarge(SIZE));
       IntStream.range(60, 160).forEach(tick -> plot.at(tick / 20.0, () -> {
         read(plot.node(1));
         read(plot.node(2)); // arrives right behind the command, so some request is always open
       }));
       plot.at(9, () -> plot.links.narrow(0));
     });
-    SimulatedProgram follower = (simulator, nodes, workload) -> simulator.after(
-        3100 * EventSimulator.MILLI,
-        () -> workload.submitter(nodes.get(0).leading() ? 1 : 0).submitLarge(SIZE));
     Variant impatient =
         new Variants().cheapPaxos().with(RegisterSettings.RESEND_MAX, Duration.ofMillis(200));
 
     SimulationReport report = Simulation.of(impatient).nodes(3).candidates(3)
         .seconds(10).faults(EnumSet.noneOf(FaultKind.class)).load(0, 1e6).observe(copies)
-        .script(story, false).with(options -> options.program = Optional.of(follower)).run();
+        .script(story, false).run();
 
     assertThat(report.violations()).isEmpty();
     assertThat(receivers).containsExactlyInAnyOrder(NodeId.of("n1"), NodeId.of("n2"));

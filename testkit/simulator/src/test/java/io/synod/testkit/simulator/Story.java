@@ -11,6 +11,7 @@ import io.synod.testkit.simulator.disk.SimulatedDisk;
 import io.synod.testkit.simulator.network.NetworkFaults;
 import io.synod.testkit.simulator.node.SimulatedNode;
 import io.synod.testkit.simulator.passive.SimulatedPassiveAcceptors;
+import io.synod.testkit.simulator.workload.Workload;
 import io.synod.testkit.simulator.world.EventSimulator;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,7 @@ final class Story implements RunScript {
   OldCopyRejected copies;
   SimulatedPassiveAcceptors passives;
   NetworkFaults links;
+  Workload workload;
   int open;
   private final Consumer<Story> plot;
   private EventSimulator simulator;
@@ -41,6 +43,11 @@ final class Story implements RunScript {
   @Override
   public void network(NetworkFaults faults) {
     links = faults;
+  }
+
+  @Override
+  public void clients(Workload load) {
+    workload = load;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.synod.testkit.oracle.machine;
 
+import io.synod.api.log.AppliedCommand;
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.StateMachine;
 import io.synod.testkit.oracle.AppliedResult;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -22,7 +24,8 @@ import java.util.function.Supplier;
  */
 public final class SequentialModel extends Oracle implements MachineObserver {
   private final Supplier<? extends StateMachine> model;
-  private final List<AppliedCommand> log = new ArrayList<>();
+  /** Each step returns whether the model has done the same. */
+  private final List<Predicate<StateMachine>> log = new ArrayList<>();
   private final TreeMap<Long, List<Asked>> queries = new TreeMap<>();
 
   /**
@@ -37,7 +40,17 @@ public final class SequentialModel extends Oracle implements MachineObserver {
   @Override
   public void applied(NodeRun run, AppliedCommand step) {
     if (step.at().number() == log.size() + 1L) {
-      log.add(step);
+      log.add(machine -> resultFits(machine, step));
+    }
+  }
+
+  @Override
+  public void noted(NodeRun run, Point at, byte[] note) {
+    if (at.number() == log.size() + 1L) {
+      log.add(machine -> {
+        machine.applyNote(ByteBuffer.wrap(note));
+        return true;
+      });
     }
   }
 
@@ -60,19 +73,21 @@ public final class SequentialModel extends Oracle implements MachineObserver {
   private void replay(StateMachine machine) {
     boolean well = queriesFit(machine, 0);
     for (int i = 0; well && i < log.size(); i++) {
-      AppliedCommand step = log.get(i);
-      byte[] result = AppliedResult.of(
-          machine, new At(step), ByteBuffer.wrap(step.command().clone())).bytes();
-      if (!Arrays.equals(result, step.result())) {
-        violated(
-            "clients were answered " + Bytes.text(step.result()) + " to " + step.at() + ", "
-                + Bytes.text(step.command()),
-            "the model, given the log one command after the other, answers "
-                + Bytes.text(result));
-        return;
-      }
-      well = queriesFit(machine, i + 1L);
+      well = log.get(i).test(machine) && queriesFit(machine, i + 1L);
     }
+  }
+
+  private boolean resultFits(StateMachine machine, AppliedCommand step) {
+    byte[] result =
+        AppliedResult.of(machine, new At(step), ByteBuffer.wrap(step.command().clone())).bytes();
+    boolean fits = Arrays.equals(result, step.result());
+    if (!fits) {
+      violated(
+          "clients were answered " + Bytes.text(step.result()) + " to " + step.at() + ", "
+              + Bytes.text(step.command()),
+          "the model, given the log one command after the other, answers " + Bytes.text(result));
+    }
+    return fits;
   }
 
   private boolean queriesFit(StateMachine machine, long number) {
@@ -122,6 +137,16 @@ public final class SequentialModel extends Oracle implements MachineObserver {
     @Override
     public long timeMillis() {
       return step.timeMillis();
+    }
+
+    @Override
+    public int logFormat() {
+      return step.logFormat();
+    }
+
+    @Override
+    public long tokenFloor() {
+      return step.tokenFloor();
     }
   }
 }

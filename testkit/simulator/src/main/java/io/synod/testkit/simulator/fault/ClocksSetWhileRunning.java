@@ -4,11 +4,10 @@ import io.synod.api.model.NodeId;
 import io.synod.api.storage.DurableRecord;
 import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.oracle.Observer;
-import io.synod.testkit.simulator.node.SimulatedNode;
 import io.synod.testkit.simulator.world.SimulatedClock;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * A node that may lead alone trusts its own wall clock after a restart, so this clock must not be
@@ -17,13 +16,13 @@ import java.util.Map;
  * clock had when it wrote its last {@link DurableRecord.ClockOffset}.
  */
 public final class ClocksSetWhileRunning implements Observer {
-  private final List<SimulatedNode> nodes;
+  private final Function<NodeId, SimulatedClock> clocks;
   private final Map<Stored, Long> errors = new HashMap<>();
 
   private record Stored(NodeId node, DurableRecord offset) {}
 
-  public ClocksSetWhileRunning(List<SimulatedNode> nodes) {
-    this.nodes = nodes;
+  public ClocksSetWhileRunning(Function<NodeId, SimulatedClock> clocks) {
+    this.clocks = clocks;
   }
 
   @Override
@@ -50,7 +49,6 @@ public final class ClocksSetWhileRunning implements Observer {
   }
 
   private SimulatedClock clock(NodeRun run) {
-    return nodes.stream().filter(node -> node.id().equals(run.node())).findFirst().orElseThrow()
-        .clock();
+    return clocks.apply(run.node());
   }
 }

@@ -15,6 +15,7 @@ import io.synod.testkit.simulator.fault.LeaseFaults;
 import io.synod.testkit.simulator.fault.Obstacles;
 import io.synod.testkit.simulator.run.IdlePeriod;
 import io.synod.testkit.simulator.run.Phase;
+import io.synod.testkit.simulator.run.ProgramRun;
 import io.synod.testkit.simulator.run.SimulationRun;
 import io.synod.testkit.simulator.run.Subject;
 import io.synod.testkit.simulator.workload.Workload;
@@ -41,9 +42,8 @@ public final class HostCluster implements Subject {
   private final FaultScheduler faults;
   private final HostOperator operator;
   private final HostRecovery recovery;
-  private final Optional<ProgramRun> program;
 
-  public HostCluster(SimulationOptions options, HostOptions hosts, Optional<HostProgram> program) {
+  private HostCluster(SimulationOptions options, HostOptions hosts) {
     this.options = options;
     EventSimulator draws = new EventSimulator(options.seed());
     FaultChoice choice =
@@ -58,14 +58,13 @@ public final class HostCluster implements Subject {
     this.faults = scheduler(choice);
     this.operator = new HostOperator(world);
     this.recovery = new HostRecovery(world, operator);
-    this.program = program.map(present -> new ProgramRun(world, present));
   }
 
   /** For a trace, the seed first runs without it, to find the group and all its replicas. */
   public static HostCluster of(SimulationOptions options, HostOptions hosts) {
-    HostCluster cluster = new HostCluster(options, hosts, Optional.empty());
+    HostCluster cluster = new HostCluster(options, hosts);
     if (options.trace() != null) {
-      HostCluster trial = new HostCluster(options, hosts.withoutLog(), Optional.empty());
+      HostCluster trial = new HostCluster(options, hosts.withoutLog());
       cluster.world.trace(new GroupTrace(
           cluster.world, trial.focus(new SimulationRun(trial).run()), options.trace()));
     }
@@ -112,9 +111,9 @@ public final class HostCluster implements Subject {
   @Override
   public void begin() {
     operator.start();
-    program.ifPresent(present -> {
+    world.program.ifPresent(present -> {
       operator.keepGroups();
-      present.start();
+      present.start(new ProgramRun(setup(), new GroupLogs(world)));
     });
   }
 
@@ -124,7 +123,7 @@ public final class HostCluster implements Subject {
     world.network.heal();
     world.links.calm();
     operator.finish();
-    program.ifPresent(ProgramRun::finish);
+    world.program.ifPresent(present -> ProgramRun.finish(present, setup()));
   }
 
   @Override

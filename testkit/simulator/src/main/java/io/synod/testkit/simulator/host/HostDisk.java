@@ -64,6 +64,7 @@ final class HostDisk {
   void crash() {
     main.crash();
     cold.crash();
+    replicas.values().forEach(stored -> stored.snapshots().crash());
   }
 
   void heal() {

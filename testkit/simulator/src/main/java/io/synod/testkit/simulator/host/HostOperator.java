@@ -55,7 +55,7 @@ final class HostOperator {
     world.onGroup(group -> group.workload().ifPresent(clients -> {
       clients.start();
       if (finished) {
-        clients.finish();
+        group.finish();
       } else if (!group.id().name().equals(name(0))) {
         alternate(clients, random.nextBoolean());
       }
@@ -73,7 +73,7 @@ final class HostOperator {
   /** Each client sends its last requests. */
   void finish() {
     finished = true;
-    world.groups.values().forEach(group -> group.workload().ifPresent(Workload::finish));
+    world.groups.values().forEach(SimulatedGroup::finish);
   }
 
   private void alternate(Workload clients, boolean idle) {

@@ -9,6 +9,7 @@ import io.synod.api.transport.PeerAddress;
 import io.synod.host.HostSettings;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.journal.SharedJournal;
+import io.synod.testkit.simulator.SimulatedProgram;
 import io.synod.testkit.simulator.SimulationOptions;
 import io.synod.testkit.simulator.disk.DiskFaults;
 import io.synod.testkit.simulator.machine.Application;
@@ -50,6 +51,8 @@ final class HostWorld implements SimulatedNetwork.Receiver, WorldObserver {
   final Settings settings;
   final SharedJournal.Limits journalLimits;
   final GroupVariants shapes;
+  final SimulationOptions run;
+  final Optional<SimulatedProgram> program;
   final Application application;
 
   /** That of each group; empty if there are no clients. */
@@ -90,7 +93,10 @@ final class HostWorld implements SimulatedNetwork.Receiver, WorldObserver {
     long limit = settings.get(HostSettings.JOURNAL_BYTES) / (1 + pace.nextInt(8));
     this.journalLimits = new SharedJournal.Limits(limit, limit / SPANS);
     this.shapes = new GroupVariants(run.variant(), options.variants(), simulator.stream("settings"));
-    this.application = run.application().apply(17 + pace.nextInt(200));
+    this.run = run;
+    this.program = run.newProgram();
+    this.application = program.map(SimulatedProgram::application)
+        .orElseGet(() -> run.application().apply(17 + pace.nextInt(200)));
     SortedMap<NodeId, PeerAddress> first = new TreeMap<>();
     IntStream.range(0, founders).forEach(i -> first.put(name(i), address(name(i))));
     for (int i = 0; i <= options.hosts(); i++) {

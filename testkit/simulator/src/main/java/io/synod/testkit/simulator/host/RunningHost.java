@@ -21,7 +21,6 @@ import io.synod.testkit.simulator.node.Failures;
 import io.synod.testkit.simulator.world.CrashSignal;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SimulatedClock;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -107,14 +106,6 @@ final class RunningHost implements HostContext.Environment {
         Failures.report(world.simulator, world.findings, who, broken);
       }
       host.crash();
-    }
-  }
-
-  static void unchecked(Task task) {
-    try {
-      task.run();
-    } catch (StorageException e) {
-      throw new UncheckedIOException(e);
     }
   }
 

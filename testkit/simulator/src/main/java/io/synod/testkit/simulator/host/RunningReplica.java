@@ -1,13 +1,13 @@
 package io.synod.testkit.simulator.host;
 
-import io.synod.api.effect.Snapshots;
 import io.synod.api.message.Message;
 import io.synod.api.message.StoreCheckMessage;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.CompareAndSetRegister;
+import io.synod.api.replication.DiskStateMachine;
+import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.DurableRecord;
-import io.synod.api.storage.StorageException;
 import io.synod.api.transport.MessageCodec;
 import io.synod.host.HostContext;
 import io.synod.host.ReplicaPlan;
@@ -29,6 +29,8 @@ import io.synod.testkit.simulator.NodeProcess;
 import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.machine.BrokenCommand;
 import io.synod.testkit.simulator.machine.CheckedStateMachine;
+import io.synod.testkit.simulator.machine.MachineWithFiles;
+import io.synod.testkit.simulator.node.DiskParts;
 import io.synod.testkit.simulator.node.Failures;
 import io.synod.testkit.simulator.node.GatewayLoop;
 import io.synod.testkit.simulator.node.SeededSettings;
@@ -36,6 +38,9 @@ import io.synod.testkit.simulator.node.SimulatedEffects;
 import io.synod.testkit.simulator.node.SimulatedReplica;
 import io.synod.testkit.simulator.node.SnapshotDriver;
 import io.synod.testkit.simulator.world.EventSimulator;
+import io.synod.testkit.simulator.world.SimulatedClock;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
@@ -54,6 +59,7 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
   private final HostDisk.Stored stored;
   private final Variant variant;
   private final NodeRun run;
+  private final SimulatedClock clock;
   private final SimulatedLoop loop;
   private final HostedReplica replica;
   private final Optional<CheckedStateMachine> machine;
@@ -67,6 +73,7 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
 
   private SimulatedEffects effects;
   private NodeProcess process;
+  private SnapshotDriver snapshots;
   private ClientGateway gateway;
 
   RunningReplica(HostWorld world, RunningHost host, ReplicaPlan plan) {
@@ -79,14 +86,21 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
             world.settings.with(ReplicationSettings.SKIP, host.machine().skipped()), skipName()));
     this.stored = host.disk().of(group, plan.copy());
     this.run = group.nextRun(plan);
+    this.clock = group.clockOf(run, host.clock());
     this.loop = host.machine().newLoop(this::turn);
     this.replica = new HostedReplica(plan.link(), host.clock(), loop.timers(host.clock()));
     this.machine = plan.master().isPresent() ? Optional.empty() : Optional.of(group.machine(run));
     group.observer().started(run);
-    loop.post(() -> RunningHost.unchecked(this::boot));
+    loop.post(() -> {
+      try {
+        boot();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    });
   }
 
-  private void boot() throws StorageException {
+  private void boot() throws IOException {
     records = new ReplicaRecords(host.storage().view(plan.copy().number(), stored.journal()));
     effects = new SimulatedEffects(run, records, world.codec, group.observer(), this);
     AlteredParts parts = AlteredParts.of(variant, inputs(),
@@ -110,6 +124,7 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
     gateway = GatewayLoop.gateway(
         node, process.machine(), loop::post, world.simulator.stream("gateway " + run));
     records.replay(this::recover);
+    snapshots.replayed();
     process.start(plan.fresh());
     if (!plan.fresh()) {
       restart = Optional.of(
@@ -118,20 +133,34 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
     replica.started(node.core(), node.layers(), plan.group());
   }
 
-  private NodeInputs inputs() {
+  private NodeInputs inputs() throws IOException {
     EventSimulator simulator = world.simulator;
     NodeContext context = new NodeContext(run.node(), run.incarnation(),
-        world.shapes.initial(plan), effects, host.clock(), replica.timers(),
+        world.shapes.initial(plan), effects, clock, replica.timers(),
         simulator.stream("replica " + run), line -> world.log(() -> this + ": " + line),
         variant.settings());
-    Snapshots snapshots = SnapshotDriver.inHeap(new SnapshotDriver.Site(stored.snapshots(),
-        (delay, turn) -> simulator.after(delay, () -> loop.post(turn)), host::crashPoint,
+    SnapshotDriver.Site site = new SnapshotDriver.Site(stored.snapshots(),
+        (delay, turn) -> simulator.after(delay, () -> loop.post(turn)), this::snapshotCrashPoint,
         simulator.stream("files " + run), host.disk().main().space(run.node(), host.clock()::nanos),
-        SeededSettings.logMemory(group.variant().settings(), run.number())));
+        SeededSettings.logMemory(group.variant().settings(), run.number()));
+    StateMachine state = plan.master().orElseGet(machine::orElseThrow);
+    if (group.onDisk().isPresent()) {
+      DiskParts parts = group.onDisk().get();
+      DiskStateMachine files =
+          parts.machine().apply(new MachineWithFiles(machine.orElseThrow(), () -> false));
+      snapshots = SnapshotDriver.onDisk(site, parts.volume(), files);
+      state = files;
+    } else {
+      snapshots = SnapshotDriver.inHeap(site);
+    }
     CompareAndSetRegister master = plan.group().shape().mastered()
         ? group.watched(replica.register(plan.group().id())) : CompareAndSetRegister.NONE;
-    return new NodeInputs(run, context, snapshots, plan.master().orElseGet(machine::orElseThrow),
-        group.observer(), master, null);
+    return new NodeInputs(run, context, snapshots, state, group.observer(), master, null);
+  }
+
+  private void snapshotCrashPoint() {
+    host.housekeeping();
+    host.crashPoint();
   }
 
   private void recover(ByteBuffer bytes) {
@@ -172,6 +201,7 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
       host.cannotApply(new SkippedCommand(skipName(), LogPosition.parse(failed.position())));
     } else {
       Failures.report(world.simulator, group, run, failed.getCause());
+      host.machine().crash();
     }
   }
 

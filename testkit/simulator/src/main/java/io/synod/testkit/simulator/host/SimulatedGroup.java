@@ -10,6 +10,7 @@ import io.synod.host.ReplicaPlan;
 import io.synod.host.directory.Copy;
 import io.synod.host.directory.GroupEntry;
 import io.synod.reconfig.master.MasterState;
+import io.synod.register.readlease.LeaseSettings;
 import io.synod.testkit.oracle.Exemption;
 import io.synod.testkit.oracle.MachineObserver;
 import io.synod.testkit.oracle.MachineObservers;
@@ -22,11 +23,17 @@ import io.synod.testkit.oracle.ViolationReporter;
 import io.synod.testkit.oracle.ballot.OldCopyRejected;
 import io.synod.testkit.oracle.history.BallotHistory;
 import io.synod.testkit.oracle.history.PossibleConfigurations;
+import io.synod.testkit.oracle.machine.DeadlinesKept;
 import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.VariantTraits;
+import io.synod.testkit.simulator.fault.ClocksSetWhileRunning;
 import io.synod.testkit.simulator.machine.CheckedStateMachine;
+import io.synod.testkit.simulator.node.DiskParts;
+import io.synod.testkit.simulator.node.FilesUsed;
 import io.synod.testkit.simulator.workload.FirstApplications;
+import io.synod.testkit.simulator.workload.LogConsumer;
 import io.synod.testkit.simulator.workload.Workload;
+import io.synod.testkit.simulator.world.SimulatedClock;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -56,7 +63,9 @@ final class SimulatedGroup implements ViolationReporter {
   private final Observer observer;
   private final MachineObserver machines;
   private final Optional<Workload> workload;
+  private final Optional<LogConsumer> consumer;
   private final Map<NodeId, Integer> starts = new TreeMap<>();
+  private final Map<NodeId, SimulatedClock> clocks = new TreeMap<>();
   private final Set<NodeId> auxiliaries = new TreeSet<>();
   private final Set<List<Object>> created = new HashSet<>();
 
@@ -85,11 +94,22 @@ final class SimulatedGroup implements ViolationReporter {
     });
     first.founders().forEach(copy -> everyCopy.put(copy.id(), copy));
     all.addAll(Oracles.all(this, ledger, variant.quorums(initial)));
+    boolean alone = VariantTraits.of(variant).mayLeadAlone();
+    if (alone) {
+      all.add(new ClocksSetWhileRunning(clocks::get));
+    }
+    if (!first.isMaster()) { // it has no deadlines, and may have a single replica
+      all.add(new DeadlinesKept(
+          this, world.simulator::now, variant.settings().get(LeaseSettings.DRIFT), alone));
+    }
+    this.consumer = first.isMaster() || !world.run.hasConsumer()
+        ? Optional.empty() : Optional.of(new LogConsumer(world.simulator, newEndpoints(), this));
+    consumer.ifPresent(all::add);
+    onDisk().ifPresent(any -> all.add(new FilesUsed(this)));
     this.observer = new Observers(all);
     world.simulator.whenClocksBreakBound(observer::clocksBreakBound);
     this.machines = MachineObservers.oracles(this, world.application.model());
-    List<GroupEndpoint> endpoints = IntStream.range(0, first.shape().roles().size())
-        .mapToObj(i -> new GroupEndpoint(world, this, i)).toList();
+    List<GroupEndpoint> endpoints = newEndpoints();
     this.workload = first.isMaster() ? Optional.empty() : world.load.map(load -> new Workload(
         world.simulator, observer, endpoints, world.application, load,
         new GroupRoutes(world, this)));
@@ -105,6 +125,27 @@ final class SimulatedGroup implements ViolationReporter {
     world.findings.exempted(exemption);
   }
 
+  @Override
+  public void used(String feature) {
+    world.findings.used(feature);
+  }
+
+  List<GroupEndpoint> newEndpoints() {
+    return IntStream.range(0, first.shape().roles().size())
+        .mapToObj(i -> new GroupEndpoint(world, this, i)).toList();
+  }
+
+  /** The master keeps its directory in the heap. */
+  Optional<DiskParts> onDisk() {
+    return world.run.onDisk().filter(any -> !first.isMaster());
+  }
+
+  /** Each client sends its last requests. */
+  void finish() {
+    workload.ifPresent(Workload::finish);
+    consumer.ifPresent(LogConsumer::stop);
+  }
+
   /** A replica that is created again has lost its votes, and must not pass for the first one. */
   NodeRun nextRun(ReplicaPlan plan) {
     NodeId id = plan.copy().id();
@@ -116,8 +157,15 @@ final class SimulatedGroup implements ViolationReporter {
     return new NodeRun(id, plan.incarnation(), starts.merge(id, 1, Integer::sum), true);
   }
 
+  /** The clock of a replica that starts at a host with that one. */
+  SimulatedClock clockOf(NodeRun run, SimulatedClock host) {
+    clocks.put(run.node(), host.view());
+    return clocks.get(run.node());
+  }
+
   CheckedStateMachine machine(NodeRun run) {
-    return new CheckedStateMachine(run, observer, world.application, machines);
+    return new CheckedStateMachine(run, observer,
+        world.program.map(own -> own.release(id().name(), run)).orElse(world.application), machines);
   }
 
   /** An era that a replica asks for may be made after its crash. */

@@ -14,8 +14,17 @@ import java.util.random.RandomGenerator;
  * @param queries draws a query, or null if the machine is never queried
  * @param state the state of an instance as bytes, which are equal for equal states
  * @param history converts requests to operations on keys, or null if that is not possible
+ * @param hasNotes whether the machine is also asked for its notes, its origin and what it admits
  */
 public record Application(
     Supplier<? extends StateMachine> machine, Supplier<? extends StateMachine> model,
     Function<RandomGenerator, byte[]> commands, Function<RandomGenerator, byte[]> queries,
-    Function<StateMachine, byte[]> state, HistoryFormat history) {}
+    Function<StateMachine, byte[]> state, HistoryFormat history, boolean hasNotes) {
+
+  public Application(
+      Supplier<? extends StateMachine> machine, Supplier<? extends StateMachine> model,
+      Function<RandomGenerator, byte[]> commands, Function<RandomGenerator, byte[]> queries,
+      Function<StateMachine, byte[]> state, HistoryFormat history) {
+    this(machine, model, commands, queries, state, history, false);
+  }
+}

@@ -3,6 +3,7 @@ package io.synod.testkit.simulator.machine;
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
+import io.synod.integration.harness.Cluster;
 import io.synod.testkit.oracle.Command;
 import io.synod.testkit.oracle.MachineObserver;
 import io.synod.testkit.oracle.NodeRun;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -20,7 +22,7 @@ import java.util.OptionalLong;
  * test. The ledger counts the commands and computes a digest of them in order, so that missing,
  * duplicated and exchanged commands are detected. It reports each step of the machine to the
  * oracles. Answers consist of the count and the machine's own answer. Some commands set a deadline,
- * which the log's time must reach.
+ * which the log's time must reach. Each command emits its count.
  */
 public final class CheckedStateMachine implements StateMachine {
   private static final byte BROKEN = 2;
@@ -36,6 +38,7 @@ public final class CheckedStateMachine implements StateMachine {
   private final WatchedMachine machine;
   private InstanceId instance = InstanceId.NONE;
   private long count;
+  private long notes;
   private long digest;
   private long deadline;
 
@@ -113,6 +116,7 @@ public final class CheckedStateMachine implements StateMachine {
     byte[] content = new byte[command.remaining()];
     command.get(content);
     count++;
+    context.emit(ByteBuffer.allocate(Long.BYTES).putLong(count).array());
     digest = TraceHash.mix(digest, TraceHash.mix(applied.origin(), applied.sequence()));
     instance = context.instance();
     observer.applied(run, instance, applied, new Observer.Step(count, digest));
@@ -121,6 +125,37 @@ public final class CheckedStateMachine implements StateMachine {
       observer.deadline(run, deadline);
     }
     return counted(machine.apply(context, point(), content));
+  }
+
+  @Override
+  public byte[] admit(byte[] command) {
+    return machine.withNotes().filter(any -> command[0] < BROKEN)
+        .map(own -> encode(identity(ByteBuffer.wrap(command)),
+            own.admit(Arrays.copyOfRange(command, COMMAND_HEADER, command.length))))
+        .orElse(command);
+  }
+
+  @Override
+  public Optional<byte[]> note(Cluster cluster) {
+    return machine.withNotes().flatMap(own -> own.note(cluster));
+  }
+
+  @Override
+  public void applyNote(ByteBuffer note) {
+    byte[] content = new byte[note.remaining()];
+    note.get(content);
+    notes++;
+    machine.applyNote(point(), content);
+  }
+
+  @Override
+  public Optional<byte[]> describeOrigin() {
+    return machine.withNotes().flatMap(StateMachine::describeOrigin);
+  }
+
+  @Override
+  public void acceptOrigin(byte[] ofCluster) {
+    machine.withNotes().ifPresent(own -> own.acceptOrigin(ofCluster));
   }
 
   @Override
@@ -152,7 +187,7 @@ public final class CheckedStateMachine implements StateMachine {
   }
 
   private MachineObserver.Point point() {
-    return new MachineObserver.Point(count, instance);
+    return new MachineObserver.Point(count + notes, instance);
   }
 
   @Override
@@ -160,6 +195,9 @@ public final class CheckedStateMachine implements StateMachine {
     byte[] own = ByteBuffer.allocate(SNAPSHOT_HEADER)
         .putLong(count).putLong(digest).putLong(instance.number()).putLong(deadline)
         .array();
+    if (machine.withNotes().isPresent()) {
+      own = ByteBuffer.allocate(own.length + Long.BYTES).put(own).putLong(notes).array();
+    }
     return SnapshotContent.prefixed(own, machine.snapshot(point()));
   }
 
@@ -170,6 +208,7 @@ public final class CheckedStateMachine implements StateMachine {
     digest = in.readLong();
     instance = InstanceId.of(in.readLong());
     deadline = in.readLong();
+    notes = machine.withNotes().isPresent() ? in.readLong() : 0;
     machine.restore(point(), in.readAllBytes());
   }
 }

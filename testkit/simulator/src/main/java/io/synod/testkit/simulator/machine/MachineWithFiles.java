@@ -1,6 +1,8 @@
 package io.synod.testkit.simulator.machine;
 
 import io.synod.api.replication.DiskStateMachine;
+import io.synod.api.replication.ForwardingStateMachine;
+import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.api.storage.StorageException;
 import io.synod.files.Disk;
@@ -14,7 +16,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
@@ -22,9 +23,9 @@ import java.util.function.BooleanSupplier;
 /**
  * Adds files to the simulated state machine. It appends the digest after each command to one file.
  * From time to time that becomes an immutable run, and runs are merged, so names repeat. A restore
- * fails unless the files show the same commands as the stream. Each command emits its count.
+ * fails unless the files show the same commands as the stream.
  */
-public final class MachineWithFiles implements DiskStateMachine {
+public final class MachineWithFiles extends ForwardingStateMachine implements DiskStateMachine {
   private static final String TAIL = "tail";
   private static final String RUN = "run-";
   private static final int RUN_BYTES = 16 * Long.BYTES;
@@ -61,7 +62,6 @@ public final class MachineWithFiles implements DiskStateMachine {
       long entry = ledger.digest() ^ (Long.bitCount(ledger.digest()) & 1);
       sum += entry;
       append(TAIL, ByteBuffer.allocate(Long.BYTES).putLong(entry).array());
-      context.emit(ByteBuffer.allocate(Long.BYTES).putLong(ledger.count()).array());
       return result;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -69,18 +69,8 @@ public final class MachineWithFiles implements DiskStateMachine {
   }
 
   @Override
-  public byte[] query(ByteBuffer query) {
-    return ledger.query(query);
-  }
-
-  @Override
-  public byte[] query(Context context, ByteBuffer query) {
-    return ledger.query(context, query);
-  }
-
-  @Override
-  public OptionalLong nextDeadlineMillis(long timeMillis) {
-    return ledger.nextDeadlineMillis(timeMillis);
+  protected StateMachine inner() {
+    return ledger;
   }
 
   /** Merges like the carry of a binary counter. */

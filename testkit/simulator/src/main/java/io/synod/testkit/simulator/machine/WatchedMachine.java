@@ -12,6 +12,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -63,13 +64,28 @@ final class WatchedMachine {
           "it changed the state although it rejected the command"));
     }
     watcher.applied(run, new MachineObserver.AppliedCommand(
-        at, context.index(), context.timeMillis(), command, result));
+        at, context.index(), context.timeMillis(), context.logFormat(), context.tokenFloor(),
+        command, result));
     guarded("apply", at, () -> applied(shadow, context, command));
     if (at.number() % COMMANDS_PER_HASH == 0) {
       hash(at);
       renewShadow(at);
     }
     return result;
+  }
+
+  /** The machine, if it takes part with notes, an origin and the admission of commands. */
+  Optional<StateMachine> withNotes() {
+    return application.hasNotes() ? Optional.of(machine) : Optional.empty();
+  }
+
+  void applyNote(Point at, byte[] note) {
+    guarded("applyNote", at, () -> {
+      machine.applyNote(ByteBuffer.wrap(note));
+      shadow.applyNote(ByteBuffer.wrap(note));
+      return note;
+    });
+    watcher.noted(run, at, note);
   }
 
   /** Whether to compare states at this event, because that takes long. */

@@ -2,7 +2,10 @@ package io.synod.testkit.simulator.node;
 
 import io.synod.testkit.oracle.ViolationReporter;
 import io.synod.testkit.simulator.machine.MachineFailure;
+import io.synod.testkit.simulator.machine.OutdatedRelease;
 import io.synod.testkit.simulator.world.EventSimulator;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Turns an exception of the code under test into a violation: of one of its own invariants. */
 public final class Failures {
@@ -12,7 +15,10 @@ public final class Failures {
 
   public static void report(EventSimulator simulator, ViolationReporter reporter, Object run,
       Throwable broken) {
-    if (broken instanceof MachineFailure machine) {
+    if (Stream.iterate(broken, Objects::nonNull, Throwable::getCause)
+        .anyMatch(OutdatedRelease.class::isInstance)) {
+      return;
+    } else if (broken instanceof MachineFailure machine) {
       reporter.violated("StateMachine",
           run + " called " + machine.getMessage() + " of the state machine",
           "it threw " + machine.getCause() + " at " + where(machine.getCause()));

@@ -44,7 +44,7 @@ public final class Findings implements ViolationReporter {
     return exemptions;
   }
 
-  /** The run has really used that feature, under its oracle. */
+  @Override
   public void used(String feature) {
     if (!simulator.dataLost()) {
       features.add(feature);

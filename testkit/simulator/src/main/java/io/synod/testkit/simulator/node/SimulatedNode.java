@@ -456,6 +456,7 @@ public final class SimulatedNode extends SimulatedMachine
       crashAsPlanned(FaultKind.CRASH_AT_SNAPSHOT);
     } else {
       Failures.report(simulator, spec.reporter(), nodeRun, failed.getCause());
+      crash();
     }
   }
 
@@ -473,6 +474,7 @@ public final class SimulatedNode extends SimulatedMachine
       stop(StopReason.STORAGE_FAILED);
     } else {
       Failures.report(simulator, spec.reporter(), nodeRun, broken);
+      crash();
     }
   }
 

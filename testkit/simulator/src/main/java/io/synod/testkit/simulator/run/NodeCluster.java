@@ -12,6 +12,7 @@ import io.synod.register.proposer.RegisterSettings;
 import io.synod.register.readlease.LeaseSettings;
 import io.synod.testkit.oracle.MachineObserver;
 import io.synod.testkit.oracle.MachineObservers;
+import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.oracle.Observer;
 import io.synod.testkit.oracle.Observers;
 import io.synod.testkit.oracle.Oracles;
@@ -25,6 +26,7 @@ import io.synod.testkit.oracle.machine.DeadlinesKept;
 import io.synod.testkit.simulator.ClusterSizes;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.NodeProcess;
+import io.synod.testkit.simulator.SimulatedProgram;
 import io.synod.testkit.simulator.SimulationOptions;
 import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.VariantMarks;
@@ -47,6 +49,7 @@ import io.synod.testkit.simulator.network.MessageChanges;
 import io.synod.testkit.simulator.network.NetworkFaults;
 import io.synod.testkit.simulator.network.SimulatedNetwork;
 import io.synod.testkit.simulator.node.ClusterSpec;
+import io.synod.testkit.simulator.node.FilesUsed;
 import io.synod.testkit.simulator.node.Findings;
 import io.synod.testkit.simulator.node.SeededSettings;
 import io.synod.testkit.simulator.node.SimulatedMaster;
@@ -84,6 +87,7 @@ public final class NodeCluster implements Subject {
   private final NetworkFaults networkFaults;
   private final SimulatedNetwork network;
   private final FaultScheduler faults;
+  private final Optional<SimulatedProgram> program;
   private final Application application;
   private final MachineObserver machines;
   private final Workload workload;
@@ -120,7 +124,9 @@ public final class NodeCluster implements Subject {
         findings, simulator::now, variant.settings().get(LeaseSettings.DRIFT),
         VariantTraits.of(variant).mayLeadAlone());
     this.observer = new Observers(observers(variant.quorums(initial)));
-    this.application = options.application().apply(17 + simulator.stream("commands").nextInt(200));
+    this.program = options.newProgram();
+    this.application = program.map(SimulatedProgram::application).orElseGet(
+        () -> options.application().apply(17 + simulator.stream("commands").nextInt(200)));
     this.machines = MachineObservers.oracles(findings, application.model());
     this.master = new SimulatedMaster(simulator, observer, !options.faults().isEmpty());
     this.passives = new SimulatedPassiveAcceptors(simulator, observer, counts, variant.passive());
@@ -197,6 +203,11 @@ public final class NodeCluster implements Subject {
         simulator.stream("settings of learners"));
   }
 
+  private CheckedStateMachine machine(NodeRun run) {
+    return new CheckedStateMachine(run, observer,
+        program.map(own -> own.release(NodeLog.NAME, run)).orElse(application), machines);
+  }
+
   private void leaseRead(int node) {
     workload.leaseRead(node);
   }
@@ -219,7 +230,8 @@ public final class NodeCluster implements Subject {
       all.add(recorder());
     }
     if (VariantTraits.of(variant).mayLeadAlone()) {
-      all.add(new ClocksSetWhileRunning(nodes));
+      all.add(new ClocksSetWhileRunning(id ->
+          nodes.stream().filter(node -> node.id().equals(id)).findFirst().orElseThrow().clock()));
     }
     all.add(firsts);
     all.add(copies);
@@ -230,7 +242,10 @@ public final class NodeCluster implements Subject {
     }
     all.addAll(Oracles.all(findings, ledger, initialQuorums));
     all.add(deadlines);
-    options.onDisk().ifPresent(parts -> all.add(new LogConsumer(simulator, nodes, findings)));
+    options.onDisk().ifPresent(any -> all.add(new FilesUsed(findings)));
+    if (options.hasConsumer()) {
+      all.add(new LogConsumer(simulator, nodes, findings));
+    }
     all.addAll(options.observers());
     return all;
   }
@@ -261,7 +276,7 @@ public final class NodeCluster implements Subject {
   private SimulatedNetwork build(List<NodeId> ids, Configuration initial, DiskFaults disks) {
     ClusterSpec spec = new ClusterSpec(
         simulator, initial, ids, processes, options.codec().get(), variant.settings(), observer,
-        findings, run -> new CheckedStateMachine(run, observer, application, machines), master,
+        findings, this::machine, master,
         passives);
     return ClusterBuilder.of(spec, networkFaults, disks, nodes);
   }
@@ -288,13 +303,14 @@ public final class NodeCluster implements Subject {
     if (faults.on().contains(FaultKind.REPEATED_REQUESTS)) {
       faults.happened(FaultKind.REPEATED_REQUESTS); // once: it is a habit of the clients
     }
-    options.program().ifPresent(program -> program.begin(simulator, nodes, workload));
+    program.ifPresent(own -> own.start(new ProgramRun(setup(), new NodeLog(parts))));
     for (SimulatedNode node : nodes) {
       new StallIsReported(simulator, findings, node, workload.submitter(node.index())).watch();
     }
     if (options.script() != null) {
       options.script().stores(copies, passives);
       options.script().network(networkFaults);
+      options.script().clients(workload);
       options.script().begin(simulator, nodes, master);
     } else if (options.reconfigure()) {
       reconfigurer.start();
@@ -307,6 +323,7 @@ public final class NodeCluster implements Subject {
     master.heal();
     passives.heal();
     network.heal();
+    program.ifPresent(own -> ProgramRun.finish(own, setup()));
     lasting = faults.on().stream().filter(FaultGroups.lasting()::contains).findFirst()
         .map(kind -> new LastingFaultPhase(parts, kind, options.reconfigure()));
     lasting.filter(LastingFaultPhase::beginsAtOnce).ifPresent(LastingFaultPhase::run);

@@ -9,7 +9,7 @@ import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.oracle.Observer;
 import io.synod.testkit.oracle.ViolationReporter;
 import io.synod.testkit.simulator.machine.CheckedStateMachine;
-import io.synod.testkit.simulator.node.SimulatedNode;
+import io.synod.testkit.simulator.node.Endpoint;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
 import java.nio.ByteBuffer;
@@ -19,7 +19,7 @@ import java.util.Map;
 
 /**
  * Follows the log at changing replicas, loses answers, and goes back to stored positions. It must
- * see the counts of {@code MachineWithFiles} one after the other, or be told that the log is gone.
+ * see the counts that the commands emit one after the other, or be told that the log is gone.
  */
 public final class LogConsumer implements Observer {
   private static final String CLUSTER = "simulated";
@@ -31,15 +31,16 @@ public final class LogConsumer implements Observer {
   private record Progress(String position, long count) {}
 
   private final EventSimulator simulator;
-  private final List<SimulatedNode> nodes;
+  private final List<? extends Endpoint> nodes;
   private final ViolationReporter reporter;
   private final SeededRandom random;
   private final Map<Long, Command> applied = new HashMap<>();
   private Progress progress = new Progress(Position.START.toString(), 0);
   private Progress stored = progress;
+  private boolean stopped;
 
   public LogConsumer(
-      EventSimulator simulator, List<SimulatedNode> nodes, ViolationReporter reporter) {
+      EventSimulator simulator, List<? extends Endpoint> nodes, ViolationReporter reporter) {
     this.simulator = simulator;
     this.nodes = nodes;
     this.reporter = reporter;
@@ -52,7 +53,15 @@ public final class LogConsumer implements Observer {
     applied.put(step.count(), command);
   }
 
+  /** Asks no more, so that the group can rest. */
+  public void stop() {
+    stopped = true;
+  }
+
   private void ask() {
+    if (stopped) {
+      return;
+    }
     simulator.after(random.exponential(PACE), this::ask);
     stored = random.nextInt(50) == 0 ? progress : stored;
     progress = random.nextInt(50) == 0 ? stored : progress;
@@ -62,7 +71,7 @@ public final class LogConsumer implements Observer {
     Position after =
         foreign ? new Position(CLUSTER, own.instance(), own.index(), own.digest() + 1) : own;
     int maxBytes = 1 << random.nextInt(15);
-    SimulatedNode node = nodes.get(random.nextInt(nodes.size()));
+    Endpoint node = nodes.get(random.nextInt(nodes.size()));
     node.event(() -> node.machine().readLog(CLUSTER, after, maxBytes, outcome -> {
       if (outcome instanceof LogOutcome.Commands && foreign
           || outcome instanceof LogOutcome.Refused && !foreign) {
@@ -80,7 +89,7 @@ public final class LogConsumer implements Observer {
     progress = progress.equals(from) ? to : progress;
   }
 
-  private long check(SimulatedNode node, Progress from, LogOutcome.Commands page) {
+  private long check(Endpoint node, Progress from, LogOutcome.Commands page) {
     long count = from.count();
     for (AppliedCommand entry : page.commands()) {
       List<byte[]> events = entry.events();
@@ -91,11 +100,12 @@ public final class LogConsumer implements Observer {
         violated(node, entry.position(), "it is not the command after number " + count);
       }
       count = next;
+      reporter.used("consumer");
     }
     return count;
   }
 
-  private void violated(SimulatedNode node, Position at, String what) {
+  private void violated(Endpoint node, Position at, String what) {
     reporter.violated(PROPERTY, "a consumer read the log of " + node.id() + " at " + at, what);
   }
 }

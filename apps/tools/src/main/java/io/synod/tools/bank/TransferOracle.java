@@ -1,6 +1,7 @@
-package io.synod.typed.commit;
+package io.synod.tools.bank;
 
-import io.synod.testkit.simulator.host.HostProgram;
+import io.synod.testkit.oracle.ViolationReporter;
+import io.synod.typed.commit.TransactionResult;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -9,14 +10,14 @@ import java.util.stream.IntStream;
 
 /** Compares what clients were told with what the groups have done. */
 final class TransferOracle {
-  private final HostProgram.Groups groups;
+  private final ViolationReporter reporter;
   private final List<List<String>> transfers = new ArrayList<>();
   private final List<Told> told = new ArrayList<>();
 
   private record Told(int transfer, TransactionResult.Status status) {}
 
-  TransferOracle(HostProgram.Groups groups) {
-    this.groups = groups;
+  TransferOracle(ViolationReporter reporter) {
+    this.reporter = reporter;
   }
 
   /** Returns the number of a new transfer among these groups. */
@@ -27,23 +28,26 @@ final class TransferOracle {
 
   void told(int transfer, TransactionResult result) {
     told.add(new Told(transfer, result.status()));
-  }
-
-  long count(TransactionResult.Status status) {
-    return told.stream().filter(one -> one.status == status).count();
+    if (result.status() == TransactionResult.Status.COMMITTED) {
+      reporter.used("transactions");
+    }
   }
 
   void total(int banks, long total) {
     long expected = Bank.OPENING * Bank.ACCOUNTS * banks;
     if (total != expected) {
-      groups.violated("ConstantTotal", "all accounts began with " + expected, "they have " + total);
+      reporter.violated(
+          "ConstantTotal", "all accounts began with " + expected, "they have " + total);
     }
   }
 
   void seen(String group, Bank.Report report) {
     if (!report.overdrafts().isEmpty()) {
-      groups.violated("PreparedCanCommit", group + " has prepared " + report.overdrafts(),
+      reporter.violated("PreparedCanCommit", group + " has prepared " + report.overdrafts(),
           "the money was gone at the commit");
+    } else if (!report.scratch().isEmpty()) {
+      reporter.violated("AbortLeavesNothing", group + " has rejected " + report.scratch(),
+          "a table has what that part wrote before");
     }
   }
 
@@ -53,14 +57,14 @@ final class TransferOracle {
             .map(group -> Collections.frequency(reports.get(group).booked(), i)).toList()).toList();
     for (int i = 0; i < effects.size(); i++) {
       if (effects.get(i).stream().distinct().count() > 1 || effects.get(i).get(0) > 1) {
-        groups.violated("EqualOutcomes", "transfer " + i + " has the groups " + transfers.get(i),
+        reporter.violated("EqualOutcomes", "transfer " + i + " has the groups " + transfers.get(i),
             "they have booked it " + effects.get(i) + " times");
       }
     }
     for (Told one : told) {
       if (one.status == (effects.get(one.transfer).contains(0)
           ? TransactionResult.Status.COMMITTED : TransactionResult.Status.ABORTED)) {
-        groups.violated("EqualOutcomes", "a client was " + one,
+        reporter.violated("EqualOutcomes", "a client was " + one,
             "the groups have booked it " + effects.get(one.transfer) + " times");
       }
     }

@@ -1,0 +1,90 @@
+package io.synod.tools.bank;
+
+import io.synod.testkit.simulator.node.Failures;
+import io.synod.testkit.simulator.node.Findings;
+import io.synod.testkit.simulator.run.ProgramRun;
+import io.synod.typed.CommandFailedException;
+import io.synod.typed.QueryFailedException;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+/** What the client processes of a run share. After {@link #close}, none of them does anything. */
+final class Network {
+  private final ProgramRun run;
+  private int names;
+  private int late;
+  private Stage stage = Stage.FAULTY;
+
+  private enum Stage { FAULTY, HEALED, CLOSED }
+
+  Network(ProgramRun run) {
+    this.run = run;
+  }
+
+  ProgramRun run() {
+    return run;
+  }
+
+  Findings findings() {
+    return run.findings();
+  }
+
+  long now() {
+    return run.simulator().now();
+  }
+
+  String newName() {
+    return "c" + ++names;
+  }
+
+  void after(long nanos, Runnable task) {
+    run.simulator().after(nanos, () -> {
+      if (stage != Stage.CLOSED) {
+        task.run();
+      }
+    });
+  }
+
+  /** Something that may change a bank long after its cause. */
+  void late(long nanos, Runnable task) {
+    late++;
+    after(nanos, () -> {
+      late--;
+      task.run();
+    });
+  }
+
+  /** Runs an oracle on a result. A stage would swallow its exceptions, so it gets an event. */
+  <T> void then(CompletionStage<T> result, Consumer<T> check) {
+    result.whenComplete((value, failure) -> after(0, () -> {
+      Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+      if (cause == null) {
+        check.accept(value);
+      } else if (!(cause instanceof CommandFailedException)
+          && !(cause instanceof QueryFailedException)) {
+        Failures.report(run.simulator(), findings(), "a typed client", cause);
+      }
+    }));
+  }
+
+  boolean isFaulty() {
+    return stage == Stage.FAULTY;
+  }
+
+  boolean isCalm() {
+    return !isFaulty() && late == 0;
+  }
+
+  void heal() {
+    stage = Stage.HEALED;
+  }
+
+  void close() {
+    stage = Stage.CLOSED;
+  }
+
+  boolean isClosed() {
+    return stage == Stage.CLOSED;
+  }
+}

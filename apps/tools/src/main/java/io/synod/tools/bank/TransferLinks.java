@@ -1,0 +1,92 @@
+package io.synod.tools.bank;
+
+import io.synod.api.replication.Outcome;
+import io.synod.testkit.simulator.world.EventSimulator;
+import io.synod.testkit.simulator.world.SeededRandom;
+import io.synod.typed.TypedClient;
+import io.synod.typed.commit.Surroundings;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+
+/** The time of the clients of transactions, and their links, which also lose and repeat. */
+final class TransferLinks implements Surroundings {
+  /** Often after the transaction is forgotten. */
+  private static final long LATE = 6 * EventSimulator.SECOND;
+
+  private final Network network;
+  private final ClientProcess process;
+  private final SeededRandom random;
+  private final Map<String, Long> offsetMillis = new TreeMap<>();
+
+  TransferLinks(Network network) {
+    this.network = network;
+    this.process = new ClientProcess(network, "transfers");
+    this.random = process.random();
+  }
+
+  /** Sends a command only if {@code alive} says so. */
+  TypedClient<Bank> client(String group, BooleanSupplier alive) {
+    return process.time().client(Bank.TYPES, command -> {
+      CompletableFuture<Outcome> answer = new CompletableFuture<>();
+      if (happens(0.02)) {
+        network.after(random.nextLong(2 * ClientProcess.TIMEOUT), () -> answer.complete(
+            new Outcome.Rejected(Outcome.Rejected.Reason.UNAVAILABLE, "it was never sent")));
+      } else if (alive.getAsBoolean()) {
+        boolean twice = happens(0.3);
+        send(twice, () -> network.then(process.submitter(group).submit(command), outcome ->
+            // A rejection promises that no copy of the command takes effect.
+            send(happens(0.3), () -> answer.complete(twice && outcome instanceof Outcome.Rejected no
+                ? new Outcome.Indeterminate(no.detail()) : outcome))));
+      }
+      return answer;
+    }, process.reader(group));
+  }
+
+  TypedClient<Bank> client(String group) {
+    return client(group, () -> true);
+  }
+
+  private boolean happens(double chance) {
+    return network.isFaulty() && random.chance(chance);
+  }
+
+  private void send(boolean twice, Runnable delivery) {
+    if (!happens(0.05)) {
+      after(random.nextLong(5), delivery);
+    }
+    if (twice) {
+      network.late(random.nextLong(LATE), delivery);
+    }
+  }
+
+  void logTime(String group, long millis) {
+    offsetMillis.put(group, millis - network.now() / EventSimulator.MILLI);
+  }
+
+  /** That of the slowest log, so that all records expire within the run. */
+  @Override
+  public long timeMillis() {
+    return Collections.min(offsetMillis.values()) + network.now() / EventSimulator.MILLI;
+  }
+
+  @Override
+  public UUID unique() {
+    return new UUID(random.nextLong(), random.nextLong());
+  }
+
+  @Override
+  public void after(long millis, Runnable task) {
+    network.after(millis * EventSimulator.MILLI, task);
+  }
+
+  @Override
+  public void limit(CompletableFuture<?> answer) {
+    network.after(
+        ClientProcess.TIMEOUT, () -> answer.completeExceptionally(new TimeoutException()));
+  }
+}

@@ -1,0 +1,72 @@
+package io.synod.tools.mix;
+
+import static io.synod.tools.mix.Feature.ABD;
+import static io.synod.tools.mix.Feature.CHEAP_PAXOS;
+import static io.synod.tools.mix.Feature.CRASH_STOP;
+import static io.synod.tools.mix.Feature.DISKLESS;
+import static io.synod.tools.mix.Feature.DISK_PAXOS;
+import static io.synod.tools.mix.Feature.EXPLICIT;
+import static io.synod.tools.mix.Feature.FIXED;
+import static io.synod.tools.mix.Feature.HOSTS;
+import static io.synod.tools.mix.Feature.LEASE;
+import static io.synod.tools.mix.Feature.SHARED_STORAGE;
+import static io.synod.tools.mix.Feature.SIZE_1;
+import static io.synod.tools.mix.Feature.SIZE_2;
+import static io.synod.tools.mix.Feature.SQL;
+import static io.synod.tools.mix.Feature.STATE_ON_DISK;
+import static io.synod.tools.mix.Feature.UPGRADE;
+import static io.synod.tools.mix.Feature.VERTICAL_PAXOS;
+import static io.synod.tools.mix.Feature.WEIGHTED;
+import static io.synod.tools.mix.Feature.WITNESS;
+
+import io.synod.tools.mix.Feature.Dimension;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The pairs of features that cannot meet. Both the draw and the report follow this list. */
+final class Conflicts {
+  private Conflicts() {}
+
+  /** No feature of the one set goes with another one of the second set. */
+  record Conflict(Set<Feature> these, Set<Feature> those, String why) {
+    boolean separates(Feature one, Feature other) {
+      return one != other && (these.contains(one) && those.contains(other)
+          || these.contains(other) && those.contains(one));
+    }
+  }
+
+  static List<Conflict> all() {
+    return Stream.concat(Stream.of(Dimension.values())
+        .map(each -> new Conflict(each.features(), each.features(), "a run begins with one")),
+        Stream.of(
+            new Conflict(EnumSet.of(ABD), Dimension.ELECTION.features(), "abd has no leader"),
+            new Conflict(EnumSet.of(ABD), EnumSet.range(HOSTS, UPGRADE), "abd has no log"),
+            new Conflict(EnumSet.of(DISKLESS, CHEAP_PAXOS, WITNESS), Dimension.QUORUMS.features(),
+                "their own quorums make these variants"),
+            new Conflict(EnumSet.of(CHEAP_PAXOS, VERTICAL_PAXOS, WITNESS), EnumSet.of(LEASE),
+                "a node refuses it, because a last acceptor cannot grant a lease"),
+            new Conflict(EnumSet.of(CRASH_STOP, DISKLESS), EnumSet.of(UPGRADE),
+                "a restarted node has lost its vote, so a rolling restart ends the cluster"),
+            new Conflict(EnumSet.of(CRASH_STOP, DISKLESS), EnumSet.of(STATE_ON_DISK),
+                "these variants keep nothing on disk"),
+            new Conflict(EnumSet.of(DISKLESS, CHEAP_PAXOS), EnumSet.of(SIZE_1, SIZE_2),
+                "their quorums need three nodes"),
+            new Conflict(EnumSet.of(WITNESS), EnumSet.of(SIZE_1), "a witness is for two nodes"),
+            new Conflict(EnumSet.of(HOSTS), EnumSet.of(WEIGHTED, EXPLICIT, FIXED),
+                "they name members, and the master names the replicas of a group"),
+            new Conflict(EnumSet.of(HOSTS),
+                EnumSet.of(CRASH_STOP, DISKLESS, DISK_PAXOS, SQL, SHARED_STORAGE, WITNESS),
+                "a limit of the simulator: the acceptors in its hosts are replicas with disks"),
+            new Conflict(EnumSet.of(HOSTS), EnumSet.of(SIZE_1, SIZE_2),
+                "a limit of the simulator: it needs three hosts"))).toList();
+  }
+
+  /** Why these two cannot meet; empty if they can. */
+  static Optional<String> between(Feature one, Feature other) {
+    return all().stream().filter(conflict -> conflict.separates(one, other)).findFirst()
+        .map(Conflict::why);
+  }
+}

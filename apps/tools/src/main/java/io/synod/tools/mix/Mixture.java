@@ -1,0 +1,143 @@
+package io.synod.tools.mix;
+
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.Slot;
+import io.synod.testkit.simulator.Alteration;
+import io.synod.testkit.simulator.FaultKind;
+import io.synod.testkit.simulator.HostSimulations;
+import io.synod.testkit.simulator.SimulatedProgram;
+import io.synod.testkit.simulator.Simulation;
+import io.synod.testkit.simulator.SimulationReport;
+import io.synod.testkit.simulator.Variant;
+import io.synod.testkit.simulator.VariantMarks;
+import io.synod.testkit.simulator.Variants;
+import io.synod.testkit.simulator.host.HostOptions;
+import io.synod.testkit.simulator.quorum.RandomQuorums;
+import io.synod.testkit.simulator.run.ClusterBuilder;
+import io.synod.testkit.simulator.world.EventSimulator;
+import io.synod.testkit.simulator.world.SeededRandom;
+import io.synod.tools.bank.BankProgram;
+import io.synod.tools.bank.Flaw;
+import io.synod.tools.mix.Feature.Dimension;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The features that one seed has drawn, and the run that has them. */
+public final class Mixture {
+  /** Several groups meet in transactions and in the journal; more only cost time. */
+  private static final int GROUPS = 2;
+  private static final int COPIES = 3;
+
+  private final long seed;
+  private final Set<Feature> features = EnumSet.noneOf(Feature.class);
+
+  public Mixture(long seed) {
+    this.seed = seed;
+    SeededRandom random = stream("features");
+    draw(Feature.HOSTS, random.chance(0.25));
+    for (Dimension dimension : Dimension.values()) {
+      boolean keepsOwn =
+          dimension == Dimension.QUORUMS && has(Feature.VERTICAL_PAXOS) && random.nextBoolean();
+      random.shuffled(dimension.features()).forEach(feature -> draw(feature, !keepsOwn));
+    }
+    draw(Feature.MEMBER_CHANGES, has(Feature.HOSTS) || random.chance(0.35));
+    draw(Feature.STATE_ON_DISK, random.chance(0.35));
+    draw(Feature.CONSUMER, random.chance(0.4));
+    draw(Feature.TYPED, random.chance(0.7));
+    EnumSet.range(Feature.TRANSACTIONS, Feature.UPGRADE)
+        .forEach(use -> draw(use, has(Feature.TYPED) && random.nextBoolean()));
+  }
+
+  private SeededRandom stream(String purpose) {
+    return new EventSimulator(seed).stream("mix: " + purpose);
+  }
+
+  private void draw(Feature feature, boolean wanted) {
+    if (wanted && features.stream().allMatch(had -> Conflicts.between(had, feature).isEmpty())) {
+      features.add(feature);
+    }
+  }
+
+  public boolean has(Feature feature) {
+    return features.contains(feature);
+  }
+
+  private Optional<Feature> of(Dimension dimension) {
+    return features.stream().filter(dimension.features()::contains).findFirst();
+  }
+
+  private int size() {
+    return of(Dimension.SIZE).orElseThrow().ordinal() - Feature.SIZE_1.ordinal() + 1;
+  }
+
+  /** {@code log} gets the lines of hosts. */
+  public Simulation simulation(Variants variants, Flaw flaw, Optional<Consumer<String>> log) {
+    Variant variant = variant(variants);
+    boolean changes = has(Feature.MEMBER_CHANGES);
+    Simulation run = has(Feature.HOSTS)
+        ? HostSimulations.of(
+            new HostOptions(size(), GROUPS, List.of(variant), Alteration.NONE, log)).seconds(10)
+        : Simulation.of(variant).reconfigure(changes).seconds(changes ? 8 : 5).load(2, 60);
+    run = SimulatedProgram.withConsumer(run, has(Feature.CONSUMER))
+        .stateOnDisk(has(Feature.STATE_ON_DISK)).nodes(size()).faults(faults()).seed(seed);
+    return !has(Feature.TYPED) ? run : BankProgram.in(run, Stream.of(BankProgram.Use.values())
+        .filter(use -> has(Feature.valueOf(use.name()))).collect(Collectors.toSet()), flaw);
+  }
+
+  /** Under all faults a cluster serves too seldom for its features to meet. So half have fewer. */
+  private Set<FaultKind> faults() {
+    Set<FaultKind> kinds = EnumSet.allOf(FaultKind.class);
+    if (stream("fewer faults").nextBoolean()) {
+      kinds.removeIf(kind -> stream(kind.label()).nextInt(3) > 0);
+    }
+    return kinds;
+  }
+
+  private Variant variant(Variants variants) {
+    Variant named = variants.named(of(Dimension.VARIANT).orElseThrow().label());
+    Optional<String> quorums = of(Dimension.QUORUMS).map(family -> quorums(family, named));
+    Optional<String> election = of(Dimension.ELECTION).map(Feature::label);
+    Variant voting =
+        quorums.map(spec -> variants.with(named, Slot.QUORUM.key(), spec)).orElse(named);
+    Variant all = election.map(name -> variants.electing(voting, name)).orElse(voting);
+    String name = Stream.of(Optional.of(named.name()), election, quorums).flatMap(Optional::stream)
+        .collect(Collectors.joining("+"));
+    return new Variant(name, all.passive(), all.register(), all.consensus(), all.election(),
+        all.broadcast(), all.quorum(), all.reconfig(), all.otherQuorums(),
+        VariantMarks.marked(all.settings(), has(Feature.ABD), true));
+  }
+
+  private String quorums(Feature family, Variant variant) {
+    int members = !has(Feature.HOSTS) ? size() : has(Feature.VERTICAL_PAXOS) ? 2 : COPIES;
+    List<NodeId> acceptors = ClusterBuilder.initial(variant, members).acceptors();
+    SeededRandom random = stream("quorums");
+    return family == Feature.MAJORITY ? family.label()
+        : Stream.generate(() -> RandomQuorums.draw(random, acceptors))
+            .filter(spec -> spec.startsWith(family.label())).findFirst().orElseThrow();
+  }
+
+  /** The features that this run has not only drawn, but really used. */
+  public Set<Feature> used(Simulation run, SimulationReport report) {
+    Set<Feature> used = EnumSet.copyOf(features);
+    used.removeIf(feature -> !switch (feature) {
+      case MEMBER_CHANGES -> report.reconfigurations() > 0;
+      case STATE_ON_DISK, CONSUMER, TYPED, TRANSACTIONS, CACHES, WATCHES, UPGRADE ->
+          report.features().contains(feature.label());
+      default -> report.commands() > 0 && (report.elections() > 0 || has(Feature.ABD));
+    });
+    if (run.scenario().nodes() != size()) {
+      used.removeAll(Dimension.SIZE.features());
+    }
+    return used;
+  }
+
+  @Override
+  public String toString() {
+    return features.stream().map(Feature::label).collect(Collectors.joining(" "));
+  }
+}

@@ -1,0 +1,28 @@
+package io.synod.typed;
+
+import io.synod.api.effect.Timers;
+import java.util.UUID;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * The time and the chance of typed clients, which a simulation replaces.
+ *
+ * @param names gives each holder of leases a name that no other one ever has
+ */
+public record ClientTime(LongSupplier nanos, Timers timers, Supplier<String> names) {
+  public static final ClientTime REAL =
+      new ClientTime(System::nanoTime, Delays::after, ClientTime::randomName);
+
+  private static String randomName() {
+    UUID random = UUID.randomUUID();
+    return Long.toUnsignedString(
+        random.getMostSignificantBits() ^ random.getLeastSignificantBits(), Character.MAX_RADIX);
+  }
+
+  /** A client that lives in this time, except in its blocking methods. */
+  public <S> TypedClient<S> client(
+      Types<S> types, TypedClient.Submitter submitter, TypedClient.Reader reader) {
+    return new TypedClient<>(types, submitter, reader, this);
+  }
+}
