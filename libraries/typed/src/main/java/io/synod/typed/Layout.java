@@ -38,6 +38,10 @@ public final class Layout {
    * @throws IllegalArgumentException if a type has no number, or a field has an unknown type
    */
   public static Layout of(Types<?> types) {
+    return types.layout();
+  }
+
+  static Layout compute(Types<?> types) {
     ValueCodecs values = types.use(Codec::values);
     SortedMap<Integer, TypeLayout> all = new TreeMap<>();
     types.numbers().forEach(
@@ -69,7 +73,7 @@ public final class Layout {
 
   /** The differences in what the versions up to {@code upTo} contain. */
   List<String> conflicts(Layout earlier, int upTo) {
-    return new LayoutComparison(earlier, this, upTo).conflicts();
+    return equals(earlier) ? List.of() : new LayoutComparison(earlier, this, upTo).conflicts();
   }
 
   /**

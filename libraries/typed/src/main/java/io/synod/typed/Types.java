@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -34,6 +35,7 @@ public final class Types<S> {
   private final int version;
   private final SortedMap<Integer, Class<?>> numbers;
   private final List<Block> blocks;
+  private final AtomicReference<Layout> layout = new AtomicReference<>();
   private final Pool<Codec> codecs = new Pool<>(true, false, IDLE_CODECS) {
     @Override
     protected Codec create() {
@@ -180,5 +182,10 @@ public final class Types<S> {
 
   SortedMap<Integer, Class<?>> numbers() {
     return Collections.unmodifiableSortedMap(numbers);
+  }
+
+  /** Computed once, because each replica of a host asks for it. */
+  Layout layout() {
+    return layout.updateAndGet(known -> known == null ? Layout.compute(this) : known);
   }
 }
