@@ -152,7 +152,8 @@ public final class TypedClient<S> {
       Query<? super S, R> query, Duration interval, Consumer<? super R> listener) {
     return new Watch(
         (mode, index) -> reader.read(mode, index, types.encode(query)),
-        outcome -> listener.accept(Requests.answer(types, query, outcome)), interval, time.timers());
+        outcome -> listener.accept(Requests.answer(types, query, outcome)), interval,
+        time.timers());
   }
 
   /**

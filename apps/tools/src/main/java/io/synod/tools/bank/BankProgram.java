@@ -29,6 +29,8 @@ import java.util.function.Supplier;
 /** Runs a bank in each log, with some features. It inspects the banks for all their oracles. */
 public final class BankProgram implements SimulatedProgram {
   private static final long INTERVAL = 400 * EventSimulator.MILLI;
+  /** Restoring a typed state costs as much as hundreds of commands. */
+  private static final int SAMPLING = 16;
 
   private final Set<Use> uses;
   private final Flaw flaw;
@@ -69,7 +71,8 @@ public final class BankProgram implements SimulatedProgram {
     return new Application(machines, machines,
         dice -> Bank.TYPES.encode(new Bank.Sweep(
             dice.nextInt(Bank.ACCOUNTS), dice.nextInt(Bank.ACCOUNTS), flaw.respectsLocks())),
-        dice -> Bank.TYPES.encode(new Transactions.Count("")), BankProgram::state, null, true);
+        dice -> Bank.TYPES.encode(new Transactions.Count("")), BankProgram::state, null, true,
+        SAMPLING);
   }
 
   /** What {@code synod verify} compares. A typed state needs no context for it. */

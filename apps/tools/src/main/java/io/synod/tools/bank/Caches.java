@@ -75,7 +75,7 @@ final class Caches implements Activity {
         cache.close();
         return;
       }
-      process.later(random.exponential(25 * MILLI), this::act);
+      process.later(random.exponential(40 * MILLI), this::act);
       int key = random.nextInt(KEYS);
       int choice = random.nextInt(200);
       if (choice < 6) {

@@ -16,7 +16,7 @@ import java.util.function.BooleanSupplier;
 /** The time of the clients of transactions, and their links, which also lose and repeat. */
 final class TransferLinks implements Surroundings {
   /** Often after the transaction is forgotten. */
-  private static final long LATE = 6 * EventSimulator.SECOND;
+  private static final long LATE = 3 * EventSimulator.SECOND;
 
   private final Network network;
   private final ClientProcess process;

@@ -16,7 +16,7 @@ import java.util.function.ToLongFunction;
  */
 final class Watches implements Activity {
   static final Counters.Value COUNTER = new Counters.Value("k0");
-  private static final Duration INTERVAL = Duration.ofMillis(50);
+  private static final Duration INTERVAL = Duration.ofMillis(200);
   private static final long BETWEEN_WRITES = 500 * EventSimulator.MILLI;
 
   private final Network network;
@@ -34,7 +34,7 @@ final class Watches implements Activity {
         new Listener(group, report -> report.counters().getOrDefault(COUNTER.name(), 0L));
     Listener account = new Listener(group, report -> report.bookings().get(0));
     listeners.addAll(List.of(counter, account));
-    client.watch(COUNTER, counter::changed);
+    client.watch(COUNTER, INTERVAL.dividedBy(5), counter::changed);
     client.watch(new Bank.Bookings(0), INTERVAL, account::changed);
     write(process, client);
   }

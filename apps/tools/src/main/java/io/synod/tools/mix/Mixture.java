@@ -81,8 +81,9 @@ public final class Mixture {
     boolean changes = has(Feature.MEMBER_CHANGES);
     Simulation run = has(Feature.HOSTS)
         ? HostSimulations.of(
-            new HostOptions(size(), GROUPS, List.of(variant), Alteration.NONE, log)).seconds(10)
-        : Simulation.of(variant).reconfigure(changes).seconds(changes ? 8 : 5).load(2, 60);
+            new HostOptions(size(), GROUPS, List.of(variant), Alteration.NONE, log)).seconds(8)
+        : Simulation.of(variant).reconfigure(changes).seconds(changes ? 7 : 4)
+            .load(2, has(Feature.TYPED) ? 150 : 60);
     run = SimulatedProgram.withConsumer(run, has(Feature.CONSUMER))
         .stateOnDisk(has(Feature.STATE_ON_DISK)).nodes(size()).faults(faults()).seed(seed);
     return !has(Feature.TYPED) ? run : BankProgram.in(run, Stream.of(BankProgram.Use.values())

@@ -2,8 +2,10 @@ package io.synod.testkit.simulator.host;
 
 import io.synod.api.host.HostChange;
 import io.synod.api.message.HostMessage;
+import io.synod.api.message.RegisterMessage;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
+import io.synod.election.lease.LeaseElectionPlugin;
 import io.synod.host.directory.Copy;
 import io.synod.host.directory.Entries;
 import io.synod.host.directory.GroupEntry;
@@ -35,11 +37,19 @@ final class HostRecovery {
     this.world = world;
     this.operator = operator;
     world.tap((from, to, message) -> {
-      if (!(message instanceof HostMessage.Heartbeat)) {
+      if (!(message instanceof HostMessage.Heartbeat) && !keepsLease(message)) {
         lastBusy = world.simulator.now();
         last = message;
       }
     });
+  }
+
+  /** A group with the election {@code lease} never rests, but it must stop voting. */
+  private boolean keepsLease(HostMessage message) {
+    return message instanceof HostMessage.Envelope envelope
+        && !(envelope.message() instanceof RegisterMessage)
+        && world.groups.get(envelope.group()).variant().election().name()
+            .equals(LeaseElectionPlugin.NAME);
   }
 
   /** Runs until all is well, which returns true, or until the first violation or loss of data. */

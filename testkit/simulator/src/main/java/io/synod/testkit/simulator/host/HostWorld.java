@@ -92,7 +92,8 @@ final class HostWorld implements SimulatedNetwork.Receiver, WorldObserver {
     this.pace = simulator.stream("pace");
     long limit = settings.get(HostSettings.JOURNAL_BYTES) / (1 + pace.nextInt(8));
     this.journalLimits = new SharedJournal.Limits(limit, limit / SPANS);
-    this.shapes = new GroupVariants(run.variant(), options.variants(), simulator.stream("settings"));
+    this.shapes =
+        new GroupVariants(run.variant(), options.variants(), simulator.stream("settings"));
     this.run = run;
     this.program = run.newProgram();
     this.application = program.map(SimulatedProgram::application)

@@ -165,7 +165,8 @@ final class SimulatedGroup implements ViolationReporter {
 
   CheckedStateMachine machine(NodeRun run) {
     return new CheckedStateMachine(run, observer,
-        world.program.map(own -> own.release(id().name(), run)).orElse(world.application), machines);
+        world.program.map(own -> own.release(id().name(), run)).orElse(world.application),
+        machines);
   }
 
   /** An era that a replica asks for may be made after its crash. */

@@ -15,16 +15,17 @@ import java.util.random.RandomGenerator;
  * @param state the state of an instance as bytes, which are equal for equal states
  * @param history converts requests to operations on keys, or null if that is not possible
  * @param hasNotes whether the machine is also asked for its notes, its origin and what it admits
+ * @param sampling multiplies the distance between two comparisons of the state
  */
 public record Application(
     Supplier<? extends StateMachine> machine, Supplier<? extends StateMachine> model,
     Function<RandomGenerator, byte[]> commands, Function<RandomGenerator, byte[]> queries,
-    Function<StateMachine, byte[]> state, HistoryFormat history, boolean hasNotes) {
+    Function<StateMachine, byte[]> state, HistoryFormat history, boolean hasNotes, int sampling) {
 
   public Application(
       Supplier<? extends StateMachine> machine, Supplier<? extends StateMachine> model,
       Function<RandomGenerator, byte[]> commands, Function<RandomGenerator, byte[]> queries,
       Function<StateMachine, byte[]> state, HistoryFormat history) {
-    this(machine, model, commands, queries, state, history, false);
+    this(machine, model, commands, queries, state, history, false, 1);
   }
 }

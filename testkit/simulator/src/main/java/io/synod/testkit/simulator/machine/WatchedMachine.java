@@ -67,7 +67,7 @@ final class WatchedMachine {
         at, context.index(), context.timeMillis(), context.logFormat(), context.tokenFloor(),
         command, result));
     guarded("apply", at, () -> applied(shadow, context, command));
-    if (at.number() % COMMANDS_PER_HASH == 0) {
+    if (at.number() % ((long) COMMANDS_PER_HASH * application.sampling()) == 0) {
       hash(at);
       renewShadow(at);
     }
@@ -89,8 +89,9 @@ final class WatchedMachine {
   }
 
   /** Whether to compare states at this event, because that takes long. */
-  private static boolean isSampled(int events) {
-    return events <= ALL_COMPARED || events % EVENTS_PER_COMPARISON == 0;
+  private boolean isSampled(int events) {
+    return events <= ALL_COMPARED / application.sampling()
+        || events % (EVENTS_PER_COMPARISON * application.sampling()) == 0;
   }
 
   private static AppliedResult applied(
