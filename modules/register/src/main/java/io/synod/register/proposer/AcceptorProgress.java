@@ -156,6 +156,14 @@ final class AcceptorProgress {
   }
 
   /**
+   * Whether the values that it needs next are decided, and no longer held. It gets them by
+   * catch-up, but only its answer to a later 2a tells the proposer so.
+   */
+  boolean isLeftBehind(InstanceId firstHeld) {
+    return stored && sent.next().before(firstHeld);
+  }
+
+  /**
    * Whether more values may be sent. An acceptor that does not answer receives one message at a
    * time, and no values before it has stored the 1c: a store without a vote never does.
    */

@@ -296,6 +296,12 @@ final class Phase2 {
     flushed = next();
     Accept last = null;
     for (AcceptorProgress stream : acceptors.values()) {
+      if (stream.isLeftBehind(InstanceId.of(firstInstance)) && head < values.size()
+          && !spared.contains(stream.acceptor())) {
+        effects.sendNow(
+            stream.acceptor(), new Accept(ballot(), last(), valuesFrom(last()), decided));
+        stream.onSent(last());
+      }
       while (sendable(stream)) {
         InstanceId from = stream.sent().next();
         if (last == null || !last.first().equals(from)) {

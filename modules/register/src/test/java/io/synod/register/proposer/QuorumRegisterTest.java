@@ -382,4 +382,25 @@ class QuorumRegisterTest {
     leader.stop();
     assertThat(leader.holdsLease()).isFalse();
   }
+
+  @Test
+  void anAcceptorThatHasMissedMoreThanIsHeldVotesAgainInTheSameBallot() {
+    QuorumRegister register = registers.get(N1);
+    read(ballot(1, N1));
+    write(ballot(1, N1), 5);
+    cut.add(N3);
+    register.write(InstanceId.of(2),
+        Value.of(new byte[RegisterSettings.STREAM_BYTES.defaultValue().intValue()]));
+    run();
+    register.decided(InstanceId.of(2));
+    timers.advance(Duration.ofMillis(150).toNanos());
+    run();
+
+    acceptors.get(N3).discardVotesUpTo(InstanceId.of(2)); // it has caught up
+    cut.set(0, N2);
+    register.write(InstanceId.of(3), value(6));
+    run();
+
+    assertThat(writes.committed).isEqualTo(InstanceId.of(3));
+  }
 }
