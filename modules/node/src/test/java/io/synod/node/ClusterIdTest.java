@@ -396,4 +396,19 @@ class ClusterIdTest {
     assertThat(running.values()).allMatch(node -> node.status().era().equals(Era.ZERO));
     assertThat(node("n1").submit()).isInstanceOf(Outcome.Applied.class);
   }
+
+  @Test
+  void anEmptiedFounderThatHasTakenTheIdFoundsNothing() {
+    foundWith(1);
+    grow("n2", "n3");
+    Node caller = node("n2");
+    running.clear();
+    Node emptied = new Node("n1").start();
+
+    emptied.core.onMessage(caller.id, new Labeled(caller.cluster(), new LogFormat(format, false)));
+    run(2_000);
+
+    assertThat(emptied.status().voting()).isFalse();
+    assertThat(emptied.status().problem().orElseThrow()).contains("its cluster exists already");
+  }
 }

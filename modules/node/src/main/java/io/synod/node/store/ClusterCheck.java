@@ -102,6 +102,7 @@ public final class ClusterCheck {
     if (!own.isKnown() && (inLog.get().isKnown() ? inLog.get().equals(theirs)
         : recognition.provesId(from, message))) {
       adopt(theirs);
+      recognition.tookIdOf(from);
     }
     if (!(message instanceof AnnounceCluster)) { // messages without the id may follow that one
       recognition.forget(from);

@@ -111,6 +111,13 @@ final class Recognition {
     return Optional.ofNullable(recognized.get(peer));
   }
 
+  /** With the id of an existing cluster, a second one could never be told from it. */
+  void tookIdOf(NodeId peer) {
+    if (isEmpty() && !layers.context().initialConfiguration().acceptors().contains(peer)) {
+      admission.clusterExists(peer, Era.ZERO, InstanceId.NONE.next(), Optional.empty());
+    }
+  }
+
   /** That peer knows the id now. A later message without it may come from another store. */
   void forget(NodeId peer) {
     recognized.remove(peer);
