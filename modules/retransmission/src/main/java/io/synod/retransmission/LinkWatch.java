@@ -129,11 +129,27 @@ public final class LinkWatch implements Links {
     if (!isBusy(peer) && !isSending(link)) {
       return link.sentLarge.isFrom(sentNanos) && now() - sentNanos < NEAR_SIGN_NANOS;
     }
+    probe(peer, link);
+    return true;
+  }
+
+  /**
+   * Whether that peer has answered something that was sent at that time or later; if not, it is
+   * asked. A peer whose release gives no such answer counts as reached.
+   */
+  public boolean hasReached(NodeId peer, long sinceNanos) {
+    if (context == null || !takesPart.test(peer) || link(peer).echoed.isFrom(sinceNanos)) {
+      return true;
+    }
+    probe(peer, link(peer));
+    return false;
+  }
+
+  private void probe(NodeId peer, Link link) {
     if (!link.probed.isFrom(now() - PROBE_NANOS)) {
       link.probed.set(now());
       context.effects().sendNow(peer, new Probe(now()));
     }
-    return true;
   }
 
   /** Whether parts of a message to or from that peer are arriving. */

@@ -17,6 +17,7 @@ import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.register.PassiveAcceptors;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.transport.PeerAddress;
+import io.synod.retransmission.LinkWatch;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -321,6 +322,12 @@ public final class ActiveConfiguration {
     return member.incarnation().equals(Incarnation.FIRST_STORE)
         ? Optional.ofNullable(seenStores.get().get(member.id()))
         : Optional.of(member.incarnation());
+  }
+
+  /** Whether a node has got a message that was sent within that time; if not, it is asked. */
+  boolean isReached(NodeId id, long withinNanos) {
+    return id.equals(context.self())
+        || LinkWatch.of(context).hasReached(id, context.clock().nanos() - withinNanos);
   }
 
   /** Whether a node has sent a report within that time. */

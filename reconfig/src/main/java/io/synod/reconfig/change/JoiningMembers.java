@@ -93,7 +93,15 @@ final class JoiningMembers {
   }
 
   private boolean heardSince(Member member) {
-    return tracker.isAlive(member.id(), sinceNanos.getAsLong());
+    return tracker.isAlive(member.id(), sinceNanos.getAsLong()) && !isNotAtNewAddress(member);
+  }
+
+  /** A member sends its reports from wherever it is, so they do not prove its new address. */
+  private boolean isNotAtNewAddress(Member member) {
+    return member.isProcess()
+        && active.member(member.id()).filter(was -> !was.acceptor().equals(member.acceptor()))
+            .isPresent()
+        && !tracker.isReached(member.id(), sinceNanos.getAsLong());
   }
 
   /** Whether the node is not a member yet, has a new store, or gets a new role. */
@@ -146,7 +154,7 @@ final class JoiningMembers {
   List<Member> unheard(long withinNanos) {
     return wanted.members().stream()
         .filter(m -> wanted(m) && (takesPresent(m) || isNew(m.id()))
-            && !tracker.isAlive(m.id(), withinNanos))
+            && (!tracker.isAlive(m.id(), withinNanos) || isNotAtNewAddress(m)))
         .toList();
   }
 

@@ -12,6 +12,7 @@ import io.synod.api.message.ReconfigMessage.RequestReconfiguration;
 import io.synod.api.message.ReconfigMessage.Signal;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
+import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
@@ -302,7 +303,9 @@ public final class ReconfigurationClient {
     Ask ask = asks.get(message.number());
     if (message.signal() == Signal.READY) {
       boolean wanted = ask != null;
-      if (wanted) {
+      if (wanted && !isAtWantedAddress(from, ask)) {
+        return;
+      } else if (wanted) {
         ask.proposers.add(from);
       }
       answer(from, message, wanted ? Signal.PROPOSE : Signal.CANCELLED);
@@ -314,6 +317,15 @@ public final class ReconfigurationClient {
         cancel.then.accept(message.signal());
       }
     }
+  }
+
+  /** A leader tries the new addresses of the others, but cannot try its own. */
+  private boolean isAtWantedAddress(NodeId leader, Ask ask) {
+    Optional<Member> moved = ask.message.wanted().member(leader)
+        .filter(wanted -> layers.configurations().activeConfiguration().member(leader)
+            .filter(now -> !now.acceptor().equals(wanted.acceptor())).isPresent());
+    ask.redirected |= tracker.useAddresses(moved.stream().toList());
+    return moved.isEmpty() || tracker.isReached(leader, MOVED_NANOS);
   }
 
   private void answer(NodeId to, ChangeSignal question, Signal signal) {

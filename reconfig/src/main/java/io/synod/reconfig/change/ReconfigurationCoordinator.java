@@ -468,6 +468,10 @@ public final class ReconfigurationCoordinator {
   private void release(Change change) {
     running = null;
     change.joiningMembers.uninvite();
+    if (!(change.stage instanceof Proposed)) { // the addresses of the change must not stay
+      tracker.useAddresses(
+          layers.configurations().configuration(layers.configurations().current()).members());
+    }
     change.authority.ifPresent(AuthorityChange::stop);
   }
 
