@@ -4,13 +4,16 @@ import io.synod.api.event.BroadcastEvent.Delivered;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.InstanceId;
+import io.synod.api.model.IntersectionCheck;
 import io.synod.api.model.Invariant;
 import io.synod.api.model.KnownConfigurations;
+import io.synod.api.model.Member;
 import io.synod.api.model.Value;
 import io.synod.api.model.Vote;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.SnapshotContent;
+import io.synod.quorum.MajorityPlugin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -115,5 +118,25 @@ public final class SurvivorState {
     TreeMap<Era, Configuration> only = new TreeMap<>();
     only.put(era, alone);
     return new KnownConfigurations(era, era, only);
+  }
+
+  /**
+   * The configuration of the new cluster. Parameters of quorums describe the old members, and would
+   * keep others from being added. Quorums without parameters, such as {@code cheap} and
+   * {@code all}, belong to the variant, and stay if one member is enough for them.
+   */
+  public Configuration alone(Configuration before, Member only) {
+    Configuration alone = before.members(List.of(only));
+    return !alone.quorum().contains(":") && hasQuorums(alone)
+        ? alone : alone.quorum(MajorityPlugin.NAME);
+  }
+
+  private boolean hasQuorums(Configuration configuration) {
+    try {
+      return IntersectionCheck.validationError(layers.quorums().apply(configuration), configuration)
+          .isEmpty();
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
   }
 }

@@ -55,6 +55,19 @@ public record Tolerance(Optional<NodeId> fixedLeader, boolean leaderLease, boole
             < fatalLossOfLeaders(configuration);
   }
 
+  /**
+   * The same for acceptors only, if those are {@code silent} already. The plan of a change shows
+   * this for the running cluster.
+   */
+  public List<NodeId> smallestFurtherLoss(
+      Configuration configuration, QuorumSystem quorums, Set<NodeId> silent) {
+    if (fixedLeader.isPresent() && ToleratedFailures.tolerates(quorums, silent) >= 0) {
+      return List.of(fixedLeader.get());
+    }
+    return silent.isEmpty() && removesFailedAcceptors(configuration) ? configuration.acceptors()
+        : ToleratedFailures.smallestLoss(quorums, silent);
+  }
+
   /** Whether fewer members that vote or may lead have failed than the smallest loss has. */
   public boolean tolerates(Configuration configuration, QuorumSystem quorums, Set<NodeId> failed) {
     long needed = failed.stream()

@@ -4,6 +4,7 @@ import io.synod.api.effect.LogArchive;
 import io.synod.api.effect.Snapshots;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Invariant;
+import io.synod.api.plugin.FixedLimit;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.SnapshotContent;
@@ -37,10 +38,11 @@ public final class SnapshotPolicy {
    * small compared to it.
    */
   private static final int PART = 4;
-  private static final long LEAST_GAIN = 1L << 20;
+  private static final FixedLimit LEAST_GAIN = new FixedLimit(1 << 20, 2 << 10);
   private static final int LEAST_GAIN_PART = 16;
 
   private final NodeContext context;
+  private final long leastGain;
   private final Snapshots snapshots;
   private final SnapshotSource snapshotSource;
   private final long everyBytes;
@@ -88,6 +90,7 @@ public final class SnapshotPolicy {
     this.context = context;
     this.snapshots = snapshots;
     this.snapshotSource = snapshotSource;
+    this.leastGain = LEAST_GAIN.in(context.settings());
     this.everyBytes = context.settings().get(ReplicationSettings.SNAPSHOT_EVERY_BYTES);
     this.everyNanos = context.settings().nanos(ReplicationSettings.SNAPSHOT_EVERY);
     this.takenNanos = context.clock().nanos();
@@ -119,7 +122,8 @@ public final class SnapshotPolicy {
    * A quarter of the memory is left for what is decided while it is written.
    */
   public boolean isShortOfSpace() {
-    long onDisk = Math.max(snapshots.logDiskSpace(), leastGain(snapshots.rewrittenBytes()));
+    long onDisk = Math.max(
+        snapshots.logDiskSpace(), leastGain(leastGain, snapshots.rewrittenBytes()));
     long inMemory = snapshots.archive() == LogArchive.NONE
         ? snapshots.logMemory() / 4 * 3 : Long.MAX_VALUE;
     return bytes >= Math.min(inMemory, onDisk) || startedShort || snapshotSource.hasGap();
@@ -127,7 +131,11 @@ public final class SnapshotPolicy {
 
   /** The bytes that must be freed to be worth writing a state of that size to a disk again. */
   public static long leastGain(long stateBytes) {
-    return Math.max(LEAST_GAIN, stateBytes / LEAST_GAIN_PART);
+    return leastGain(LEAST_GAIN.real(), stateBytes);
+  }
+
+  private static long leastGain(long floor, long stateBytes) {
+    return Math.max(floor, stateBytes / LEAST_GAIN_PART);
   }
 
   private boolean hasGrown() {

@@ -133,7 +133,7 @@ public final class BackupRestorer {
       if (machine instanceof Partition partition) {
         partition.requireOwn(backup.header());
       }
-      Configuration alone = alone(config, storage);
+      Configuration alone = alone(state, config, storage);
       NewStore.write(
           storage, config, environment, last, state.snapshot(alone), state.checkpoint(alone));
     } finally {
@@ -182,10 +182,10 @@ public final class BackupRestorer {
     return last;
   }
 
-  private static Configuration alone(NodeConfig config, Storage storage) {
+  private static Configuration alone(SurvivorState state, NodeConfig config, Storage storage) {
     Member initialMember = config.initialConfiguration().member(config.node()).orElseThrow();
-    return NewStore.alone(config.initialConfiguration(), new Member(initialMember.id(),
-        storage.identity().incarnation(), initialMember.acceptor(), initialMember.role()), config);
+    return state.alone(config.initialConfiguration(), new Member(initialMember.id(),
+        storage.identity().incarnation(), initialMember.acceptor(), initialMember.role()));
   }
 
   /** The backup as the only snapshot of a store. It can be read once. */

@@ -181,7 +181,7 @@ public final class NewClusterFounder implements AutoCloseable {
   private void write(String cluster, Path directory) throws StorageException {
     Incarnation incarnation = Incarnation.random(new SecureRandom());
     Member only = new Member(config.node(), incarnation, seat().acceptor(), seat().role());
-    Configuration alone = NewStore.alone(withUsableAuthority(lost()), only, config);
+    Configuration alone = survivorState.alone(withUsableAuthority(lost()), only);
     try (Storage storage = config.module(Slot.STORAGE, Plugins.StoragePlugin.class)
         .open(directory, cluster, config.node(), incarnation, config.settings())) {
       storage.journal().replay((position, bytes) -> {});

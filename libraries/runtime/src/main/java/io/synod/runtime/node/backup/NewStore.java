@@ -1,9 +1,6 @@
 package io.synod.runtime.node.backup;
 
-import io.synod.api.model.Configuration;
 import io.synod.api.model.InstanceId;
-import io.synod.api.model.Member;
-import io.synod.api.plugin.Quorums;
 import io.synod.api.plugin.Slot;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.SnapshotContent;
@@ -12,37 +9,15 @@ import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.codec.KryoCodec;
 import io.synod.node.settings.NodeSettings;
-import io.synod.quorum.MajorityPlugin;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.node.io.ReadOnlyEnvironment;
 import io.synod.runtime.store.Journals;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 
 /** Writes the store of the first member of a cluster that begins with existing data. */
 public final class NewStore {
   private NewStore() {}
-
-  /**
-   * The configuration of the new cluster. Parameters of quorums describe the old members, and would
-   * keep others from being added. Quorums without parameters, such as {@code cheap} and
-   * {@code all}, belong to the variant, and stay if one member is enough for them.
-   */
-  public static Configuration alone(Configuration before, Member only, NodeConfig config) {
-    Configuration alone = before.members(List.of(only));
-    return !alone.quorum().contains(":") && hasQuorums(alone, config)
-        ? alone : alone.quorum(MajorityPlugin.NAME);
-  }
-
-  private static boolean hasQuorums(Configuration configuration, NodeConfig config) {
-    try {
-      new Quorums(config::quorum).apply(configuration);
-      return true;
-    } catch (IllegalArgumentException e) {
-      return false;
-    }
-  }
 
   /**
    * Writes the snapshot, the checkpoint that belongs to it, and the settings that each start must

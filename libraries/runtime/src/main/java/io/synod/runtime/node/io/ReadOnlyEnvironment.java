@@ -3,21 +3,17 @@ package io.synod.runtime.node.io;
 import io.synod.api.effect.Clock;
 import io.synod.api.effect.Effects;
 import io.synod.api.effect.EventLog;
-import io.synod.api.effect.PluginServices;
 import io.synod.api.effect.Snapshots;
 import io.synod.api.effect.Timers;
-import io.synod.api.message.Message;
 import io.synod.api.model.InstanceId;
-import io.synod.api.model.NodeId;
 import io.synod.api.reconfig.CompareAndSetRegister;
 import io.synod.api.replication.StateMachine;
-import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.Transport;
 import io.synod.callbacks.Watchdog;
-import io.synod.node.plugin.PluginHost;
+import io.synod.node.NoEffects;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.node.loop.SystemClock;
 import io.synod.runtime.node.snapshot.SnapshotThread;
@@ -83,7 +79,7 @@ public final class ReadOnlyEnvironment implements NodeEnvironment {
 
   @Override
   public Effects effects(Storage storage, Transport transport) {
-    return new Nothing();
+    return new NoEffects();
   }
 
   @Override
@@ -105,30 +101,5 @@ public final class ReadOnlyEnvironment implements NodeEnvironment {
     if (snapshots != null) {
       snapshots.close();
     }
-  }
-
-  /** Ignores everything: there is no network, and the inspected store must not change. */
-  private static final class Nothing implements Effects {
-    private final PluginHost plugins = new PluginHost();
-
-    @Override
-    public void persist(DurableRecord record) {}
-
-    @Override
-    public void sendAfterSync(NodeId to, Message message) {}
-
-    @Override
-    public void sendNow(NodeId to, Message message) {}
-
-    @Override
-    public void afterSync(Runnable then) {}
-
-    @Override
-    public PluginServices plugins() {
-      return plugins;
-    }
-
-    @Override
-    public void dropBeforeCheckpoint() {}
   }
 }

@@ -13,7 +13,6 @@ import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
 import io.synod.api.model.Role;
 import io.synod.quorum.Tolerance;
-import io.synod.quorum.ToleratedFailures;
 import io.synod.reconfig.change.ConfigurationRules;
 import io.synod.reconfig.change.PlanInput;
 import io.synod.runtime.config.PassiveMembers;
@@ -29,11 +28,14 @@ final class ChangePlanner {
   private final Function<Configuration, QuorumSystem> quorums;
   private final PassiveMembers places;
   private final PlanInput facts;
+  private final Optional<NodeId> fixedLeader;
   private final List<String> refusals = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
 
   ChangePlanner(
-      Function<Configuration, QuorumSystem> quorums, PassiveMembers places, PlanInput facts) {
+      Function<Configuration, QuorumSystem> quorums, PassiveMembers places, PlanInput facts,
+      Optional<NodeId> fixedLeader) {
+    this.fixedLeader = fixedLeader;
     this.quorums = quorums;
     this.places = places;
     this.facts = facts;
@@ -112,10 +114,8 @@ final class ChangePlanner {
     silent.removeIf(id -> joining.contains(id) || isVoting(id));
     boolean master =
         configuration.authority().map(Authority.MASTER::equals).orElse(facts.hasMaster());
-    boolean replaced = silent.isEmpty()
-        && new Tolerance(Optional.empty(), false, master).removesFailedAcceptors(configuration);
-    List<NodeId> loss = replaced ? configuration.acceptors()
-        : ToleratedFailures.smallestLoss(quorums.apply(configuration), silent);
+    List<NodeId> loss = new Tolerance(fixedLeader, false, master)
+        .smallestFurtherLoss(configuration, quorums.apply(configuration), silent);
     return new FaultTolerance(configuration, loss.size() - 1, List.copyOf(silent), loss,
         configuration.passive().stream().filter(member -> confirmsRestart(member, joining))
             .map(Member::id).toList());

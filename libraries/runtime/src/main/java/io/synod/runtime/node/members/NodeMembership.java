@@ -12,6 +12,8 @@ import io.synod.api.model.Era;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
 import io.synod.api.node.NodeStatus;
+import io.synod.api.plugin.Plugins;
+import io.synod.api.plugin.Slot;
 import io.synod.node.NodeCore;
 import io.synod.reconfig.change.PlanInput;
 import io.synod.reconfig.change.ReconfigurationClient;
@@ -109,7 +111,9 @@ public final class NodeMembership implements Membership {
   }
 
   private ChangePlanner planner(PlanInput facts) {
-    return new ChangePlanner(services.quorums, new PassiveMembers(services.config), facts);
+    return new ChangePlanner(services.quorums, new PassiveMembers(services.config), facts,
+        services.config.module(Slot.ELECTION, Plugins.Election.class)
+            .fixedLeader(services.config.settings()));
   }
 
   @Override
