@@ -138,6 +138,10 @@ class SabotageTest {
       retries-followed              1 CLIENT
       silent-gap                    1 CLIENT
       position-unchecked            1 CLIENT
+      stranger-taken                5 CONSENSUS small-limits,wrong-directory
+      second-cluster                1 CLIENT emptied-founder
+      quorums-unchecked             1 ERA refused-change
+      ready-too-early              12 LIVENESS rolling-restart
       """;
 
   /**
@@ -177,7 +181,8 @@ class SabotageTest {
           "AllConfigurationsRead", "BallotClosedBeforeNext", "DecidedBelowFromPhase1c",
           "NextBallotKeepsWindow",
           "EraChosenWithPrefix", "ConfigurationChosenBelowBallot", "NoLowerThanAdopted",
-          "NoStaleEra", "LostAcceptorIsSilent", "RegisteredFirst").contains(property)) {
+          "NoStaleEra", "LostAcceptorIsSilent", "RegisteredFirst", "AcceptedChangeWorks")
+          .contains(property)) {
         return ERA;
       }
       if (Set.of("OneLeaseholder", "StableWhileHealthy").contains(property)) {
@@ -185,7 +190,8 @@ class SabotageTest {
       }
       return Set.of(
           "Liveness", "EventuallyOneLeader", "LeaderDecidesInTime", "ProgressWithQuorum",
-          "ProgressWithinTolerance", "StallIsReported", "BytesPerDecidedByte")
+          "ProgressWithinTolerance", "StallIsReported", "BytesPerDecidedByte",
+          "ToleratesWhatItSays")
           .contains(property) ? LIVENESS : CONSENSUS;
     }
   }

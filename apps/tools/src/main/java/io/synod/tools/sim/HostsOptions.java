@@ -82,6 +82,7 @@ final class HostsOptions {
     Simulation run = simulation(
         variants, hosts, Objects.requireNonNullElse(groups, HostOptions.USUAL_GROUPS), alteration);
     run = isGiven("--state-on-disk") ? run.stateOnDisk(true) : run;
+    run = isGiven("--operator") ? run.operator(true) : run;
     return run.scenario(given.over(run.scenario()));
   }
 

@@ -116,6 +116,10 @@ public final class SimCommand implements Tool {
       description = "the state machine has files, and a consumer follows the log")
   private boolean stateOnDisk;
 
+  @Option(names = "--operator", description = "seeds also draw small limits, a second cluster, and"
+      + " the procedures and mistakes of an operator, as they do with --mix")
+  private boolean operator;
+
   @Option(names = "--sabotage", paramLabel = "NAME",
       description = "breaks one rule on purpose and stops at the first seed that shows it; list:"
           + " prints all names; all: runs each in turn (seeds 1-200 by default)")
@@ -272,10 +276,11 @@ public final class SimCommand implements Tool {
     }
     if (VariantMarks.keepsRegisters(chosen)) {
       warnOfUnused("abd, which has no state machine", "--state-on-disk"::equals);
+      warnOfUnused("abd, which has no log", "--operator"::equals);
     }
     ClusterSizes.require(chosen, size.nodes());
     return Simulation.of(chosen).scenario(size).reconfigure(reconfigure)
-        .changeVariant(changeVariant).stateOnDisk(stateOnDisk);
+        .changeVariant(changeVariant).stateOnDisk(stateOnDisk).operator(operator);
   }
 
   private Variant named(Variants variants, String name) {
@@ -305,7 +310,7 @@ public final class SimCommand implements Tool {
         + " --seed " + report.seed() + configuration.replay()
         + (election == null ? "" : " --election " + election)
         + (reconfigure ? " --reconfigure" : "") + (changeVariant ? " --change-variant" : "")
-        + (stateOnDisk ? " --state-on-disk" : "")
+        + (stateOnDisk ? " --state-on-disk" : "") + (operator ? " --operator" : "")
         + (sabotage == null ? "" : " --sabotage " + sabotage) + " " + hosts.replay(size);
   }
 

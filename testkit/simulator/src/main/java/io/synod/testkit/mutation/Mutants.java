@@ -20,7 +20,8 @@ public final class Mutants {
             MembershipMutants.all(), EraMutants.all(), LeaseMutants.all(),
             MasterMutants.all(), DisklessMutants.all(), PassiveMutants.all(),
             AbdMutants.all(), LearnerMutants.all(), ElectionMutants.all(),
-            TimeMutants.all(), FileMutants.all(), FeedMutants.all(), ClientMutants.all())
+            TimeMutants.all(), FileMutants.all(), FeedMutants.all(),
+            IdentityMutants.all(), ClientMutants.all())
         .flatMap(List::stream)
         .toList();
   }

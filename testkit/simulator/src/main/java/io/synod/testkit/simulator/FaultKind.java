@@ -153,7 +153,34 @@ public enum FaultKind {
    * Some links carry only 20 to 250 kB a second for a while. After the other faults, a large
    * command is sent over links of 250 kB a second.
    */
-  NARROW_LINKS;
+  NARROW_LINKS,
+  /**
+   * Tables, queues and disks are so small that a run fills them. This kind and the following ones
+   * need {@link Simulation#operator}, unless at most eight kinds are allowed.
+   */
+  SMALL_LIMITS,
+  /** As many members fail as the status says that the cluster tolerates. */
+  TRUSTED_STATUS,
+  /** The operator restarts each member as soon as the one before is ready. */
+  ROLLING_RESTART,
+  /** The same, and each member gets an empty disk. */
+  REPLACED_DISKS,
+  /** The operator restores a backup as a new cluster, and adds members to it. */
+  RESTORED_BACKUP,
+  /** The operator makes a new cluster from one survivor, with {@code synod members force}. */
+  FORCED_CLUSTER,
+  /** A cluster has grown from one node, which starts again with an empty disk. */
+  EMPTIED_FOUNDER,
+  /** A member starts with its directory from another cluster of the same name. */
+  WRONG_DIRECTORY,
+  /** A member of the running cluster starts with a restored backup. */
+  WRONG_BACKUP,
+  /** A change names the address of nobody, of another member, or of another cluster. */
+  WRONG_ADDRESS,
+  /** The operator asks for changes that cannot work. */
+  REFUSED_CHANGE,
+  /** The operator changes to the quorums of a plugin that one member lacks. */
+  MISSING_PLUGIN;
 
   /** The name for the command line. */
   public String label() {

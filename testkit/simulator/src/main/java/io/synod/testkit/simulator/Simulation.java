@@ -12,6 +12,7 @@ import io.synod.testkit.simulator.run.NodeCluster;
 import io.synod.testkit.simulator.run.RegisterCluster;
 import io.synod.testkit.simulator.run.SimulationRun;
 import io.synod.testkit.simulator.run.Subject;
+import io.synod.testkit.simulator.run.operator.WithOperator;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.trace.TraceEvent;
 import java.util.ArrayList;
@@ -100,6 +101,14 @@ public final class Simulation {
   }
 
   /**
+   * Whether the seed may also draw small limits, and the procedures and mistakes of an operator:
+   * the kinds from {@link FaultKind#SMALL_LIMITS} on.
+   */
+  public Simulation operator(boolean operator) {
+    return with(o -> o.operator = operator);
+  }
+
+  /**
    * Whether the cluster also changes to and from Vertical Paxos; true implies {@link #reconfigure}.
    * Refuses a variant with auxiliaries, passive acceptors, leases on leadership or no disks.
    */
@@ -174,6 +183,7 @@ public final class Simulation {
     return with(o -> {
       o.processes = variant -> SimulatedReplica.factory(variant, alteration);
       o.alteration = alteration;
+      o.operator |= alteration instanceof WithOperator;
       if (alteration instanceof DiskParts parts) {
         o.onDisk = Optional.of(parts);
       }

@@ -33,6 +33,7 @@ public final class SimulationOptions implements Cloneable {
   double seconds = 10;
   Set<FaultKind> faults = EnumSet.allOf(FaultKind.class);
   boolean reconfigure;
+  boolean operator;
   /** Whether changes also move the cluster to and from a master. */
   boolean changesVariant;
   Optional<DiskParts> onDisk = Optional.empty();
@@ -99,6 +100,14 @@ public final class SimulationOptions implements Cloneable {
 
   public Set<FaultKind> faults() {
     return faults;
+  }
+
+  public SimulationOptions withSeed(long other) {
+    return with(copy -> copy.seed = other);
+  }
+
+  public boolean operator() {
+    return operator;
   }
 
   public boolean reconfigure() {

@@ -36,6 +36,7 @@ public final class SimulatedDisk implements RecordDisk {
   private Force running;
   private long dropBefore;
   private long room = Long.MAX_VALUE;
+  private long size = Long.MAX_VALUE;
   private long longestForce;
   private long backgroundUntil;
   private long stalledUntil;
@@ -98,7 +99,7 @@ public final class SimulatedDisk implements RecordDisk {
   }
 
   private void take(int bytes) {
-    if (room < bytes) {
+    if (freeBytes() < bytes) {
       faults.counts().add(FaultKind.FULL_DISK);
       throw new UncheckedIOException(new DiskFaultException("no space is left on the disk"));
     }
@@ -121,14 +122,25 @@ public final class SimulatedDisk implements RecordDisk {
 
   /** Whether a fault limits the free space. */
   public boolean isLimited() {
-    return room != Long.MAX_VALUE;
+    return freeBytes() != Long.MAX_VALUE;
   }
 
   /** The rules of real nodes for this disk, which is so small that its reserve has 1 to 8 kB. */
   public DiskSpace space(NodeId self, LongSupplier nanos) {
     long total = 1L << 13 + snapshots.nextInt(4);
     return new DiskSpace(
-        self, new DiskSpace.Size(total, total / 32, false), () -> room, nanos, EventLog.NONE);
+        self, new DiskSpace.Size(total, total / 32, false), this::freeBytes, nanos,
+        EventLog.NONE);
+  }
+
+  /** Until {@link #heal}, journal and snapshot together may have so many bytes. */
+  public void shrinkTo(long bytes) {
+    size = bytes;
+  }
+
+  private long freeBytes() {
+    return size == Long.MAX_VALUE ? room : Math.max(0,
+        Math.min(room, size - journal.bytes() - (snapshot == null ? 0 : snapshot.bytes().length)));
   }
 
   /** Ends the lack of space. */
@@ -219,6 +231,7 @@ public final class SimulatedDisk implements RecordDisk {
   /** Shortens a force that would take long, and ends the lack of space. */
   public void heal() {
     free();
+    size = Long.MAX_VALUE;
     if (running != null) {
       running = new Force(running.listener, false);
       complete(running, faults.latency(random));

@@ -87,6 +87,12 @@ public final class SimulatedFiles extends ForwardingDisk {
 
   @Override
   public synchronized void link(Path existing, Path name) throws IOException {
+    if (existing.getFileSystem() != name.getFileSystem()) { // as between two devices
+      Files.copy(existing, name);
+      see(name);
+      force(name);
+      return;
+    }
     super.link(existing, name);
     see(name);
   }

@@ -6,6 +6,7 @@ import io.synod.testkit.simulator.SimulationOptions;
 import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.VariantTraits;
 import io.synod.testkit.simulator.node.SeededSettings;
+import io.synod.testkit.simulator.quorum.OwnQuorums;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
 import java.util.Collections;
@@ -20,6 +21,8 @@ import java.util.function.Function;
 public final class FaultChoice {
   /** Who allows no more kinds than this wants each of them. More would hide each other. */
   private static final int FEW = 8;
+  /** Each procedure or mistake of the operator takes about as long as a short run. */
+  private static final int PROCEDURE_ONE_IN = 7;
   /** Such clocks exempt leases and log time from their oracles, so few seeds have them. */
   private static final int CLOCK_BEYOND_ONE_IN = 20;
 
@@ -42,14 +45,19 @@ public final class FaultChoice {
     this.options = options;
     this.random = simulator.stream("faults");
     this.ofPassives = simulator.stream("faults of passive acceptors");
-    options.faults()
-        .forEach(kind -> obstacle.apply(kind).ifPresent(why -> impossible.put(kind, why)));
+    options.faults().forEach(kind -> obstacle.apply(kind).or(() -> notRequested(kind))
+        .ifPresent(why -> impossible.put(kind, why)));
     for (FaultKind kind : FaultKind.values()) {
       if (!exclusive.contains(kind) && (isDrawn(kind) || hasFew()) && isPossible(kind)) {
         on.add(kind);
       }
     }
     oneOf(exclusive).ifPresent(on::add);
+  }
+
+  private Optional<String> notRequested(FaultKind kind) {
+    return FaultGroups.ofOperator().contains(kind) && !options.operator() && !hasFew()
+        ? Optional.of("the run has no operator; add --operator") : Optional.empty();
   }
 
   /** A kind that is appended to the enum has its own stream, so that it moves no other draw. */
@@ -59,6 +67,8 @@ public final class FaultChoice {
     } else if (kind == FaultKind.CLOCK_BEYOND) {
       random.nextBoolean(); // its place among the draws of the other kinds
       return Math.floorMod(options.seed() + 1, CLOCK_BEYOND_ONE_IN) == 0;
+    } else if (kind != FaultKind.SMALL_LIMITS && FaultGroups.ofOperator().contains(kind)) {
+      return simulator.stream(kind.label()).nextInt(PROCEDURE_ONE_IN) == 0;
     } else if (kind == FaultKind.FAILING_SNAPSHOT || kind.compareTo(FaultKind.CLOCK_SET) >= 0) {
       return simulator.stream(kind.label()).nextBoolean();
     }
@@ -90,7 +100,9 @@ public final class FaultChoice {
   }
 
   /** The variant with the settings that these faults need. */
-  public Variant prepared(Variant variant) {
+  public Variant prepared(Variant given) {
+    Variant variant = OwnQuorums.installed(on.contains(FaultKind.SMALL_LIMITS)
+        ? SeededSettings.forSmallLimits(given, simulator.stream("small limits")) : given);
     return insistsOn(FaultKind.CRASH_AT_SNAPSHOT) || insistsOn(FaultKind.FAILING_SNAPSHOT)
         ? SeededSettings.unlessGiven(variant, ReplicationSettings.SNAPSHOT_EVERY_BYTES, 4096L)
         : variant;

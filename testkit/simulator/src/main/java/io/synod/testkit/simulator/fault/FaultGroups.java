@@ -56,4 +56,9 @@ public final class FaultGroups {
     kinds.add(FaultKind.FAILING_SNAPSHOT);
     return kinds;
   }
+
+  /** The kinds that a run has only on request. */
+  public static Set<FaultKind> ofOperator() {
+    return EnumSet.range(FaultKind.SMALL_LIMITS, FaultKind.MISSING_PLUGIN);
+  }
 }

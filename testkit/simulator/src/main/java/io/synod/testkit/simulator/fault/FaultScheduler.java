@@ -123,6 +123,11 @@ public final class FaultScheduler implements NodeWatcher {
     return storage.wipe(node);
   }
 
+  /** Gives a machine that is down an empty disk. The operator answers for that, not the budget. */
+  public void replaceDisk(SimulatedMachine node) {
+    storage.emptied(node);
+  }
+
   /** Whether the store of that node is neither damaged nor an old copy. */
   public boolean hasSoundStore(SimulatedMachine node) {
     return storage.isSound(node);

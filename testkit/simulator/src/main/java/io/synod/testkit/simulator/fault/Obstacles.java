@@ -9,6 +9,16 @@ import java.util.Set;
 
 /** Why a kind of fault cannot apply to a subject. Each method returns empty if it can. */
 public final class Obstacles {
+  private static final Set<FaultKind> NEED_STORES = Set.of(FaultKind.ROLLING_RESTART,
+      FaultKind.REPLACED_DISKS, FaultKind.RESTORED_BACKUP, FaultKind.FORCED_CLUSTER,
+      FaultKind.EMPTIED_FOUNDER, FaultKind.WRONG_DIRECTORY, FaultKind.WRONG_BACKUP,
+      FaultKind.MISSING_PLUGIN);
+  private static final Set<FaultKind> STOP_A_MEMBER = Set.of(FaultKind.ROLLING_RESTART,
+      FaultKind.REPLACED_DISKS, FaultKind.WRONG_DIRECTORY, FaultKind.WRONG_BACKUP);
+  private static final Set<FaultKind> OF_SINGLE_NODES = Set.of(FaultKind.RESTORED_BACKUP,
+      FaultKind.FORCED_CLUSTER, FaultKind.WRONG_BACKUP, FaultKind.WRONG_ADDRESS,
+      FaultKind.MISSING_PLUGIN);
+
   private Obstacles() {}
 
   /** For a cluster of nodes that begins with these members. */
@@ -22,6 +32,8 @@ public final class Obstacles {
       return Optional.of("the run follows a script");
     } else if (!stable && FaultGroups.ofStores().contains(kind)) {
       return Optional.of("the nodes keep nothing on disk; those of multi-paxos do");
+    } else if (!stable && NEED_STORES.contains(kind)) {
+      return Optional.of("the operator's steps need nodes with disks, as in multi-paxos");
     } else if (kind == FaultKind.REPEATED_REQUESTS && options.clients() == 0) {
       return Optional.of("there are no clients");
     }
@@ -40,8 +52,8 @@ public final class Obstacles {
     } else if (kind == FaultKind.STAYS_CUT && traits.hasPassive() && !traits.hasWitnesses()) {
       return Optional.of("processes that share disks or databases must hear each other");
     }
-    boolean takesMember =
-        FaultGroups.losses().contains(kind) || !stable && FaultGroups.crashes().contains(kind);
+    boolean takesMember = FaultGroups.losses().contains(kind) || STOP_A_MEMBER.contains(kind)
+        || !stable && FaultGroups.crashes().contains(kind);
     return when(takesMember && members.ids().stream().noneMatch(id -> traits.tolerance(members)
         .tolerates(members, options.variant().quorums(members), Set.of(id))),
         "these members do not survive the loss of one; use more nodes or other quorums");
@@ -60,14 +72,16 @@ public final class Obstacles {
       case OTHER_SETTINGS -> Optional.of("abd has no register, election or lease to choose");
       case STAYS_DOWN, STAYS_CUT, POWER_FAILURE, OUTAGE ->
           Optional.of("its check needs a log; use crash, crash-all or partition with abd");
-      default -> ofNodes(kind, options, members);
+      default -> when(FaultGroups.ofOperator().contains(kind), "its checks need a log")
+          .or(() -> ofNodes(kind, options, members));
     };
   }
 
   /** For hosts. */
   public static Optional<String> ofHosts(FaultKind kind, SimulationOptions options) {
     return when(FaultGroups.ofPassives().contains(kind),
-        "the groups of simulated hosts have no passive acceptors; simulate nodes of disk-paxos");
+        "the groups of simulated hosts have no passive acceptors; simulate nodes of disk-paxos")
+        .or(() -> when(OF_SINGLE_NODES.contains(kind), "only the operator of nodes does this"));
   }
 
   private static Optional<String> when(boolean holds, String reason) {

@@ -54,6 +54,7 @@ final class StorageFaults implements FaultInjector {
       case SLOW_DISK -> disks.slow(0.05 * random.nextDouble(), 200 * EventSimulator.MILLI);
       case HANGING_DISK -> disks.hanging(0.0003 * random.nextDouble());
       case FAILING_SNAPSHOT -> disks.failingSnapshots(0.5);
+      case SMALL_LIMITS -> shrink();
       case FULL_DISK -> context.every(5 * EventSimulator.SECOND, this::fill);
       case BIT_FLIP -> context.every(6 * EventSimulator.SECOND, () -> hurt(kind));
       case SECTOR_ERROR -> context.every(6 * EventSimulator.SECOND, () -> hurt(kind));
@@ -68,6 +69,13 @@ final class StorageFaults implements FaultInjector {
     long stall = context.spaced(EventSimulator.SECOND / 5);
     store(node).disk().stall(stall);
     context.later(stall - 1, () -> context.crashIfSurvived(node));
+  }
+
+  /** Some disks hold only a few seconds of the log. {@link FaultChoice} has drawn the rest. */
+  private void shrink() {
+    context.count(FaultKind.SMALL_LIMITS);
+    context.nodes().stream().filter(node -> context.budget().stable() && random.nextBoolean())
+        .forEach(node -> stores.apply(node.index()).disk().shrinkTo(64L << 10 + random.nextInt(3)));
   }
 
   private void fill() {

@@ -1,6 +1,7 @@
 package io.synod.testkit.simulator.host;
 
 import io.synod.api.host.GroupId;
+import io.synod.api.plugin.FixedLimit;
 import io.synod.api.plugin.Settings;
 import io.synod.host.HostSettings;
 import io.synod.register.readlease.LeaseSettings;
@@ -21,8 +22,8 @@ import io.synod.testkit.simulator.run.Subject;
 import io.synod.testkit.simulator.workload.Workload;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
-import io.synod.tools.bench.peers.Setup;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -49,7 +50,8 @@ public final class HostCluster implements Subject {
     FaultChoice choice =
         new FaultChoice(draws, options, kind -> Obstacles.ofHosts(kind, options), Set.of());
     SeededRandom random = draws.stream("hosts");
-    Settings settings = Settings.DEFAULTS.with(HostSettings.JOURNAL_BYTES, JOURNAL_BYTES);
+    Settings settings = Settings.DEFAULTS.with(HostSettings.JOURNAL_BYTES, JOURNAL_BYTES)
+        .with(FixedLimit.TIMES_LEAST, choice.on().contains(FaultKind.SMALL_LIMITS) ? 1 : 0);
     int founders = Math.min(hosts.hosts(), List.of(1, 3, 3, 3, 5).get(random.nextInt(5)));
     this.world = new HostWorld(options, hosts.with(choice::prepared),
         random.nextBoolean() ? settings : settings.with(HostSettings.REPLACE_AFTER, SOON), founders,
@@ -133,7 +135,9 @@ public final class HostCluster implements Subject {
 
   @Override
   public List<Phase> phases() {
-    return List.of(Phase.of(FaultKind.IDLE, faults, this::rest));
+    List<Phase> all = new ArrayList<>(List.of(Phase.of(FaultKind.IDLE, faults, this::rest)));
+    all.addAll(new HostProcedures(world, options, faults).phases());
+    return all;
   }
 
   /** The hosts rest or are down for up to weeks. Then each client writes again. */

@@ -160,6 +160,11 @@ final class HostWorld implements SimulatedNetwork.Receiver, WorldObserver {
   }
 
   @Override
+  public void arrivedFromOutside(NodeId from, int to, byte[] bytes) {
+    hosts.get(to).running().ifPresent(host -> host.arrived(from, network.decode(bytes)));
+  }
+
+  @Override
   public boolean listens(int host) {
     return hosts.get(host).running().isPresent();
   }

@@ -56,7 +56,7 @@ public final class Addresses {
     comparesIds = compare;
   }
 
-  boolean comparesIds() {
+  public boolean comparesIds() {
     return comparesIds;
   }
 

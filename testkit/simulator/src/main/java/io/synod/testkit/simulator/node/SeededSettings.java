@@ -1,5 +1,6 @@
 package io.synod.testkit.simulator.node;
 
+import io.synod.api.plugin.FixedLimit;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import io.synod.broadcast.BroadcastSettings;
@@ -104,5 +105,13 @@ public final class SeededSettings {
     // A leader that needs no confirmation by others keeps leading until it learns of another
     // ballot.
     return random.nextBoolean() ? unlessGiven(drawn, OmegaPlugin.CONFIRM, "self") : drawn;
+  }
+
+  /** Tables and queues that a real cluster fills after days, or under its highest load. */
+  public static Variant forSmallLimits(Variant variant, SeededRandom random) {
+    Variant drawn = unlessGiven(variant, FixedLimit.TIMES_LEAST, 1 + random.nextInt(2));
+    drawn = unlessGiven(drawn, BroadcastSettings.WINDOW, 1 << random.nextInt(5));
+    drawn = unlessGiven(drawn, BroadcastSettings.QUEUE_COUNT, 8 << random.nextInt(4));
+    return unlessGiven(drawn, RegisterSettings.STREAM_BYTES, 2048L << random.nextInt(4));
   }
 }

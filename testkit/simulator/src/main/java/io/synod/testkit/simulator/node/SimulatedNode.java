@@ -226,6 +226,15 @@ public final class SimulatedNode extends SimulatedMachine
     return ((SimulatedReplica.Altered) process).replica().core();
   }
 
+  /** Makes and restores its backups. */
+  public Backups backups() {
+    return new Backups(spec, this, onDisk);
+  }
+
+  SnapshotDriver snapshots() {
+    return snapshots;
+  }
+
   public SimulatedTransport transport() {
     return transport;
   }
@@ -297,12 +306,16 @@ public final class SimulatedNode extends SimulatedMachine
 
   private void recover(ByteBuffer bytes) {
     effects.crashPoint();
+    DurableRecord record = decodeRecord(bytes);
+    observer.recovered(nodeRun, record);
+    hasStoredSettings |= record instanceof DurableRecord.StoredSetting setting
+        && setting.key().equals(Slot.RECONFIG.key());
+    process.recover(record);
+  }
+
+  DurableRecord decodeRecord(ByteBuffer bytes) {
     try {
-      var record = spec.codec().decodeRecord(bytes);
-      observer.recovered(nodeRun, record);
-      hasStoredSettings |= record instanceof DurableRecord.StoredSetting setting
-          && setting.key().equals(Slot.RECONFIG.key());
-      process.recover(record);
+      return spec.codec().decodeRecord(bytes);
     } catch (MessageCodec.MalformedException e) {
       throw new IllegalStateException("the codec does not read the record that it wrote", e);
     }

@@ -53,16 +53,16 @@ public final class SnapshotDriver extends ForwardingSnapshots {
   private final Site site;
   private final BackgroundWork work;
   private final StoredSnapshots stored;
-  private final SnapshotStore store;
+  private final StatePlace place;
   private int restores;
 
   private SnapshotDriver(
-      Site site, BackgroundWork work, StoredSnapshots stored, SnapshotStore store) {
+      Site site, BackgroundWork work, StoredSnapshots stored, StatePlace place) {
     super(stored);
     this.site = site;
     this.work = work;
     this.stored = stored;
-    this.store = store;
+    this.place = place;
   }
 
   /** For a state in the heap. */
@@ -104,7 +104,11 @@ public final class SnapshotDriver extends ForwardingSnapshots {
     StoredSnapshots stored =
         new StoredSnapshots(place, logFiles, site.space, site::logMemory, work, EventLog.NONE);
     stored.start();
-    return new SnapshotDriver(site, work, stored, place.store());
+    return new SnapshotDriver(site, work, stored, place);
+  }
+
+  StatePlace place() {
+    return place;
   }
 
   DiskSpace space() {
@@ -146,7 +150,7 @@ public final class SnapshotDriver extends ForwardingSnapshots {
   @Override
   public void readChunk(InstanceId last, long offset, int maxBytes, Consumer<byte[]> then) {
     stored.readChunk(last, offset, maxBytes, bytes -> {
-      if (bytes != null && bytes.length > 0 && store instanceof StoreWithFiles files
+      if (bytes != null && bytes.length > 0 && place.store() instanceof StoreWithFiles files
           && site.random.nextInt(DAMAGED_ONE_IN) == 0) {
         int hit = site.random.nextInt(bytes.length);
         files.manifest(last).fileAt(offset + hit).ifPresent(file -> bytes[hit]++);

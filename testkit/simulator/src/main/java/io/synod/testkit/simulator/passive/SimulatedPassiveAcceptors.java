@@ -14,6 +14,7 @@ import io.synod.api.storage.DurableRecord.StoredPhase1c;
 import io.synod.api.transport.MessageCodec;
 import io.synod.codec.KryoCodec;
 import io.synod.passive.sharedstorage.LockTimings;
+import io.synod.passive.sharedstorage.SharedBlock;
 import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.oracle.Observer;
 import io.synod.testkit.simulator.FaultKind;
@@ -278,14 +279,18 @@ public final class SimulatedPassiveAcceptors {
   }
 
   /** One transaction: writes unless a higher ballot is promised there, then reads. */
-  MergedBlocks swap(NodeId id, BlockUpdate update, Fate fate) {
+  MergedBlocks swap(NodeId process, NodeId id, BlockUpdate update, Fate fate) {
     Disk disk = disk(id);
     ProcessBlock all = disk.areas.computeIfAbsent(ROWS, key -> new ProcessBlock());
     MergedBlocks before = all.view(Optional.empty());
     boolean refused = update.ballot().compareTo(Ballot.BOTTOM) > 0
         && (update.ballot().before(before.promised()) || leavesEra(update, before.adopted()));
     if (!refused) {
-      write(ROWS, id, update.records(), fate == Fate.PARTLY_WRITTEN ? Fate.NOTHING_WRITTEN : fate);
+      // The checkpoint of one process must not delete the rows of the others.
+      List<DurableRecord> rows =
+          update.records().stream().anyMatch(DurableRecord.Checkpoint.class::isInstance)
+              ? SharedBlock.of(own(process, id)).written(process, update) : update.records();
+      write(ROWS, id, rows, fate == Fate.PARTLY_WRITTEN ? Fate.NOTHING_WRITTEN : fate);
     }
     return all.view(update.votesFrom());
   }

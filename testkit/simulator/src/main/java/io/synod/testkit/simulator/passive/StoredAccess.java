@@ -68,7 +68,7 @@ final class StoredAccess implements PassiveAccess {
     Fate left = stopped && passives.isWrittenAfterCrash() ? Fate.PARTLY_WRITTEN : fate;
     MergedBlocks swapped = null;
     if (passives.atomic()) {
-      swapped = passives.swap(id, update, left);
+      swapped = passives.swap(process, id, update, left);
     } else {
       passives.write(process, id, update.records(), left);
     }

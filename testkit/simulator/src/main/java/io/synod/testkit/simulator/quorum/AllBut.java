@@ -19,9 +19,4 @@ public record AllBut(List<NodeId> acceptors, int losses) implements QuorumSystem
   public boolean isWriteQuorum(Set<NodeId> voted) {
     return isReadQuorum(voted);
   }
-
-  @Override
-  public long quorumWatermark(long[] reached) {
-    throw new UnsupportedOperationException("this system is not used for votes");
-  }
 }

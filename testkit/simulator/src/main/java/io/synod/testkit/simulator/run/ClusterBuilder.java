@@ -25,7 +25,7 @@ public final class ClusterBuilder {
   private ClusterBuilder() {}
 
   /** n1, n2, … */
-  static List<NodeId> ids(int count) {
+  public static List<NodeId> ids(int count) {
     return IntStream.rangeClosed(1, count).mapToObj(i -> NodeId.of("n" + i)).toList();
   }
 
@@ -65,7 +65,8 @@ public final class ClusterBuilder {
     return initial(variant, seats);
   }
 
-  private static Configuration initial(Variant variant, List<Seat> seats) {
+  /** Era 0 with these members. */
+  public static Configuration initial(Variant variant, List<Seat> seats) {
     List<Member> members = seats.stream().map(seat -> new Member(
         seat.id(), Incarnation.FIRST_STORE, seat.acceptor(), seat.role())).toList();
     return new Configuration(
@@ -73,7 +74,7 @@ public final class ClusterBuilder {
   }
 
   /** Adds all nodes without starting them. */
-  static SimulatedNetwork of(
+  public static SimulatedNetwork of(
       ClusterSpec spec, NetworkFaults faults, DiskFaults disks, List<SimulatedNode> nodes) {
     List<NodeId> ids = spec.ids();
     SimulatedNetwork links = new SimulatedNetwork(

@@ -58,6 +58,7 @@ import io.synod.testkit.simulator.passive.SimulatedPassiveAcceptors;
 import io.synod.testkit.simulator.quorum.AllBut;
 import io.synod.testkit.simulator.quorum.QuorumsContaining;
 import io.synod.testkit.simulator.quorum.RandomQuorums;
+import io.synod.testkit.simulator.run.operator.Site;
 import io.synod.testkit.simulator.workload.FirstApplications;
 import io.synod.testkit.simulator.workload.LogConsumer;
 import io.synod.testkit.simulator.workload.Workload;
@@ -65,7 +66,6 @@ import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.FaultCounts;
 import io.synod.testkit.simulator.world.SeededRandom;
 import io.synod.testkit.trace.TraceRecorder;
-import io.synod.tools.bench.peers.Setup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -333,14 +333,16 @@ public final class NodeCluster implements Subject {
   public List<Phase> phases() {
     boolean quorum = !faults.on().isEmpty() && options.script() == null
         && simulator.stream("quorum phase").nextBoolean();
-    return List.of(
+    List<Phase> all = new ArrayList<>(List.of(
         Phase.of(FaultKind.IDLE, faults, () -> new IdlePhase(parts, deadlines).run()),
         Phase.when(lasting.filter(phase -> !phase.beginsAtOnce()).isPresent(),
             () -> lasting.orElseThrow().run()),
         () -> quorum && new QuorumPhase(parts).run(),
         Phase.of(FaultKind.NARROW_LINKS, faults,
             () -> new LargeCommandPhase(simulator, network, networkFaults, faults, findings)
-                .submit(parts)));
+                .submit(parts))));
+    all.addAll(new Site(parts, options, network.addresses()).phases());
+    return all;
   }
 
   @Override

@@ -18,21 +18,21 @@ import java.util.List;
 import java.util.Set;
 
 /** What the phases at the end of a run act on. */
-record RunParts(
+public record RunParts(
     EventSimulator simulator, Variant variant, List<SimulatedNode> nodes, Workload workload,
     Reconfigurer reconfigurer, PossibleConfigurations eras, FaultScheduler faults,
     NetworkFaults network, SimulatedPassiveAcceptors passives, SimulatedMaster master,
     OldCopyRejected copies, ViolationReporter reporter) {
 
   /** Ends all faults, and starts the nodes that are down. */
-  void heal() {
+  public void heal() {
     faults.heal();
     master.heal();
     passives.heal();
   }
 
   /** Whether {@code synod explain} promises progress in this configuration without these. */
-  boolean tolerates(Configuration configuration, Set<NodeId> failed) {
+  public boolean tolerates(Configuration configuration, Set<NodeId> failed) {
     return VariantTraits.of(variant).tolerance(configuration)
         .tolerates(configuration, variant.quorums(configuration), failed);
   }

@@ -98,6 +98,11 @@ public final class LocalSubmitter {
             : outcome)));
   }
 
+  /** Submits a drawn command. The answer may never come. */
+  public void submitAny(Consumer<Outcome> then) {
+    node.event(() -> submit(0, () -> workload.application().commands().apply(requests), then));
+  }
+
   private void submit(int leastSize) {
     submit(leastSize, () -> workload.application().commands().apply(requests), outcome -> {});
   }

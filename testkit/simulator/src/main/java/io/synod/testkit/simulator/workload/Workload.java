@@ -179,7 +179,7 @@ public final class Workload {
     return parts;
   }
 
-  Application application() {
+  public Application application() {
     return application;
   }
 

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.effect.Snapshots;
 import io.synod.api.message.BroadcastMessage.NodeProgress;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.Configuration;
+import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Member;
 import io.synod.api.plugin.Settings;
@@ -22,6 +24,7 @@ import io.synod.testkit.simulator.machine.KeyValueHistory;
 import io.synod.testkit.simulator.network.NetworkFaults;
 import io.synod.testkit.simulator.network.SimulatedNetwork;
 import io.synod.testkit.simulator.network.SimulatedNetworkTest;
+import io.synod.testkit.simulator.network.SimulatedTransport;
 import io.synod.testkit.simulator.passive.SimulatedPassiveAcceptors;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.FaultCounts;
@@ -58,6 +61,8 @@ class SimulatedNodeTest {
     SimulatedNetwork network = new SimulatedNetwork(
         simulator, 2, spec.codec(), new NetworkFaults(2), (from, to, bytes) -> left.add(
             ((NodeProgress) SimulatedNetworkTest.decode(codec, bytes)).decided().number()));
+    new SimulatedTransport(network, 1, two.ids().get(1), Incarnation.FIRST_STORE,
+        () -> ClusterId.NONE).listenToAll(true);
     SimulatedNode made = new SimulatedNode(spec, 0, network, disk);
     made.watch(new NodeWatcher() {
       @Override

@@ -1,0 +1,181 @@
+package io.synod.testkit.simulator.host;
+
+import io.synod.api.host.HostChange;
+import io.synod.api.model.NodeId;
+import io.synod.host.Request;
+import io.synod.host.directory.GroupEntry;
+import io.synod.testkit.simulator.FaultKind;
+import io.synod.testkit.simulator.SimulationOptions;
+import io.synod.testkit.simulator.fault.FaultScheduler;
+import io.synod.testkit.simulator.network.Addresses;
+import io.synod.testkit.simulator.run.Phase;
+import io.synod.testkit.simulator.run.operator.Patience;
+import io.synod.testkit.simulator.world.EventSimulator;
+import io.synod.testkit.simulator.world.SeededRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** What the operator of hosts does when the random faults have ended, and does wrong. */
+record HostProcedures(HostWorld world, SimulationOptions options, FaultScheduler faults) {
+  /** Long enough for hosts to hear each other, and to miss one. */
+  private static final long MEETING = 4 * EventSimulator.SECOND;
+
+  List<Phase> phases() {
+    return List.of(
+        phase(FaultKind.TRUSTED_STATUS, this::trustStatus),
+        phase(FaultKind.REFUSED_CHANGE, this::askForTheImpossible),
+        phase(FaultKind.WRONG_DIRECTORY, this::useDirectoryOfStranger),
+        phase(FaultKind.EMPTIED_FOUNDER, this::emptyFounder),
+        phase(FaultKind.ROLLING_RESTART, random -> inTurn(random, host -> {})),
+        phase(FaultKind.REPLACED_DISKS, random -> inTurn(random, this::replaceDisk)));
+  }
+
+  private Phase phase(FaultKind kind, Consumer<SeededRandom> steps) {
+    return Patience.phase(kind, faults, () -> {
+      // A restart would find damage of which no status can know.
+      if (world.hosts.stream().noneMatch(SimulatedHost::isSpoiled)) {
+        faults.happened(kind);
+        steps.accept(world.simulator.stream("operator " + kind.label()));
+      }
+    });
+  }
+
+  private Patience time() {
+    return new Patience(world.simulator, world.findings);
+  }
+
+  private HostConsole console() {
+    return new HostConsole(world, time());
+  }
+
+  /** Any number of hosts fail. A group that the overview goes on to call healthy must serve. */
+  private void trustStatus(SeededRandom random) {
+    List<SimulatedHost> hosts = random.shuffled(world.hosts);
+    SimulatedHost asked = hosts.get(0);
+    hosts.subList(1, 2 + random.nextInt(hosts.size() - 1)).forEach(faults::keepDown);
+    console().groups().forEach(group -> console().requireService(group, "ReadyServes",
+        asked.id() + " shows a group as healthy", () -> console().showsHealthy(asked, group)));
+  }
+
+  /** Takes the next host as soon as the last one says that it is ready. */
+  private void inTurn(SeededRandom random, Consumer<SimulatedHost> work) {
+    List<SimulatedGroup> robust = robust();
+    for (SimulatedHost host : random.shuffled(world.hosts)) {
+      faults.keepDown(host);
+      requireService(robust, "ToleratesWhatItSays",
+          "all hosts were ready when the operator stopped " + host.id());
+      work.accept(host);
+      faults.release(host);
+      console().awaitReady(host, host.id() + " was started again");
+    }
+  }
+
+  /** The operator knows the variants, and spares a host that a group needs even when all vote. */
+  private void replaceDisk(SimulatedHost host) {
+    if (host.disk().replicas().values().stream().allMatch(stored -> isRobust(stored.group()))) {
+      if (!host.disk().replicas().isEmpty() && !host.mayLose()) {
+        throw time().violated("ToleratesWhatItSays", "all hosts were ready when the operator took"
+            + " the disk of " + host.id(), "a group has no quorum without it");
+      }
+      faults.replaceDisk(host);
+    }
+  }
+
+  private List<SimulatedGroup> robust() {
+    boolean master = isRobust(world.groups.get(GroupEntry.MASTER.generation()));
+    return console().groups().stream().filter(group -> master && isRobust(group)).toList();
+  }
+
+  /** Whether its variant survives the failure of one copy. */
+  private boolean isRobust(SimulatedGroup group) {
+    return group.entry().map(entry -> {
+      int copies = entry.layout().copies().size();
+      return entry.shape().mayWorkWith(copies - 1, copies);
+    }).orElse(true);
+  }
+
+  private void requireService(List<SimulatedGroup> groups, String property, String fact) {
+    groups.forEach(group -> console().requireService(group, property, fact, () -> true));
+  }
+
+  private void askForTheImpossible(SeededRandom random) {
+    SimulatedHost host = random.shuffled(world.hosts).get(0);
+    NodeId nobody = NodeId.of("nobody");
+    for (HostChange change : List.of(new HostChange.Drain(nobody),
+        new HostChange.Move(HostOperator.name(0), host.id(), nobody),
+        new HostChange.Delete(GroupEntry.MASTER.name()))) {
+      long before = world.master.entries().version();
+      List<String> answer = new ArrayList<>();
+      host.running().orElseThrow().ask(core -> core.administration().change(change,
+          new Request<>() {
+            @Override
+            public void done(Void result) {
+              world.findings.violated("AcceptedChangeWorks", change + " cannot work", "it is done");
+            }
+
+            @Override
+            public void failed(RuntimeException why) {
+              answer.add(why.getMessage());
+            }
+          }));
+      time().require("ChangeEnds", "the operator has asked for " + change, () -> !answer.isEmpty(),
+          () -> "there is no answer");
+      if (world.master.entries().version() != before) {
+        throw time().violated("RefusedHasNoEffect", change + " was refused: " + answer.get(0),
+            "the directory has changed");
+      }
+    }
+  }
+
+  /** A host starts with its directory from an earlier cluster with the same names. */
+  private void useDirectoryOfStranger(SeededRandom random) {
+    SimulatedHost host = random.shuffled(world.firstHosts()).get(0);
+    List<SimulatedGroup> robust = robust();
+    String mistake = host.id() + " runs with the directory of another cluster";
+    withOtherCluster(random, 3, other -> {
+      Addresses own = world.network.addresses();
+      faults.keepDown(host);
+      own.lead(Addresses.of(host.id()), other.network.addresses(), host.id());
+      for (SimulatedHost each : other.hosts) {
+        each.crash();
+        other.network.addresses().lead(Addresses.of(each.id()), own, each.id());
+      }
+      SimulatedHost stranger = other.host(host.id());
+      stranger.start();
+      time().pass(MEETING);
+      requireService(robust, "StrangerStopsNobody", mistake);
+      time().require("StrangerSaysSo", mistake, () -> !console().isReady(stranger),
+          () -> "it says that it is ready");
+      stranger.crash();
+      own.separate();
+    });
+  }
+
+  /** The oracles of that cluster find a second master. */
+  private void emptyFounder(SeededRandom random) {
+    withOtherCluster(random, 1, other -> {
+      SimulatedHost founder = other.hosts.get(0);
+      time().require("ManualWorks", "hosts have joined a single founder", founder::mayLose,
+          () -> "the master or a group still depends on that one");
+      founder.crash();
+      founder.spoil(SimulatedHost.Content.SOUND);
+      founder.disk().wipe();
+      founder.start();
+      console().awaitReady(founder, "the only founder has started with an empty disk");
+    });
+  }
+
+  private void withOtherCluster(SeededRandom random, int founders, Consumer<HostWorld> steps) {
+    HostWorld other = new HostWorld(options.withSeed(random.nextLong()),
+        world.options.withoutLog(), world.settings, founders, Optional.empty());
+    time().beside(other.simulator, "the other cluster", () -> {
+      other.firstHosts().forEach(SimulatedHost::start);
+      other.firstHosts().forEach(host -> console().awaitReady(host, "new hosts have started"));
+      new HostOperator(other).createAll();
+      time().pass(MEETING);
+      steps.accept(other);
+    });
+  }
+}

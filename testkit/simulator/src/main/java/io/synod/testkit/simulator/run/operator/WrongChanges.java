@@ -1,0 +1,130 @@
+package io.synod.testkit.simulator.run.operator;
+
+import io.synod.api.membership.Change;
+import io.synod.api.membership.ChangeOutcome;
+import io.synod.api.membership.Seat;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.Era;
+import io.synod.api.model.NodeId;
+import io.synod.api.model.Role;
+import io.synod.api.transport.PeerAddress;
+import io.synod.testkit.simulator.FaultKind;
+import io.synod.testkit.simulator.Variant;
+import io.synod.testkit.simulator.network.Addresses;
+import io.synod.testkit.simulator.node.OtherFile;
+import io.synod.testkit.simulator.node.SimulatedNode;
+import io.synod.testkit.simulator.quorum.OwnQuorums;
+import io.synod.testkit.simulator.run.RunParts;
+import io.synod.testkit.simulator.world.EventSimulator;
+import io.synod.testkit.simulator.world.SeededRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Asks for changes of the configuration that cannot work. What is refused must have no effect. */
+record WrongChanges(Site site) {
+  private static final long GIVES_UP = 2 * EventSimulator.SECOND;
+  private static final PeerAddress ELSEWHERE = new PeerAddress("elsewhere", 1);
+  private static final NodeId NEWCOMER = NodeId.of("newcomer");
+
+  /** At the address is nobody, another member, or a node of that name in another cluster. */
+  void giveWrongAddress(SeededRandom random) {
+    site.run().faults().happened(FaultKind.WRONG_ADDRESS);
+    List<SimulatedNode> members = random.shuffled(site.console().members());
+    // The node that is asked has no way to try an address of its own.
+    SimulatedNode asked = members.get(0);
+    NodeId moved = members.stream().skip(1).map(SimulatedNode::id)
+        .filter(id -> site.console().active().mayLead(id) && random.nextBoolean())
+        .findFirst().orElse(NEWCOMER);
+    PeerAddress address = random.nextInt(3) == 0 ? Addresses.of(asked.id()) : ELSEWHERE;
+    Seat seat = Seat.of(moved, address);
+    Change change = site.console().active().member(moved)
+        .<Change>map(member -> new Change.Replace(moved, seat.as(member.role())))
+        .orElse(new Change.Add(seat));
+    if (random.nextBoolean()) {
+      mustBeRefused(change, asked);
+      return;
+    }
+    OtherCluster other = OtherCluster.twin(site, random);
+    other.during(() -> {
+      other.found(site.run().eras().of(Era.ZERO), 3);
+      site.addresses()
+          .lead(ELSEWHERE, other.addresses(), moved.equals(NEWCOMER) ? asked.id() : moved);
+      mustBeRefused(change, asked);
+      other.console().requireService(1, "StrangerStopsNobody", "another cluster calls this one");
+    });
+  }
+
+  void askForTheImpossible(SeededRandom random) {
+    Configuration active = site.console().active();
+    List<Seat> seats = active.members().stream().map(Seat::of).toList();
+    List<Change> changes = new ArrayList<>(List.of(
+        new Change.Remove(NEWCOMER), new Change.Quorum("misspelled"),
+        new Change.Quorum("flexible:write=" + (seats.size() + 1)),
+        new Change.SetMembers(seats.stream().filter(Seat::isProcess)
+            .map(seat -> seat.as(Role.LEARNER)).toList())));
+    if (active.acceptors().size() > 1) {
+      changes.add(new Change.Quorum(OwnQuorums.DISJOINT));
+    }
+    for (Change change : random.shuffled(changes)) {
+      site.run().faults().happened(FaultKind.REFUSED_CHANGE);
+      mustBeRefused(change, anyMember(random));
+    }
+  }
+
+  /** One member lacks the jar of the new quorums. The change is refused, or the service goes on. */
+  void forgetPlugin(SeededRandom random) {
+    RunParts run = site.run();
+    Console console = site.console();
+    SimulatedNode node = anyMember(random);
+    Variant without = OwnQuorums.uninstalled(run.variant());
+    run.faults().happened(FaultKind.MISSING_PLUGIN);
+    node.crash();
+    node.start(new OtherFile(
+        site.options().processes().apply(without), without.settings(), Optional.empty(), false));
+    console.awaitReady(console.members(), node.id() + " was restarted");
+    Era before = run.eras().activeEra();
+    Change change = new Change.Quorum(OwnQuorums.SOUND);
+    requireNoEffectIfRefused(change, console.change(anyMember(random), change, GIVES_UP), before);
+    console.requireService(3, "AcceptedChangeWorks", node.id() + " lacks a quorum plugin");
+    console.requireReadyOnesServe();
+  }
+
+  private SimulatedNode anyMember(SeededRandom random) {
+    return random.shuffled(site.console().members()).get(0);
+  }
+
+  private void mustBeRefused(Change change, SimulatedNode asked) {
+    Era before = site.run().eras().activeEra();
+    ChangeOutcome outcome = site.console().change(asked, change, GIVES_UP);
+    if (!site.run().eras().requestedAfter(before).isEmpty()) {
+      throw site.time().violated(
+          "AcceptedChangeWorks", "'" + change.text() + "' cannot work", "it was proposed");
+    }
+    requireNoEffectIfRefused(change, outcome, before);
+  }
+
+  private void requireNoEffectIfRefused(Change change, ChangeOutcome outcome, Era before) {
+    if (outcome instanceof ChangeOutcome.Refused refused) {
+      String fact = "'" + change.text() + "' was refused (" + refused.reason() + ")";
+      site.time().require("RefusedHasNoEffect", fact, () -> effect(before).isEmpty(),
+          () -> effect(before).orElseThrow());
+      site.console().requireService(1, "RefusedHasNoEffect", fact);
+    }
+  }
+
+  private Optional<String> effect(Era before) {
+    List<SimulatedNode> members = site.console().members();
+    for (SimulatedNode node : members) {
+      for (SimulatedNode peer : members) {
+        Optional<PeerAddress> used = node.transport().addressOf(peer.id());
+        if (!used.equals(Optional.of(Addresses.of(peer.id())))) {
+          return Optional.of(node.id() + " calls " + peer.id() + " at " + used.orElse(null));
+        }
+      }
+    }
+    return site.run().eras().requestedAfter(before).stream().findFirst()
+        .map(made -> "the log has " + made).or(() -> members.stream().allMatch(Console::isReady)
+            ? Optional.empty() : Optional.of(site.console().problems()));
+  }
+}
