@@ -1,11 +1,13 @@
 package io.synod.testkit.simulator.host;
 
 import io.synod.api.host.HostChange;
+import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.host.Request;
 import io.synod.host.directory.GroupEntry;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.SimulationOptions;
+import io.synod.testkit.simulator.VariantTraits;
 import io.synod.testkit.simulator.fault.FaultScheduler;
 import io.synod.testkit.simulator.network.Addresses;
 import io.synod.testkit.simulator.run.Phase;
@@ -29,7 +31,7 @@ record HostProcedures(HostWorld world, SimulationOptions options, FaultScheduler
         phase(FaultKind.WRONG_DIRECTORY, this::useDirectoryOfStranger),
         phase(FaultKind.EMPTIED_FOUNDER, this::emptyFounder),
         phase(FaultKind.ROLLING_RESTART, random -> inTurn(random, host -> {})),
-        phase(FaultKind.REPLACED_DISKS, random -> inTurn(random, this::replaceDisk)));
+        phase(FaultKind.REPLACED_DISKS, this::replaceDisks));
   }
 
   private Phase phase(FaultKind kind, Consumer<SeededRandom> steps) {
@@ -72,15 +74,18 @@ record HostProcedures(HostWorld world, SimulationOptions options, FaultScheduler
     }
   }
 
-  /** The operator knows the variants, and spares a host that a group needs even when all vote. */
+  /** The operator knows the variants, and keeps the disks if a group needs all its copies. */
+  private void replaceDisks(SeededRandom random) {
+    boolean robust = world.groups.values().stream().allMatch(HostProcedures::isRobust);
+    inTurn(random, robust ? this::replaceDisk : host -> {});
+  }
+
   private void replaceDisk(SimulatedHost host) {
-    if (host.disk().replicas().values().stream().allMatch(stored -> isRobust(stored.group()))) {
-      if (!host.disk().replicas().isEmpty() && !host.mayLose()) {
-        throw time().violated("ToleratesWhatItSays", "all hosts were ready when the operator took"
-            + " the disk of " + host.id(), "a group has no quorum without it");
-      }
-      faults.replaceDisk(host);
+    if (!host.disk().replicas().isEmpty() && !host.mayLose()) {
+      throw time().violated("ToleratesWhatItSays", "all hosts were ready when the operator took"
+          + " the disk of " + host.id(), "a group has no quorum without it");
     }
+    faults.replaceDisk(host);
   }
 
   private List<SimulatedGroup> robust() {
@@ -88,12 +93,11 @@ record HostProcedures(HostWorld world, SimulationOptions options, FaultScheduler
     return console().groups().stream().filter(group -> master && isRobust(group)).toList();
   }
 
-  /** Whether its variant survives the failure of one copy. */
-  private boolean isRobust(SimulatedGroup group) {
-    return group.entry().map(entry -> {
-      int copies = entry.layout().copies().size();
-      return entry.shape().mayWorkWith(copies - 1, copies);
-    }).orElse(true);
+  /** Whether {@code synod explain} says that it survives a failure. All its copies vote now. */
+  private static boolean isRobust(SimulatedGroup group) {
+    Configuration members = group.eras().active();
+    return group.entry().isEmpty() || VariantTraits.of(group.variant()).tolerance(members)
+        .smallestLoss(members, group.variant().quorums(members)).size() > 1;
   }
 
   private void requireService(List<SimulatedGroup> groups, String property, String fact) {
@@ -135,6 +139,8 @@ record HostProcedures(HostWorld world, SimulationOptions options, FaultScheduler
     List<SimulatedGroup> robust = robust();
     String mistake = host.id() + " runs with the directory of another cluster";
     withOtherCluster(random, 3, other -> {
+      new HostOperator(other).createAll();
+      time().pass(MEETING);
       Addresses own = world.network.addresses();
       faults.keepDown(host);
       own.lead(Addresses.of(host.id()), other.network.addresses(), host.id());
@@ -158,7 +164,7 @@ record HostProcedures(HostWorld world, SimulationOptions options, FaultScheduler
     withOtherCluster(random, 1, other -> {
       SimulatedHost founder = other.hosts.get(0);
       time().require("ManualWorks", "hosts have joined a single founder", founder::mayLose,
-          () -> "the master or a group still depends on that one");
+          () -> "the master still depends on that one");
       founder.crash();
       founder.spoil(SimulatedHost.Content.SOUND);
       founder.disk().wipe();
@@ -173,8 +179,6 @@ record HostProcedures(HostWorld world, SimulationOptions options, FaultScheduler
     time().beside(other.simulator, "the other cluster", () -> {
       other.firstHosts().forEach(SimulatedHost::start);
       other.firstHosts().forEach(host -> console().awaitReady(host, "new hosts have started"));
-      new HostOperator(other).createAll();
-      time().pass(MEETING);
       steps.accept(other);
     });
   }
