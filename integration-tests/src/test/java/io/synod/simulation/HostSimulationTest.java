@@ -71,6 +71,15 @@ class HostSimulationTest {
   }
 
   @Test
+  void theFilesOfAGroupLoseWhatWasNotForced() {
+    Simulation broken = hosts(HostMutants.named("files-not-forced").alteration())
+        .faults(Set.of(FaultKind.CRASH_ALL, FaultKind.CRASH)).load(2, 100);
+
+    assertThat(LongStream.rangeClosed(1, 5)
+        .anyMatch(seed -> broken.seed(seed).run().firstViolation().isPresent())).isTrue();
+  }
+
+  @Test
   void eachMutantHasARow() {
     assertThat(mutants().map(row -> row.get()[0])).containsExactlyInAnyOrderElementsOf(
         HostMutants.all().stream().map(Mutant::name).filter(name -> !SCRIPTED.contains(name))

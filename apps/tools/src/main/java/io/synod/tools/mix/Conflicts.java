@@ -28,6 +28,8 @@ import java.util.stream.Stream;
 
 /** The pairs of features that cannot meet. Both the draw and the report follow this list. */
 final class Conflicts {
+  static final List<Conflict> ALL = all();
+
   private Conflicts() {}
 
   /** No feature of the one set goes with another one of the second set. */
@@ -38,7 +40,7 @@ final class Conflicts {
     }
   }
 
-  static List<Conflict> all() {
+  private static List<Conflict> all() {
     return Stream.concat(Stream.of(Dimension.values())
         .map(each -> new Conflict(each.features(), each.features(), "a run begins with one")),
         Stream.of(
@@ -66,7 +68,7 @@ final class Conflicts {
 
   /** Why these two cannot meet; empty if they can. */
   static Optional<String> between(Feature one, Feature other) {
-    return all().stream().filter(conflict -> conflict.separates(one, other)).findFirst()
+    return ALL.stream().filter(conflict -> conflict.separates(one, other)).findFirst()
         .map(Conflict::why);
   }
 }

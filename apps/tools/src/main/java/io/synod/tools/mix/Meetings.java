@@ -76,7 +76,7 @@ public final class Meetings {
         .forEach((one, others) -> out.println(one.label() + " never met " + labels(others)));
     out.println();
     Table table = new Table("feature", "cannot meet", "why");
-    Conflicts.all().forEach(conflict -> table.row(labels(conflict.these()),
+    Conflicts.ALL.forEach(conflict -> table.row(labels(conflict.these()),
         conflict.these().equals(conflict.those()) ? "each other" : labels(conflict.those()),
         conflict.why()));
     table.print(out);

@@ -75,6 +75,11 @@ public final class Mixture {
     return of(Dimension.SIZE).orElseThrow().ordinal() - Feature.SIZE_1.ordinal() + 1;
   }
 
+  /** Of each log at first. */
+  int members() {
+    return !has(Feature.HOSTS) ? size() : has(Feature.VERTICAL_PAXOS) ? 2 : COPIES;
+  }
+
   /** {@code log} gets the lines of hosts. */
   public Simulation simulation(Variants variants, Flaw flaw, Optional<Consumer<String>> log) {
     Variant variant = variant(variants);
@@ -99,7 +104,7 @@ public final class Mixture {
     return kinds;
   }
 
-  private Variant variant(Variants variants) {
+  Variant variant(Variants variants) {
     Variant named = variants.named(of(Dimension.VARIANT).orElseThrow().label());
     Optional<String> quorums = of(Dimension.QUORUMS).map(family -> quorums(family, named));
     Optional<String> election = of(Dimension.ELECTION).map(Feature::label);
@@ -114,8 +119,7 @@ public final class Mixture {
   }
 
   private String quorums(Feature family, Variant variant) {
-    int members = !has(Feature.HOSTS) ? size() : has(Feature.VERTICAL_PAXOS) ? 2 : COPIES;
-    List<NodeId> acceptors = ClusterBuilder.initial(variant, members).acceptors();
+    List<NodeId> acceptors = ClusterBuilder.initial(variant, members()).acceptors();
     SeededRandom random = stream("quorums");
     return family == Feature.MAJORITY ? family.label()
         : Stream.generate(() -> RandomQuorums.draw(random, acceptors))

@@ -116,6 +116,22 @@ class SimCommandTest {
   }
 
   @Test
+  void mixturesThatFailAreGroupedShrunkAndRepeated() throws IOException {
+    assertThat(run("sim --mix --seeds 2-5 --sabotage time-cached --keep-going --shrink-runs 3"
+        + " --json")).isEqualTo(1);
+    JsonNode first = lastLine();
+    assertThat(first.at("/causes/0/property").asText()).isEqualTo("NoStaleCachedRead");
+    assertThat(first.at("/causes/0/runs").asInt()).isGreaterThan(1);
+    assertThat(first.at("/mix/met/typed+caches").asInt()).isPositive();
+    assertThat(first.at("/mix/impossible/abd+hosts").asText()).contains("no log");
+    assertThat(Path.of(first.get("diagram").asText())).content().contains("NoStaleCachedRead");
+    for (String replay : List.of("replay", "shrunkReplay")) {
+      run(first.get(replay).asText().replace("synod ", "") + " --json --shrink-runs 0");
+      assertThat(lastLine().at("/failing/0")).isEqualTo(first.at("/failing/0"));
+    }
+  }
+
+  @Test
   void restingGroupsAddNothingToTheHeartbeatsOfHosts() throws IOException {
     assertThat(run("sim --hosts 3 --growth --json")).isZero();
     assertThat(lastLine().at("/growth/0/groups").asInt()).isEqualTo(6);
@@ -127,7 +143,8 @@ class SimCommandTest {
   @Test
   void optionsThatDoNotFitHostsAreRefused() {
     for (String wrong : List.of("--hosts 2", "--groups 3", "--hosts 3 --nodes 3",
-        "--hosts 3 --variant diskless", "--hosts 3 --log --seeds 1-2")) {
+        "--hosts 3 --variant diskless", "--hosts 3 --log --seeds 1-2", "--hosts 3 --mix",
+        "--hosts 3 --group g1", "--mix --variant paxos")) {
       assertThat(run("sim " + wrong)).as(wrong).isEqualTo(2);
     }
   }
