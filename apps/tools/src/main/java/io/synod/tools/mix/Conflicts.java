@@ -4,15 +4,12 @@ import static io.synod.tools.mix.Feature.ABD;
 import static io.synod.tools.mix.Feature.CHEAP_PAXOS;
 import static io.synod.tools.mix.Feature.CRASH_STOP;
 import static io.synod.tools.mix.Feature.DISKLESS;
-import static io.synod.tools.mix.Feature.DISK_PAXOS;
 import static io.synod.tools.mix.Feature.EXPLICIT;
 import static io.synod.tools.mix.Feature.FIXED;
 import static io.synod.tools.mix.Feature.HOSTS;
 import static io.synod.tools.mix.Feature.LEASE;
-import static io.synod.tools.mix.Feature.SHARED_STORAGE;
 import static io.synod.tools.mix.Feature.SIZE_1;
 import static io.synod.tools.mix.Feature.SIZE_2;
-import static io.synod.tools.mix.Feature.SQL;
 import static io.synod.tools.mix.Feature.STATE_ON_DISK;
 import static io.synod.tools.mix.Feature.UPGRADE;
 import static io.synod.tools.mix.Feature.VERTICAL_PAXOS;
@@ -59,9 +56,8 @@ final class Conflicts {
             new Conflict(EnumSet.of(WITNESS), EnumSet.of(SIZE_1), "a witness is for two nodes"),
             new Conflict(EnumSet.of(HOSTS), EnumSet.of(WEIGHTED, EXPLICIT, FIXED),
                 "they name members, and the master names the replicas of a group"),
-            new Conflict(EnumSet.of(HOSTS),
-                EnumSet.of(CRASH_STOP, DISKLESS, DISK_PAXOS, SQL, SHARED_STORAGE, WITNESS),
-                "a limit of the simulator: the acceptors in its hosts are replicas with disks"),
+            new Conflict(EnumSet.of(HOSTS), EnumSet.of(CRASH_STOP, DISKLESS),
+                "a limit of the simulator: its hosts keep all votes on disk"),
             new Conflict(EnumSet.of(HOSTS), EnumSet.of(SIZE_1, SIZE_2),
                 "a limit of the simulator: it needs three hosts"))).toList();
   }

@@ -102,6 +102,7 @@ class SimCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void aFailingRunOfHostsIsShrunkDrawnAndRepeated() throws IOException {
     Path page = directory.resolve("hosts.html");
     assertThat(run("sim --hosts 4 --groups 2 --faults loss --sabotage retired-at-once --json"
@@ -116,9 +117,10 @@ class SimCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void mixturesThatFailAreGroupedShrunkAndRepeated() throws IOException {
-    assertThat(run("sim --mix --seeds 2-5 --sabotage time-cached --keep-going --shrink-runs 3"
-        + " --json")).isEqualTo(1);
+    assertThat(run("sim --mix --seeds 1-12 --faults none --sabotage time-cached --keep-going"
+        + " --shrink-runs 3 --json")).isEqualTo(1);
     JsonNode first = lastLine();
     assertThat(first.at("/causes/0/property").asText()).isEqualTo("NoStaleCachedRead");
     assertThat(first.at("/causes/0/runs").asInt()).isGreaterThan(1);

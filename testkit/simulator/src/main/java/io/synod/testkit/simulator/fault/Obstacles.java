@@ -3,7 +3,9 @@ package io.synod.testkit.simulator.fault;
 import io.synod.api.model.Configuration;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.SimulationOptions;
+import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.VariantTraits;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -18,6 +20,8 @@ public final class Obstacles {
   private static final Set<FaultKind> OF_SINGLE_NODES = Set.of(FaultKind.RESTORED_BACKUP,
       FaultKind.FORCED_CLUSTER, FaultKind.WRONG_BACKUP, FaultKind.WRONG_ADDRESS,
       FaultKind.MISSING_PLUGIN);
+  private static final String NO_PASSIVES =
+      "there are no passive acceptors; the variants disk-paxos and witness have them";
 
   private Obstacles() {}
 
@@ -27,7 +31,7 @@ public final class Obstacles {
     VariantTraits traits = VariantTraits.of(options.variant());
     boolean stable = options.processes().apply(options.variant()).stable();
     if (FaultGroups.ofPassives().contains(kind) && !traits.hasPassive()) {
-      return Optional.of("there are no passive acceptors; disk-paxos and witness have them");
+      return Optional.of(NO_PASSIVES);
     } else if (FaultGroups.lasting().contains(kind) && options.script() != null) {
       return Optional.of("the run follows a script");
     } else if (!stable && FaultGroups.ofStores().contains(kind)) {
@@ -77,10 +81,11 @@ public final class Obstacles {
     };
   }
 
-  /** For hosts. */
-  public static Optional<String> ofHosts(FaultKind kind, SimulationOptions options) {
-    return when(FaultGroups.ofPassives().contains(kind),
-        "the groups of simulated hosts have no passive acceptors; simulate nodes of disk-paxos")
+  /** For hosts whose groups have these variants. */
+  public static Optional<String> ofHosts(FaultKind kind, List<Variant> variants) {
+    return when(FaultGroups.ofPassives().contains(kind)
+        && variants.stream().map(VariantTraits::of).noneMatch(VariantTraits::hasPassive),
+        NO_PASSIVES)
         .or(() -> when(OF_SINGLE_NODES.contains(kind), "only the operator of nodes does this"));
   }
 

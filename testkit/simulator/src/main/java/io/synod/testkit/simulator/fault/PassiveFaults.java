@@ -5,53 +5,74 @@ import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.passive.SimulatedPassiveAcceptors;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Injects faults of passive acceptors and of the connections to them. */
 public final class PassiveFaults implements FaultInjector {
   private static final long ABSENT = EventSimulator.SECOND;
 
   private final FaultContext context;
-  private final SimulatedPassiveAcceptors passives;
   private final SeededRandom random;
+  private final List<Log> logs = new ArrayList<>();
+  private final List<Consumer<SimulatedPassiveAcceptors>> rates = new ArrayList<>();
 
-  public PassiveFaults(FaultContext context, SimulatedPassiveAcceptors passives) {
+  private record Log(SimulatedPassiveAcceptors passives, Supplier<List<NodeId>> processes) {}
+
+  public PassiveFaults(FaultContext context) {
     this.context = context;
-    this.passives = passives;
     this.random = context.random();
+  }
+
+  /** Adds the passive acceptors of one log, and the processes that use them, at any time. */
+  public PassiveFaults with(SimulatedPassiveAcceptors passives, Supplier<List<NodeId>> processes) {
+    logs.add(new Log(passives, processes));
+    rates.forEach(rate -> rate.accept(passives));
+    return this;
   }
 
   @Override
   public void start(FaultKind kind) {
     switch (kind) {
-      case PASSIVE_FAILING -> passives.failing(0.1 * random.nextDouble());
-      case PASSIVE_TORN -> passives.torn(0.1 * random.nextDouble());
-      case PASSIVE_SLOW -> passives.slow(0.3 * random.nextDouble());
-      case PASSIVE_HANGING -> passives.hanging(0.001 * random.nextDouble());
+      case PASSIVE_FAILING -> rate(SimulatedPassiveAcceptors::failing, 0.1);
+      case PASSIVE_TORN -> rate(SimulatedPassiveAcceptors::torn, 0.1);
+      case PASSIVE_SLOW -> rate(SimulatedPassiveAcceptors::slow, 0.3);
+      case PASSIVE_HANGING -> rate(SimulatedPassiveAcceptors::hanging, 0.001);
       case PASSIVE_AWAY -> context.every(3 * EventSimulator.SECOND, () -> any(this::leave));
       case PASSIVE_CUT_OFF -> context.every(3 * EventSimulator.SECOND, () -> any(this::cutOff));
       default -> { }
     }
   }
 
-  private void any(Consumer<NodeId> fault) {
-    List<NodeId> known = passives.known();
-    if (!known.isEmpty()) {
-      fault.accept(known.get(random.nextInt(known.size())));
+  private void rate(BiConsumer<SimulatedPassiveAcceptors, Double> fault, double most) {
+    double chance = most * random.nextDouble();
+    rates.add(passives -> fault.accept(passives, chance));
+    logs.forEach(log -> fault.accept(log.passives, chance));
+  }
+
+  private void any(BiConsumer<Log, NodeId> fault) {
+    List<Runnable> choices = logs.stream().filter(log -> !log.processes.get().isEmpty())
+        .flatMap(log -> log.passives.known().stream()
+            .<Runnable>map(id -> () -> fault.accept(log, id))).toList();
+    if (!choices.isEmpty()) {
+      choices.get(random.nextInt(choices.size())).run();
     }
   }
 
-  private void leave(NodeId id) {
+  private void leave(Log log, NodeId id) {
     context.count(FaultKind.PASSIVE_AWAY);
-    passives.away(id, true);
-    context.later(random.exponential(ABSENT), () -> passives.away(id, false));
+    log.passives.away(id, true);
+    context.later(random.exponential(ABSENT), () -> log.passives.away(id, false));
   }
 
-  private void cutOff(NodeId id) {
-    NodeId process = context.any().id();
+  private void cutOff(Log log, NodeId id) {
+    List<NodeId> processes = log.processes.get();
+    NodeId process = processes.get(random.nextInt(processes.size()));
     context.count(FaultKind.PASSIVE_CUT_OFF);
-    passives.cut(id, process);
-    context.later(random.exponential(ABSENT), () -> passives.join(id, process));
+    log.passives.cut(id, process);
+    context.later(random.exponential(ABSENT), () -> log.passives.join(id, process));
   }
 }

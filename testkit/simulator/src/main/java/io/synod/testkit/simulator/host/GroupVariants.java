@@ -1,5 +1,6 @@
 package io.synod.testkit.simulator.host;
 
+import io.synod.api.membership.Seat;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.Member;
@@ -11,7 +12,9 @@ import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Shape;
 import io.synod.serving.host.HostedVariant;
 import io.synod.testkit.simulator.Variant;
+import io.synod.testkit.simulator.VariantTraits;
 import io.synod.testkit.simulator.node.SeededSettings;
+import io.synod.testkit.simulator.run.ClusterBuilder;
 import io.synod.testkit.simulator.world.SeededRandom;
 import java.util.List;
 import java.util.Map;
@@ -43,9 +46,13 @@ final class GroupVariants {
         Slot.ELECTION, variant.election(), Slot.RECONFIG, variant.reconfig()));
   }
 
-  /** With the usual number of copies. */
+  /** With the usual number of copies, and one witness or three other passive acceptors. */
   static Shape shape(Variant variant) {
-    return rules(variant).shape(rules(variant).usualCopies(List.of()), List.of());
+    VariantTraits traits = VariantTraits.of(variant);
+    List<String> passives = !traits.hasPassive() ? List.of()
+        : ClusterBuilder.initial(variant, traits.hasWitnesses() ? 2 : COPIES).passive().stream()
+            .map(member -> Seat.of(member).toString()).toList();
+    return rules(variant).shape(rules(variant).usualCopies(passives), passives);
   }
 
   Variant variant(Shape shape) {
@@ -65,8 +72,9 @@ final class GroupVariants {
 
   private Configuration initial(Shape shape, List<Copy> founders) {
     Variant variant = variant(shape);
-    List<Member> members = IntStream.range(0, founders.size())
-        .mapToObj(i -> founders.get(i).seat(shape.roles().get(i)))
+    List<Member> members = Stream.concat(IntStream.range(0, founders.size())
+        .mapToObj(i -> founders.get(i).seat(shape.roles().get(i))),
+        shape.passives().stream().map(Seat::parse))
         .map(seat -> new Member(seat.id(), Incarnation.FIRST_STORE, seat.acceptor(), seat.role()))
         .toList();
     return new Configuration(

@@ -4,16 +4,19 @@ import io.synod.api.host.GroupId;
 import io.synod.api.plugin.FixedLimit;
 import io.synod.api.plugin.Settings;
 import io.synod.host.HostSettings;
+import io.synod.host.directory.Copy;
 import io.synod.register.readlease.LeaseSettings;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.SimulationOptions;
 import io.synod.testkit.simulator.SimulationReport;
 import io.synod.testkit.simulator.fault.FaultBudget;
 import io.synod.testkit.simulator.fault.FaultChoice;
+import io.synod.testkit.simulator.fault.FaultContext;
 import io.synod.testkit.simulator.fault.FaultScheduler;
 import io.synod.testkit.simulator.fault.FaultTargets;
 import io.synod.testkit.simulator.fault.LeaseFaults;
 import io.synod.testkit.simulator.fault.Obstacles;
+import io.synod.testkit.simulator.fault.PassiveFaults;
 import io.synod.testkit.simulator.run.IdlePeriod;
 import io.synod.testkit.simulator.run.Phase;
 import io.synod.testkit.simulator.run.ProgramRun;
@@ -22,6 +25,7 @@ import io.synod.testkit.simulator.run.Subject;
 import io.synod.testkit.simulator.workload.Workload;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
+import io.synod.tools.bench.peers.Setup;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +37,7 @@ import java.util.function.ToLongFunction;
 public final class HostCluster implements Subject {
   /** The time-outs of hosts are longer than those of nodes. */
   private static final int SPACING = 3;
+  private static final long SETTLING = 100 * EventSimulator.MILLI;
   private static final Duration SOON = Duration.ofSeconds(4);
 
   /** Each run draws a part of this, so that its journals are collected many times. */
@@ -47,8 +52,8 @@ public final class HostCluster implements Subject {
   private HostCluster(SimulationOptions options, HostOptions hosts) {
     this.options = options;
     EventSimulator draws = new EventSimulator(options.seed());
-    FaultChoice choice =
-        new FaultChoice(draws, options, kind -> Obstacles.ofHosts(kind, options), Set.of());
+    FaultChoice choice = new FaultChoice(
+        draws, options, kind -> Obstacles.ofHosts(kind, hosts.variants()), Set.of());
     SeededRandom random = draws.stream("hosts");
     Settings settings = Settings.DEFAULTS.with(HostSettings.JOURNAL_BYTES, JOURNAL_BYTES)
         .with(FixedLimit.TIMES_LEAST, choice.on().contains(FaultKind.SMALL_LIMITS) ? 1 : 0);
@@ -96,7 +101,15 @@ public final class HostCluster implements Subject {
     all.add(context -> new HostFaults(context, all, world));
     all.add(context -> new LeaseFaults(context, world.links, drift,
         host -> world.busyGroup().ifPresent(group -> group.leaseRead(HostWorld.name(host)))));
+    all.add(this::passiveFaults);
     return all;
+  }
+
+  private PassiveFaults passiveFaults(FaultContext context) {
+    PassiveFaults injector = new PassiveFaults(context);
+    world.onGroup(group ->
+        injector.with(group.passives(), () -> group.serving().stream().map(Copy::id).toList()));
+    return injector;
   }
 
   @Override
@@ -147,7 +160,8 @@ public final class HostCluster implements Subject {
     if (random.nextInt(3) == 0) {
       world.hosts.forEach(faults::keepDown);
     }
-    IdlePeriod.pass(world.simulator, world.hosts, random, 0);
+    IdlePeriod.pass(world.simulator, world.hosts, random, SETTLING + world.groups.values().stream()
+        .mapToLong(group -> group.passives().timeLimit()).max().orElse(0));
     faults.heal();
     operator.finish();
   }

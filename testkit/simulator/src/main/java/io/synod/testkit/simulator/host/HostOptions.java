@@ -46,10 +46,10 @@ public record HostOptions(
     }
     for (Variant variant : variants) {
       VariantTraits traits = VariantTraits.of(variant);
-      if (traits.hasPassive() || traits.sharesMemory() || !variant.register().stable()
+      if (traits.sharesMemory() || !variant.register().stable()
           || variant.election().fixedLeader(variant.settings()).isPresent()) {
         throw new IllegalArgumentException("simulated hosts cannot run " + variant.name()
-            + ": their groups need a log, an election, and processes with disks as acceptors");
+            + ": their groups need a log, an election, and votes that survive a restart");
       }
     }
   }

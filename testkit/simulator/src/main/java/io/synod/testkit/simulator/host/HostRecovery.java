@@ -5,6 +5,7 @@ import io.synod.api.message.HostMessage;
 import io.synod.api.message.RegisterMessage;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.Role;
 import io.synod.election.lease.LeaseElectionPlugin;
 import io.synod.host.directory.Copy;
 import io.synod.host.directory.Entries;
@@ -119,7 +120,8 @@ final class HostRecovery {
     } else if (!group.observer().settled()) {
       return Optional.of("has no common leader");
     }
-    return replicas.stream().filter(replica -> !members.acceptors().contains(replica.run().node())
+    return replicas.stream().filter(replica -> !entry.shape().roles().contains(Role.PROPOSER))
+        .filter(replica -> !members.acceptors().contains(replica.run().node())
         || !replica.process().orElseThrow().votes()).findFirst()
         .map(replica -> "has no vote of " + replica.run());
   }

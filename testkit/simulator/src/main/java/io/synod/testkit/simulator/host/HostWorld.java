@@ -138,7 +138,7 @@ final class HostWorld implements SimulatedNetwork.Receiver, WorldObserver {
   }
 
   void onGroup(Consumer<SimulatedGroup> listener) {
-    onGroup = listener;
+    onGroup = onGroup.andThen(listener);
   }
 
   void tap(Tap other) {

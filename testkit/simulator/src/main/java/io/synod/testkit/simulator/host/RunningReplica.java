@@ -26,6 +26,8 @@ import io.synod.testkit.oracle.ReplicaState;
 import io.synod.testkit.simulator.AlteredParts;
 import io.synod.testkit.simulator.NodeInputs;
 import io.synod.testkit.simulator.NodeProcess;
+import io.synod.testkit.simulator.PassiveAcceptorDriver;
+import io.synod.testkit.simulator.PassiveProxies;
 import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.machine.BrokenCommand;
 import io.synod.testkit.simulator.machine.CheckedStateMachine;
@@ -74,6 +76,7 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
   private SimulatedEffects effects;
   private NodeProcess process;
   private SnapshotDriver snapshots;
+  private PassiveAcceptorDriver passives;
   private ClientGateway gateway;
 
   RunningReplica(HostWorld world, RunningHost host, ReplicaPlan plan) {
@@ -155,7 +158,12 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
     }
     CompareAndSetRegister master = plan.group().shape().mastered()
         ? group.watched(replica.register(plan.group().id())) : CompareAndSetRegister.NONE;
-    return new NodeInputs(run, context, snapshots, state, group.observer(), master, null);
+    passives = PassiveProxies.create(group.passives(), run, loop::runs, (from, message) ->
+        loop.post(() -> {
+          received(from, message);
+          process.onMessage(from, message);
+        }));
+    return new NodeInputs(run, context, snapshots, state, group.observer(), master, passives);
   }
 
   private void snapshotCrashPoint() {
@@ -215,6 +223,7 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
 
   @Override
   public void leave(NodeId to, Message message) {
+    PassiveProxies.send(passives, to, message);
     replica.address(to, message).ifPresent(out -> {
       if (out.host().equals(host.name())) { // it does not pass the network
         host.replica(out.to()).ifPresent(peer -> peer.received(run.node(), message));

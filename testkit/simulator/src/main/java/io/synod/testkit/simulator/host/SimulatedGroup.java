@@ -30,6 +30,7 @@ import io.synod.testkit.simulator.fault.ClocksSetWhileRunning;
 import io.synod.testkit.simulator.machine.CheckedStateMachine;
 import io.synod.testkit.simulator.node.DiskParts;
 import io.synod.testkit.simulator.node.FilesUsed;
+import io.synod.testkit.simulator.passive.SimulatedPassiveAcceptors;
 import io.synod.testkit.simulator.workload.FirstApplications;
 import io.synod.testkit.simulator.workload.LogConsumer;
 import io.synod.testkit.simulator.workload.Workload;
@@ -62,6 +63,7 @@ final class SimulatedGroup implements ViolationReporter {
   private final FirstApplications firsts;
   private final Observer observer;
   private final MachineObserver machines;
+  private final SimulatedPassiveAcceptors passives;
   private final Optional<Workload> workload;
   private final Optional<LogConsumer> consumer;
   private final Map<NodeId, Integer> starts = new TreeMap<>();
@@ -108,6 +110,8 @@ final class SimulatedGroup implements ViolationReporter {
     onDisk().ifPresent(any -> all.add(new FilesUsed(this)));
     this.observer = new Observers(all);
     world.simulator.whenClocksBreakBound(observer::clocksBreakBound);
+    this.passives =
+        new SimulatedPassiveAcceptors(world.simulator, observer, world.counts, variant.passive());
     this.machines = MachineObservers.oracles(this, world.application.model());
     List<GroupEndpoint> endpoints = newEndpoints();
     this.workload = first.isMaster() ? Optional.empty() : world.load.map(load -> new Workload(
@@ -140,10 +144,11 @@ final class SimulatedGroup implements ViolationReporter {
     return world.run.onDisk().filter(any -> !first.isMaster());
   }
 
-  /** Each client sends its last requests. */
+  /** The faults have ended. Each client sends its last requests. */
   void finish() {
     workload.ifPresent(Workload::finish);
     consumer.ifPresent(LogConsumer::stop);
+    passives.heal();
   }
 
   /** A replica that is created again has lost its votes, and must not pass for the first one. */
@@ -278,6 +283,10 @@ final class SimulatedGroup implements ViolationReporter {
 
   Observer observer() {
     return observer;
+  }
+
+  SimulatedPassiveAcceptors passives() {
+    return passives;
   }
 
   OldCopyRejected copies() {

@@ -81,7 +81,7 @@ public final class SimulatedReplica implements NodeProcess {
     }
   }
 
-  /** The node inside the wrappers of these parts. A replica in a host has no passive acceptors. */
+  /** The node inside the wrappers of these parts. */
   public static SimulatedReplica of(Variant variant, AlteredParts parts, PeerNetwork network) {
     NodeInputs inputs = parts.world();
     ProtocolStack layers = VariantTraits.of(parts.variant()).layers().create(parts.context(),

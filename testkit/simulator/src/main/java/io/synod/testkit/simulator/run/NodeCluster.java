@@ -66,6 +66,7 @@ import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.FaultCounts;
 import io.synod.testkit.simulator.world.SeededRandom;
 import io.synod.testkit.trace.TraceRecorder;
+import io.synod.tools.bench.peers.Setup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -157,7 +158,8 @@ public final class NodeCluster implements Subject {
         nodes, i -> new NodeStore(nodes.get(i), copies), networkFaults, disks, budget,
         FaultTargets.Clocks.ofNodes(options, nodes.size(), drift), 1));
     all.add(context -> new LeaseFaults(context, networkFaults, drift, this::leaseRead));
-    all.add(context -> new PassiveFaults(context, passives));
+    all.add(context ->
+        new PassiveFaults(context).with(passives, () -> ClusterBuilder.ids(nodes.size())));
     all.add(context -> new SettingsFaults(context, nodes, variant, options.processes()));
     return all;
   }
