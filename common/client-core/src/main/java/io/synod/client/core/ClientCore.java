@@ -28,6 +28,7 @@ final class ClientCore {
   private final CommandWindow commands;
   private final ReadTable reads;
   private final Streak commandsRefused = new Streak();
+  private final Streak laterCommandsRefused = new Streak();
   private final Streak readsRefused = new Streak();
   private long nonce;
   private boolean asked;
@@ -91,6 +92,7 @@ final class ClientCore {
     }
     connection.opened(link, now);
     commandsRefused.end();
+    laterCommandsRefused.end();
     readsRefused.end();
     commands.leaveIdleSession();
     sendAllAgain(false);
@@ -195,6 +197,7 @@ final class ClientCore {
     connection.succeeded();
     connection.watch().applied();
     commandsRefused.end();
+    laterCommandsRefused.end();
   }
 
   private boolean isOpen(long attempt) {
@@ -290,8 +293,7 @@ final class ClientCore {
    * left also if there is only one address, which may be that of a load balancer.
    */
   private void overloaded(ClientMessage.Refusal refusal, boolean ofSession, long now) {
-    Streak refused = ofSession || refusal.about() == nonce ? commandsRefused : readsRefused;
-    if (refused.again(now) >= limits.attempt()) {
+    if (refusedFor(refusal, ofSession, now) >= limits.attempt()) {
       moveOn(refusal.reason(), now);
       return;
     }
@@ -307,6 +309,17 @@ final class ClientCore {
     } else {
       reads.refused(refusal.about());
     }
+  }
+
+  /**
+   * If the first refusal after a pause is for a later command, the node has taken the oldest one.
+   * Its result needs time to arrive, however long the node has refused that command before.
+   */
+  private long refusedFor(ClientMessage.Refusal refusal, boolean ofSession, long now) {
+    if (ofSession && commands.isAfterOldest(refusal.about())) {
+      return connection.isHeld() ? 0 : laterCommandsRefused.again(now);
+    }
+    return (ofSession || refusal.about() == nonce ? commandsRefused : readsRefused).again(now);
   }
 
   private void invalid(ClientMessage.Refusal refusal, boolean ofSession, long now) {

@@ -77,6 +77,11 @@ final class CommandWindow {
     return waitingSince;
   }
 
+  /** Whether an earlier command is unanswered. */
+  boolean isAfterOldest(long sequence) {
+    return sequence > head;
+  }
+
   boolean awaitsAnswer() {
     return next > head;
   }

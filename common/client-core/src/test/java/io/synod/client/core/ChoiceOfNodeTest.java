@@ -101,6 +101,18 @@ class ChoiceOfNodeTest {
   }
 
   @Test
+  void aNodeThatTakesTheOldestCommandAtLastGetsTimeToAnswerIt() {
+    ClientHarness.Link link = harness.withSession(stages, "a", "b");
+    for (int firstRefused : List.of(1, 1, 2, 2, 2)) {
+      assertThat(link.closed).isFalse();
+      link.refuse(Kind.OVERLOADED, ClientHarness.SESSION, firstRefused);
+      link.refuse(Kind.OVERLOADED, ClientHarness.SESSION, 2);
+      harness.pass(ofMillis(600));
+    }
+    assertThat(link.closed).isTrue();
+  }
+
+  @Test
   void outcomesAndTheLogHaveTheReasonOfEachNode() {
     CompletableFuture<Outcome> command = harness.submit("a");
     CompletableFuture<ReadOutcome> read = harness.read("q");
