@@ -6,6 +6,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.node.NodeObserver.LeaderChange;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.reconfig.change.ActiveConfiguration;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -90,7 +91,15 @@ public final class ConnectedPeers {
 
   /** Whether that node may need messages of this one; otherwise none is sent to it. */
   public boolean sendsTo(NodeId id) {
-    return isMember() && eras.contacts(id) || heardWithin(id, ANSWER_NANOS) || node.awaits(id);
+    return (isMember() || becomesMember()) && eras.contacts(id) || heardWithin(id, ANSWER_NANOS)
+        || node.awaits(id);
+  }
+
+  /** Its era may be active without its knowledge, and then no former member speaks first. */
+  private boolean becomesMember() {
+    ConfigurationSource known = layers.configurations();
+    return known.known(known.latestDecided()).flatMap(era -> era.member(context.self()))
+        .isPresent();
   }
 
   private boolean isMember() {

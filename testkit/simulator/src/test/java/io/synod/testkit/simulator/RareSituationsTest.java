@@ -24,6 +24,7 @@ import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.oracle.Observer;
 import io.synod.testkit.simulator.machine.CheckedStateMachine;
 import io.synod.testkit.simulator.network.LinkSet;
+import io.synod.testkit.simulator.node.SimulatedNode;
 import io.synod.testkit.simulator.world.EventSimulator;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,7 +52,7 @@ class RareSituationsTest {
   }
 
   private static void tell(Simulation simulation, Consumer<Story> plot) {
-    Story story = new Story(plot);
+    Story story = new Story(plot.andThen(Story::n1Leads));
     SimulationReport report = simulation.script(story, false).run();
     assertThat(report.firstViolation()).as(report.toString()).isEmpty();
     assertThat(story.open).as("events that did not happen").isZero();
@@ -80,6 +81,32 @@ class RareSituationsTest {
       });
       story.at(4.9, () -> assertThat(story.node(1).leading()).as("it has had time").isTrue());
       story.decides(2, 9, 11, true);
+    });
+  }
+
+  /** The former members only answer then, so the new ones must ask. */
+  @Test
+  void newMembersThatHaveMissedTheActivationOfTheirEraTakeOver() {
+    List<SimulatedNode> unheard = new ArrayList<>();
+    Simulation deaf = of(VARIANTS.multiPaxos(), 1, 8).candidates(2).sabotage(parts ->
+        parts.process(process -> new ForwardingProcess(process) {
+          @Override
+          public void onMessage(NodeId from, Message message) {
+            if (unheard.stream().noneMatch(old -> old.eras().active().number() > 0)) {
+              inner.onMessage(from, message);
+            }
+          }
+        }));
+    tell(deaf, story -> {
+      unheard.add(story.node(1));
+      story.change(1, 1, new Change.SetMembers(List.of(Seat.parse("n2@n2:1"))));
+      story.at(3, () -> {
+        assertThat(story.node(2).eras().active()).isEqualTo(Era.ZERO);
+        story.node(1).crash();
+        story.node(1).start();
+      });
+      story.at(5, unheard::clear);
+      story.decides(2, 7, 7.9, true);
     });
   }
 

@@ -61,6 +61,13 @@ final class Story implements RunScript {
     return nodes.get(number - 1);
   }
 
+  /** The first leader is the node whose store is admitted first, which depends on the seed. */
+  void n1Leads() {
+    when(0.1, () -> nodes.stream().anyMatch(SimulatedNode::leading), () -> nodes.stream().skip(1)
+        .filter(SimulatedNode::leading).forEach(other -> other.event(
+            () -> other.layers().election().transferTo(node(1).id()))));
+  }
+
   double now() {
     return simulator.now() / 1e9;
   }

@@ -7,6 +7,7 @@ import io.synod.api.model.Configuration;
 import io.synod.api.model.KnownConfigurations;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
+import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.plugin.Settings;
 import io.synod.api.plugin.Slot;
 import io.synod.api.replication.DiskStateMachine;
@@ -224,6 +225,10 @@ public final class SimulatedNode extends SimulatedMachine
   /** That of the current run of a node with a log. */
   public NodeCore core() {
     return ((SimulatedReplica.Altered) process).replica().core();
+  }
+
+  public ProtocolStack layers() {
+    return ((SimulatedReplica.Altered) process).replica().layers();
   }
 
   /** Makes and restores its backups. */
