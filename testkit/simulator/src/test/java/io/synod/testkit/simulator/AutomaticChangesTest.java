@@ -58,7 +58,7 @@ class AutomaticChangesTest {
   }
 
   private static void run(Simulation cluster, Consumer<Story> plot) {
-    Story story = new Story(plot);
+    Story story = new Story(plot.andThen(Story::n1Leads));
     SimulationReport report =
         cluster.faults(EnumSet.noneOf(FaultKind.class)).load(4, 100).script(story, false).run();
     assertThat(report.firstViolation()).as(report.toString()).isEmpty();

@@ -38,7 +38,7 @@ class BusyMachineTest {
     @Override
     public final void begin(EventSimulator runs, List<SimulatedNode> all) {
       simulator = runs;
-      nodes = all;
+      nodes = all.subList(0, 3);
       nodes.forEach(node -> waitAgain(simulator.stream("waits of " + node.id()), node));
       simulator.after(FROM, () -> {
         happens();

@@ -100,7 +100,17 @@ final class CutOffLeader {
   void lead() {
     nodes.forEach(SimulatedNode::start);
     workload.start();
+    readEverywhere();
     goOn(Duration.ofSeconds(2));
+  }
+
+  /** Clients leave a node that is cut off, but a program that embeds it does not. */
+  private void readEverywhere() {
+    nodes.forEach(node -> workload.leaseRead(node.index()));
+    simulator.after(10 * EventSimulator.MILLI, () -> {
+      nodes.forEach(node -> workload.submitThrough(node.index()));
+      readEverywhere();
+    });
   }
 
   /** The links of that pattern around the leader; returns the hub, if the pattern has one. */

@@ -55,6 +55,7 @@ class FailoverTest {
     Story story = new Story(told -> {
       told.at(2, () -> atStart.addAll(leaderships));
       told.links.refusing(refusing);
+      told.n1Leads();
       plot.accept(told);
     });
     Observer requests = new Observer() {

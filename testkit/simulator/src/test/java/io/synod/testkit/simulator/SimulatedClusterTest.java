@@ -186,9 +186,10 @@ class SimulatedClusterTest {
         return out -> out.write(view);
       }
     };
-    // As two replicas at one instance, or as one before and after a query: whichever comes first.
+    // Between replicas, around a query, or after a restore: whichever comes first.
     assertThatThrownBy(() -> cluster(machine).check()).isInstanceOf(AssertionError.class)
-        .hasMessageMatching("(?s)(QueryChangesNothing|StateByInstance) does not hold .*");
+        .hasMessageMatching(
+            "(?s)(QueryChangesNothing|StateByInstance|SnapshotEquivalence) does not hold .*");
     cluster(machine).state(account -> Account.bytes(account.sum, account.commands)).check();
   }
 
