@@ -11,6 +11,7 @@ import static io.synod.testkit.oracle.Recorded.restarted;
 import static io.synod.testkit.oracle.Recorded.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.api.message.ElectionMessage;
 import io.synod.api.message.ElectionMessage.Alive;
 import io.synod.api.message.RegisterMessage.Accept;
 import io.synod.api.message.RegisterMessage.Prepare;
@@ -26,6 +27,7 @@ import io.synod.testkit.oracle.history.BallotHistory;
 import io.synod.testkit.oracle.history.LeaderHistory;
 import io.synod.testkit.oracle.layer.Agreement;
 import io.synod.testkit.oracle.layer.EventuallyOneLeader;
+import io.synod.testkit.oracle.layer.OneLeaseholder;
 import io.synod.testkit.oracle.layer.StableWhileHealthy;
 import io.synod.testkit.oracle.layer.Termination;
 import java.util.List;
@@ -216,5 +218,20 @@ class LayerOraclesTest {
     election.started(restarted(L1));
     names(restarted(L1), N1);
     findings.green();
+  }
+
+  @Test
+  void twoLeaseholdersAreFoundAgainOnceTheyKnowTheSameEra() {
+    OneLeaseholder oracle = new OneLeaseholder(findings);
+    DurableRecord change = new DurableRecord.Activated(Era.ZERO.next(), Recorded.THREE);
+    Runnable bothClaim = () -> List.of(L1, L2, L1).forEach(
+        run -> oracle.sent(run, Recorded.N3, new ElectionMessage.RequestLease(1, 1, true)));
+
+    oracle.persisted(L1, change);
+    bothClaim.run();
+    findings.green();
+    oracle.persisted(L2, change);
+    bothClaim.run();
+    findings.red(OneLeaseholder.class, "without interruption");
   }
 }
