@@ -44,9 +44,9 @@ class SabotageTest {
       truncating-recovery           1 CONSENSUS
       decision-not-recorded         2 CONSENSUS
       mark-too-high                 1 CONSENSUS
-      ballot-used-again             3 CONSENSUS
+      ballot-used-again             4 CONSENSUS
       vote-below-promise            8 CONSENSUS
-      promise-below-promise         2 CONSENSUS
+      promise-below-promise         4 CONSENSUS
       promise-hides-vote            1 CONSENSUS
       1c-without-votes              1 CONSENSUS
       vote-without-1c               7 CONSENSUS
@@ -54,12 +54,12 @@ class SabotageTest {
       confirm-when-superseded       9 CONSENSUS
       learn-any-vote                9 CONSENSUS
       stale-promise                 2 CONSENSUS
-      stale-ack                   101 LIVENESS
-      nack-as-promise              11 LIVENESS
+      stale-ack                     3 LIVENESS  stale-answers,held-copies,loss,partition,pause
+      nack-as-promise               1 LIVENESS  partition,pause,one-way
       any-promised-value            1 CONSENSUS
       votes-ignored                 1 CONSENSUS
-      forgotten-filled             14 CONSENSUS
-      skip-left-out                62 LIVENESS
+      forgotten-filled             16 CONSENSUS
+      skip-left-out                 1 LIVENESS  loss,reordering,crash,crash-all
       deposed-goes-on               8 LIVENESS
       write-quorum-too-small        2 CONSENSUS
       read-quorum-too-small         2 CONSENSUS
@@ -69,7 +69,7 @@ class SabotageTest {
       deliver-with-gap              2 ORDER
       deliver-twice                 2 ORDER
       snapshot-without-sessions     2 CLIENT
-      snapshot-too-late            31 CLIENT
+      snapshot-too-late             2 CLIENT    slow-disk,crash
       snapshot-off-by-one           2 CONSENSUS
       snapshot-drops-tail           2 CONSENSUS
       apply-twice                   2 CLIENT
@@ -77,14 +77,14 @@ class SabotageTest {
       dedup-at-propose              1 CLIENT
       retry-with-new-number         2 CLIENT
       timeout-as-rejected           2 CLIENT
-      failure-as-result             8 CLIENT
+      failure-as-result             1 CLIENT    broken-command
       read-unconfirmed              2 CLIENT
       stale-read                    2 CLIENT
       read-unasked                  2 CLIENT
       empty-store-votes             1 CONSENSUS
-      starts-forgotten             17 CONSENSUS
+      starts-forgotten              1 CONSENSUS old-copy,crash
       leader-for-ever               2 LIVENESS
-      stall-unreported             18 LIVENESS
+      stall-unreported              1 LIVENESS  outage
       large-value-repeated          1 LIVENESS
       pending-era-kept              4 LIVENESS
       auxiliary-learns              1 CONSENSUS
@@ -92,14 +92,14 @@ class SabotageTest {
       never-closed                  2 ERA
       decided-below-not-reported    2 ERA
       window-not-inherited          2 CONSENSUS
-      adopted-ignored              74 ERA
-      before-chosen                12 ERA
+      adopted-ignored               1 ERA       crash,partition,loss,pause
+      before-chosen                15 ERA
       newcomer-as-founder           3 ERA
-      lease-after-expiry           22 CLIENT
-      lease-in-vain                22 CLIENT
+      lease-after-expiry            2 CLIENT    lease-cut,partition
+      lease-in-vain                 2 CLIENT    lease-cut,partition
       lease-by-wall-clock           3 LIVENESS
       phase-1-unregistered          1 ERA
-      made-below-registered         1 ERA
+      made-below-registered         2 ERA
       read-quorum-confirms         13 CLIENT
       nf-plus-one-at-once           2 CONSENSUS
       not-started-over              2 CONSENSUS
@@ -107,21 +107,21 @@ class SabotageTest {
       disk-unread                   1 CONSENSUS
       disk-votes-unread             1 CONSENSUS
       disk-read-first               2 CONSENSUS
-      leased-unsettled             31 CONSENSUS
+      leased-unsettled              1 CONSENSUS passive-slow,partition,pause
       votes-of-any-ballot           7 CONSENSUS
       election-counts-members       3 LIVENESS
-      leader-lease-at-once         32 LEADER
+      leader-lease-at-once          1 LEADER    crash,restart-storm,partition,one-way
       leader-lease-to-two          11 LEADER
       copies-too-few                5 CLIENT
-      no-write-back                 9 CLIENT
+      no-write-back                15 CLIENT
       copies-forgotten              4 CONSENSUS
       copy-before-force             1 CONSENSUS
       tag-before-force              4 CONSENSUS
       single-collect                9 CLIENT
       writers-never-help            1 LIVENESS
-      time-by-wall-clock            2 CLIENT
+      time-by-wall-clock            4 CLIENT    clock-set
       time-stands-still             3 CLIENT
-      witness-unread                1 CONSENSUS
+      witness-unread                2 CONSENSUS
       files-too-late                1 CONSENSUS
       files-not-forced              1 CONSENSUS
       names-not-forced              1 CONSENSUS
@@ -129,8 +129,8 @@ class SabotageTest {
       directory-kept                1 CONSENSUS
       hash-by-name                  1 CONSENSUS
       changing-file-linked          1 CONSENSUS
-      copy-unchecked               16 CONSENSUS
-      io-error-rejects              6 CLIENT
+      copy-unchecked                2 CONSENSUS crash,partition
+      io-error-rejects              3 CLIENT    crash-at-snapshot
       checkpoint-unchecked          2 CONSENSUS bit-flip,crash
       copy-continued                2 CONSENSUS
       client-renumbers              1 CLIENT    repeated-requests

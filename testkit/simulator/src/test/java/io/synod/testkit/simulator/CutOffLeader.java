@@ -99,9 +99,10 @@ final class CutOffLeader {
   /** Without faults: one node leads and holds a lease because of reads. */
   void lead() {
     nodes.forEach(SimulatedNode::start);
+    goOn(Duration.ofMillis(500)); // a node that leads only for a moment must get no lease
     workload.start();
     readEverywhere();
-    goOn(Duration.ofSeconds(2));
+    goOn(Duration.ofMillis(1_500));
   }
 
   /** Clients leave a node that is cut off, but a program that embeds it does not. */
