@@ -52,18 +52,18 @@ class SabotageTest {
       vote-without-1c               7 CONSENSUS
       forget-before-decided         1 CONSENSUS
       confirm-when-superseded       9 CONSENSUS
-      learn-any-vote                9 CONSENSUS
+      learn-any-vote                9 CONSENSUS loss,reordering,partition,swizzle,flapping,slow-links
       stale-promise                 2 CONSENSUS
       stale-ack                     3 LIVENESS  stale-answers,held-copies,loss,partition,pause
-      nack-as-promise               1 LIVENESS  partition,pause,one-way
+      nack-as-promise               8 LIVENESS  crash,crash-all,partition,loss
       any-promised-value            1 CONSENSUS
       votes-ignored                 1 CONSENSUS
       forgotten-filled             16 CONSENSUS
-      skip-left-out                 1 LIVENESS  loss,reordering,crash,crash-all
-      deposed-goes-on               8 LIVENESS
+      skip-left-out                13 LIVENESS  loss,crash-all,scattered-writes,slow-disk
+      deposed-goes-on               8 LIVENESS  crash,crash-all,partition,loss
       write-quorum-too-small        2 CONSENSUS
       read-quorum-too-small         2 CONSENSUS
-      quorum-of-old-era             5 CONSENSUS
+      quorum-of-old-era             4 CONSENSUS loss
       decided-too-high              1 CONSENSUS
       catch-up-serves-votes         1 CONSENSUS
       deliver-with-gap              2 ORDER
@@ -82,41 +82,39 @@ class SabotageTest {
       stale-read                    2 CLIENT
       read-unasked                  2 CLIENT
       empty-store-votes             1 CONSENSUS
-      starts-forgotten              1 CONSENSUS old-copy,crash
+      starts-forgotten              4 CONSENSUS old-copy,restart-storm,crash-all
       leader-for-ever               2 LIVENESS
       stall-unreported              1 LIVENESS  outage
       large-value-repeated          1 LIVENESS
       pending-era-kept              4 LIVENESS
       auxiliary-learns              1 CONSENSUS
-      chain-not-read                5 CONSENSUS
       never-closed                  2 ERA
       decided-below-not-reported    2 ERA
       window-not-inherited          2 CONSENSUS
-      adopted-ignored               1 ERA       crash,partition,loss,pause
       before-chosen                15 ERA
       newcomer-as-founder           3 ERA
       lease-after-expiry            2 CLIENT    lease-cut,partition
       lease-in-vain                 2 CLIENT    lease-cut,partition
-      lease-by-wall-clock           3 LIVENESS
+      lease-by-wall-clock           2 CLIENT    clock-set,lease-cut
       phase-1-unregistered          1 ERA
       made-below-registered         2 ERA
-      read-quorum-confirms         13 CLIENT
+      read-quorum-confirms          2 CLIENT    partition,one-way,chained
       nf-plus-one-at-once           2 CONSENSUS
       not-started-over              2 CONSENSUS
       recovered-answers             1 ERA
       disk-unread                   1 CONSENSUS
       disk-votes-unread             1 CONSENSUS
       disk-read-first               2 CONSENSUS
-      leased-unsettled              1 CONSENSUS passive-slow,partition,pause
+      leased-unsettled             12 CONSENSUS passive-slow,crash-all
       votes-of-any-ballot           7 CONSENSUS
       election-counts-members       3 LIVENESS
-      leader-lease-at-once          1 LEADER    crash,restart-storm,partition,one-way
+      leader-lease-at-once          4 LEADER    restart-storm,crash-all,chained
       leader-lease-to-two          11 LEADER
       copies-too-few                5 CLIENT
       no-write-back                15 CLIENT
       copies-forgotten              4 CONSENSUS
       copy-before-force             1 CONSENSUS
-      tag-before-force              4 CONSENSUS
+      tag-before-force              4 CONSENSUS crash-at-effect,slow-disk,crash
       single-collect                9 CLIENT
       writers-never-help            1 LIVENESS
       time-by-wall-clock            4 CLIENT    clock-set
@@ -152,7 +150,7 @@ class SabotageTest {
   private static final Set<String> STEP_BY_STEP = Set.of(
       "lease-from-receipt", "lease-ignores-drift", "snapshot-failure-ignored",
       "learned-from-above", "witness-mark-unread", "logs-not-compared", "read-before-settled",
-      "leased-taken-early", "leased-never-over");
+      "leased-taken-early", "leased-never-over", "adopted-ignored", "chain-not-read");
 
   /** The kind of property that finds it. */
   private enum Shown {

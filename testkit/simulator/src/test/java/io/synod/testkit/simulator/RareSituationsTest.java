@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -108,6 +109,22 @@ class RareSituationsTest {
       story.at(5, unheard::clear);
       story.decides(2, 7, 7.9, true);
     });
+  }
+
+  /** The leader fails when it has begun its ballot in the next era, which is not active yet. */
+  @ParameterizedTest
+  @CsvSource({"chain-not-read, AllConfigurationsRead", "adopted-ignored, NoLowerThanAdopted"})
+  void aNewLeaderThatIgnoresThePendingEraIsFound(String mutant, String property) {
+    Consumer<Story> plot = story -> {
+      story.change(1, 1, LeaderKilledInChangeTest.change("n1 n2 n3 n4 n5"));
+      story.when(1, () -> story.isPending(1), story.node(1)::crash);
+    };
+    Simulation sound = of(VARIANTS.multiPaxos(), 3, 3).candidates(5);
+    tell(sound, plot);
+
+    assertThat(LongStream.rangeClosed(1, 10).anyMatch(seed -> sound.sabotage(Mutants.named(mutant))
+        .seed(seed).script(new Story(plot.andThen(Story::n1Leads)), false).run().violations()
+        .stream().anyMatch(found -> found.property().equals(property)))).isTrue();
   }
 
   /** Both sides are a quorum with the two witnesses, so their leaders depose each other. */
