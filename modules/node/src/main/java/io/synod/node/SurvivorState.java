@@ -13,7 +13,6 @@ import io.synod.api.model.Vote;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.SnapshotContent;
-import io.synod.quorum.MajorityPlugin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -128,7 +127,7 @@ public final class SurvivorState {
   public Configuration alone(Configuration before, Member only) {
     Configuration alone = before.members(List.of(only));
     return !alone.quorum().contains(":") && hasQuorums(alone)
-        ? alone : alone.quorum(MajorityPlugin.NAME);
+        ? alone : alone.quorum("majority");
   }
 
   private boolean hasQuorums(Configuration configuration) {
