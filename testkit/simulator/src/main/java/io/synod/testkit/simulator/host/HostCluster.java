@@ -25,7 +25,6 @@ import io.synod.testkit.simulator.run.Subject;
 import io.synod.testkit.simulator.workload.Workload;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
-import io.synod.tools.bench.peers.Setup;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

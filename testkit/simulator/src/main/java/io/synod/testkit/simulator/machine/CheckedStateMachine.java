@@ -3,7 +3,6 @@ package io.synod.testkit.simulator.machine;
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
-import io.synod.integration.harness.Cluster;
 import io.synod.testkit.oracle.Command;
 import io.synod.testkit.oracle.MachineObserver;
 import io.synod.testkit.oracle.NodeRun;

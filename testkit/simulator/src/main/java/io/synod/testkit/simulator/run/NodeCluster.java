@@ -66,7 +66,6 @@ import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.FaultCounts;
 import io.synod.testkit.simulator.world.SeededRandom;
 import io.synod.testkit.trace.TraceRecorder;
-import io.synod.tools.bench.peers.Setup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
