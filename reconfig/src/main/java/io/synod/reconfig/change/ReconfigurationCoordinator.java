@@ -420,7 +420,8 @@ public final class ReconfigurationCoordinator {
     List<NodeId> staying = new ArrayList<>(change.before.ids());
     staying.removeIf(id -> !wanted.mayLead(id) || !change.before.mayLead(id)
         || !layers.configurations().activeConfiguration().mayLead(id)
-        || !tracker.isAlive(id, SILENT_NANOS));
+        || !tracker.isAlive(id, SILENT_NANOS)
+        || tracker.isWithoutVote(change.before.member(id).orElseThrow()));
     return staying.stream().max((a, b) -> tracker.decided(a).compareTo(tracker.decided(b)));
   }
 

@@ -245,7 +245,8 @@ public final class Diagnosis {
     Optional<Member> self = active.member(context.self());
     if (self.isEmpty()) {
       return Optional.of(notAMember(active));
-    } else if (members.isWithoutVote()) {
+    } else if (members.isWithoutVote() || self.get().role() == Role.PROPOSER
+        && !store.mayParticipate() && store.admission().isWaiting()) {
       return Optional.of(withoutVote(self.get()));
     } else if (!store.waitsBecauseOf().isEmpty()) {
       return Optional.of(new Finding(Kind.LOGS_DIFFER, "the log of this node differs from those"

@@ -3,11 +3,14 @@ package io.synod.testkit.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.membership.Change;
+import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.membership.Seat;
 import io.synod.api.model.Role;
 import io.synod.testkit.simulator.network.LinkSet;
 import io.synod.testkit.simulator.node.SimulatedNode;
 import java.util.EnumSet;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -49,6 +52,36 @@ class RestartReadinessTest {
       plot.change(0.5, 1, new Change.Replace(learner.id(), learner));
       restart(plot, () -> assertThat(role(plot)).isEqualTo(Role.LEARNER));
     }));
+  }
+
+  @Test
+  void aProposerWithANewStoreNeverLooksHealthy() {
+    run("disk-paxos", 3, new Story(plot -> plot.at(1, () -> {
+      SimulatedNode node = follower(plot);
+      plot.passives.known().forEach(disk -> plot.passives.cut(disk, node.id()));
+      emptied(node);
+      plot.at(2.5, () -> assertThat(node.process().problem().orElse("")).contains("is new"));
+    })));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void aLeaderThatLeavesChoosesASuccessorThatHasAVote(int lost) {
+    run("multi-paxos", 5, new Story(plot -> {
+      plot.n1Leads();
+      plot.at(1, () -> emptied(plot.node(lost)));
+      plot.at(2, () -> plot.workload.idle(true));
+      List<ChangeOutcome> outcome = plot.change(3, 1, new Change.Remove(plot.node(1).id()));
+      plot.at(4.9, () ->
+          assertThat(outcome).singleElement().isInstanceOf(ChangeOutcome.Active.class));
+    }));
+  }
+
+  private static void emptied(SimulatedNode node) {
+    node.crash();
+    node.disk().wipe();
+    node.asNewIncarnation();
+    node.start();
   }
 
   private static SimulatedNode follower(Story plot) {
