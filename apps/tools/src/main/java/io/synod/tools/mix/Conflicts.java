@@ -11,6 +11,7 @@ import static io.synod.tools.mix.Feature.LEASE;
 import static io.synod.tools.mix.Feature.SIZE_1;
 import static io.synod.tools.mix.Feature.SIZE_2;
 import static io.synod.tools.mix.Feature.STATE_ON_DISK;
+import static io.synod.tools.mix.Feature.STRANGERS;
 import static io.synod.tools.mix.Feature.UPGRADE;
 import static io.synod.tools.mix.Feature.VERTICAL_PAXOS;
 import static io.synod.tools.mix.Feature.WEIGHTED;
@@ -42,14 +43,14 @@ final class Conflicts {
         .map(each -> new Conflict(each.features(), each.features(), "a run begins with one")),
         Stream.of(
             new Conflict(EnumSet.of(ABD), Dimension.ELECTION.features(), "abd has no leader"),
-            new Conflict(EnumSet.of(ABD), EnumSet.range(HOSTS, UPGRADE), "abd has no log"),
+            new Conflict(EnumSet.of(ABD), EnumSet.range(HOSTS, STRANGERS), "abd has no log"),
             new Conflict(EnumSet.of(DISKLESS, CHEAP_PAXOS, WITNESS), Dimension.QUORUMS.features(),
                 "their own quorums make these variants"),
             new Conflict(EnumSet.of(CHEAP_PAXOS, VERTICAL_PAXOS, WITNESS), EnumSet.of(LEASE),
                 "a node refuses it, because a last acceptor cannot grant a lease"),
             new Conflict(EnumSet.of(CRASH_STOP, DISKLESS), EnumSet.of(UPGRADE),
                 "a restarted node has lost its vote, so a rolling restart ends the cluster"),
-            new Conflict(EnumSet.of(CRASH_STOP, DISKLESS), EnumSet.of(STATE_ON_DISK),
+            new Conflict(EnumSet.of(CRASH_STOP, DISKLESS), EnumSet.of(STATE_ON_DISK, STRANGERS),
                 "these variants keep nothing on disk"),
             new Conflict(EnumSet.of(DISKLESS, CHEAP_PAXOS), EnumSet.of(SIZE_1, SIZE_2),
                 "their quorums need three nodes"),

@@ -11,6 +11,7 @@ import io.synod.testkit.simulator.SimulationReport;
 import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.VariantMarks;
 import io.synod.testkit.simulator.Variants;
+import io.synod.testkit.simulator.fault.FaultGroups;
 import io.synod.testkit.simulator.host.HostOptions;
 import io.synod.testkit.simulator.quorum.RandomQuorums;
 import io.synod.testkit.simulator.run.ClusterBuilder;
@@ -51,6 +52,8 @@ public final class Mixture {
     draw(Feature.TYPED, random.chance(0.7));
     EnumSet.range(Feature.TRANSACTIONS, Feature.UPGRADE)
         .forEach(use -> draw(use, has(Feature.TYPED) && random.nextBoolean()));
+    EnumSet.range(Feature.SMALL_LIMITS, Feature.STRANGERS)
+        .forEach(feature -> draw(feature, random.chance(0.8)));
   }
 
   private SeededRandom stream(String purpose) {
@@ -90,7 +93,8 @@ public final class Mixture {
         : Simulation.of(variant).reconfigure(changes).seconds(changes ? 7 : 4)
             .load(2, has(Feature.TYPED) ? 150 : 60);
     run = SimulatedProgram.withConsumer(run, has(Feature.CONSUMER))
-        .stateOnDisk(has(Feature.STATE_ON_DISK)).nodes(size()).faults(faults()).seed(seed);
+        .stateOnDisk(has(Feature.STATE_ON_DISK)).nodes(size()).faults(faults()).seed(seed)
+        .operator(true);
     return !has(Feature.TYPED) ? run : BankProgram.in(run, Stream.of(BankProgram.Use.values())
         .filter(use -> has(Feature.valueOf(use.name()))).collect(Collectors.toSet()), flaw);
   }
@@ -101,7 +105,17 @@ public final class Mixture {
     if (stream("fewer faults").nextBoolean()) {
       kinds.removeIf(kind -> stream(kind.label()).nextInt(3) > 0);
     }
+    kinds.removeAll(FaultGroups.ofOperator());
+    FaultGroups.ofOperator().stream().filter(kind -> has(featureOf(kind))).forEach(kinds::add);
     return kinds;
+  }
+
+  private static Feature featureOf(FaultKind ofOperator) {
+    return switch (ofOperator) {
+      case SMALL_LIMITS -> Feature.SMALL_LIMITS;
+      case WRONG_DIRECTORY, WRONG_BACKUP, EMPTIED_FOUNDER -> Feature.STRANGERS;
+      default -> Feature.OPERATOR;
+    };
   }
 
   Variant variant(Variants variants) {
@@ -130,6 +144,8 @@ public final class Mixture {
   public Set<Feature> used(Simulation run, SimulationReport report) {
     Set<Feature> used = EnumSet.copyOf(features);
     used.removeIf(feature -> !switch (feature) {
+      case SMALL_LIMITS, OPERATOR, STRANGERS -> FaultGroups.ofOperator().stream()
+          .anyMatch(kind -> featureOf(kind) == feature && report.counts().containsKey(kind));
       case MEMBER_CHANGES -> report.reconfigurations() > 0;
       case STATE_ON_DISK, CONSUMER, TYPED, TRANSACTIONS, CACHES, WATCHES, UPGRADE ->
           report.features().contains(feature.label());
