@@ -376,8 +376,9 @@ class ClusterIdTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 30})
-  void theEraOfACopiedClusterDoesNotReachTheOriginal(int commandsOfTheOriginal) {
+  @CsvSource({"1, 0, 0", "30, 0, 0", "1, 3010, 0", "1, 3010, 100", "30, 2990, 0"})
+  void theEraOfACopiedClusterDoesNotReachTheOriginal(
+      int commandsOfTheOriginal, int millisAlone, int millisLater) {
     found(1);
     List<Node> originals = running.values().stream().map(Node::new).toList();
     grow("n7", "n8");
@@ -389,7 +390,12 @@ class ClusterIdTest {
       node("n1").submit();
     }
 
+    run(millisLater);
+    Map<String, Node> others = new TreeMap<>(running);
+    running.clear();
     copy.start();
+    run(millisAlone);
+    running.putAll(others);
     catchThrowableOfType(StoreRefusedException.class, () -> run(5_000));
     running.remove("n3");
 

@@ -157,7 +157,7 @@ final class AcceptorProgress {
 
   /**
    * Whether the values that it needs next are decided, and no longer held. It gets them by
-   * catch-up, but only its answer to a later 2a tells the proposer so.
+   * catch-up, and says so once. If that message is lost, only a later 2a gets another answer.
    */
   boolean isLeftBehind(InstanceId firstHeld) {
     return stored && sent.next().before(firstHeld);

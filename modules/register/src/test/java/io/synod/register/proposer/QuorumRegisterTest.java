@@ -389,18 +389,22 @@ class QuorumRegisterTest {
     read(ballot(1, N1));
     write(ballot(1, N1), 5);
     cut.add(N3);
-    register.write(InstanceId.of(2),
+    register.write(InstanceId.of(2), value(6));
+    run();
+    timers.advance(Duration.ofSeconds(5).toNanos());
+    run();
+    register.write(InstanceId.of(3),
         Value.of(new byte[RegisterSettings.STREAM_BYTES.defaultValue().intValue()]));
     run();
-    register.decided(InstanceId.of(2));
-    timers.advance(Duration.ofMillis(150).toNanos());
-    run();
+    register.decided(InstanceId.of(3));
 
-    acceptors.get(N3).discardVotesUpTo(InstanceId.of(2)); // it has caught up
+    acceptors.get(N3).discardVotesUpTo(InstanceId.of(3)); // it has caught up
+    answers.get(N3).take(); // and the message that says so is lost
     cut.set(0, N2);
-    register.write(InstanceId.of(3), value(6));
+    register.write(InstanceId.of(4), value(7));
+    timers.advance(Duration.ofSeconds(5).toNanos());
     run();
 
-    assertThat(writes.committed).isEqualTo(InstanceId.of(3));
+    assertThat(writes.committed).isEqualTo(InstanceId.of(4));
   }
 }

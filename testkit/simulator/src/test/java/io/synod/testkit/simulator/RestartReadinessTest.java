@@ -69,7 +69,11 @@ class RestartReadinessTest {
   void aLeaderThatLeavesChoosesASuccessorThatHasAVote(int lost) {
     run("multi-paxos", 5, new Story(plot -> {
       plot.n1Leads();
-      plot.at(1, () -> emptied(plot.node(lost)));
+      for (int i = 0; i < 3; i++) { // so that the election does not prefer it anyway
+        plot.at(0.4 + 0.2 * i, plot.node(5 - lost)::crash);
+        plot.at(0.45 + 0.2 * i, plot.node(5 - lost)::start);
+      }
+      plot.at(1.5, () -> emptied(plot.node(lost)));
       plot.at(2, () -> plot.workload.idle(true));
       List<ChangeOutcome> outcome = plot.change(3, 1, new Change.Remove(plot.node(1).id()));
       plot.at(4.9, () ->
