@@ -15,13 +15,16 @@ ReadSpec == ReadInit /\ [][ReadNext]_<<vars, late>>
 
 (* LeadershipChecks.eraEnds. The leader may stay in the era for any time after the change is decided, as in the mode classic. *)
 EraEnds(c) == \E i \in 1..Len(written[c.ballot]) : HasEffectAfter(written[c.ballot][i], c.era)
-Serves(c) == ~IsStarted(c.ballot + 1)
+Serves(c) == ~IsClosed(c.ballot)
 
 (* Promises only rise, so no other store can confirm the ballot from now on. *)
 MayConfirm(c) == {a \in Stores : acceptor[a].promised <= c.ballot}
 Asks(c) == Serves(c) /\ StoredByWriteQuorum(c) /\ (Holds("awaitNextEra") => ~EraEnds(c))
 
-ConfirmedByReadQuorum == \A c \in phase1c : (Asks(c) /\ IsReadQuorum(c.configuration, MayConfirm(c))) => IsCurrent(c)
+(* Phase2.confirmedByQuorum. A master makes eras without a write in the old one, so a read quorum could miss a new leader. *)
+ConfirmedByReadQuorum ==
+  \/ Scenario.hasMaster /\ Holds("askWriteQuorum")
+  \/ \A c \in phase1c : (Asks(c) /\ IsReadQuorum(c.configuration, MayConfirm(c))) => IsCurrent(c)
 ConfirmedByWriteQuorum == \A c \in phase1c : (Asks(c) /\ IsWriteQuorum(c.configuration, MayConfirm(c))) => IsCurrent(c)
 
 (* A lease is granted in any ballot of this leader and era. With correct clocks, it ends before the store promises another
@@ -33,8 +36,10 @@ MayHaveLeased(c) ==
 KeepsLease(c) == Serves(c) \/ ~Holds("endLease")
 Leased == \A c \in phase1c : (KeepsLease(c) /\ IsWriteQuorum(c.configuration, MayHaveLeased(c))) => IsCurrent(c)
 
-(* The mode classic: a phase 1 confirms the reads that began before it. *)
-ConfirmedByPhase1 == \A b \in late : ~IsStarted(b)
+(* The mode classic: a phase 1 confirms the reads that began before it, unless a master makes the eras. *)
+ConfirmedByPhase1 == (Scenario.hasMaster /\ Holds("distrustPhase1")) \/ \A b \in late : ~IsStarted(b)
+
+SafeWithReads == Safe /\ ConfirmedByReadQuorum /\ ConfirmedByWriteQuorum /\ Leased /\ ConfirmedByPhase1
 
 -----------------------------------------------------------------------------
 (* The second leader reads b alone, and goes on in era 1, while a still follows the first one. *)

@@ -1,0 +1,37 @@
+----------------------------- MODULE PassiveLog -----------------------------
+(* ReconfigPaxos assumes that a leader can fetch the value of a deleted vote. Passive acceptors keep no log, so the disks of
+   the processes must have it (DurablePrefix). Here one value is chosen, and its votes are at passive acceptors. *)
+EXTENDS Integers, FiniteSets
+CONSTANT Broken
+VARIABLES learned, \* the processes that have the value in memory
+          forced,  \* those that have it on disk
+          heard,   \* for each process: those that have told it that they have the value
+          votes    \* "kept", or why they are gone
+vars == <<learned, forced, heard, votes>>
+
+Processes == 1..3
+IsMajority(S) == 2 * Cardinality(S) > Cardinality(Processes)
+
+Init == learned = {} /\ forced = {} /\ heard = [p \in Processes |-> {}] /\ votes = "kept"
+
+Learn(p) == (votes = "kept" \/ learned # {}) /\ learned' = learned \cup {p} /\ UNCHANGED <<forced, heard, votes>>
+Force(p) == p \in learned /\ forced' = forced \cup {p} /\ UNCHANGED <<learned, heard, votes>>
+Crash(p) == learned' = (learned \ {p}) \cup forced /\ heard' = [heard EXCEPT ![p] = {}] /\ UNCHANGED <<forced, votes>>
+
+Report(q, p) == /\ q \in IF Broken = "reportForced" THEN learned ELSE forced
+                /\ heard' = [heard EXCEPT ![p] = @ \cup {q}]
+                /\ UNCHANGED <<learned, forced, votes>>
+
+Remove(why) == votes = "kept" /\ votes' = why /\ UNCHANGED <<learned, forced, heard>>
+Discard(p) == (IF Broken = "discardAtAll" THEN IsMajority(heard[p]) ELSE heard[p] = Processes) /\ Remove("discarded")
+Activate(p) == (IF Broken = "activateAtMajority" THEN p \in heard[p] ELSE IsMajority(heard[p])) /\ Remove("era ended")
+MakeRoom(p) == p \in (IF Broken = "roomFromOwnDisk" THEN learned ELSE heard[p]) /\ Remove("store full")
+
+Next == \E p \in Processes : \/ Learn(p) \/ Force(p) \/ Crash(p) \/ Discard(p) \/ Activate(p) \/ MakeRoom(p)
+                             \/ \E q \in Processes : Report(q, p)
+Spec == Init /\ [][Next]_vars
+
+(* After a power failure one process goes on alone. It needs a majority after a change, and all after a full witness. *)
+MustGoOn(back) == CASE votes = "era ended" -> IsMajority(back) [] votes = "store full" -> back = Processes [] OTHER -> back # {}
+ValueIsFound == \A back \in SUBSET Processes : MustGoOn(back) => (votes = "kept" \/ back \cap forced # {})
+=============================================================================
