@@ -204,8 +204,9 @@
     <jvm.access>-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED --add-opens java.base/jdk.internal.misc=ALL-UNNAMED</jvm.access>
     <!-- A module that mocks sets this to -javaagent:<path of mockito-core>: JDK 25 warns when an agent attaches itself. -->
     <test.agent/>
-    <!-- More where tests mostly wait, or keep one processor busy. -->
+    <!-- 2 where later modules wait for long tests, and test.forks.waiting where these tests mostly wait themselves. -->
     <test.forks>1</test.forks>
+    <test.forks.waiting>3</test.forks.waiting>
     <!-- Most test processes run for seconds: the JVM's optimizing compiler would use more time than it saves. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <!-- Seconds for one module's tests: a test that hangs fails the build instead of holding it. -->
@@ -512,6 +513,9 @@
     <profile>
       <id>checks</id>
       <activation><property><name>!quick</name></property></activation>
+      <modules>
+        <module>.mvn/checkstyle</module>
+      </modules>
       <properties>
         <sources>true</sources>
       </properties>
@@ -619,33 +623,6 @@
               </compilerArgs>
             </configuration>
           </plugin>
-          <plugin>
-            <artifactId>maven-checkstyle-plugin</artifactId>
-            <dependencies>
-              <dependency>
-                <groupId>com.puppycrawl.tools</groupId>
-                <artifactId>checkstyle</artifactId>
-                <version>${checkstyle.version}</version>
-              </dependency>
-            </dependencies>
-            <executions>
-              <execution>
-                <id>style</id>
-                <!-- After the compiler, whose message about broken code is the better one; before the tests. -->
-                <phase>process-test-classes</phase>
-                <goals><goal>check</goal></goals>
-                <configuration>
-                  <configLocation>${maven.multiModuleProjectDirectory}/.mvn/checkstyle/checkstyle.xml</configLocation>
-                  <suppressionsLocation>${maven.multiModuleProjectDirectory}/.mvn/checkstyle/suppressions.xml</suppressionsLocation>
-                  <includeTestSourceDirectory>true</includeTestSourceDirectory>
-                  <includeResources>false</includeResources>
-                  <includeTestResources>false</includeTestResources>
-                  <consoleOutput>true</consoleOutput>
-                  <violationSeverity>warning</violationSeverity>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
         </plugins>
       </build>
     </profile>
@@ -656,6 +633,7 @@
       <properties>
         <test.groups>slow</test.groups>
         <test.excluded/>
+        <test.forks.waiting>2</test.forks.waiting>
         <test.limit>2400</test.limit>
         <test.compiler/>
       </properties>
@@ -710,6 +688,7 @@
       <properties>
         <test.groups>docs</test.groups>
         <test.excluded/>
+        <test.forks.waiting>2</test.forks.waiting>
         <test.limit>2400</test.limit>
       </properties>
     </profile>
@@ -720,6 +699,7 @@
       <properties>
         <test.groups>faults</test.groups>
         <test.excluded/>
+        <test.forks.waiting>2</test.forks.waiting>
         <test.limit>7200</test.limit>
       </properties>
     </profile>

@@ -13,7 +13,7 @@
   <name>Synod integration tests</name>
   <properties>
     <maven.install.skip>true</maven.install.skip>
-    <test.forks>2</test.forks>
+    <test.forks>${test.forks.waiting}</test.forks>
   </properties>
   <dependencies>
     <!-- Every module, so that the rules in io.synod.rules see every class. -->

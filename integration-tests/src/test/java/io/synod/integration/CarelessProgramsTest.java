@@ -11,6 +11,7 @@ import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.api.replication.StateMachine;
 import io.synod.client.SynodClient;
+import io.synod.integration.harness.QuickFounding;
 import io.synod.runtime.NodeBuilder;
 import io.synod.runtime.Synod;
 import io.synod.testkit.cluster.FreePorts;
@@ -33,7 +34,8 @@ class CarelessProgramsTest {
   private Node node;
 
   private NodeBuilder builder() {
-    return Synod.node().set("synod.node", "n1").set("synod.members", "n1@" + address)
+    return Synod.node().set(QuickFounding.KEY, QuickFounding.VALUE)
+        .set("synod.node", "n1").set("synod.members", "n1@" + address)
         .set("synod.data", directory.toString());
   }
 

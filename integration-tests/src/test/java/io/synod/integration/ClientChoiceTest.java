@@ -13,6 +13,7 @@ import io.synod.api.replication.ReadOutcome;
 import io.synod.client.ClientSettings;
 import io.synod.client.SynodClient;
 import io.synod.integration.harness.ChildProcess;
+import io.synod.integration.harness.QuickFounding;
 import io.synod.integration.harness.ReplicaLog;
 import io.synod.tools.cluster.LocalCluster;
 import io.synod.tools.cluster.SynodStarter;
@@ -39,8 +40,8 @@ class ClientChoiceTest {
   private SynodClient client;
 
   private void start(Map<String, String> keys, String clientsCluster, Duration timeout) {
-    cluster = new LocalCluster(
-        CLUSTER, 1, 1, directory, keys, () -> new ReplicaLog(""), new SynodStarter());
+    cluster = new LocalCluster(CLUSTER, 1, 1, directory, QuickFounding.with(keys),
+        () -> new ReplicaLog(""), new SynodStarter());
     cluster.start();
     client = SynodClient.builder(clientsCluster).nodes(cluster.addresses().subList(0, 1))
         .settings(Settings.DEFAULTS.with(ClientSettings.REQUEST_TIMEOUT, timeout)

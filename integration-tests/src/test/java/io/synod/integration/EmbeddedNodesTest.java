@@ -15,6 +15,7 @@ import io.synod.api.replication.ReadOutcome;
 import io.synod.client.ClientSettings;
 import io.synod.client.SynodClient;
 import io.synod.integration.harness.ChildProcess;
+import io.synod.integration.harness.QuickFounding;
 import io.synod.integration.harness.ReplicaLog;
 import io.synod.tools.cluster.Directories;
 import io.synod.tools.cluster.LocalCluster;
@@ -52,7 +53,8 @@ class EmbeddedNodesTest {
 
   private void start(Map<String, String> keys) {
     String transport = keys.getOrDefault("synod.transport", "netty");
-    cluster = new LocalCluster(CLUSTER, SIZE, 0, directory, keys, () -> new ReplicaLog(""),
+    cluster = new LocalCluster(CLUSTER, SIZE, 0, directory, QuickFounding.with(keys),
+        () -> new ReplicaLog(""),
         (own, machine) -> new SynodStarter().start(own,
             new ReplicaLog(fatal.getOrDefault(own.get("synod.node"), ""))));
     cluster.start();

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.synod.api.node.Node;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.client.SynodClient;
+import io.synod.integration.harness.QuickFounding;
 import io.synod.runtime.Synod;
 import io.synod.testkit.cluster.FreePorts;
 import io.synod.typed.TypedClient;
@@ -51,7 +52,8 @@ class TypedClientTest {
   @BeforeEach
   void start() throws Exception {
     String address = "127.0.0.1:" + FreePorts.one();
-    node = Synod.node().set("synod.node", "n1").set("synod.cluster", "typed")
+    node = Synod.node().set(QuickFounding.KEY, QuickFounding.VALUE)
+        .set("synod.node", "n1").set("synod.cluster", "typed")
         .set("synod.members", "n1@" + address).set("synod.data", directory.toString())
         .stateMachine(new TypedStateMachine<>(
             Directory.TYPES, new Directory(new ReplicatedMap<>(), new Locks())))

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class TidyTest {
   private static final Pattern MODULE = Pattern.compile("<module>(.+?)</module>");
   private static final String ELSEWHERE =
-      "apps/benchmarks.*|libraries/(core|synod|bom)|examples/(spring-boot|third-party)";
+      "\\.mvn/.*|apps/benchmarks.*|libraries/(core|synod|bom)|examples/(spring-boot|third-party)";
   private static final Pattern ARTIFACT =
       Pattern.compile("</parent>\\s*(<groupId>.+?</groupId>\\s*)?<artifactId>(.+?)</artifactId>");
 

@@ -7,6 +7,7 @@ import io.synod.api.node.Node;
 import io.synod.api.replication.Outcome;
 import io.synod.api.storage.StorageException;
 import io.synod.integration.harness.ChildProcess;
+import io.synod.integration.harness.QuickFounding;
 import io.synod.integration.harness.ReplicaLog;
 import io.synod.runtime.Synod;
 import io.synod.server.command.LogCommand;
@@ -34,7 +35,8 @@ class MissingFilesTest {
   private Path directory;
 
   private Node start(String storage) throws Exception {
-    return Synod.node().stateMachine(new ReplicaLog("")).set("synod.node", "n1")
+    return Synod.node().set(QuickFounding.KEY, QuickFounding.VALUE)
+        .stateMachine(new ReplicaLog("")).set("synod.node", "n1")
         .set("synod.members", "n1@127.0.0.1:" + PORT).set("synod.storage", storage)
         .set("synod.data", directory.resolve("n1").toString()).start();
   }

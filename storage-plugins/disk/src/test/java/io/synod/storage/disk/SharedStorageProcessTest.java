@@ -25,10 +25,10 @@ class SharedStorageProcessTest extends PassiveAcceptorStoreContract {
   private final Queue<SharedStorageHarness> driven = new ConcurrentLinkedQueue<>();
   private String times;
 
-  /** The lease changes its holder some hundred times, so a claim must be fast. */
+  /** The lease changes its holder in each round of one test, so a claim must be fast. */
   @BeforeEach
   void choose(TestInfo test) {
-    times = test.getDisplayName().startsWith("ofTwoStepsAtOnce")
+    times = test.getDisplayName().startsWith("oneOfTwoConcurrentSteps")
         ? "?write=30ms&lease=300ms" : "?write=200ms&lease=1500ms";
   }
 

@@ -55,8 +55,11 @@ class TraceTest {
   @Test
   void writtenDataIsReadBack() throws IOException {
     List<TraceEvent> told = new ArrayList<>();
-    simulation().trace(told::add).run();
-    assertThat(TraceReader.read(write("run"))).isEqualTo(told);
+    Path file = directory.resolve("run");
+    try (TraceWriter writer = new TraceWriter(file)) {
+      simulation().trace(writer.andThen(told::add)).run();
+    }
+    assertThat(TraceReader.read(file)).isEqualTo(told);
   }
 
   @Tag("slow")
