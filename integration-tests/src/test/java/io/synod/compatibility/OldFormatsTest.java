@@ -63,6 +63,7 @@ class OldFormatsTest {
     start().close();
   }
 
+  @Tag("slow")
   @Test
   void aSharedStorageOpensAndKeepsTheLastRunOfEachProcess() throws Exception {
     unpack("shared-storage");

@@ -270,6 +270,7 @@ class EmbeddedNodesTest {
     submitAll(20, 0);
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"netty", "local"})
   void commandsTakeEffectOnceWhileLeadersAreKilled(String transport) throws Exception {

@@ -33,6 +33,7 @@ import io.synod.testkit.simulator.Variants;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -186,6 +187,7 @@ class ExplanationTest {
         .isCloseTo(properties.forcedLogs(), within(0.25));
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource({
       "fall, leader", "fall, all", "crash-stop, leader", "crash-stop, all", "winter, leader",

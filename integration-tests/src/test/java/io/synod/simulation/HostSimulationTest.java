@@ -61,6 +61,7 @@ class HostSimulationTest {
     return FOUND.lines().map(line -> Arguments.of((Object[]) line.split(" +")));
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("mutants")
   void eachMutantIsFound(String name, String faults, int seconds, long seed, String property) {

@@ -43,6 +43,7 @@ class SimulationTest {
     holds(name, false, SEEDS, SECONDS);
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @MethodSource("changing")
   void allPropertiesHoldWhileMembersChange(String name) {
@@ -112,6 +113,7 @@ class SimulationTest {
   }
 
   /** One or several instances at a time, with one message or a batch each, for each variant. */
+  @Tag("slow")
   @ParameterizedTest
   @CsvSource({"fall, 1, 1", "fall, 16, 1", "fall, 1, 65536", "classic, 16, 1", "classic, 16, 3"})
   void allPropertiesHoldWithAllBatchOptions(String name, int window, int batchCount) {

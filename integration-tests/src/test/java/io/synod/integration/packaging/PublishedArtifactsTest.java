@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a project gets that depends on the published artifacts. Needs the jars of this build. */
 @Tag("realtime")
+@Tag("slow")
 class PublishedArtifactsTest {
   private static final int MAX_JARS = 30;
   private static final long MAX_BYTES = 12_000_000;
@@ -95,7 +96,6 @@ class PublishedArtifactsTest {
         .toArray(String[]::new));
   }
 
-  @Tag("slow")
   @Test
   void allArtifactsAreModulesWithoutDuplicateClasses() throws Exception {
     // Spring has its own copy of a library of Guice, which the starter leaves out.

@@ -153,6 +153,7 @@ class SmallWorldsTest {
     }
   }
 
+  @org.junit.jupiter.api.Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"announced", "agreed", "off"})
   void noReadIsOlderThanAnEarlierOne(String completion) {

@@ -89,6 +89,7 @@ class PConTest {
     return first;
   }
 
+  @Tag("slow")
   @Test
   void invariantsHoldInEveryState() {
     assertThat(explore(begun(SMALL), PConInvariants::violated)).isEmpty();
@@ -96,6 +97,7 @@ class PConTest {
   }
 
   /** The first leaves, and its ballots may still be going on. */
+  @Tag("slow")
   @Test
   void invariantsHoldWhenAnAcceptorLeaves() {
     PConModel change = new PConModel(2, 3, List.of(ABC, ABC, acceptors(1, 2)));

@@ -80,6 +80,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -141,6 +142,7 @@ class ForgedMessagesTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void noMessageStopsANodeOrTheService() {
     for (int seed = 1; seed <= SEEDS; seed++) {

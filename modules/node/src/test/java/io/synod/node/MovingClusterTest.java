@@ -32,11 +32,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Five nodes in one process; three of them are members, and the members change. */
+@Tag("slow")
 class MovingClusterTest {
   private static final Era ONE = new Era(1);
 

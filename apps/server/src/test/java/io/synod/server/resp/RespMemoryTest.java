@@ -53,6 +53,7 @@ class RespMemoryTest {
     });
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"GET big", "SET other 1|GET big", "ECHO LARGE", "SET big LARGE GET",
       "MULTI|GET big|GET big|EXEC"})
@@ -79,6 +80,7 @@ class RespMemoryTest {
     Awaitility.await().untilAsserted(() -> assertThat(used()).isZero());
   }
 
+  @Tag("slow")
   @Test
   void incompleteRequestsUseLimitedMemory() throws Exception {
     String half = "*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$1000000\r\n" + "x".repeat(900_000);
@@ -91,6 +93,7 @@ class RespMemoryTest {
     assertThat(used()).isLessThan(2 * LIMIT);
   }
 
+  @Tag("slow")
   @Test
   void openTransactionsUseLimitedMemory() throws Exception {
     String half = RespFixture.Raw.encode("MULTI")

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The dashboard at the admin port, in a real browser, for real nodes. */
 @EnabledIf("browserIsThere")
 @Tag("realtime")
+@Tag("slow")
 class DashboardTest {
   @TempDir static Path directory;
   private static LocalCluster cluster;
@@ -85,7 +86,6 @@ class DashboardTest {
         "document.querySelector('" + selector + "').innerText")).contains(text));
   }
 
-  @Tag("slow")
   @Test
   void aMemberThatFailsIsNamedAndCanBeReplaced() throws Exception {
     open(Settings.DEFAULTS, "127.0.0.1", "http://127.0.0.1");
@@ -111,7 +111,6 @@ class DashboardTest {
     assertThat(browser.errors()).isEmpty();
   }
 
-  @Tag("slow")
   @Test
   void aNodeThatReachesNoQuorumDoesNotJudgeTheOthers() throws Exception {
     open(Settings.DEFAULTS, "127.0.0.1", "http://127.0.0.1");

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The page works in a real browser. */
 @EnabledIf("browserIsThere")
 @Tag("realtime")
+@Tag("slow")
 class DiagramPageTest {
   @TempDir static Path directory;
   private static Path page;

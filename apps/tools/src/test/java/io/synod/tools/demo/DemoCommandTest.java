@@ -51,6 +51,7 @@ class DemoCommandTest {
             ? sabotage.apply(machine) : machine);
   }
 
+  @Tag("slow")
   @Test
   void aCorrectSystemPasses() throws IOException {
     assertThat(demo(GOOD)).as(err.toString()).isZero();
@@ -82,6 +83,7 @@ class DemoCommandTest {
     assertThat(json().get("duplicated").asLong()).isPositive();
   }
 
+  @Tag("slow")
   @Test
   void readsThatMissAnIncrementAreFound() throws IOException {
     assertThat(demo(sabotaged("all", m -> new Bad(m, Bad.Fault.STALE)))).isEqualTo(1);

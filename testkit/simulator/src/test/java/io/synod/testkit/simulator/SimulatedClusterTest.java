@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A correct state machine passes; each violation of the contract is found. */
+@Tag("slow")
 class SimulatedClusterTest {
   private static <M extends StateMachine> SimulatedCluster<M> cluster(Supplier<M> machine) {
     return SimulatedCluster.of(machine)
@@ -35,7 +36,6 @@ class SimulatedClusterTest {
         .hasMessageContaining("-Dseed=");
   }
 
-  @Tag("slow")
   @Test
   void aCorrectStateMachinePassesWithEveryVariant() {
     for (String variant : Variants.names()) {
