@@ -3,7 +3,6 @@ package io.synod.tools.bank;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.replication.StateMachine;
-import io.synod.integration.harness.Cluster;
 import io.synod.testkit.decorator.ForwardingMachine;
 import io.synod.testkit.mutation.Mutant;
 import io.synod.typed.blocks.Counters;
