@@ -9,11 +9,11 @@ import io.synod.api.log.Position;
 import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.api.replication.ReplicatedStateMachine.LogReader;
 import io.synod.replication.log.LogEntry;
-import io.synod.testkit.decorator.ForwardingProcess;
 import io.synod.testkit.decorator.ForwardingReplica;
 import io.synod.testkit.decorator.ForwardingSnapshots;
 import io.synod.testkit.simulator.Alteration;
 import io.synod.testkit.simulator.node.DiskParts;
+import io.synod.testkit.simulator.node.ForwardingProcess;
 import java.util.List;
 import java.util.function.UnaryOperator;
 

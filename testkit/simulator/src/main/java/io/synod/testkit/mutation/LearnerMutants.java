@@ -6,9 +6,9 @@ import io.synod.api.message.RegisterMessage.StartBallot;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.NodeId;
 import io.synod.retransmission.VoteDelivery;
-import io.synod.testkit.decorator.ForwardingProcess;
 import io.synod.testkit.simulator.NodeParts;
 import io.synod.testkit.simulator.NodeProcess;
+import io.synod.testkit.simulator.node.ForwardingProcess;
 import java.util.List;
 
 /** Mutants of learners that count votes themselves. */

@@ -25,7 +25,6 @@ import io.synod.register.readlease.LeaseSettings;
 import io.synod.serving.space.Capacity;
 import io.synod.serving.space.DiskSpace;
 import io.synod.serving.space.ProcessSpace;
-import io.synod.testkit.decorator.ForwardingProcess;
 import io.synod.testkit.simulator.Alteration;
 import io.synod.testkit.simulator.AlteredParts;
 import io.synod.testkit.simulator.NodeInputs;

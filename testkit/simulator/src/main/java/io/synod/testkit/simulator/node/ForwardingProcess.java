@@ -1,4 +1,4 @@
-package io.synod.testkit.decorator;
+package io.synod.testkit.simulator.node;
 
 import io.synod.abd.AbdReplica;
 import io.synod.api.membership.MembershipStatus;
