@@ -66,6 +66,6 @@ class LastingFaultsTest {
         runs(Simulation.of(VARIANTS.multiPaxos()).nodes(1), FaultKind.WIPED_DISK)
             .findFirst().orElseThrow();
     assertThat(report.counts()).isEmpty();
-    assertThat(report.toString()).doesNotContain("WIPED_DISK");
+    assertThat(report.toString()).contains("faults {}", "cannot apply: {WIPED_DISK");
   }
 }
