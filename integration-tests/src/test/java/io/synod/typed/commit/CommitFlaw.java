@@ -47,7 +47,9 @@ enum CommitFlaw implements Flaw {
     return this != FORGETS_BEFORE_EXPIRY ? sound : new ForwardingMachine(sound) {
       @Override
       public byte[] apply(Context log, ByteBuffer command) {
-        boolean forgets = Requests.command(Bank.TYPES, command.array()) instanceof Forget;
+        byte[] bytes = new byte[command.remaining()];
+        command.duplicate().get(bytes);
+        boolean forgets = Requests.command(Bank.TYPES, bytes) instanceof Forget;
         return super.apply(forgets ? new At(log.instance(), Long.MAX_VALUE) : log, command);
       }
     };
