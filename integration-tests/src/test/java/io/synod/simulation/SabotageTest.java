@@ -52,7 +52,7 @@ class SabotageTest {
       vote-without-1c               7 CONSENSUS
       forget-before-decided         1 CONSENSUS
       confirm-when-superseded       9 CONSENSUS
-      learn-any-vote                9 CONSENSUS loss,reordering,partition,swizzle,flapping,slow-links
+      learn-any-vote               9 CONSENSUS loss,reordering,partition,swizzle,flapping,slow-links
       stale-promise                 2 CONSENSUS
       stale-ack                     3 LIVENESS  stale-answers,held-copies,loss,partition,pause
       nack-as-promise               8 LIVENESS  crash,crash-all,partition,loss

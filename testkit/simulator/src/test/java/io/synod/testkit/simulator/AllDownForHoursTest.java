@@ -42,7 +42,7 @@ class AllDownForHoursTest {
     int[] set = {n1, n2, n3};
     LastTime time = new LastTime();
     SimulationReport report = Simulation.of(new Variants().multiPaxos())
-        .nodes(3).seconds(DOWN_HOURS * 3600).load(1, 1_000_000)
+        .nodes(3).seconds(DOWN_HOURS * 3600).load(0, 1_000_000)
         .faults(EnumSet.of(FaultKind.REORDERING, FaultKind.DELAYS, FaultKind.BURSTS)).observe(time)
         .script((simulator, nodes) -> simulator.after(2 * EventSimulator.SECOND, () -> {
           nodes.forEach(SimulatedNode::crash);
