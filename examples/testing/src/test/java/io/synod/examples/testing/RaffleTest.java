@@ -6,6 +6,7 @@ import io.synod.testkit.simulator.SimulatedCluster;
 import java.util.HashSet;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RaffleTest {
@@ -22,12 +23,14 @@ class RaffleTest {
   }
 
   /** The order of a hash set of objects without a hash code of their own is that of addresses. */
+  @Tag("slow")
   @Test
   void anOrderOfHashesIsFound() {
     finds(() -> new Raffle(new HashSet<>()));
   }
 
   /** Each replica applies a command at another time. */
+  @Tag("slow")
   @Test
   void aReadOfTheClockIsFound() {
     finds(() -> new Raffle() {

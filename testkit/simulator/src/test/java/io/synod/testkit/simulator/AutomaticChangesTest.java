@@ -23,11 +23,13 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Cheap Paxos and Vertical Paxos with two main acceptors, n1 and n2, of which n1 leads. */
+@Tag("slow")
 class AutomaticChangesTest {
   private static final String CHEAP = "cheap-paxos";
   private static final String WITNESS = "witness";

@@ -24,12 +24,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How soon the service goes on after a failure, in virtual time, and when it stays as it is. */
+@Tag("slow")
 class FailoverTest {
   private static final String MULTI = "multi-paxos";
   private static final String CHEAP = "cheap-paxos";

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.register.readlease.LeaseSettings;
 import io.synod.testkit.mutation.Mutants;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
  * leases no read is stale; if one of them is broken, the oracle finds it. The old leader never
  * resigns here, so that only the end of its lease stops it.
  */
+@Tag("slow")
 class LeaseSimulationTest {
   private static final long SEED = 5;
 

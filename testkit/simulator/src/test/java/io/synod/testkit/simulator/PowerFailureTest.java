@@ -14,11 +14,13 @@ import io.synod.testkit.simulator.world.EventSimulator;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two machines and a witness lose their power, and only one machine comes back. */
+@Tag("slow")
 class PowerFailureTest {
   private static final NodeId WITNESS = NodeId.of("d1");
   private static final Variants VARIANTS = new Variants();
