@@ -52,7 +52,7 @@ class SabotageTest {
       vote-without-1c               7 CONSENSUS
       forget-before-decided         1 CONSENSUS
       confirm-when-superseded       9 CONSENSUS
-      learn-any-vote               9 CONSENSUS loss,reordering,partition,swizzle,flapping,slow-links
+      learn-any-vote              10 CONSENSUS loss,reordering,partition,swizzle,flapping,slow-links
       stale-promise                 2 CONSENSUS
       stale-ack                     3 LIVENESS  stale-answers,held-copies,loss,partition,pause
       nack-as-promise               8 LIVENESS  crash,crash-all,partition,loss
@@ -96,7 +96,7 @@ class SabotageTest {
       lease-after-expiry            2 CLIENT    lease-cut,partition
       lease-in-vain                 2 CLIENT    lease-cut,partition
       lease-by-wall-clock           2 CLIENT    clock-set,lease-cut
-      phase-1-unregistered          1 ERA
+      phase-1-unregistered         19 ERA
       made-below-registered         2 ERA
       read-quorum-confirms          2 CLIENT    partition,one-way,chained
       nf-plus-one-at-once           2 CONSENSUS
