@@ -3,7 +3,6 @@ package io.synod.node;
 import static io.synod.testkit.fake.LayerHarness.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.synod.api.membership.Change;
 import io.synod.api.membership.ChangeOutcome;
@@ -396,9 +395,10 @@ class ClusterIdTest {
     copy.start();
     run(millisAlone);
     running.putAll(others);
-    catchThrowableOfType(StoreRefusedException.class, () -> run(5_000));
+    run(5_000);
     running.remove("n3");
 
+    assertThat(copy.status().problem().orElseThrow()).contains("the log of this node differs");
     assertThat(running.values()).allMatch(node -> node.status().era().equals(Era.ZERO));
     assertThat(node("n1").submit()).isInstanceOf(Outcome.Applied.class);
   }

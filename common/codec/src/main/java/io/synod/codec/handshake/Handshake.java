@@ -7,7 +7,6 @@ import io.synod.api.plugin.Plugins;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -147,8 +146,9 @@ public final class Handshake {
   }
 
   private static byte[] end(ByteBuffer frame) {
-    frame.putInt(0, frame.position() - Integer.BYTES);
-    return Arrays.copyOf(frame.array(), frame.position());
+    byte[] bytes = new byte[frame.position()];
+    frame.putInt(0, bytes.length - Integer.BYTES).get(0, bytes);
+    return bytes;
   }
 
   private static void checkMagic(ByteBuffer bytes) {
