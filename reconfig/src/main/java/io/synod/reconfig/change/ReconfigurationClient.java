@@ -70,6 +70,8 @@ public final class ReconfigurationClient {
     void done(ChangeOutcome outcome);
   }
 
+  private record Redirect(Member leader, long sinceNanos) {}
+
   /** A change that was requested at this node. */
   private static final class Ask {
     private final Optional<Era> given;
@@ -81,7 +83,7 @@ public final class ReconfigurationClient {
     private String doing = "";
     private long heardAt;
     /** This node uses an address of the change before the change is decided. */
-    private boolean redirected;
+    private Optional<Redirect> redirect = Optional.empty();
     /**
      * The leaders that may have proposed the change; if there is one, the change can no longer be
      * cancelled.
@@ -128,9 +130,17 @@ public final class ReconfigurationClient {
     events = receiver;
   }
 
-  /** Whether that node has proposed a change whose outcome this node waits for. */
+  /** Whether that node may know the outcome of a change that this node waits for. */
   public boolean awaitsOutcomeFrom(NodeId id) {
-    return asks.values().stream().anyMatch(ask -> ask.proposers.contains(id));
+    return asks.values().stream().anyMatch(ask -> mayKnowOutcome(ask).contains(id));
+  }
+
+  /** The leader that has proposed it may have failed; its successor is among the new members. */
+  private static Set<NodeId> mayKnowOutcome(Ask ask) {
+    Set<NodeId> nodes = new TreeSet<>(ask.proposers);
+    Configuration wanted = ask.message.wanted();
+    wanted.ids().stream().filter(id -> ask.released() && wanted.mayLead(id)).forEach(nodes::add);
+    return nodes;
   }
 
   /** The changes that were requested at this node and whose outcome is not known yet. */
@@ -208,7 +218,7 @@ public final class ReconfigurationClient {
     toLeader(ask.message);
     if (layers.configurations().activeConfiguration().member(context.self()).isEmpty()) {
       // The change has removed this node, so it may not learn who leads now.
-      ask.proposers.forEach(id -> context.effects().sendNow(id, ask.message));
+      mayKnowOutcome(ask).forEach(id -> context.effects().sendNow(id, ask.message));
     }
   }
 
@@ -243,11 +253,25 @@ public final class ReconfigurationClient {
   private void tryNewAddressOfLeader(Ask ask) {
     layers.election().leader().flatMap(ask.message.wanted()::member)
         .filter(leader -> ask.message.wanted().validationError().isEmpty())
-        .ifPresent(leader -> ask.redirected |= tracker.useAddresses(List.of(leader)));
+        .ifPresent(leader -> redirect(ask, leader));
+  }
+
+  private void redirect(Ask ask, Member leader) {
+    if (tracker.useAddresses(List.of(leader))) {
+      ask.redirect = Optional.of(new Redirect(leader, context.clock().nanos()));
+    }
+  }
+
+  private boolean isReached(Redirect redirect) {
+    return tracker.isReached(
+        redirect.leader().id(), context.clock().nanos() - redirect.sinceNanos());
   }
 
   private ChangeOutcome overdue(Ask ask) {
-    String why = problem.get().orElse("the leader does not answer");
+    String why = ask.redirect.filter(redirect -> !isReached(redirect)).map(Redirect::leader)
+        .map(leader -> leader.id() + " does not answer at " + leader.displayAddress()
+            + ": start it there, or correct the address")
+        .or(problem).orElse("the leader does not answer");
     return ask.released()
         ? new ChangeOutcome.Indeterminate(
             "it was proposed, but no leader reported the outcome in time: " + why)
@@ -256,7 +280,7 @@ public final class ReconfigurationClient {
 
   private void end(Ask ask, ChangeOutcome outcome) {
     asks.remove(ask.message.number());
-    if (ask.redirected && !(outcome instanceof ChangeOutcome.Active)) {
+    if (ask.redirect.isPresent() && !(outcome instanceof ChangeOutcome.Active)) {
       tracker.useAddresses(
           layers.configurations().configuration(layers.configurations().current()).members());
     }
@@ -324,8 +348,8 @@ public final class ReconfigurationClient {
     Optional<Member> moved = ask.message.wanted().member(leader)
         .filter(wanted -> layers.configurations().activeConfiguration().member(leader)
             .filter(now -> !now.acceptor().equals(wanted.acceptor())).isPresent());
-    ask.redirected |= tracker.useAddresses(moved.stream().toList());
-    return moved.isEmpty() || tracker.isReached(leader, MOVED_NANOS);
+    moved.ifPresent(member -> redirect(ask, member));
+    return moved.isEmpty() || ask.redirect.map(this::isReached).orElse(true);
   }
 
   private void answer(NodeId to, ChangeSignal question, Signal signal) {

@@ -81,6 +81,17 @@ class RestartReadinessTest {
     }));
   }
 
+  @Test
+  void aWrongAddressForTheLeaderIsRefusedWithThatAddress() {
+    run("multi-paxos", 13, new Story(plot -> {
+      plot.n1Leads();
+      Seat wrong = Seat.parse("n1@elsewhere:1");
+      List<ChangeOutcome> outcome = plot.change(1, 2, new Change.Replace(wrong.id(), wrong));
+      plot.at(12.9, () -> assertThat(outcome).singleElement()
+          .isInstanceOf(ChangeOutcome.Refused.class).asString().contains("at elsewhere:1"));
+    }));
+  }
+
   private static void emptied(SimulatedNode node) {
     node.crash();
     node.disk().wipe();
