@@ -20,4 +20,9 @@ public interface EventLog {
   default void warn(String line, Throwable cause) {
     info(line);
   }
+
+  /** Says why the node stops, and what to do. Without a level of its own, it is a warning. */
+  default void error(String line) {
+    warn(line);
+  }
 }

@@ -61,7 +61,7 @@ public interface Disk {
    */
   void forceDirectory(Path directory) throws IOException;
 
-  /** Makes the content of a closed file durable, whoever has written it. */
+  /** Makes the content of a closed file durable, also if other code has written it. */
   default void force(Path path) throws IOException {
     // Windows forces only what is open for writing. An immutable file may be read-only.
     try (DiskFile file = Files.isWritable(path) ? update(path) : read(path)) {

@@ -1,7 +1,7 @@
 package io.synod.server.backup;
 
-import io.synod.files.OsDisk;
 import io.synod.files.OwnerOnlyFiles;
+import io.synod.files.UserDisk;
 import io.synod.runtime.node.BackupHeader;
 import io.synod.server.admin.client.AdminConnection;
 import io.synod.server.admin.client.GroupOption;
@@ -66,7 +66,7 @@ public final class BackupCommand implements Callable<Integer> {
     try {
       copy(part);
       BackupHeader header = checked(part);
-      new OsDisk().moveDurably(part, file);
+      new UserDisk().moveDurably(part, file);
       report(header);
       return ExitCodes.DONE;
     } catch (IOException e) {

@@ -1,6 +1,6 @@
 package io.synod.server.keys;
 
-import io.synod.files.OsDisk;
+import io.synod.files.UserDisk;
 import io.synod.security.Identity;
 import io.synod.security.Role;
 import java.io.IOException;
@@ -90,7 +90,7 @@ final class PemFiles {
     Path fresh = Files.createTempFile(file.getParent(), file.getFileName().toString(), ".new",
         permissions(secret ? "rw-------" : "rw-r--r--"));
     try {
-      new OsDisk().replace(file, fresh, out -> out.write(ByteBuffer.wrap(content), 0));
+      new UserDisk().replace(file, fresh, out -> out.write(ByteBuffer.wrap(content), 0));
     } finally {
       Files.deleteIfExists(fresh);
     }

@@ -244,7 +244,7 @@ public final class StoredSnapshots implements Snapshots {
     try {
       restoreLatest(reader);
     } catch (RuntimeException | Error e) {
-      log.warn("the snapshot as of instance " + last + ", which a peer sent, cannot be restored."
+      log.error("the snapshot as of instance " + last + ", which a peer sent, cannot be restored."
           + " The node deletes it and keeps the older data: start the node again. If this happens"
           + " again, compare restore() of the state machine with its snapshot code");
       delete(last);

@@ -42,4 +42,10 @@ public record NodeLog(SafeLog log, NodeId node, Consumer<String> warned)
     log.warn("[{}] {}", node, line, cause);
     warned.accept(PlainText.line(line));
   }
+
+  @Override
+  public void error(String line) {
+    log.error("[{}] {}", node, line);
+    warned.accept(PlainText.line(line));
+  }
 }
