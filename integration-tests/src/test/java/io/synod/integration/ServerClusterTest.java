@@ -27,6 +27,7 @@ import redis.clients.jedis.params.SetParams;
 
 /** Three processes as in {@code examples/cluster}, a real Redis client, and {@code kill -9}. */
 @Tag("realtime")
+@Tag("slow")
 class ServerClusterTest {
   private static final int CLIENTS = 4;
   private static final int SOME = 100;
@@ -116,13 +117,11 @@ class ServerClusterTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void aKilledLeaderLosesNoCommandAndRejoins() throws IOException {
     killedUnderLoad(cluster.awaitLeader(), "leader");
   }
 
-  @Tag("slow")
   @Test
   void aKilledFollowerLosesNoCommandAndRejoins() throws IOException {
     killedUnderLoad(cluster.awaitFollower(), "follower");
@@ -147,7 +146,6 @@ class ServerClusterTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void aKillOfAllNodesLosesNoCommand() {
     try (Incrementers load = new Incrementers(cluster, "all", CLIENTS)) {
@@ -159,7 +157,6 @@ class ServerClusterTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void theModeCanBeChangedUnderLoad() throws IOException {
     try (Incrementers load = new Incrementers(cluster, "mode", CLIENTS)) {

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 class SimCommandTest {
   private static final String SMALL = "sim --sim-seconds 0.5 --nodes 3 ";
 
@@ -102,7 +103,6 @@ class SimCommandTest {
   }
 
   @Test
-  @Tag("slow")
   void aFailingRunOfHostsIsShrunkDrawnAndRepeated() throws IOException {
     Path page = directory.resolve("hosts.html");
     assertThat(run("sim --hosts 4 --groups 2 --faults loss --sabotage retired-at-once --json"
@@ -117,7 +117,6 @@ class SimCommandTest {
   }
 
   @Test
-  @Tag("slow")
   void mixturesThatFailAreGroupedShrunkAndRepeated() throws IOException {
     assertThat(run("sim --mix --seeds 1-12 --faults none --sabotage time-cached --keep-going"
         + " --shrink-runs 3 --json")).isEqualTo(1);
@@ -157,7 +156,6 @@ class SimCommandTest {
         Stream.of(Exemption.values()).map(each -> "| `" + each.label() + "` |").toList());
   }
 
-  @Tag("slow")
   @Test
   void severalVariantsHaveAColumnEach() throws IOException {
     assertThat(run(SMALL + "--seeds 1-2 --variant all")).isZero();

@@ -67,12 +67,17 @@ class DamagedFilesTest {
     return ListenerDirectory.ring(directory, to.address(), from.address());
   }
 
+  /** In one step, because a node reports a file only as it has first seen it. */
+  private Path appears(Path file, byte[] content) throws IOException {
+    return Files.move(Files.write(directory.resolve("unfinished"), content), file);
+  }
+
   @Test
   void aRingOfTheWrongSizeDoesNotAffectOthers() throws Exception {
     byte[] whole = Files.readAllBytes(ring(n2, n1));
-    Path cut = Files.write(ring(n2, n1).resolveSibling("1.ring"), Arrays.copyOf(whole, 5000));
+    Path cut = appears(ring(n2, n1).resolveSibling("1.ring"), Arrays.copyOf(whole, 5000));
     n1.says(cut.toString(), "offset 16", Integer.toString(whole.length), "5000");
-    Path shorter = Files.write(cut.resolveSibling("2.ring"), new byte[10]);
+    Path shorter = appears(cut.resolveSibling("2.ring"), new byte[10]);
     n1.says(shorter.toString(), "offset 10");
     n2.reaches(n1, 3);
   }
