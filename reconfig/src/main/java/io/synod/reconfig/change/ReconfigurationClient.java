@@ -259,6 +259,7 @@ public final class ReconfigurationClient {
   private void redirect(Ask ask, Member leader) {
     if (tracker.useAddresses(List.of(leader))) {
       ask.redirect = Optional.of(new Redirect(leader, context.clock().nanos()));
+      tracker.isReached(leader.id(), 0); // asks it
     }
   }
 
@@ -267,11 +268,15 @@ public final class ReconfigurationClient {
         redirect.leader().id(), context.clock().nanos() - redirect.sinceNanos());
   }
 
-  private ChangeOutcome overdue(Ask ask) {
-    String why = ask.redirect.filter(redirect -> !isReached(redirect)).map(Redirect::leader)
+  /** The leader cannot know this cause: to it, this node has fallen silent. */
+  private Optional<String> wrongAddress(Ask ask) {
+    return ask.redirect.filter(redirect -> !isReached(redirect)).map(Redirect::leader)
         .map(leader -> leader.id() + " does not answer at " + leader.displayAddress()
-            + ": start it there, or correct the address")
-        .or(problem).orElse("the leader does not answer");
+            + ": start it there, or correct the address");
+  }
+
+  private ChangeOutcome overdue(Ask ask) {
+    String why = wrongAddress(ask).or(problem).orElse("the leader does not answer");
     return ask.released()
         ? new ChangeOutcome.Indeterminate(
             "it was proposed, but no leader reported the outcome in time: " + why)
@@ -318,7 +323,8 @@ public final class ReconfigurationClient {
       ask.proposers.clear();
       begin(ask); // another change came first, of which this node did not know
     } else {
-      end(ask, outcome);
+      end(ask, new ChangeOutcome.Refused(
+          refused.reason() + wrongAddress(ask).map(why -> ". " + why).orElse("")));
     }
   }
 
