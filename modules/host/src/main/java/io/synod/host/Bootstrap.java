@@ -29,10 +29,28 @@ final class Bootstrap {
         context.clock().nanos() + context.environment().longestPause().toNanos() + 2 * beat;
   }
 
-  /** Whether a replica of that group may start now. */
+  /**
+   * Whether a replica of that group may start now.
+   *
+   * @throws HostStoppedException if it would found the master for a second time
+   */
   boolean allows(GroupEntry group) {
+    if (hasForgottenFounding(group)) {
+      throw new HostStoppedException("the directory of " + context.self() + " is an old copy, from"
+          + " before it founded the cluster. Start the host with its latest directory, or with an"
+          + " empty one", null);
+    }
     boolean founds = group.version() == 0 && records.created().isEmpty();
     return conflict.isEmpty() && (!founds || mayFound());
+  }
+
+  /** Several founders would refuse each other's second stores. A single one has nobody to ask. */
+  private boolean hasForgottenFounding(GroupEntry group) {
+    return group.isMaster() && group.version() > 0 && group.founders().size() == 1
+        && group.layout().all().stream()
+            .anyMatch(copy -> copy.number() == group.founders().get(0).number()
+                && copy.store() == context.profile().store()
+                && !records.created().containsKey(copy.number()));
   }
 
   private boolean mayFound() {

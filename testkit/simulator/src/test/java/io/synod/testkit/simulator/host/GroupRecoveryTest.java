@@ -39,6 +39,21 @@ class GroupRecoveryTest {
   }
 
   @Test
+  void anOldCopyOfTheOnlyFounderFoundsNoSecondMaster() {
+    ScriptedHosts hosts = new ScriptedHosts("multi-paxos", Alteration.NONE, 1, 0);
+    HostDisk.Image image = hosts.firstFounder().disk().copy();
+    hosts.run(3);
+    hosts.stop(hosts.firstFounder());
+
+    hosts.startWith(hosts.firstFounder(), image, SimulatedHost.Content.SPOILED);
+    hosts.run(3);
+
+    assertThat(hosts.log).anyMatch(line -> line.contains("before it founded the cluster"));
+    hosts.create();
+    assertThat(hosts.finish()).isEmpty();
+  }
+
+  @Test
   void aCopyThatHasMovedAwayAsksNothingOfTheOperator() {
     ScriptedHosts hosts = new ScriptedHosts("multi-paxos", Alteration.NONE);
     hosts.create();

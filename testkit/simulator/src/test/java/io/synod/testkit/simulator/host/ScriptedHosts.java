@@ -34,16 +34,25 @@ final class ScriptedHosts implements NodeWatcher {
   private final HostRecovery recovery;
 
   ScriptedHosts(String variant, Alteration alteration) {
+    this(variant, alteration, FOUNDERS, 2);
+  }
+
+  /** After so many seconds. */
+  ScriptedHosts(String variant, Alteration alteration, int founders, int seconds) {
     HostOptions options = new HostOptions(
         HOSTS, 1, HostSimulations.variants(List.of(variant)), alteration, Optional.of(log::add));
     world = new HostWorld(OptionsAccess.of(HostSimulations.of(options).seed(1)), options,
-        Settings.DEFAULTS, FOUNDERS,
+        Settings.DEFAULTS, founders,
         Optional.of(new Workload.Load(6, 200 * EventSimulator.MILLI, true, true, alteration)));
     operator = new HostOperator(world);
     recovery = new HostRecovery(world, operator);
     world.hosts.forEach(host -> host.watch(this));
     world.firstHosts().forEach(SimulatedHost::start);
-    run(2);
+    run(seconds);
+  }
+
+  SimulatedHost firstFounder() {
+    return world.hosts.get(0);
   }
 
   /** The host at which the copy with that position is founded. */
