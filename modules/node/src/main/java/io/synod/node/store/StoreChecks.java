@@ -150,8 +150,10 @@ public final class StoreChecks {
     boolean joins = message instanceof RegisterMessage.Prepare
         || message instanceof RegisterMessage.StartBallot
         || message instanceof BroadcastMessage.FetchDecisions || passesEra(from, message)
-        // Its echo would say that the postponed requests are lost.
-        || message instanceof LinkMessage.Probe && logs.hasPostponed(from);
+        // The echo would say that the postponed requests are lost; a decision would fetch a value
+        // that waits among them.
+        || (message instanceof LinkMessage.Probe || message instanceof BroadcastMessage.Decided)
+            && logs.hasPostponed(from);
     if (joins && !from.equals(context.self()) && !logs.isCurrent(from)) {
       logs.postpone(from, message);
       return false;

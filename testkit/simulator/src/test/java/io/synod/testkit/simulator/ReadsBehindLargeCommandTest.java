@@ -56,6 +56,15 @@ class ReadsBehindLargeCommandTest {
     assertThat(receivers).containsExactlyInAnyOrder(NodeId.of("n1"), NodeId.of("n2"));
   }
 
+  /** The 1c takes so long that it must wait for a new comparison of the logs. */
+  @Test
+  void aDecisionDoesNotOvertakeThe1cThatHasItsValue() {
+    SimulationReport report = Simulation.of(new Variants().named("paxos+flexible:write=1")).nodes(3)
+        .seconds(0.5).faults(EnumSet.of(FaultKind.NARROW_LINKS)).load(0, 1e6).run();
+
+    assertThat(report.violations()).isEmpty();
+  }
+
   private static void read(SimulatedNode node) {
     node.event(() -> node.machine().read(ReadMode.LINEARIZABLE, InstanceId.NONE, null, any -> {}));
   }
