@@ -97,8 +97,8 @@ final class CampaignTotals {
   /** Prints every failing seed if there are several; the first one is described elsewhere. */
   void printFailing(PrintWriter out) {
     if (failing.size() > 1) {
-      Table table = new Table(failing.get(0).keySet().toArray(String[]::new));
-      failing.forEach(one -> table.row(one.values().toArray()));
+      Table table = new Table("variant", "seed", "property");
+      failing.forEach(one -> table.row(one.get("variant"), one.get("seed"), one.get("property")));
       table.print(out);
       out.println();
       causes.print(out);

@@ -53,6 +53,6 @@ record HostConsole(HostWorld world, Patience time) {
       IntStream.range(0, group.entry().orElseThrow().shape().roles().size())
           .forEach(clients::submitThrough);
       return time.await(ANSWERED, () -> clients.acknowledged() > before) || !still.getAsBoolean();
-    }, () -> "the group " + group.id() + " of " + group.variant().name() + " applies no command");
+    }, () -> "the group " + group.id() + " applies no command; it runs " + group.variant().name());
   }
 }

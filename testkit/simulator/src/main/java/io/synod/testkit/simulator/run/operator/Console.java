@@ -82,6 +82,12 @@ final class Console {
     return members().stream().filter(node -> node.leading() && isReady(node)).findFirst();
   }
 
+  void awaitEndOfChanges() {
+    time.require("ChangeEnds", "all faults have ended", () -> nodes.stream()
+        .filter(SimulatedNode::up).allMatch(node -> node.process().membership().pending().isEmpty())
+        && awaitLeader().changesNothing(), this::problems);
+  }
+
   /** Waits until these are ready, and gives a new store its vote if its status asks for that. */
   void awaitReady(List<SimulatedNode> those, String after) {
     time.require("ManualWorks", after, () -> {
@@ -98,9 +104,9 @@ final class Console {
 
   /** In some variants the leader does it, so the manual says to do it only if that lasts. */
   private void replaceByItself(SimulatedNode node) {
+    Seat seat = Seat.of(active().member(node.id()).orElseThrow());
     if (!time.await(EventSimulator.SECOND, () -> !asksForVote(node))) {
-      change(awaitLeader(), new Change.Replace(
-          node.id(), Seat.of(active().member(node.id()).orElseThrow())), NOTICES);
+      change(awaitLeader(), new Change.Replace(node.id(), seat), NOTICES);
     }
   }
 

@@ -42,6 +42,7 @@ public record Site(RunParts run, SimulationOptions options, Addresses addresses)
   /** Nobody begins such work in a cluster that still needs a repair. */
   private Phase repaired(FaultKind kind, Consumer<SeededRandom> steps) {
     return Patience.phase(kind, run.faults(), () -> {
+      console().awaitEndOfChanges();
       replaceDamagedStores();
       console().awaitReady(console().members(), "the operator has done what each status says");
       steps.accept(run.simulator().stream("operator " + kind.label()));
