@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -58,11 +59,13 @@ class ReadsBehindLargeCommandTest {
 
   /** The 1c takes so long that it must wait for a new comparison of the logs. */
   @Test
+  @Tag("slow")
   void aDecisionDoesNotOvertakeThe1cThatHasItsValue() {
-    SimulationReport report = Simulation.of(new Variants().named("paxos+flexible:write=1")).nodes(3)
-        .seconds(0.5).faults(EnumSet.of(FaultKind.NARROW_LINKS)).load(0, 1e6).run();
+    Simulation run = Simulation.of(new Variants().named("paxos+flexible:write=1"))
+        .seconds(0.5).faults(EnumSet.of(FaultKind.NARROW_LINKS)).load(1, 100);
 
-    assertThat(report.violations()).isEmpty();
+    assertThat(IntStream.rangeClosed(1, 7).mapToObj(seed -> run.seed(seed).run().property()))
+        .containsOnly("");
   }
 
   private static void read(SimulatedNode node) {
