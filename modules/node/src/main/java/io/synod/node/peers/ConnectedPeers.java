@@ -95,11 +95,14 @@ public final class ConnectedPeers {
         || node.awaits(id);
   }
 
-  /** Its era may be active without its knowledge, and then no former member speaks first. */
+  /**
+   * Its era may be active without its knowledge, and then no former member speaks first. While one
+   * does speak, this node waits: the others would refuse it until the era is active.
+   */
   private boolean becomesMember() {
     ConfigurationSource known = layers.configurations();
     return known.known(known.latestDecided()).flatMap(era -> era.member(context.self()))
-        .isPresent();
+        .isPresent() && active().learners().stream().noneMatch(this::hears);
   }
 
   private boolean isMember() {
