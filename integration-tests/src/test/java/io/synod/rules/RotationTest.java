@@ -30,7 +30,7 @@ class RotationTest {
   @BeforeEach
   void createRepository() throws Exception {
     assumeTrue(Programs.succeeds("python3", "-V"), "python3 is not installed");
-    append(".ci/slowest", "400 p.Turn\n300 p.Code\n300 p.Page\n300 p.Model\n");
+    append(".ci/slowest", "400 p.Turn\n210 p.Code\n210 p.Page\n210 p.Model\n");
     for (String script : List.of(".ci/rotation", ".ci/touched.py")) {
       Files.copy(SourceTree.root().resolve(script), root.resolve(script));
     }
