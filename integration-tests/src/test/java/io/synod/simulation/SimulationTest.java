@@ -51,7 +51,9 @@ class SimulationTest {
   @ParameterizedTest
   @MethodSource("changing")
   void allPropertiesHoldWhileMembersChange(String name) {
-    holds(name, true, 2 * SEEDS, 2 * SECONDS);
+    // Under faults, the leaders of these are often busy with changes of their own.
+    boolean busy = List.of("cheap-paxos", "vertical-paxos").contains(name);
+    holds(name, true, busy ? 2 * SEEDS : SEEDS, busy ? 2 * SECONDS : SECONDS);
   }
 
   @Tag("slow")
