@@ -51,9 +51,9 @@ class SimulationTest {
   @ParameterizedTest
   @MethodSource("changing")
   void allPropertiesHoldWhileMembersChange(String name) {
-    // Under faults, the leaders of these are often busy with changes of their own.
-    boolean busy = List.of("cheap-paxos", "vertical-paxos").contains(name);
-    holds(name, true, busy ? 2 * SEEDS : SEEDS, busy ? 2 * SECONDS : SECONDS);
+    // Under faults, these complete few of the changes that an operator asks for.
+    boolean rare = List.of("cheap-paxos", "vertical-paxos").contains(name);
+    holds(name, true, rare ? 2 * SEEDS : SEEDS, rare ? 2 * SECONDS : SECONDS);
   }
 
   @Tag("slow")
