@@ -146,9 +146,10 @@ public final class LinkWatch implements Links {
   }
 
   private void probe(NodeId peer, Link link) {
-    if (!link.probed.isFrom(now() - PROBE_NANOS)) {
-      link.probed.set(now());
-      context.effects().sendNow(peer, new Probe(now()));
+    long now = now(); // read once: an echo with a later time than the last probe is ignored
+    if (!link.probed.isFrom(now - PROBE_NANOS)) {
+      link.probed.set(now);
+      context.effects().sendNow(peer, new Probe(now));
     }
   }
 
