@@ -24,6 +24,7 @@ import io.synod.runtime.Synod;
 import io.synod.runtime.config.CompositionProperties;
 import io.synod.runtime.config.ConfigurationInputs;
 import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.config.cost.CommandCosts;
 import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.oracle.Observer;
 import io.synod.testkit.simulator.FaultKind;
@@ -153,6 +154,11 @@ class ExplanationTest {
 
   private static CompositionProperties explained(
       String variant, int nodes, Map<String, String> more) throws Exception {
+    return CompositionProperties.of(config(variant, nodes, more));
+  }
+
+  private static NodeConfig config(String variant, int nodes, Map<String, String> more)
+      throws Exception {
     StringBuilder members = new StringBuilder();
     for (int i = 1; i <= nodes; i++) {
       members.append(i == 1 ? "" : ",").append("n").append(i).append("@h").append(i).append(":1")
@@ -167,8 +173,7 @@ class ExplanationTest {
       keys.put("synod.master.servers", "m1:1");
     }
     keys.putAll(more);
-    return CompositionProperties.of(
-        NodeConfig.resolve(Synod.catalog(), ConfigurationInputs.of(keys)));
+    return NodeConfig.resolve(Synod.catalog(), ConfigurationInputs.of(keys));
   }
 
   @ParameterizedTest
@@ -180,7 +185,7 @@ class ExplanationTest {
         .faults(EnumSet.noneOf(FaultKind.class)).load(1, 100).observe(costs).run();
     assertThat(report.firstViolation()).isEmpty();
     assertThat(costs.instances).as("commands, one after the other").isGreaterThan(150);
-    CompositionProperties properties = explained(variant, 3);
+    CommandCosts properties = CommandCosts.of(config(variant, 3, Map.of()));
     assertThat(costs.perCommand(costs.messages)).as("messages to and from one follower, in turn")
         .isCloseTo(properties.messageDelays(), within(0.25));
     assertThat(costs.perCommand(costs.forces)).as("forced logs of one acceptor, in turn")
@@ -202,7 +207,7 @@ class ExplanationTest {
         .faults(EnumSet.noneOf(FaultKind.class)).load(1, 100).observe(seen).run();
     assertThat(report.firstViolation()).isEmpty();
     assertThat(seen.instances).isGreaterThan(150);
-    CompositionProperties properties = explained(variant, 5, Map.of("synod.votes.to", learn));
+    CommandCosts properties = CommandCosts.of(config(variant, 5, Map.of("synod.votes.to", learn)));
     int read = variant.equals("classic") ? 2 : 0;
     assertThat(read + (double) seen.delays / seen.learned).as("until the others have it")
         .isCloseTo(properties.learnDelays(),

@@ -11,6 +11,7 @@ import io.synod.runtime.config.CompositionProperties;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.PassiveMembers;
+import io.synod.runtime.config.cost.CommandCosts;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.FailureTable;
@@ -107,8 +108,9 @@ public final class ExplainCommand implements Callable<Integer> {
 
   private void print(NodeConfig config, CompositionProperties properties, QuorumCapacity capacity) {
     PrintWriter out = spec.commandLine().getOut();
+    CommandCosts costs = CommandCosts.of(config);
     if (json) {
-      line(config, properties).put("load", capacity.json()).print(out);
+      line(config, properties, costs).put("load", capacity.json()).print(out);
       return;
     }
     tree(config, out);
@@ -124,13 +126,13 @@ public final class ExplainCommand implements Callable<Integer> {
     table.row("consensus mode", properties.mode().map(ConsensusMode::label).orElse(null));
     table.row("failures tolerated", properties.tolerates());
     table.row("a smallest failure that stops progress", names(properties.smallestLoss()));
-    table.row("message delays until decided", properties.messageDelays());
-    table.row("message delays until all members know it", properties.learnDelays());
-    table.row("messages between nodes", properties.messages());
-    if (properties.accesses() > 0) {
-      table.row("accesses to passive acceptors", properties.accesses());
+    table.row("message delays until decided", costs.messageDelays());
+    table.row("message delays until all members know it", costs.learnDelays());
+    table.row("messages between nodes", costs.messages());
+    if (costs.accesses() > 0) {
+      table.row("accesses to passive acceptors", costs.accesses());
     }
-    table.row("forced logs one after the other", properties.forcedLogs());
+    table.row("forced logs one after the other", costs.forcedLogs());
     properties.reads().forEach((mode, cost) -> table.row("read " + mode, cost));
     table.print(out);
     out.println();
@@ -175,7 +177,8 @@ public final class ExplainCommand implements Callable<Integer> {
     return text.toString();
   }
 
-  private static JsonLine line(NodeConfig config, CompositionProperties properties) {
+  private static JsonLine line(
+      NodeConfig config, CompositionProperties properties, CommandCosts costs) {
     Map<String, String> modules = new LinkedHashMap<>();
     config.modules().forEach((slot, plugin) -> modules.put(slot.key(), plugin.name()));
     return new JsonLine()
@@ -187,11 +190,11 @@ public final class ExplainCommand implements Callable<Integer> {
         .put("mode", properties.mode().map(ConsensusMode::label).orElse(null))
         .put("tolerates", properties.tolerates())
         .put("smallestLoss", properties.smallestLoss().stream().map(NodeId::name).toList())
-        .put("messageDelays", properties.messageDelays())
-        .put("learnDelays", properties.learnDelays())
-        .put("messages", properties.messages())
-        .put("accesses", properties.accesses())
-        .put("forcedLogs", properties.forcedLogs())
+        .put("messageDelays", costs.messageDelays())
+        .put("learnDelays", costs.learnDelays())
+        .put("messages", costs.messages())
+        .put("accesses", costs.accesses())
+        .put("forcedLogs", costs.forcedLogs())
         .put("reads", withOldName(properties.reads()))
         .put("assumptions", properties.assumptions())
         .put("failures", failures(config));

@@ -2,7 +2,9 @@ package io.synod.tools.compare;
 
 import io.synod.node.variant.VariantText;
 import io.synod.runtime.config.CompositionProperties;
+import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.Variant;
+import io.synod.runtime.config.cost.CommandCosts;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.JsonLine;
@@ -67,13 +69,13 @@ public final class CompareCommand implements Tool {
       throw CommandFailedException.usage("expected --nodes from 3 to " + MAX_NODES
           + " and --seconds from 1 to " + MAX_SECONDS);
     }
-    Map<String, CompositionProperties> costs = new LinkedHashMap<>();
+    Map<String, NodeConfig> configs = new LinkedHashMap<>();
     for (String name : VariantText.list(String.join(",", variants))) {
       Variant variant = OptionValues.variant(name);
-      costs.put(variant.name(), costs(variant));
+      configs.put(variant.name(), config(variant));
     }
     NodeLogs.errorsOnly();
-    VariantReport report = new VariantReport(measure(costs));
+    VariantReport report = new VariantReport(measure(configs));
     report.draw(plot);
     PrintWriter out = spec.commandLine().getOut();
     if (json) {
@@ -88,25 +90,24 @@ public final class CompareCommand implements Tool {
     return ExitCodes.DONE;
   }
 
-  private CompositionProperties costs(Variant variant) {
+  private NodeConfig config(Variant variant) {
     if (variant.keepsRegisters()) {
       throw CommandFailedException.usage("--variant " + variant.name() + ": it has registers"
           + " instead of a log, and cannot be compared with the others; see docs/variants.md#abd");
     }
-    return CompositionProperties.of(
-        ConfigurationLoader.checked(variant, nodes, Map.of(), spec.commandLine().getErr()));
+    return ConfigurationLoader.checked(variant, nodes, Map.of(), spec.commandLine().getErr());
   }
 
-  private List<VariantResult> measure(Map<String, CompositionProperties> costs)
+  private List<VariantResult> measure(Map<String, NodeConfig> configs)
       throws IOException, InterruptedException {
     Path directory = Directories.temporary("synod-compare-");
     try (Progress progress = Progress.onTerminal(json)) {
       progress.show("warming up");
-      try (VariantTrial first = trial(costs.keySet().iterator().next(), directory)) {
+      try (VariantTrial first = trial(configs.keySet().iterator().next(), directory)) {
         first.throughput(seconds);
       }
       List<VariantResult> results = new ArrayList<>();
-      for (Map.Entry<String, CompositionProperties> each : costs.entrySet()) {
+      for (Map.Entry<String, NodeConfig> each : configs.entrySet()) {
         progress.show("measuring " + each.getKey());
         results.add(measure(each.getKey(), each.getValue(), directory));
       }
@@ -117,7 +118,7 @@ public final class CompareCommand implements Tool {
   }
 
   /** Each failure happens in a new cluster, because some variants tolerate only one. */
-  private VariantResult measure(String variant, CompositionProperties costs, Path directory)
+  private VariantResult measure(String variant, NodeConfig config, Path directory)
       throws IOException, InterruptedException {
     double latency;
     double throughput;
@@ -129,7 +130,8 @@ public final class CompareCommand implements Tool {
     }
     try (VariantTrial trial = trial(variant, directory)) {
       return new VariantResult(
-          variant, costs, throughput, latency, followerPause, trial.pauseMillis(true));
+          variant, CommandCosts.of(config), CompositionProperties.of(config).tolerates(),
+          throughput, latency, followerPause, trial.pauseMillis(true));
     }
   }
 

@@ -22,7 +22,7 @@ record VariantReport(List<VariantResult> results) {
       int accesses = result.costs().accesses();
       table.row(result.variant(), result.costs().messageDelays(), result.costs().forcedLogs(),
           result.costs().messages() + (accesses == 0 ? "" : " + " + accesses + " to disks"),
-          result.costs().tolerates(), Numbers.whole(result.throughput()),
+          result.tolerates(), Numbers.whole(result.throughput()),
           String.format(Locale.ROOT, "%.2f", result.p50Micros() / 1_000),
           result.followerPauseMillis() + " ms", result.leaderPauseMillis() + " ms");
     }
@@ -35,7 +35,7 @@ record VariantReport(List<VariantResult> results) {
         panel("Disk syncs one after the other", result -> result.costs().forcedLogs()),
         panel("Messages and accesses to disks",
             result -> result.costs().messages() + result.costs().accesses()),
-        panel("Tolerated failures", result -> result.costs().tolerates()),
+        panel("Tolerated failures", VariantResult::tolerates),
         panel("Commands per second", VariantResult::throughput),
         panel("Latency of one client (ms)", result -> result.p50Micros() / 1_000),
         panel("Pause when a member fails (ms)", VariantResult::followerPauseMillis),

@@ -1,6 +1,6 @@
 package io.synod.tools.compare;
 
-import io.synod.runtime.config.CompositionProperties;
+import io.synod.runtime.config.cost.CommandCosts;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -15,7 +15,7 @@ import java.util.Map;
  * @param leaderPauseMillis the same for the leader
  */
 record VariantResult(
-    String variant, CompositionProperties costs, double throughput, double p50Micros,
+    String variant, CommandCosts costs, int tolerates, double throughput, double p50Micros,
     long followerPauseMillis, long leaderPauseMillis) {
   Map<String, Object> fields() {
     Map<String, Object> fields = new LinkedHashMap<>();
@@ -24,7 +24,7 @@ record VariantResult(
     fields.put("forcedLogs", costs.forcedLogs());
     fields.put("messages", costs.messages());
     fields.put("accesses", costs.accesses());
-    fields.put("tolerates", costs.tolerates());
+    fields.put("tolerates", tolerates);
     fields.put("throughput", Math.round(throughput));
     fields.put("p50Micros", Math.round(p50Micros));
     fields.put("followerPauseMillis", followerPauseMillis);

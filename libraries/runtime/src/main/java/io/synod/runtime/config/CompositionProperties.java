@@ -1,13 +1,10 @@
 package io.synod.runtime.config;
 
-import io.synod.api.model.Configuration;
 import io.synod.api.model.ConsensusMode;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
-import io.synod.api.model.Role;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Quorums;
-import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Slot;
 import io.synod.election.lease.LeaseElectionPlugin;
 import io.synod.quorum.DisklessPlugin;
@@ -16,7 +13,6 @@ import io.synod.quorum.ToleratedFailures;
 import io.synod.reconfig.change.ChangeSettings;
 import io.synod.reconfig.master.MasterSettings;
 import io.synod.register.readlease.LeaseSettings;
-import io.synod.retransmission.VoteDelivery;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,26 +22,18 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What a configuration costs and tolerates while there is one leader and no failure. Complete for
- * the built-in plugins; for other plugins it uses only what their interfaces tell.
+ * What a configuration tolerates and assumes. Complete for the built-in plugins; for other plugins
+ * it uses only what their interfaces tell.
  *
  * @param mode the consensus mode of the first configuration; a change of members can replace it
  * @param tolerates any set of this many members may fail
  * @param smallestLoss a smallest set of members whose failure stops progress
- * @param messageDelays from a command at the leader until the leader has decided it
- * @param learnDelays until all members have decided it, by counting votes or because the leader
- *     tells them
- * @param messages between nodes for one command that is alone in its messages
- * @param accesses to passive acceptors (disks, databases) for one command
- * @param forcedLogs forced writes that follow each other before a decision; all acceptors force at
- *     once
  * @param assumptions what must hold, each with what depends on it
  * @param reads the cost of a read in each mode
  */
 public record CompositionProperties(
     List<NodeId> acceptors, Optional<ConsensusMode> mode, int tolerates,
-    List<NodeId> smallestLoss, int messageDelays, int learnDelays, int messages, int accesses,
-    int forcedLogs, List<String> assumptions, Map<String, String> reads) {
+    List<NodeId> smallestLoss, List<String> assumptions, Map<String, String> reads) {
   public CompositionProperties {
     acceptors = List.copyOf(acceptors);
     smallestLoss = List.copyOf(smallestLoss);
@@ -76,16 +64,9 @@ public record CompositionProperties(
     List<NodeId> loss = tolerance(config).smallestLoss(config.initialConfiguration(), quorums);
     boolean stable = config.module(Slot.REGISTER, Plugins.Register.class).stable()
         && config.module(Slot.STORAGE, Plugins.StoragePlugin.class).durable();
-    Optional<ConsensusMode> mode = config.initialConfiguration().mode();
-    int rounds = mode.equals(Optional.of(ConsensusMode.CLASSIC)) ? 2 : 1;
-    int delivery = flag(config, "synod.broadcast.forced-delivery") && stable ? 1 : 0;
     return new CompositionProperties(
-        quorums.acceptors(), mode, loss.size() - 1, loss, 2 * rounds,
-        2 * rounds
-            + (nonVoters(config.initialConfiguration()) > 0 ? 3 : countedByAll(config) ? 0 : 1),
-        messages(config, rounds == 1), rounds * busyPassive(config.initialConfiguration()),
-        (stable ? rounds : 0) + delivery, assumptions(config, quorums, stable),
-        reads(config));
+        quorums.acceptors(), config.initialConfiguration().mode(), loss.size() - 1, loss,
+        assumptions(config, quorums, stable), reads(config));
   }
 
   private static Tolerance tolerance(NodeConfig config) {
@@ -106,53 +87,9 @@ public record CompositionProperties(
         && quorums(config).isWriteQuorum(granting);
   }
 
-  private static boolean countedByAll(NodeConfig config) {
-    return config.get(VoteDelivery.LEARN).equals(VoteDelivery.ALL);
-  }
-
-  /**
-   * The leader exchanges two messages with each other acceptor that is a process and no auxiliary
-   * (2a and 2b), or four in the mode classic (1a, 1b, 1c with the value, and its acknowledgement).
-   * With {@code synod.votes.to = all} each acceptor also sends its vote to all others. The leader
-   * sends the decision to all processes except auxiliaries. Learners without a vote do not have the
-   * value yet and ask for it.
-   */
-  private static int messages(NodeConfig config, boolean fast) {
-    Configuration initial = config.initialConfiguration();
-    int otherLearners = initial.learners().size() - 1;
-    int voters = (int) initial.members().stream()
-        .filter(member -> member.role() == Role.ACCEPTOR).count();
-    int others = Math.max(0, voters - 1);
-    int toAll = countedByAll(config) ? others * others : 0;
-    return (fast ? 2 : 4) * others + toAll + otherLearners + 2 * nonVoters(initial);
-  }
-
-  /** The number of passive acceptors that take part in every command. */
-  private static int busyPassive(Configuration initial) {
-    return (int) initial.passive().stream()
-        .filter(member -> member.role() == Role.PASSIVE).count();
-  }
-
-  /** The number of learners without a vote, not counting the leader. */
-  private static int nonVoters(Configuration initial) {
-    int learn = (int) initial.learners().stream()
-        .filter(id -> !initial.acceptors().contains(id)).count();
-    boolean leads = initial.acceptors().size() == initial.passive().size();
-    return leads ? learn - 1 : learn;
-  }
-
   private static Optional<NodeId> leader(NodeConfig config) {
     return config.module(Slot.ELECTION, Plugins.Election.class)
         .fixedLeader(config.settings());
-  }
-
-  private static boolean flag(NodeConfig config, String key) {
-    for (Setting<?> setting : config.modules().get(Slot.BROADCAST).settings()) {
-      if (setting.key().equals(key)) {
-        return Boolean.TRUE.equals(config.get(setting));
-      }
-    }
-    return false;
   }
 
   private static List<String> assumptions(
