@@ -127,7 +127,7 @@ Learnable(b) ==
 NewestActive == Max({master.complete, LatestDecided(Log) - 1} \cup {c.era : c \in {d \in phase1c : PrefixDurable(d)}})
 
 -----------------------------------------------------------------------------
-(* A new leader: Phase1, SafeValues, ConfigurationsToRead, Proposer.openWhenLearned. *)
+(* A new leader: Phase1, SafeValues, ConfigurationsToRead, AbstractConsensus.openWhenLearned. *)
 
 HighestVote(read, i) ==
   LET votes == {p.votes[i] : p \in read}

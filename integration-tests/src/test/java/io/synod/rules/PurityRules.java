@@ -269,7 +269,7 @@ final class PurityRules {
   }
 
   private static Stream<String> pure() {
-    return LayerRules.LAYERS.keySet().stream();
+    return Stream.concat(LayerRules.LAYERS.keySet().stream(), Stream.of("api.consensus"));
   }
 
   private String[] packages(Stream<String> modules) {

@@ -19,6 +19,10 @@ import java.util.function.Consumer;
  * log at once, over a set of acceptors and a quorum system. The proposer calls it. One ballot at a
  * time: starting a higher one ends everything that waits for the lower one. Loop thread only.
  *
+ * <p>A register chooses which acceptors it asks, and when, as long as an operation ends whenever a
+ * quorum answers. An answer counts only if its store {@linkplain Configuration#votes votes}. Each
+ * acceptor except the auxiliaries needs the 1c in the end, because a new store votes only then.
+ *
  * <p>A later read may still find the value of a write that aborted: {@code write} is not atomic.
  */
 public interface RoundBasedRegister {
@@ -44,8 +48,8 @@ public interface RoundBasedRegister {
   /**
    * Phase 1c: tells the acceptors which values are safe; these count as written. Later writes
    * belong to this ballot and start right after them. If the ballot directly follows the current
-   * one of the same leader, nothing more is written in the current one, but votes in it still
-   * count.
+   * one of the same leader, nothing more is written in the current one, but votes in it may still
+   * be reported.
    *
    * @param opens whether the era of the 1c is not known to be active yet
    * @param confirmedByWriteQuorum whether a later leader may read this ballot and then continue in
@@ -58,8 +62,8 @@ public interface RoundBasedRegister {
   void write(InstanceId instance, Value value);
 
   /**
-   * Everything ≤ {@code upTo} is decided: the next message reports that, and the values are no
-   * longer kept.
+   * Everything ≤ {@code upTo} is decided: the next 2a may report that, and the values need not be
+   * kept.
    */
   void decided(InstanceId upTo);
 
@@ -131,8 +135,9 @@ public interface RoundBasedRegister {
   void onReply(NodeId from, Reply reply);
 
   /**
-   * Sends the writes of this turn; returns true if there were any, as they also carry the
-   * decisions.
+   * Sends the writes of this turn; returns true if they carry the decisions. After false, the layers
+   * above report the decisions themselves. So a register that leaves out acceptors should return
+   * false: otherwise these learn only at the next report of progress.
    */
   boolean flush();
 

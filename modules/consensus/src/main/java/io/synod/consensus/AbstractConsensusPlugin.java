@@ -24,8 +24,6 @@ public abstract class AbstractConsensusPlugin implements Plugins.Consensus {
   @Override
   public final RoundBasedConsensus create(
       NodeContext context, RoundBasedRegister register, ConfigurationSource configurations) {
-    return new Proposer(
-        new BallotGenerator(context.self(), context.incarnation(), configurations), register,
-        configurations, mode);
+    return new Proposer(context.self(), context.incarnation(), register, configurations, mode);
   }
 }

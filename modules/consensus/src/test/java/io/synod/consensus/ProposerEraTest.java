@@ -59,8 +59,7 @@ class ProposerEraTest {
   }
 
   private Proposer proposer(ConfigurationSource asked, ConsensusMode mode) {
-    BallotGenerator ballots = new BallotGenerator(N1, new Incarnation(1), configurations);
-    Proposer proposer = new Proposer(ballots, register, asked, mode);
+    Proposer proposer = new Proposer(N1, new Incarnation(1), register, asked, mode);
     listener.connect(register, proposer);
     return proposer;
   }

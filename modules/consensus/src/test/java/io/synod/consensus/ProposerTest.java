@@ -37,8 +37,7 @@ class ProposerTest {
   private final RecordingListener listener = new RecordingListener(events, configurations);
 
   private Proposer proposer(ConsensusMode mode) {
-    BallotGenerator ballots = new BallotGenerator(N1, new Incarnation(1), configurations);
-    Proposer proposer = new Proposer(ballots, register, configurations, mode);
+    Proposer proposer = new Proposer(N1, new Incarnation(1), register, configurations, mode);
     listener.connect(register, proposer);
     return proposer;
   }

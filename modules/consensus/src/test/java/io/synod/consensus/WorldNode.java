@@ -53,7 +53,7 @@ final class WorldNode implements Effects {
     this.configurations = layers.authority().apply(context);
     this.acceptor = new PaxosAcceptor(context, configurations, layers.kind());
     this.register = new QuorumRegister(context, layers.quorums());
-    this.proposer = new Proposer(new BallotGenerator(id, store, configurations), register,
+    this.proposer = new Proposer(id, store, register,
         configurations, mode);
     acceptor.confirmFirstStore(firstStore);
     register.onEvent(events.to(proposer::handle));

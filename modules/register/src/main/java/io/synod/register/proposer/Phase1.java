@@ -7,13 +7,10 @@ import io.synod.api.message.RegisterMessage.Prepare;
 import io.synod.api.message.RegisterMessage.Promise;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
-import io.synod.api.model.Era;
 import io.synod.api.model.Incarnation;
-import io.synod.api.model.InstanceId;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
-import io.synod.api.model.Vote;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.register.Phase1Outcome;
 import io.synod.retransmission.AskedPeers;
@@ -24,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
@@ -201,26 +197,8 @@ final class Phase1 {
   }
 
   private Phase1Outcome.Committed merge() {
-    InstanceId firstVote = InstanceId.FIRST;
-    InstanceId decidedBelow = InstanceId.FIRST;
-    Era active = Era.ZERO;
-    Era adopted = Era.ZERO;
-    Optional<NodeId> holder = Optional.empty();
-    Map<Era, Configuration> configurations = new TreeMap<>();
-    for (Map.Entry<Store, Promise> entry : promises.entrySet()) {
-      Promise p = entry.getValue();
-      if (firstVote.before(p.firstVote())) {
-        firstVote = p.firstVote();
-        holder = Optional.of(entry.getKey().id()).filter(this::serves);
-      }
-      decidedBelow = InstanceId.max(decidedBelow, p.decidedBelow());
-      active = Era.max(active, p.active());
-      adopted = Era.max(adopted, p.adopted());
-      configurations.putAll(p.configurations());
-    }
-    return new Phase1Outcome.Committed(
-        ballot(), firstVote, holder, decidedBelow, active, adopted, configurations,
-        highestVotes(firstVote));
+    return Phase1Outcome.Committed.of(
+        ballot(), promises, store -> Optional.of(store.id()).filter(this::serves));
   }
 
   /**
@@ -230,17 +208,5 @@ final class Phase1 {
   private boolean serves(NodeId id) {
     return parts.stream()
         .allMatch(part -> part.configuration().member(id).map(Member::isProcess).orElse(true));
-  }
-
-  private List<Vote> highestVotes(InstanceId firstVote) {
-    TreeMap<Long, Vote> highest = new TreeMap<>();
-    for (Promise p : promises.values()) {
-      for (Vote vote : p.votes()) {
-        if (!vote.instance().before(firstVote)) {
-          highest.merge(vote.instance().number(), vote, Vote::higher);
-        }
-      }
-    }
-    return new ArrayList<>(highest.values());
   }
 }

@@ -1,4 +1,8 @@
-/** What a command costs under a checked configuration. Uses the package {@code config}. */
+/**
+ * What commands and reads cost under a checked configuration.
+ *
+ * <p>May use {@code config} and the algorithms. Never threads, sockets or files.
+ */
 @Internal
 package io.synod.runtime.config.cost;
 

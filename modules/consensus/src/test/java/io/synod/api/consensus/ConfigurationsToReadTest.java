@@ -1,7 +1,8 @@
-package io.synod.consensus;
+package io.synod.api.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.api.consensus.ConfigurationsToRead.NextConfiguration;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
@@ -12,7 +13,6 @@ import io.synod.api.model.Value;
 import io.synod.api.model.Vote;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.register.Phase1Outcome;
-import io.synod.consensus.ConfigurationsToRead.NextConfiguration;
 import io.synod.reconfig.AbstractConfigurationSource;
 import java.util.List;
 import java.util.Map;

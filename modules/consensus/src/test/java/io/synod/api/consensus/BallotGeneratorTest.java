@@ -1,17 +1,18 @@
-package io.synod.consensus;
+package io.synod.api.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
-import io.synod.api.model.ConsensusMode;
 import io.synod.api.model.Era;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
+import io.synod.api.model.Value;
 import io.synod.api.reconfig.ConfigurationSource;
+import io.synod.reconfig.AbstractConfigurationSource;
 import java.net.URI;
 import java.util.HashSet;
 import java.util.List;
@@ -28,8 +29,12 @@ class BallotGeneratorTest {
   private static final Incarnation SECOND = new Incarnation(2);
   private static final Incarnation THIRD = new Incarnation(3);
 
-  private final ConfigurationSource configurations =
-      new World(ConsensusMode.FAST, INITIAL).node(N1).configurations();
+  private final ConfigurationSource configurations = new AbstractConfigurationSource(INITIAL) {
+    @Override
+    public boolean decided(Value value) {
+      return false;
+    }
+  };
 
   private static Ballot of(long n, NodeId proposer) {
     return new Ballot(n, proposer, 0);

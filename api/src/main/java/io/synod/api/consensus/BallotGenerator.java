@@ -1,4 +1,4 @@
-package io.synod.consensus;
+package io.synod.api.consensus;
 
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Incarnation;
