@@ -118,7 +118,7 @@ class SabotageTest {
       single-collect                9 CLIENT
       writers-never-help            1 LIVENESS
       time-by-wall-clock            4 CLIENT    clock-set
-      time-stands-still             3 CLIENT
+      time-stands-still             1 CLIENT
       witness-unread                2 CONSENSUS
       files-too-late                1 CONSENSUS
       files-not-forced              1 CONSENSUS
@@ -173,7 +173,8 @@ class SabotageTest {
       } else if (Set.of(
           "ReplicaDeterminism", "ExactlyOnce", "RejectedNotDone", "Linearizability", "Durability",
           "StateByInstance", "SnapshotEquivalence", "SameResult", "SequentialModel",
-          "DeadlinesKept", "SkippedHasNoEffect", "LogFollowed").contains(property)) {
+          "DeadlinesKept", "DeadlinesPrompt", "SkippedHasNoEffect", "LogFollowed")
+          .contains(property)) {
         return CLIENT;
       } else if (Set.of(
           "AllConfigurationsRead", "BallotClosedBeforeNext", "DecidedBelowFromPhase1c",

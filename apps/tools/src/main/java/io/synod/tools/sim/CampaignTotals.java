@@ -2,6 +2,7 @@ package io.synod.tools.sim;
 
 import io.synod.server.cli.JsonLine;
 import io.synod.server.cli.Table;
+import io.synod.testkit.oracle.Aspect;
 import io.synod.testkit.oracle.Exemption;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.MissedFaults;
@@ -11,6 +12,7 @@ import io.synod.tools.mix.Meetings;
 import io.synod.tools.mix.Mixture;
 import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -66,9 +68,14 @@ final class CampaignTotals {
       fields.put("variant", report.variant());
       fields.put("seed", report.seed());
       fields.put("property", report.property());
+      fields.put("aspect", aspect(report));
       meetings.ifPresent(any -> fields.put("features", new Mixture(report.seed()).toString()));
       failing.add(fields);
     }
+  }
+
+  private static String aspect(SimulationReport failed) {
+    return failed.firstViolation().orElseThrow().aspect().label();
   }
 
   /** Sets the duration of the whole campaign, on any number of cores. */
@@ -97,8 +104,9 @@ final class CampaignTotals {
   /** Prints every failing seed if there are several; the first one is described elsewhere. */
   void printFailing(PrintWriter out) {
     if (failing.size() > 1) {
-      Table table = new Table("variant", "seed", "property");
-      failing.forEach(one -> table.row(one.get("variant"), one.get("seed"), one.get("property")));
+      Table table = new Table("variant", "seed", "property", "aspect");
+      failing.forEach(one ->
+          table.row(one.get("variant"), one.get("seed"), one.get("property"), one.get("aspect")));
       table.print(out);
       out.println();
       causes.print(out);
@@ -164,6 +172,7 @@ final class CampaignTotals {
     JsonLine line = new JsonLine()
         .put("seeds", all.seeds)
         .put("violations", all.violations)
+        .put("violationsOf", all.aspects())
         .put("notFullyChecked", all.notFullyChecked)
         .put("faults", fields(all.faults))
         .put("impossibleFaults", missed.impossible())
@@ -171,6 +180,7 @@ final class CampaignTotals {
         .put("firstFailingSeed", failing == null ? null : failing.seed())
         .put("firstFailingVariant", failing == null ? null : failing.variant())
         .put("property", failing == null ? null : failing.property())
+        .put("aspect", failing == null ? null : aspect(failing))
         .put("failing", this.failing)
         .put("causes", causes.fields())
         .put("simulatedSeconds", all.simulatedSeconds)
@@ -226,6 +236,7 @@ final class CampaignTotals {
         tallies(Stream.of(FaultKind.values()).map(FaultKind::label));
     private final Map<String, Tally> exemptions =
         tallies(Stream.of(Exemption.values()).map(Exemption::label));
+    private final Map<Aspect, Long> violated = new EnumMap<>(Aspect.class);
     private long seeds;
     private long notFullyChecked;
     private long violations;
@@ -246,6 +257,8 @@ final class CampaignTotals {
       report.counts().forEach((kind, count) -> faults.get(kind.label()).add(count));
       report.exemptions().forEach((name, count) -> exemptions.get(name).add(count));
       violations += report.firstViolation().isPresent() ? 1 : 0;
+      report.checked().forEach(aspect ->
+          violated.merge(aspect, report.violationsOf(aspect).isEmpty() ? 0L : 1L, Long::sum));
       commands += report.commands();
       crashes += report.crashes();
       partitions += report.partitions();
@@ -255,6 +268,13 @@ final class CampaignTotals {
       simulatedSeconds += report.simulatedSeconds();
       cpuSeconds += run.cpuSeconds();
       traceHash += report.traceHash();
+    }
+
+    /** The runs that have violated each aspect; null for one that is not checked. */
+    Map<String, Long> aspects() {
+      Map<String, Long> runs = new LinkedHashMap<>();
+      Stream.of(Aspect.values()).forEach(aspect -> runs.put(aspect.label(), violated.get(aspect)));
+      return runs;
     }
 
     String hash() {
@@ -277,6 +297,8 @@ final class CampaignTotals {
       Map<String, Object> counts = new LinkedHashMap<>();
       counts.put("seeds", seeds);
       counts.put("violations", violations);
+      aspects().forEach((aspect, runs) ->
+          counts.put("violations of " + aspect, runs == null ? "not checked" : runs));
       counts.put("not fully checked", notFullyChecked);
       counts.put("simulated seconds", Math.round(simulatedSeconds));
       counts.put("commands", commands);

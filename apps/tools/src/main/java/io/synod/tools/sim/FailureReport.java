@@ -2,6 +2,7 @@ package io.synod.tools.sim;
 
 import io.synod.node.variant.VariantText;
 import io.synod.server.cli.Progress;
+import io.synod.testkit.oracle.Aspect;
 import io.synod.testkit.shrink.Shrinker;
 import io.synod.testkit.shrink.Shrunk;
 import io.synod.testkit.simulator.Scenario;
@@ -47,6 +48,10 @@ record FailureReport(SimulationReport report, String replay, Shrunk shrunk, Stri
   void print(PrintWriter out) {
     out.println(report);
     out.println("replay: " + replay);
+    Aspect aspect = report.firstViolation().orElseThrow().aspect();
+    out.println("this concerns " + aspect.label() + (aspect != Aspect.COST ? ""
+        : ": if your module is meant to have other traffic or timing, add --check "
+            + CheckOptions.WITHOUT_COST));
     if (shrunk != null) {
       out.println();
       out.println("smallest failing run among " + (shrunk.runs() + 1) + " runs"

@@ -89,6 +89,9 @@ public final class SimCommand implements Tool {
   @Mixin
   private MixOptions mix;
 
+  @Mixin
+  private CheckOptions check;
+
   @Option(names = "--shrink-runs", paramLabel = "N", defaultValue = "300",
       description = "how many runs may be used to find a smaller failing run; 0: do not search"
           + " (default: 300)")
@@ -139,7 +142,7 @@ public final class SimCommand implements Tool {
     if ("all".equals(sabotage)) {
       warnOfUnused("--sabotage all", Set.of("--trace", "--diagram", "--from", "--to", "--group",
           "--keep-going", "--shrink-runs", "--growth")::contains);
-      return new MutantTable(mutants, this::runsWith, range, json)
+      return new MutantTable(mutants, rule -> check.applied(runsWith(rule)), range, json)
           .hunt(spec.commandLine().getOut());
     } else if (hosts.wantsGrowth()) {
       warnOfUnused("--growth", Predicate.not(
@@ -200,10 +203,11 @@ public final class SimCommand implements Tool {
   /** For each variant, the run of each seed. */
   private List<LongFunction<Simulation>> runs() {
     if (!mix.given()) {
-      return simulations().stream().<LongFunction<Simulation>>map(run -> run::seed).toList();
+      return simulations().stream().map(run -> check.applied(run::seed)).toList();
     }
-    return List.of(sabotage == null ? mix.simulations(scenario, Flaw.NONE, hosts.log())
-        : runsWith(OptionValues.parse("--sabotage", sabotage, BankMutants::named)));
+    return List.of(check.applied(sabotage == null
+        ? mix.simulations(scenario, Flaw.NONE, hosts.log())
+        : runsWith(OptionValues.parse("--sabotage", sabotage, BankMutants::named))));
   }
 
   private LongFunction<Simulation> runsWith(Mutant rule) {
@@ -307,7 +311,7 @@ public final class SimCommand implements Tool {
   private String replay(SimulationReport report, Scenario size) {
     return "synod sim "
         + (mix.given() ? "--mix" : "--variant " + FailureReport.word(report.variant()))
-        + " --seed " + report.seed() + configuration.replay()
+        + " --seed " + report.seed() + configuration.replay() + check.replay()
         + (election == null ? "" : " --election " + election)
         + (reconfigure ? " --reconfigure" : "") + (changeVariant ? " --change-variant" : "")
         + (stateOnDisk ? " --state-on-disk" : "") + (operator ? " --operator" : "")

@@ -16,6 +16,11 @@ public abstract class Oracle implements Observer {
     reporter.violated(getClass().getSimpleName(), first, second);
   }
 
+  /** The same for a part of the property that has another {@link Aspect}, and so its own name. */
+  protected final void violated(String part, String first, String second) {
+    reporter.violated(part, first, second);
+  }
+
   /** Reports that the property is not checked this time. */
   protected final void exempted(Exemption exemption) {
     reporter.exempted(exemption);

@@ -11,6 +11,11 @@ import io.synod.api.MayGrow;
  */
 @MayGrow
 public record Violation(String property, String first, String second, long atNanos) {
+  /** Whether the property concerns safety, progress or cost. */
+  public Aspect aspect() {
+    return Aspect.of(property);
+  }
+
   @Override
   public String toString() {
     return property + " violated at " + atNanos / 1_000_000 + " ms: " + first + "; but " + second;

@@ -14,8 +14,8 @@
  * simulator.
  */
 @Internal(except = {
-    Command.class, LayerEvent.class, NodeRun.class, Observer.class, ReplicaState.class,
-    Violation.class
+    Aspect.class, Command.class, LayerEvent.class, NodeRun.class, Observer.class,
+    ReplicaState.class, Violation.class
 })
 package io.synod.testkit.oracle;
 

@@ -11,6 +11,7 @@ import io.synod.runtime.injection.ApplicationBindings;
 import io.synod.security.SafeLog;
 import io.synod.testkit.diagram.Diagram;
 import io.synod.testkit.diagram.DiagramRange;
+import io.synod.testkit.oracle.Aspect;
 import io.synod.testkit.oracle.Violation;
 import io.synod.testkit.simulator.machine.Application;
 import io.synod.testkit.simulator.machine.SnapshotBytes;
@@ -183,6 +184,11 @@ public final class SimulatedCluster<M extends StateMachine> {
     return option(simulation -> simulation.load(clients, thinkMillis));
   }
 
+  /** Whether cost is checked besides safety and progress; see {@link Simulation#checkCost}. */
+  public SimulatedCluster<M> checkCost(boolean cost) {
+    return option(simulation -> simulation.checkCost(cost));
+  }
+
   private SimulatedCluster<M> option(Function<Simulation, Simulation> one) {
     // This call only checks the value, so that a wrong one is refused immediately.
     Objects.requireNonNull(one.apply(Simulation.of(new Variants().multiPaxos())));
@@ -233,11 +239,17 @@ public final class SimulatedCluster<M extends StateMachine> {
       SimulationReport report = run(seed);
       if (report.firstViolation().isPresent()) {
         throw new AssertionError(message(report, report.firstViolation().get())
+            + System.lineSeparator() + aspect(report.firstViolation().get().aspect())
             + System.lineSeparator() + draw(report));
       }
       missed.add(report.variant(), report);
     }
     missed.warnings().forEach(LOG::warn);
+  }
+
+  private static String aspect(Aspect aspect) {
+    return "this concerns " + aspect.label() + (aspect != Aspect.COST ? ""
+        : ": if your module is meant to have other traffic or timing, call checkCost(false)");
   }
 
   /** Repeats the run to draw it, as a page in the directory of the build if there is one. */

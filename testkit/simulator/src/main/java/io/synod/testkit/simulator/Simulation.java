@@ -2,6 +2,7 @@ package io.synod.testkit.simulator;
 
 import io.synod.api.transport.MessageCodec;
 import io.synod.election.lease.LeaseElectionPlugin;
+import io.synod.testkit.oracle.Aspect;
 import io.synod.testkit.oracle.Observer;
 import io.synod.testkit.simulator.host.HostCluster;
 import io.synod.testkit.simulator.host.HostOptions;
@@ -155,6 +156,15 @@ public final class Simulation {
    */
   public Simulation changeMessages(Map<Long, MessageChange> changes) {
     return with(o -> o.messages = Map.copyOf(changes));
+  }
+
+  /**
+   * Whether the run also checks {@link Aspect#COST}, as it does by default. Turn that off for a
+   * module with other traffic or timing than Synod's own. Safety and progress are always checked.
+   */
+  public Simulation checkCost(boolean cost) {
+    return with(o -> o.checked =
+        cost ? EnumSet.allOf(Aspect.class) : EnumSet.of(Aspect.SAFETY, Aspect.PROGRESS));
   }
 
   /** The number of clients, and their average pause between two requests. */

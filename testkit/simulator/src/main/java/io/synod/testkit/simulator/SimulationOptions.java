@@ -2,6 +2,7 @@ package io.synod.testkit.simulator;
 
 import io.synod.api.transport.MessageCodec;
 import io.synod.codec.KryoCodec;
+import io.synod.testkit.oracle.Aspect;
 import io.synod.testkit.oracle.Observer;
 import io.synod.testkit.simulator.host.HostOptions;
 import io.synod.testkit.simulator.machine.Application;
@@ -34,6 +35,7 @@ public final class SimulationOptions implements Cloneable {
   Set<FaultKind> faults = EnumSet.allOf(FaultKind.class);
   boolean reconfigure;
   boolean operator;
+  Set<Aspect> checked = EnumSet.allOf(Aspect.class);
   /** Whether changes also move the cluster to and from a master. */
   boolean changesVariant;
   Optional<DiskParts> onDisk = Optional.empty();
@@ -104,6 +106,10 @@ public final class SimulationOptions implements Cloneable {
 
   public SimulationOptions withSeed(long other) {
     return with(copy -> copy.seed = other);
+  }
+
+  public Set<Aspect> checked() {
+    return checked;
   }
 
   public boolean operator() {

@@ -1,9 +1,11 @@
 package io.synod.testkit.simulator;
 
 import io.synod.api.MayGrow;
+import io.synod.testkit.oracle.Aspect;
 import io.synod.testkit.oracle.Exemption;
 import io.synod.testkit.oracle.Violation;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +30,7 @@ import java.util.TreeSet;
  * @param exemptions how often an oracle has left out a check, by the name of the reason
  * @param impossible the allowed kinds of faults that cannot apply to this run, each with the reason
  * @param features the names of the features that have really been used, for {@code sim --mix}
+ * @param checked the aspects whose violation would have ended the run
  */
 @MayGrow
 public record SimulationReport(
@@ -36,7 +39,7 @@ public record SimulationReport(
     double simulatedSeconds, double wallSeconds, long commands, long crashes, long partitions,
     long elections, long reconfigurations, long events, long traceHash, List<String> injected,
     Map<String, Long> exemptions,
-    Map<FaultKind, String> impossible, Set<String> features) {
+    Map<FaultKind, String> impossible, Set<String> features, Set<Aspect> checked) {
   /** Copies the lists and the exemptions. */
   public SimulationReport {
     violations = List.copyOf(violations);
@@ -44,6 +47,7 @@ public record SimulationReport(
     exemptions = Collections.unmodifiableMap(new TreeMap<>(exemptions));
     impossible = Collections.unmodifiableMap(new TreeMap<>(impossible));
     features = Collections.unmodifiableSet(new TreeSet<>(features));
+    checked = Collections.unmodifiableSet(new TreeSet<>(checked));
   }
 
   /** The report of a run to which all allowed faults can apply. */
@@ -54,7 +58,7 @@ public record SimulationReport(
       long traceHash, List<String> injected, Map<String, Long> exemptions) {
     this(variant, seed, nodes, faults, counts, violations, simulatedSeconds, wallSeconds, commands,
         crashes, partitions, elections, reconfigurations, events, traceHash, injected, exemptions,
-        Map.of(), Set.of());
+        Map.of(), Set.of(), EnumSet.allOf(Aspect.class));
   }
 
   /** The report of a run without exemptions. */
@@ -79,6 +83,11 @@ public record SimulationReport(
   /** Whether all clocks stayed within the bound that leases rely on. */
   public boolean clocksWithinBound() {
     return !counts.containsKey(FaultKind.CLOCK_BEYOND);
+  }
+
+  /** The violations of safety, of progress, or of cost. */
+  public List<Violation> violationsOf(Aspect aspect) {
+    return violations.stream().filter(violation -> violation.aspect() == aspect).toList();
   }
 
   /** The violation that ended the run. */

@@ -45,7 +45,11 @@ public final class Recorded implements ViolationReporter {
 
   /** Exactly this oracle has reported, and its facts name this. */
   public void red(Class<? extends Oracle> oracle, String named) {
-    assertThat(properties).containsOnly(oracle.getSimpleName());
+    red(oracle.getSimpleName(), named);
+  }
+
+  public void red(String property, String named) {
+    assertThat(properties).containsOnly(property);
     assertThat(facts.get(0)).contains(named);
   }
 

@@ -20,9 +20,10 @@ import java.util.function.LongSupplier;
  * most 1 % more than real time, in addition to the drift of clocks within their bound. The same
  * holds for every time to live. Time that was lost because a clock exceeded its bound may be added
  * when clocks are compared after a restart. And not too late: an idle log gets an entry when a
- * deadline has passed, and for no other reason.
+ * deadline has passed, and for no other reason ({@code DeadlinesPrompt}).
  */
 public final class DeadlinesKept extends Oracle {
+  private static final String PROMPT = "DeadlinesPrompt";
   private static final double NANOS = 1e6;
   private static final double FASTER = 1.01;
   /**
@@ -114,7 +115,7 @@ public final class DeadlinesKept extends Oracle {
     if (value.kind() == Value.Kind.BATCH && written != null) {
       written(Batch.timeMillis(value), written / NANOS, instance);
       if (idle && Batch.count(value) == 0 && deadlines.headSet(logMillis, true).isEmpty()) {
-        violated("no deadline was due at log time " + logMillis,
+        violated(PROMPT, "no deadline was due at log time " + logMillis,
             run + " delivers instance " + instance + ", which contains only the time");
       }
       deadlines.headSet(logMillis, true).clear();
@@ -152,14 +153,14 @@ public final class DeadlinesKept extends Oracle {
   @Override
   public void ended(List<ReplicaState> replicas) {
     if (!deadlines.isEmpty()) {
-      violated("log time " + deadlines.first() + " was a deadline",
+      violated(PROMPT, "log time " + deadlines.first() + " was a deadline",
           "the log's time is still " + logMillis + ", seconds after the last command");
     }
     boolean told = now.getAsLong() - lastAt > TOLD_WITHIN;
     for (ReplicaState replica : replicas) {
       if (told && replica.applied().before(last)) {
         violated(
-            "instance " + last + " has log time " + logMillis,
+            PROMPT, "instance " + last + " has log time " + logMillis,
             replica.run() + " has applied only instances up to " + replica.applied());
       }
     }

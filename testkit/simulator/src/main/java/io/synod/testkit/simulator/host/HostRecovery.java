@@ -11,6 +11,7 @@ import io.synod.host.directory.Copy;
 import io.synod.host.directory.Entries;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Placer;
+import io.synod.testkit.oracle.Aspect;
 import io.synod.testkit.simulator.world.EventSimulator;
 import java.util.List;
 import java.util.Optional;
@@ -62,8 +63,9 @@ final class HostRecovery {
       world.runFor(LOOK);
       boolean quiet = world.simulator.now() - lastBusy >= QUIET;
       boolean late = world.simulator.now() >= deadline;
+      boolean mayEnd = quiet || !world.simulator.checks(Aspect.COST) && late;
       Optional<String> problem = quiet || late ? problem() : Optional.empty();
-      if (quiet && problem.isEmpty()) {
+      if (mayEnd && problem.isEmpty()) {
         return !world.hasEnded();
       } else if (late) {
         world.findings.violated(problem.isPresent() ? "Liveness" : "GroupsRest",

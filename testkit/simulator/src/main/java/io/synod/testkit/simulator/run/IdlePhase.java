@@ -50,7 +50,7 @@ final class IdlePhase {
     if (off) {
       run.heal();
     }
-    require("DeadlinesKept", () -> !deadlines.awaitsDeadline(),
+    require("Liveness", () -> !deadlines.awaitsDeadline(),
         "the log has not reached a deadline from before");
     writeEverywhere();
     if (!off && workload.expiredSessions() > expired) {

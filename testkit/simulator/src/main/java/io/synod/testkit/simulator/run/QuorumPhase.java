@@ -120,6 +120,7 @@ final class QuorumPhase {
   private boolean mayKeepLeader(Configuration configuration) {
     return variant.election().name().equals("omega") && !VariantTraits.of(variant).hasMaster()
         && !VariantTraits.of(variant).countsCrashes() && configuration.passive().isEmpty()
+        && variant.consensus().mode().isPresent()
         && configuration.mode().equals(Optional.of(ConsensusMode.FAST));
   }
 

@@ -22,6 +22,7 @@ public final class SimulationRun {
   public SimulationReport run() {
     long began = System.nanoTime();
     simulator.observer().began(setup.name(), setup.options().seed());
+    simulator.checkOnly(setup.options().checked());
     subject.boot();
     faults.start();
     subject.begin();
@@ -56,6 +57,6 @@ public final class SimulationRun {
         simulator.violations(), simulator.seconds(), wallSeconds, work.commands(), faults.crashes(),
         faults.partitions(), work.elections(), work.reconfigurations(), simulator.events(),
         simulator.traceHash(), faults.injected(), setup.findings().exemptions(),
-        faults.impossible(), setup.findings().features());
+        faults.impossible(), setup.findings().features(), setup.options().checked());
   }
 }

@@ -1,9 +1,12 @@
 package io.synod.testkit.simulator.world;
 
+import io.synod.testkit.oracle.Aspect;
 import io.synod.testkit.oracle.Violation;
 import io.synod.testkit.trace.WorldObserver;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /** Virtual time and the queue of future events. */
 public final class EventSimulator {
@@ -21,6 +24,7 @@ public final class EventSimulator {
   private final List<Violation> violations = new ArrayList<>();
   private final List<Runnable> onBrokenBound = new ArrayList<>();
   private WorldObserver observer = new WorldObserver() {};
+  private Set<Aspect> checked = EnumSet.allOf(Aspect.class);
   private long now;
   private long skipped;
   private long events;
@@ -117,10 +121,21 @@ public final class EventSimulator {
     return dataLost;
   }
 
-  /** Reports a violated property; the run ends after this event. */
+  /** From now on, violations of other aspects are ignored. */
+  public void checkOnly(Set<Aspect> aspects) {
+    checked = aspects;
+  }
+
+  public boolean checks(Aspect aspect) {
+    return checked.contains(aspect);
+  }
+
+  /** Reports a violated property. If its aspect is checked, the run ends after this event. */
   public void violated(Violation violation) {
-    violations.add(violation);
-    observer.violated(violation);
+    if (checks(violation.aspect())) {
+      violations.add(violation);
+      observer.violated(violation);
+    }
   }
 
   public List<Violation> violations() {

@@ -67,7 +67,7 @@ class DeadlinesKeptTest {
     findings.green();
     oracle.deadline(L1, 7_000);
     oracle.ended(List.of());
-    findings.red(DeadlinesKept.class, "7000 was a deadline");
+    findings.red("DeadlinesPrompt", "7000 was a deadline");
   }
 
   @Test
@@ -77,7 +77,7 @@ class DeadlinesKeptTest {
     findings.green();
     now = 2_000_000_000;
     oracle.ended(List.of(new ReplicaState(L2, at(0), 1, 0)));
-    findings.red(DeadlinesKept.class, "has applied only instances up to 0");
+    findings.red("DeadlinesPrompt", "has applied only instances up to 0");
   }
 
   @Test
@@ -88,6 +88,6 @@ class DeadlinesKeptTest {
     entry(1_000, 6_000);
     findings.green();
     entry(2_000, 7_000);
-    findings.red(DeadlinesKept.class, "no deadline was due");
+    findings.red("DeadlinesPrompt", "no deadline was due");
   }
 }
