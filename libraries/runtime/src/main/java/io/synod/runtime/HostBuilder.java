@@ -1,24 +1,24 @@
 package io.synod.runtime;
 
+import com.google.inject.Injector;
 import com.google.inject.Module;
 import io.synod.api.host.GroupId;
 import io.synod.api.host.Host;
 import io.synod.api.host.HostInfo;
 import io.synod.api.node.Node;
+import io.synod.api.node.NodeObserver;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Setting;
-import io.synod.api.plugin.Slot;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.TransportException;
 import io.synod.runtime.config.InvalidConfigurationException;
-import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.host.HostInputs;
 import io.synod.runtime.host.HostProcess;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -39,6 +39,7 @@ public final class HostBuilder {
 
   private final NodeBuilder keys = new NodeBuilder();
   private final SortedMap<String, String> labels = new TreeMap<>();
+  private final List<Function<GroupId, NodeObserver>> observers = new ArrayList<>();
   private Function<GroupId, StateMachine> machines;
   private Optional<Executor> executor = Optional.empty();
   private BiConsumer<GroupId, Node> onReplica = (group, node) -> {};
@@ -69,9 +70,36 @@ public final class HostBuilder {
     return this;
   }
 
-  /** As {@link NodeBuilder#bindings}. */
+  /**
+   * As {@link NodeBuilder#bindings}. All groups share one injector, so a singleton is built once
+   * for the host. A decorator whose class is bound is built for each plugin that it has to wrap.
+   */
   public HostBuilder bindings(Module module) {
     keys.bindings(module);
+    return this;
+  }
+
+  /** As {@link NodeBuilder#parentInjector}. */
+  public HostBuilder parentInjector(Injector parent) {
+    keys.parentInjector(parent);
+    return this;
+  }
+
+  /**
+   * Adds one receiver for the measurements of all replicas at this host, except that of the master.
+   * The calls for different groups overlap; {@link #observers} tells the groups apart.
+   */
+  public HostBuilder observer(NodeObserver receiver) {
+    keys.observer(Objects.requireNonNull(receiver, "receiver"));
+    return observers(group -> receiver);
+  }
+
+  /**
+   * Adds a receiver of measurements for each replica. The factory is called like that of {@link
+   * #machines}, and must not return null.
+   */
+  public HostBuilder observers(Function<GroupId, NodeObserver> factory) {
+    observers.add(Objects.requireNonNull(factory, "factory"));
     return this;
   }
 
@@ -124,20 +152,7 @@ public final class HostBuilder {
    */
   public Host start() throws InvalidConfigurationException, StorageException, TransportException {
     Objects.requireNonNull(machines, "call machines(…) before start()");
-    return HostProcess.start(new HostInputs(
-        new Keys(keys.copy()), machines, executor, new TreeMap<>(labels), onReplica));
-  }
-
-  private record Keys(NodeBuilder builder) implements HostInputs.Configurations {
-    @Override
-    public NodeConfig resolve(Map<String, String> others) throws InvalidConfigurationException {
-      return builder.resolve(others);
-    }
-
-    @Override
-    public Map<Slot, Plugin> chosen(Map<String, String> others)
-        throws InvalidConfigurationException {
-      return builder.chosen(others);
-    }
+    return HostProcess.start(new HostInputs(keys.forHost(), machines, List.copyOf(observers),
+        executor, new TreeMap<>(labels), onReplica));
   }
 }

@@ -13,7 +13,6 @@ import io.synod.api.node.NodeObserver;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Setting;
-import io.synod.api.plugin.Slot;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.TransportException;
@@ -21,11 +20,11 @@ import io.synod.replication.limits.SkippedCommand;
 import io.synod.runtime.config.ConfigurationInputs;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
-import io.synod.runtime.config.ReplacedPlugins;
 import io.synod.runtime.injection.ApplicationBindings;
 import io.synod.runtime.node.BackupHeader;
 import io.synod.runtime.node.BackupRestorer;
 import io.synod.runtime.node.NodeStarter;
+import io.synod.runtime.wiring.HostAssembly;
 import io.synod.runtime.wiring.NodeAssembly;
 import io.synod.runtime.wiring.Overrides;
 import java.io.InputStream;
@@ -249,24 +248,12 @@ public final class NodeBuilder {
     return new MemoryNodeAdapter(startRegisters());
   }
 
-  /** The configuration of this builder with other values for some keys, for a host. */
-  NodeConfig resolve(Map<String, String> others) throws InvalidConfigurationException {
-    NodeBuilder other = new NodeBuilder(this);
-    other.overrides.putAll(others);
-    return other.startable().config();
-  }
-
-  /** The plugins that it would choose, also if the configuration has errors. */
-  Map<Slot, Plugin> chosen(Map<String, String> others) throws InvalidConfigurationException {
-    Map<String, String> all = new LinkedHashMap<>(overrides);
-    all.putAll(others);
-    return ReplacedPlugins.configured(
-        Synod.catalog(more), new ConfigurationInputs(file, all, System.getenv()));
-  }
-
-  /** Later calls of this builder do not change the copy. */
-  NodeBuilder copy() {
-    return new NodeBuilder(this);
+  /** The keys and bindings of this builder, for a host. Later calls do not change them. */
+  HostAssembly forHost() throws InvalidConfigurationException {
+    HostAssembly host = new HostAssembly(new Overrides(bindings, List.copyOf(observers)),
+        Synod.catalog(more), new ConfigurationInputs(file, overrides, System.getenv()));
+    refuseExposure(host.config());
+    return host;
   }
 
   private NodeAssembly assembly() throws InvalidConfigurationException {
@@ -280,11 +267,15 @@ public final class NodeBuilder {
 
   private NodeAssembly startable() throws InvalidConfigurationException {
     NodeAssembly assembly = assembly();
-    Optional<String> exposure = assembly.config().exposure();
+    refuseExposure(assembly.config());
+    return assembly;
+  }
+
+  private static void refuseExposure(NodeConfig config) throws InvalidConfigurationException {
+    Optional<String> exposure = config.exposure();
     if (exposure.isPresent()) {
       throw new InvalidConfigurationException(List.of(exposure.get()));
     }
-    return assembly;
   }
 
   private interface Start<N> {

@@ -24,7 +24,10 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -35,7 +38,7 @@ import java.util.stream.Collectors;
 public final class PluginInjector {
   private final BindingGraph graph;
   private final SlotOverrides overrides;
-  private final Set<Plugin> injected = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Set<Plugin> injected;
   private final List<Plugin> replacements = new ArrayList<>();
   private final List<Element> needingTheNode;
   private final Injector injector;
@@ -48,16 +51,24 @@ public final class PluginInjector {
    * @throws BindingException if a binding would have no effect, or cannot work
    */
   public PluginInjector(ApplicationBindings application, PluginOptions options, List<?> received) {
-    graph = new BindingGraph(application);
+    this(application, new BindingGraph(application), options, received,
+        Collections.newSetFromMap(new IdentityHashMap<>()),
+        (own, elements) -> own.create(application.parent(), elements, key -> true));
+  }
+
+  /** {@code creation} makes the injector for the declarations that need no node. */
+  PluginInjector(ApplicationBindings application, BindingGraph graph, PluginOptions options,
+      List<?> received, Set<Plugin> injected,
+      BiFunction<PluginInjector, List<Element>, Injector> creation) {
+    this.graph = graph;
+    this.injected = injected;
     overrides = new SlotOverrides(graph, application.plugins(), options, received);
     Map<Boolean, List<Element>> late = graph.elements().stream()
         .collect(Collectors.partitioningBy(element -> needsTheNode(graph.neededBy(element))));
     needingTheNode = late.get(true);
-    List<Module> modules = List.of(Elements.getModule(late.get(false)), this::configure);
-    injector = application.parent().map(parent -> parent.createChildInjector(modules))
-        .orElseGet(() -> Guice.createInjector(modules));
+    injector = creation.apply(this, late.get(false));
     for (Plugin plugin : application.plugins()) {
-      if (!needsTheNode(graph.neededBy(List.of(plugin)))) {
+      if (!needsTheNode(plugin)) {
         inject(plugin);
       }
       if (!overrides.bound().contains(plugin.slot())) {
@@ -114,6 +125,11 @@ public final class PluginInjector {
     return injector.createChildInjector(modules);
   }
 
+  /** A child injector for many nodes, and so without the parts of one. */
+  public Injector child(Module module) {
+    return injector.createChildInjector(module);
+  }
+
   /**
    * Whether a plugin asks for nothing, or a test has given it an object by hand: one of its fields
    * holds an object of a type that it asks for.
@@ -147,19 +163,33 @@ public final class PluginInjector {
     }
   }
 
+  /** Whether a plugin asks for a part of one node, such as its store. */
+  public boolean needsTheNode(Plugin plugin) {
+    return needsTheNode(graph.neededBy(List.of(plugin)));
+  }
+
   private static boolean needsTheNode(Set<Key<?>> needs) {
     return !Collections.disjoint(needs, UnusedBindings.OF_THE_NODE);
   }
 
-  private void configure(Binder binder) {
+  /** An injector with these declarations, and the plugins that are {@code offered} by name. */
+  Injector create(Optional<Injector> parent, List<Element> elements, Predicate<Key<?>> offered) {
+    List<Module> modules =
+        List.of(Elements.getModule(elements), binder -> configure(binder, elements, offered));
+    return parent.map(above -> above.createChildInjector(modules))
+        .orElseGet(() -> Guice.createInjector(modules));
+  }
+
+  private void configure(Binder binder, List<Element> elements, Predicate<Key<?>> offered) {
     binder.requireAtInjectOnConstructors();
     binder.requireExactBindingAnnotations();
     binder.disableCircularProxies();
-    overrides.named().forEach((key, plugin) -> offer(binder, key, plugin));
+    overrides.named().keySet().stream().filter(offered)
+        .forEach(key -> offer(binder, key, overrides.named().get(key)));
     for (Slot slot : overrides.bound()) {
       Key<?> key = Key.get(slot.factory());
       if (graph.source(key).orElseThrow() instanceof LinkedKeyBinding<?> link
-          && !graph.isInherited(link.getLinkedKey())
+          && elements.contains(link) && !graph.isInherited(link.getLinkedKey())
           && graph.source(link.getLinkedKey()).isEmpty()) {
         allowPlainConstructor(binder, link.getLinkedKey().getTypeLiteral().getRawType());
       }

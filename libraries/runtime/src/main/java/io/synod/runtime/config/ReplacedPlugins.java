@@ -29,7 +29,12 @@ public record ReplacedPlugins(List<Plugin> plugins) {
     return new ConfigurationResolver(catalog, inputs).chosen();
   }
 
-  /** The same, but the configuration may use the names and keys of these plugins. */
+  /** A catalog that also has these plugins, each in the place of one with its name. */
+  public Catalog addedTo(Catalog catalog) throws InvalidConfigurationException {
+    return catalog.with(plugins);
+  }
+
+  /** Like {@link #configured}, but the configuration may use the names and keys of these. */
   public Map<Slot, Plugin> others(Catalog catalog, ConfigurationInputs inputs)
       throws InvalidConfigurationException {
     Map<Slot, Plugin> installed = new EnumMap<>(Slot.class);

@@ -18,12 +18,17 @@ import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.PassiveMembers;
 import io.synod.runtime.config.RuntimeSettings;
 import io.synod.runtime.node.GroupBackup;
+import io.synod.runtime.node.HostedNode;
+import io.synod.runtime.wiring.HostAssembly;
+import io.synod.runtime.wiring.NodeAssembly;
+import io.synod.runtime.wiring.ReplicaFactory;
 import io.synod.serving.host.HostedVariant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -38,12 +43,13 @@ import java.util.stream.Stream;
 final class GroupConfigs {
   private final NodeConfig host;
   private final InheritedKeys inherited;
-  private final HostInputs.Configurations configurations;
+  private final HostAssembly configurations;
+  private final Map<Shape, ReplicaFactory> factories = new ConcurrentHashMap<>();
   private final Map<String, Map<Slot, Plugin>> variants = new HashMap<>();
   private final Map<Shape, NodeConfig> templates = new HashMap<>();
 
-  GroupConfigs(NodeConfig host, HostInputs.Configurations configurations) {
-    this.host = host;
+  GroupConfigs(HostAssembly configurations) {
+    this.host = configurations.config();
     this.inherited = new InheritedKeys(host);
     this.configurations = configurations;
   }
@@ -114,7 +120,7 @@ final class GroupConfigs {
   private synchronized Map<Slot, Plugin> plugins(String variant)
       throws InvalidConfigurationException {
     if (!variants.containsKey(variant)) {
-      variants.put(variant, configurations.chosen(Map.of(RuntimeSettings.VARIANT.key(), variant)));
+      variants.put(variant, configurations.named(Map.of(RuntimeSettings.VARIANT.key(), variant)));
     }
     return variants.get(variant);
   }
@@ -127,18 +133,21 @@ final class GroupConfigs {
     }
   }
 
-  NodeConfig of(ReplicaPlan plan) throws InvalidConfigurationException {
+  HostedNode.Composition of(ReplicaPlan plan) throws InvalidConfigurationException {
     GroupEntry group = plan.group();
     NodeConfig template = template(group.shape().first(group.founders().size()));
     Settings settings = inherited.of(plan, template.settings());
     if (group.tokenFloor() > 0) {
       settings = settings.with(TokenFloor.FIRST, group.tokenFloor());
     }
-    return new NodeConfig(plan.copy().id(), group.id().name() + "." + group.id().generation(),
+    NodeConfig config = new NodeConfig(plan.copy().id(),
+        group.id().name() + "." + group.id().generation(),
         Collections.emptySortedMap(), plan.initial(template.initialConfiguration()),
         template.listen(), template.data(), template.variant(), settings,
         template.modules(), template.quorums(), template.passives(), template.values(), List.of(),
         template.file());
+    return new HostedNode.Composition(
+        config, factories.get(group.shape().first(group.founders().size())));
   }
 
   boolean canBeRestored(Shape shape) {
@@ -157,7 +166,9 @@ final class GroupConfigs {
       keys.putAll(keys(shape));
       HostedVariant.fixed(shape)
           .forEach((setting, value) -> keys.put(setting.key(), value.toString()));
-      NodeConfig config = configurations.resolve(keys);
+      NodeAssembly assembly = configurations.resolve(keys);
+      NodeConfig config = assembly.config();
+      factories.put(shape, configurations.factory(assembly));
       templates.put(shape, new NodeConfig(config.node(), config.cluster(), config.members(),
           config.initialConfiguration(), config.listen(), config.data(), config.variant(),
           hosted(config), config.modules(), config.quorums(), config.passives(), config.values(),

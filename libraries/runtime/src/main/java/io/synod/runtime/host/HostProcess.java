@@ -111,7 +111,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   /** Blocks until the host has read its journal and listens. Its replicas start afterwards. */
   public static Host start(HostInputs inputs)
       throws InvalidConfigurationException, StorageException, TransportException {
-    NodeConfig config = inputs.configurations().resolve(Map.of());
+    NodeConfig config = inputs.assembly().config();
     PeerAddress address = HostChecks.address(config);
     config.warnings().forEach(LOG::warn);
     new InheritedKeys(config).warnings().forEach(LOG::warn);

@@ -22,6 +22,7 @@ import io.synod.runtime.node.monitor.CertificateWatch;
 import io.synod.runtime.node.monitor.HeapWatch;
 import io.synod.runtime.node.monitor.LogMemory;
 import io.synod.runtime.node.monitor.MachineSpace;
+import io.synod.runtime.node.monitor.Measurements;
 import io.synod.runtime.store.Stores;
 import java.security.SecureRandom;
 import java.util.Map;
@@ -39,6 +40,8 @@ final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
   private static final long SPARE_SECONDS = 10;
   /** Each log may have this much in the heap. Larger ones share what a single node would have. */
   private static final long SMALL_LOG = 32 << 10;
+  /** Fewer than a single node remembers, because each costs every replica 16 bytes. */
+  private static final int MEASURED_INSTANCES = 256;
 
   private final HostInputs inputs;
   private final HostStore store;
@@ -56,7 +59,7 @@ final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
     String name = "synod-" + config.node();
     this.inputs = inputs;
     this.store = store;
-    this.configs = new GroupConfigs(config, inputs.configurations());
+    this.configs = new GroupConfigs(inputs.assembly());
     this.queueBytes = HeapShare.limited(config).get(RuntimeSettings.QUEUE_BYTES);
     this.certificate = new CertificateWatch(config);
     this.warnings = new WarningBudget(config.node());
@@ -121,7 +124,7 @@ final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
   }
 
   @Override
-  public NodeConfig config(ReplicaPlan plan) throws InvalidConfigurationException {
+  public HostedNode.Composition composition(ReplicaPlan plan) throws InvalidConfigurationException {
     return configs.of(plan);
   }
 
@@ -134,6 +137,14 @@ final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
   public StateMachine machine(ReplicaPlan plan) {
     return plan.master().orElseGet(() -> Objects.requireNonNull(
         inputs.machines().apply(plan.group().id()), "machines(…) has returned null"));
+  }
+
+  @Override
+  public Measurements measurements(ReplicaPlan plan) {
+    return plan.group().isMaster() || inputs.observers().isEmpty() ? Measurements.NONE
+        : new Measurements(inputs.observers().stream().map(factory -> Objects.requireNonNull(
+            factory.apply(plan.group().id()), "observers(…) has returned null")).toList(),
+            MEASURED_INSTANCES);
   }
 
   /** A variant without a disk keeps its votes in memory, also in a host that has a disk. */

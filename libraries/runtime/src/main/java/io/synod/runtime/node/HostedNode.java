@@ -6,10 +6,6 @@ import io.synod.api.effect.Timers;
 import io.synod.api.host.GroupId;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
-import io.synod.api.plugin.NodeContext;
-import io.synod.api.plugin.Plugins;
-import io.synod.api.plugin.Quorums;
-import io.synod.api.plugin.Slot;
 import io.synod.api.reconfig.CompareAndSetRegister;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.Storage;
@@ -17,11 +13,9 @@ import io.synod.api.storage.StorageException;
 import io.synod.api.transport.ClientReceiver;
 import io.synod.api.transport.Transport;
 import io.synod.callbacks.CallbackExecutor;
-import io.synod.codec.ClusterLabel;
 import io.synod.host.HostContext;
 import io.synod.host.ReplicaPlan;
 import io.synod.host.replica.HostedReplica;
-import io.synod.node.LayerPlugins;
 import io.synod.replication.apply.ApplyFailedException;
 import io.synod.replication.limits.SkippedCommand;
 import io.synod.runtime.config.InvalidConfigurationException;
@@ -36,6 +30,8 @@ import io.synod.runtime.node.monitor.Measurements;
 import io.synod.runtime.node.request.CallerFutures;
 import io.synod.runtime.wiring.AssembledNode;
 import io.synod.runtime.wiring.NodeEnvironment;
+import io.synod.runtime.wiring.ReplicaFactory;
+import io.synod.security.PlainText;
 import io.synod.security.SafeLog;
 import io.synod.serving.LoopTask;
 import io.synod.serving.host.ServingReplica;
@@ -62,6 +58,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
   /** Both are null until the node is created. */
   private volatile EventLoop.Turn turn;
   private Shutdown shutdown;
+  private Measurements measurements = Measurements.NONE;
 
   /** The node for the application, and its end for clients. */
   public record Started(GroupId group, Node node, ClientReceiver clients) {
@@ -69,6 +66,9 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
       return new ServingReplica(group, clients);
     }
   }
+
+  /** The configuration of a replica, and the factory that all replicas of its variant share. */
+  public record Composition(NodeConfig config, ReplicaFactory factory) {}
 
   /** What the host provides. The methods that may block are called on the replica's loop. */
   public interface Parts {
@@ -87,7 +87,10 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     boolean mayWarn();
 
     /** May block. */
-    NodeConfig config(ReplicaPlan plan) throws InvalidConfigurationException;
+    Composition composition(ReplicaPlan plan) throws InvalidConfigurationException;
+
+    /** May block. */
+    Measurements measurements(ReplicaPlan plan);
 
     /** Takes the backup that a caller has given for the group of that replica, if one waits. */
     Optional<GroupBackup> backup(ReplicaPlan plan);
@@ -135,22 +138,25 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
   }
 
   private void boot(Transport network) throws StorageException {
-    NodeConfig config;
+    Composition composition;
     try {
-      config = parts.config(plan);
+      composition = parts.composition(plan);
     } catch (InvalidConfigurationException e) {
       throw new StorageException("its variant cannot be used at this host: " + e.getMessage());
     }
+    NodeConfig config = composition.config();
+    measurements = parts.measurements(plan);
+    replica.watch(measurements::received);
     if (plan.beginsWithBackup()) {
-      restore(config, network);
+      restore(composition, network);
     }
     CompareAndSetRegister master = plan.group().shape().mastered()
         ? replica.register(plan.group().id()) : CompareAndSetRegister.NONE;
-    Layers layers = new Layers(
-        plan.beginsWithBackup() ? plan.used() : plan, config, network, replica.timers(), master);
+    Layers layers = new Layers(plan.beginsWithBackup() ? plan.used() : plan, composition, network,
+        replica.timers(), master);
     StateMachine machine = parts.machine(plan);
     LogNode node = LogNode.open(GroupBackup.naming(machine, config), layers, machine,
-        Measurements.NONE, threads, parts.certificate(), parts.commons());
+        measurements, threads, parts.certificate(), parts.commons());
     shutdown = new Shutdown(toString(), threads, node.resources());
     NodeStarter.boot(config, node, replay -> {});
     replica.started(node.core(), node.layers(), plan.group());
@@ -158,12 +164,13 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     started.complete(new Started(plan.group().id(), node.handle(shutdown), node.clients()));
   }
 
-  private void restore(NodeConfig config, Transport network) throws StorageException {
+  private void restore(Composition composition, Transport network) throws StorageException {
+    NodeConfig config = composition.config();
     Optional<GroupBackup> backup = plan.needsBackup() ? parts.backup(plan) : Optional.empty();
     if (backup.isPresent()) {
       Timers never = (delayNanos, task) -> () -> {};
       backup.get().write(plan.group().id(), config,
-          new Layers(plan, config, network, never, CompareAndSetRegister.NONE),
+          new Layers(plan, composition, network, never, CompareAndSetRegister.NONE),
           () -> parts.machine(plan));
     } else {
       try (Storage storage = parts.storage(plan.used(), config)) {
@@ -242,18 +249,18 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     return plan.group().id().name() + " " + plan.copy().id();
   }
 
-  /** As the Guice modules of a single node, which would cost each replica milliseconds. */
+  /** Opens the store of the replica in the host, and calls the factory of its variant. */
   private final class Layers implements LogNode.Composer {
     private final ReplicaPlan store;
-    private final NodeConfig config;
+    private final Composition composition;
     private final Transport network;
     private final Timers timers;
     private final CompareAndSetRegister master;
 
-    Layers(ReplicaPlan store, NodeConfig config, Transport network, Timers timers,
+    Layers(ReplicaPlan store, Composition composition, Transport network, Timers timers,
         CompareAndSetRegister master) {
       this.store = store;
-      this.config = config;
+      this.composition = composition;
       this.network = network;
       this.timers = timers;
       this.master = master;
@@ -261,28 +268,9 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
 
     @Override
     public AssembledNode compose(NodeEnvironment environment) throws StorageException {
-      Storage storage = parts.storage(store, config);
-      try {
-        NodeContext context = new NodeContext(config.node(), storage.identity().incarnation(),
-            config.initialConfiguration(), environment.effects(storage, network),
-            environment.clock(), timers, environment.random(), new Log(),
-            environment.settings(config.settings()));
-        return new AssembledNode(storage, network, new ClusterLabel(), plugins().create(context,
-            new LayerPlugins.LayerInputs(
-                storage.durable(), master, environment.machine(), environment.snapshots(storage))));
-      } catch (StorageException | RuntimeException | Error e) {
-        storage.close();
-        throw e;
-      }
-    }
-
-    private LayerPlugins plugins() {
-      return new LayerPlugins(new Quorums(config::quorum)::unchecked,
-          config.module(Slot.RECONFIG, Plugins.Reconfig.class),
-          config.module(Slot.REGISTER, Plugins.Register.class),
-          config.module(Slot.CONSENSUS, Plugins.Consensus.class),
-          config.module(Slot.ELECTION, Plugins.Election.class),
-          config.module(Slot.BROADCAST, Plugins.Broadcast.class));
+      return composition.factory().compose(composition.config(),
+          new HostedEnvironment(environment, timers, new Log(), master),
+          parts.storage(store, composition.config()), network);
     }
 
     @Override
@@ -305,6 +293,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
 
     @Override
     public void warn(String line, Throwable cause) {
+      measurements.tell(observer -> observer.warned(PlainText.line(line)));
       if (!plan.group().isMaster() && !parts.mayWarn()) {
         info(line);
       } else if (cause == null) {

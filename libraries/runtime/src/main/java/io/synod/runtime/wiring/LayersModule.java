@@ -9,10 +9,7 @@ import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.Transport;
-import io.synod.node.LayerPlugins;
-import io.synod.runtime.config.HeapShare;
 import io.synod.runtime.config.NodeConfig;
-import io.synod.runtime.wiring.SlotModule.InUse;
 
 /** Connects the layers of a node with a log to its store, its network and its loop. */
 final class LayersModule extends AbstractModule {
@@ -33,18 +30,13 @@ final class LayersModule extends AbstractModule {
   @Provides
   @Singleton
   NodeContext context(Storage storage, Effects effects) {
-    return new NodeContext(
-        config.node(), storage.identity().incarnation(), config.initialConfiguration(), effects,
-        environment.clock(), environment.timers(), environment.random(), environment.eventLog(),
-        environment.settings(HeapShare.limited(config)));
+    return ReplicaFactory.context(config, environment, storage, effects);
   }
 
   @Provides
   @Singleton
-  ProtocolStack layers(@InUse LayerPlugins plugins, NodeContext context, Storage storage)
+  ProtocolStack layers(ReplicaFactory factory, NodeContext context, Storage storage)
       throws StorageException {
-    return plugins.create(context, new LayerPlugins.LayerInputs(
-        storage.durable(), environment.master(config), environment.machine(),
-        environment.snapshots(storage)));
+    return factory.layers(config, environment, storage, context);
   }
 }

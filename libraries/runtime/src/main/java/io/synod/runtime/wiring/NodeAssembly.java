@@ -57,7 +57,7 @@ public final class NodeAssembly {
   }
 
   /** A later configuration may name any quorum system and any kind of passive acceptor. */
-  private static List<Plugin> used(NodeConfig config) {
+  static List<Plugin> used(NodeConfig config) {
     return Stream.of(config.modules().values(), config.quorums().values(),
         config.passives().values()).flatMap(Collection::stream)
         .flatMap(TwoTransportsPlugin::parts).toList();
@@ -66,6 +66,10 @@ public final class NodeAssembly {
   /** The configuration, with the plugins of the application in their slots. */
   public NodeConfig config() {
     return config;
+  }
+
+  PluginInjector plugins() {
+    return plugins;
   }
 
   /** The same with a configuration that has the same plugins. */

@@ -4,13 +4,11 @@ import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
 import com.google.inject.Singleton;
 import io.synod.api.plugin.Plugins;
-import io.synod.api.plugin.Quorums;
 import io.synod.api.plugin.Slot;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.Transport;
 import io.synod.codec.ClusterLabel;
-import io.synod.node.LayerPlugins;
 import io.synod.runtime.config.HeapShare;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.store.Stores;
@@ -31,26 +29,9 @@ final class NodeModule extends AbstractModule {
 
   @Override
   protected void configure() {
-    install(SlotModule.of(config, Slot.REGISTER));
-    install(SlotModule.of(config, Slot.CONSENSUS));
-    install(SlotModule.of(config, Slot.ELECTION));
-    install(SlotModule.of(config, Slot.BROADCAST));
-    install(SlotModule.of(config, Slot.QUORUM));
-    install(SlotModule.of(config, Slot.RECONFIG));
+    install(new ProtocolModule(config));
     install(SlotModule.of(config, Slot.STORAGE));
     install(SlotModule.of(config, Slot.TRANSPORT));
-  }
-
-  /** A later era may name other quorums than the configuration. */
-  @Provides
-  @InUse
-  LayerPlugins layers(
-      @InUse Plugins.Register register, @InUse Plugins.Consensus consensus,
-      @InUse Plugins.Election election, @InUse Plugins.Broadcast broadcast,
-      @InUse Plugins.Quorum quorum, @InUse Plugins.Reconfig reconfig) {
-    Quorums quorums =
-        new Quorums(name -> name.equals(quorum.name()) ? quorum : config.quorum(name));
-    return new LayerPlugins(quorums::unchecked, reconfig, register, consensus, election, broadcast);
   }
 
   @Provides

@@ -17,6 +17,7 @@ import io.synod.security.SafeLog;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Puts the plugins of an application in the place of configured ones. This happens before the
@@ -30,22 +31,32 @@ public record Overrides(ApplicationBindings application, List<?> received) {
   /** Resolves and checks a configuration. Opens nothing. */
   public NodeAssembly apply(Catalog catalog, ConfigurationInputs inputs)
       throws InvalidConfigurationException {
-    Map<Slot, Plugin> guessed = ReplacedPlugins.configured(catalog, inputs);
-    PluginInjector plugins = injector(options(catalog, guessed));
-    // A variant that has a name or a key of the application's plugins can be read only now.
-    Map<Slot, Plugin> configured = plugins.replacements().isEmpty() ? guessed
-        : new ReplacedPlugins(plugins.replacements()).others(catalog, inputs);
-    if (!guessed.entrySet().containsAll(configured.entrySet())) {
-      plugins = injector(options(catalog, configured));
-    }
-    return assembly(
-        new ReplacedPlugins(plugins.replacements()).resolve(catalog, inputs, configured), plugins);
+    return logged(resolve(catalog, inputs, this::ofOneNode));
   }
 
   /** Checks a resolved configuration again, if the application replaces plugins. */
   public NodeAssembly apply(NodeConfig config) throws InvalidConfigurationException {
-    PluginInjector plugins = injector(NodeAssembly.options(config));
-    return assembly(new ReplacedPlugins(plugins.replacements()).in(config), plugins);
+    PluginInjector plugins = injector(this::ofOneNode, NodeAssembly.options(config));
+    return logged(
+        new NodeAssembly(new ReplacedPlugins(plugins.replacements()).in(config), plugins));
+  }
+
+  private PluginInjector ofOneNode(PluginOptions options) {
+    return new PluginInjector(application, options, received);
+  }
+
+  static NodeAssembly resolve(Catalog catalog, ConfigurationInputs inputs,
+      Function<PluginOptions, PluginInjector> injectors) throws InvalidConfigurationException {
+    Map<Slot, Plugin> guessed = ReplacedPlugins.configured(catalog, inputs);
+    PluginInjector plugins = injector(injectors, options(catalog, guessed));
+    // A variant that has a name or a key of the application's plugins can be read only now.
+    Map<Slot, Plugin> configured = plugins.replacements().isEmpty() ? guessed
+        : new ReplacedPlugins(plugins.replacements()).others(catalog, inputs);
+    if (!guessed.entrySet().containsAll(configured.entrySet())) {
+      plugins = injector(injectors, options(catalog, configured));
+    }
+    return new NodeAssembly(
+        new ReplacedPlugins(plugins.replacements()).resolve(catalog, inputs, configured), plugins);
   }
 
   private static PluginOptions options(Catalog catalog, Map<Slot, Plugin> configured) {
@@ -56,9 +67,10 @@ public record Overrides(ApplicationBindings application, List<?> received) {
         () -> installed);
   }
 
-  private PluginInjector injector(PluginOptions options) throws InvalidConfigurationException {
+  private static PluginInjector injector(Function<PluginOptions, PluginInjector> injectors,
+      PluginOptions options) throws InvalidConfigurationException {
     try {
-      return new PluginInjector(application, options, received);
+      return injectors.apply(options);
     } catch (BindingException e) {
       throw new InvalidConfigurationException(e.errors());
     } catch (ProvisionException | CreationException e) {
@@ -66,10 +78,12 @@ public record Overrides(ApplicationBindings application, List<?> received) {
     }
   }
 
-  private static NodeAssembly assembly(NodeConfig config, PluginInjector plugins) {
+  static NodeAssembly logged(NodeAssembly assembly) {
+    NodeConfig config = assembly.config();
+    PluginInjector plugins = assembly.plugins();
     plugins.warnings().forEach(warning -> LOG.warn("[{}] {}", config.node(), warning));
     plugins.replacements().forEach(plugin -> LOG.info("[{}] {} = {} is {}, from the application",
         config.node(), plugin.slot().key(), plugin.name(), plugin.getClass().getName()));
-    return new NodeAssembly(config, plugins);
+    return assembly;
   }
 }

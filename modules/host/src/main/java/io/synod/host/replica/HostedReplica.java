@@ -20,6 +20,7 @@ import io.synod.node.Activity;
 import io.synod.node.NodeCore;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /**
  * One node in a host. The environment creates the layers with {@link #timers} and {@link #register}
@@ -61,6 +62,7 @@ public final class HostedReplica implements MessageHandler {
   private InstanceId decided = InstanceId.NONE;
   private Timers.Timer alarm = () -> {};
   private ReplicaReport reported = ReplicaReport.STARTING;
+  private BiConsumer<NodeId, Message> watcher = (from, message) -> {};
 
   public HostedReplica(HostLink host, Clock clock, Timers timers) {
     this.host = host;
@@ -72,6 +74,11 @@ public final class HostedReplica implements MessageHandler {
   /** For the {@code NodeContext}. */
   public Timers timers() {
     return timers;
+  }
+
+  /** Sets who sees the messages that really arrive from peers, without those that are repeated. */
+  public void watch(BiConsumer<NodeId, Message> arrivals) {
+    watcher = arrivals;
   }
 
   /** The register of that group at the master. */
@@ -134,6 +141,7 @@ public final class HostedReplica implements MessageHandler {
         && layers.broadcast().leading()) {
       work();
     }
+    watcher.accept(peer.id(), envelope.message());
     core.onMessage(peer.id(), envelope.message());
   }
 

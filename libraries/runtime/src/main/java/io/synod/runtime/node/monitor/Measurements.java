@@ -43,8 +43,13 @@ public final class Measurements {
   private long decided;
 
   public Measurements(List<NodeObserver> observers) {
+    this(observers, INSTANCES);
+  }
+
+  /** Remembers the times of so many instances, which must be a power of two. */
+  public Measurements(List<NodeObserver> observers, int instances) {
     this.observers = List.copyOf(observers);
-    int size = isOn() ? INSTANCES : 0;
+    int size = isOn() ? instances : 0;
     voted = new AtomicLongArray(size);
     forced = new AtomicLongArray(size);
   }
@@ -112,8 +117,8 @@ public final class Measurements {
     return time - from >= 0 && to - time >= 0 ? time : otherwise;
   }
 
-  private static int slot(long instance) {
-    return (int) (instance & INSTANCES - 1);
+  private int slot(long instance) {
+    return (int) (instance & voted.length() - 1);
   }
 
   /** The state machine applies a command of this instance. */
@@ -141,7 +146,7 @@ public final class Measurements {
       return () -> {};
     }
     long begin = System.nanoTime();
-    long from = Math.max(lastForced, lastVoted - INSTANCES) + 1;
+    long from = Math.max(lastForced, lastVoted - voted.length()) + 1;
     long to = lastVoted;
     lastForced = to;
     return () -> {
@@ -153,17 +158,22 @@ public final class Measurements {
     };
   }
 
+  /** Measures a round trip, if the message is the answer to a question for the time. */
+  public void received(NodeId from, Message message) {
+    if (isOn() && message instanceof TimeReply reply && reply.asked() != 0) {
+      long nanos = System.nanoTime() - reply.asked();
+      if (nanos >= 0 && nanos < MAX_ROUND_TRIP_NANOS) { // otherwise asked before a restart
+        tell(to -> to.roundTrip(from, nanos));
+      }
+    }
+  }
+
   /** Measures round trips by the answers that {@code inbox} receives. */
   public Transport.PeerReceiver measured(Transport.PeerReceiver inbox) {
     return !isOn() ? inbox : new Transport.PeerReceiver() {
       @Override
       public void onMessage(NodeId from, Message message) {
-        if (message instanceof TimeReply reply && reply.asked() != 0) {
-          long nanos = System.nanoTime() - reply.asked();
-          if (nanos >= 0 && nanos < MAX_ROUND_TRIP_NANOS) { // otherwise asked before a restart
-            tell(to -> to.roundTrip(from, nanos));
-          }
-        }
+        received(from, message);
         inbox.onMessage(from, message);
       }
 

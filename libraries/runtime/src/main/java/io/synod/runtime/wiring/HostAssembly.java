@@ -1,0 +1,103 @@
+package io.synod.runtime.wiring;
+
+import io.synod.api.plugin.Plugin;
+import io.synod.api.plugin.Slot;
+import io.synod.runtime.config.Catalog;
+import io.synod.runtime.config.ConfigurationInputs;
+import io.synod.runtime.config.InvalidConfigurationException;
+import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.config.ReplacedPlugins;
+import io.synod.runtime.injection.SharedInjector;
+import io.synod.security.SafeLog;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * The configurations of a host and of its groups, with the bindings of the application. The plugins
+ * are found once, and share one injector. Thread-safe; the methods may read files.
+ */
+public final class HostAssembly {
+  private static final SafeLog LOG = SafeLog.of("io.synod.host");
+
+  private final Catalog catalog;
+  private final ConfigurationInputs inputs;
+  private final SharedInjector injector;
+  private final NodeAssembly host;
+  private final Set<String> warned = new HashSet<>();
+
+  /** Resolves and checks the configuration of the host. Opens nothing. */
+  public HostAssembly(Overrides application, Catalog catalog, ConfigurationInputs inputs)
+      throws InvalidConfigurationException {
+    this.catalog = catalog;
+    this.inputs = inputs;
+    this.injector = new SharedInjector(application.application(), application.received());
+    this.host = Overrides.logged(Overrides.resolve(catalog, inputs, injector::of));
+    inject(host);
+  }
+
+  /** That of the host itself. */
+  public NodeConfig config() {
+    return host.config();
+  }
+
+  /** The installed plugins, and those of the application. */
+  public Catalog catalog() throws InvalidConfigurationException {
+    return new ReplacedPlugins(host.plugins().replacements()).addedTo(catalog);
+  }
+
+  /** The configuration of the host with other values for some keys. */
+  public synchronized NodeAssembly resolve(Map<String, String> others)
+      throws InvalidConfigurationException {
+    NodeAssembly group = Overrides.resolve(catalog, with(others), injector::of);
+    for (Plugin plugin : group.plugins().replacements()) {
+      Slot slot = plugin.slot();
+      if (host.plugins().replacements().contains(plugin) && injector.isDecorator(plugin)
+          && !Objects.equals(named(others).get(slot), named(Map.of()).get(slot))) {
+        warn(plugin, "is one object, so it wraps the host's " + slot.key() + " also in groups"
+            + " whose variant has another. Bind its class instead, with bindings(…)");
+      }
+    }
+    return group;
+  }
+
+  /** The plugins that it would name, before the application replaces any, and despite errors. */
+  public Map<Slot, Plugin> named(Map<String, String> others) throws InvalidConfigurationException {
+    Map<Slot, Plugin> named = ReplacedPlugins.configured(catalog(), with(others));
+    named.replaceAll((slot, plugin) -> catalog.options(slot).getOrDefault(plugin.name(), plugin));
+    return named;
+  }
+
+  /** For all replicas with the plugins of that configuration. */
+  public synchronized ReplicaFactory factory(NodeAssembly group) {
+    inject(group);
+    return group.plugins().child(new ProtocolModule(group.config()))
+        .getInstance(ReplicaFactory.class);
+  }
+
+  private void inject(NodeAssembly assembly) {
+    for (Plugin plugin : NodeAssembly.used(assembly.config())) {
+      if (assembly.plugins().needsTheNode(plugin)) {
+        warn(plugin, "gets nothing injected: it asks for a part of one node, but serves all groups"
+            + " of this host. Use the parameters of its factory method");
+      } else {
+        assembly.plugins().inject(plugin);
+      }
+    }
+  }
+
+  private void warn(Plugin plugin, String what) {
+    String line = "the plugin " + plugin.getClass().getName() + " " + what;
+    if (warned.add(line)) {
+      LOG.warn("[{}] {}", config().node(), line);
+    }
+  }
+
+  private ConfigurationInputs with(Map<String, String> others) {
+    Map<String, String> all = new LinkedHashMap<>(inputs.overrides());
+    all.putAll(others);
+    return new ConfigurationInputs(inputs.file(), all, inputs.environment());
+  }
+}

@@ -1,0 +1,57 @@
+package io.synod.runtime.wiring;
+
+import com.google.inject.Inject;
+import com.google.inject.Provider;
+import io.synod.api.effect.Effects;
+import io.synod.api.plugin.NodeContext;
+import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.storage.Storage;
+import io.synod.api.storage.StorageException;
+import io.synod.api.transport.Transport;
+import io.synod.codec.ClusterLabel;
+import io.synod.node.LayerPlugins;
+import io.synod.runtime.config.HeapShare;
+import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.wiring.SlotModule.InUse;
+
+/**
+ * Creates the layers of one variant. Guice makes it once: a single node then calls it once, and a
+ * host for each replica, without the milliseconds of another injector. Thread-safe.
+ */
+public final class ReplicaFactory {
+  private final Provider<LayerPlugins> plugins;
+
+  @Inject
+  ReplicaFactory(@InUse Provider<LayerPlugins> plugins) {
+    this.plugins = plugins;
+  }
+
+  /** The layers over an open store and a transport. If it throws, it has closed the store. */
+  public AssembledNode compose(NodeConfig config, NodeEnvironment environment, Storage storage,
+      Transport transport) throws StorageException {
+    try {
+      NodeContext context =
+          context(config, environment, storage, environment.effects(storage, transport));
+      return new AssembledNode(
+          storage, transport, new ClusterLabel(), layers(config, environment, storage, context));
+    } catch (StorageException | RuntimeException | Error e) {
+      storage.close();
+      throw e;
+    }
+  }
+
+  static NodeContext context(
+      NodeConfig config, NodeEnvironment environment, Storage storage, Effects effects) {
+    return new NodeContext(
+        config.node(), storage.identity().incarnation(), config.initialConfiguration(), effects,
+        environment.clock(), environment.timers(), environment.random(), environment.eventLog(),
+        environment.settings(HeapShare.limited(config)));
+  }
+
+  ProtocolStack layers(NodeConfig config, NodeEnvironment environment, Storage storage,
+      NodeContext context) throws StorageException {
+    return plugins.get().create(context, new LayerPlugins.LayerInputs(
+        storage.durable(), environment.master(config), environment.machine(),
+        environment.snapshots(storage)));
+  }
+}
