@@ -101,6 +101,8 @@ public final class NamespaceNetwork implements Network {
   @Override
   public void close() {
     for (int i = 0; i < nodes; i++) {
+      // The kernel deletes a namespace later, and until then its link would keep its name.
+      Programs.run("ip", "link", "delete", name(i));
       Programs.run("ip", "netns", "delete", name(i));
     }
     Programs.run("ip", "link", "delete", BRIDGE);
