@@ -35,9 +35,11 @@ public record ChangePlan(
    *
    * <p>Later releases may add components.
    *
-   * @param tolerates the service continues after the failure of any acceptors up to this number
-   * @param silent acceptors that do not answer or whose store has no vote; they count as failed
-   * @param smallestLoss a smallest set of acceptors whose failure stops progress
+   * @param tolerates the service continues after the failure of any members up to this number;
+   *     -1 if it has stopped
+   * @param silent members that vote or may lead, but do not answer or have lost their vote; they
+   *     count as failed
+   * @param smallestLoss a smallest set of members whose failure stops progress
    * @param confirming the witnesses with which a node can continue after a restart
    */
   @MayGrow

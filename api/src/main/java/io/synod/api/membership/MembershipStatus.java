@@ -21,14 +21,25 @@ import java.util.Optional;
  * @param pending the configuration of {@code latestDecided} while it is not active yet
  * @param change a pending change, no matter which node received the request, and what it waits
  *     for
+ * @param tolerance the further failures that the service survives, with the members that this node
+ *     hears. While an era is pending, that of the weaker configuration. Empty at a node that is
+ *     not in contact with the members, because it is an auxiliary or no member
  */
 @MayGrow
 public record MembershipStatus(
     Era active, Configuration configuration, Era latestDecided, Optional<Configuration> pending,
-    Optional<String> change, List<MemberStatus> memberStatuses) {
+    Optional<String> change, List<MemberStatus> memberStatuses,
+    Optional<ChangePlan.FaultTolerance> tolerance) {
   /** Copies the list. */
   public MembershipStatus {
     memberStatuses = List.copyOf(memberStatuses);
+  }
+
+  /** A status whose tolerance is unknown. */
+  public MembershipStatus(
+      Era active, Configuration configuration, Era latestDecided, Optional<Configuration> pending,
+      Optional<String> change, List<MemberStatus> memberStatuses) {
+    this(active, configuration, latestDecided, pending, change, memberStatuses, Optional.empty());
   }
 
   /**

@@ -18,6 +18,7 @@ import java.util.Optional;
  * leader     --- ChangeSignal READY --&gt; asked node --- PROPOSE or CANCELLED --&gt; leader
  * any node   --- ChangeSignal CANCEL -&gt; asked node --- CANCELLED or TOO_LATE -&gt;
  * any node   --- InspectMaster --&gt; member --- MasterInspected --&gt;
+ * any node   --- InspectConfiguration --&gt; member --- ConfigurationInspected --&gt;
  * any node   --- Notice --&gt; all members (repeated while there is something to report)
  * </pre>
  *
@@ -49,6 +50,19 @@ public sealed interface ReconfigMessage extends Message {
 
   /** Answers the question with that number: why the sender cannot; empty if it can. */
   record MasterInspected(long number, String trouble) implements ReconfigMessage {}
+
+  /** Asks whether the receiver could run {@code wanted} next. Needs log format 4. */
+  record InspectConfiguration(long number, Configuration before, Configuration wanted)
+      implements ReconfigMessage {}
+
+  /**
+   * Answers the question with that number.
+   *
+   * @param trouble why the sender could not; empty if it could
+   * @param quorums a fingerprint of the quorums that its plugin makes, if it could
+   */
+  record ConfigurationInspected(long number, String trouble, long quorums)
+      implements ReconfigMessage {}
 
   /** A signal about the change that a node requested under that number. */
   record ChangeSignal(long number, Signal signal) implements ReconfigMessage {}

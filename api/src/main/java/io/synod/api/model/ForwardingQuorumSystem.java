@@ -41,6 +41,16 @@ public abstract class ForwardingQuorumSystem implements QuorumSystem {
     return inner.quorumWatermark(reached);
   }
 
+  @Override
+  public boolean expectsAuxiliaries() {
+    return inner.expectsAuxiliaries();
+  }
+
+  @Override
+  public boolean expectsLostVotes() {
+    return inner.expectsLostVotes();
+  }
+
   /** @deprecated As in the interface. */
   @Deprecated
   @Override

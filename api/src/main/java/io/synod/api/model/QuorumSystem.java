@@ -38,6 +38,25 @@ public interface QuorumSystem {
     return reachedByWriteQuorum(reached);
   }
 
+  /**
+   * Whether these quorums are made for auxiliaries, as those of Cheap Paxos are. Where Synod
+   * chooses the roles, as in {@code members variant}, it then makes a minority of the acceptors
+   * auxiliaries, and the leader takes the vote from failed main acceptors even while there is no
+   * auxiliary. Other quorums may have auxiliaries too, if an operator names them.
+   */
+  default boolean expectsAuxiliaries() {
+    return false;
+  }
+
+  /**
+   * Whether these quorums are made for acceptors that lose their votes in a crash. Synod then
+   * refuses a stable register and a durable storage, and the leader gives a restarted acceptor a
+   * new vote by itself ({@code synod.diskless.auto-rejoin}).
+   */
+  default boolean expectsLostVotes() {
+    return false;
+  }
+
   /** @deprecated Use {@link #quorumWatermark}. */
   @Deprecated
   default long reachedByWriteQuorum(long[] reached) {

@@ -5,6 +5,7 @@ import io.synod.api.consensus.RoundBasedConsensus;
 import io.synod.api.effect.Snapshots;
 import io.synod.api.election.LeaderSupport;
 import io.synod.api.election.WeakLeaderElection;
+import io.synod.api.model.Authority;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.ConsensusMode;
 import io.synod.api.model.Incarnation;
@@ -153,6 +154,11 @@ public abstract class ForwardingPlugin<P extends Plugin> implements Plugin {
     }
 
     @Override
+    public boolean needsLease() {
+      return inner.needsLease();
+    }
+
+    @Override
     public WeakLeaderElection create(
         NodeContext context, Function<Configuration, LeaderSupport> support) {
       return inner.create(context, support);
@@ -234,6 +240,11 @@ public abstract class ForwardingPlugin<P extends Plugin> implements Plugin {
     @Override
     public ConfigurationSource create(NodeContext context, CompareAndSetRegister master) {
       return inner.create(context, master);
+    }
+
+    @Override
+    public Optional<Authority> authority() {
+      return inner.authority();
     }
   }
 

@@ -5,6 +5,7 @@ import io.synod.api.consensus.RoundBasedConsensus;
 import io.synod.api.effect.Snapshots;
 import io.synod.api.election.LeaderSupport;
 import io.synod.api.election.WeakLeaderElection;
+import io.synod.api.model.Authority;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.ConsensusMode;
 import io.synod.api.model.Incarnation;
@@ -125,6 +126,14 @@ public final class Plugins {
       return Slot.RECONFIG;
     }
 
+    /**
+     * Who decides the era after era 0. Empty if the sources can neither use a configuration master
+     * nor hand over to one; checks then assume the log.
+     */
+    default Optional<Authority> authority() {
+      return Optional.empty();
+    }
+
     /** Creates a source that knows only era 0. */
     ConfigurationSource create(NodeContext context);
 
@@ -144,6 +153,15 @@ public final class Plugins {
     /** The member that must be the leader, if there is one; the settings are valid. */
     default Optional<NodeId> fixedLeader(Settings settings) {
       return indispensable(settings);
+    }
+
+    /**
+     * Whether a node leads only with the grants that {@link LeaderSupport#leases} asks for. Synod
+     * then refuses configurations that must go on with fewer processes, and counts these grants in
+     * the failures that a cluster tolerates.
+     */
+    default boolean needsLease() {
+      return false;
     }
 
     /**
@@ -224,6 +242,14 @@ public final class Plugins {
      */
     default boolean keepsNotes() {
       return false;
+    }
+
+    /**
+     * What must hold for its stores beyond durability, each as "assumption: what depends on it".
+     * Only descriptions of a configuration use this.
+     */
+    default List<String> assumptions() {
+      return List.of();
     }
 
     /**

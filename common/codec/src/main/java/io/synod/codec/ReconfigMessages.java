@@ -4,6 +4,8 @@ import com.esotericsoftware.kryo.kryo5.KryoException;
 import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.message.ReconfigMessage.ChangeSignal;
 import io.synod.api.message.ReconfigMessage.ConfigurationActive;
+import io.synod.api.message.ReconfigMessage.ConfigurationInspected;
+import io.synod.api.message.ReconfigMessage.InspectConfiguration;
 import io.synod.api.message.ReconfigMessage.InspectMaster;
 import io.synod.api.message.ReconfigMessage.MasterInspected;
 import io.synod.api.message.ReconfigMessage.Notice;
@@ -68,6 +70,24 @@ final class ReconfigMessages {
   }
 
   private static void registerMaster(TypeRegistry registry) {
+    registerInspections(registry);
+  }
+
+  private static void registerInspections(TypeRegistry registry) {
+    registry.add(WireIds.INSPECT_CONFIGURATION, InspectConfiguration.class,
+        (out, m) -> {
+          out.any(m.number());
+          out.configuration(m.before());
+          out.configuration(m.wanted());
+        },
+        in -> new InspectConfiguration(in.any(), in.configuration(), in.configuration()));
+    registry.add(WireIds.CONFIGURATION_INSPECTED, ConfigurationInspected.class,
+        (out, m) -> {
+          out.any(m.number());
+          out.text(m.trouble());
+          out.any(m.quorums());
+        },
+        in -> new ConfigurationInspected(in.any(), in.text(), in.any()));
     registry.add(WireIds.INSPECT_MASTER, InspectMaster.class,
         (out, m) -> {
           out.any(m.number());

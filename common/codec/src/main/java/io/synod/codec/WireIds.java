@@ -151,5 +151,8 @@ final class WireIds {
   static final int LABELED = 200;
   static final int ANNOUNCE_CLUSTER = 201;
 
+  static final int INSPECT_CONFIGURATION = 220;
+  static final int CONFIGURATION_INSPECTED = 221;
+
   private WireIds() {}
 }

@@ -217,6 +217,8 @@ final class Samples {
         news(Optional.of(new ChangeOutcome.NotLeader(Optional.empty()))),
         news(Optional.of(new ChangeOutcome.Indeterminate("nobody answers"))),
         new ChangeSignal(-9, ReconfigMessage.Signal.TOO_LATE),
+        new ReconfigMessage.InspectConfiguration(-9, configuration(), configuration().quorum("x")),
+        new ReconfigMessage.ConfigurationInspected(-9, "no such plugin", 1L << 31),
         new ReconfigMessage.InspectMaster(-9, new Ballot(4, N1, 2)),
         new ReconfigMessage.MasterInspected(-9, "synod.master.servers is missing"),
         new ConfigurationActive(new Era(6), configuration().authority(Authority.MASTER)),

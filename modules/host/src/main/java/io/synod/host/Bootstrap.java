@@ -3,7 +3,7 @@ package io.synod.host;
 import io.synod.api.model.NodeId;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.HostEntry;
-import io.synod.reconfig.change.ChangeSettings;
+import io.synod.reconfig.ChangeSettings;
 import java.util.List;
 import java.util.Optional;
 

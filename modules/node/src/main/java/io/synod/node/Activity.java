@@ -6,7 +6,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.node.status.Diagnosis;
-import io.synod.reconfig.change.Suspension;
+import io.synod.reconfig.rules.Suspension;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;

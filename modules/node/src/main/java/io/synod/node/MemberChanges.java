@@ -6,6 +6,7 @@ import io.synod.api.membership.Cancellation;
 import io.synod.api.membership.MembershipStatus;
 import io.synod.api.message.ReconfigMessage;
 import io.synod.api.message.ReconfigMessage.PendingChange;
+import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
@@ -15,11 +16,13 @@ import io.synod.node.status.Health;
 import io.synod.node.status.MemberView;
 import io.synod.node.store.StoreChecks;
 import io.synod.reconfig.automatic.AutomaticReconfigurer;
+import io.synod.reconfig.change.MemberInspection;
 import io.synod.reconfig.change.ReconfigurationClient;
 import io.synod.reconfig.change.ReconfigurationCoordinator;
 import io.synod.reconfig.change.ReconfigurationServer;
-import io.synod.reconfig.change.Suspension;
+import io.synod.reconfig.rules.Suspension;
 import io.synod.replication.log.LogFormatUpgrade;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -34,6 +37,7 @@ public final class MemberChanges {
   private final StoreChecks store;
   private final SettingsAgreement settings;
   private final MemberView members;
+  private final MemberInspection inspection;
   private final ReconfigurationCoordinator coordinator;
   private final ReconfigurationServer server;
   private final ReconfigurationClient client;
@@ -46,13 +50,15 @@ public final class MemberChanges {
     this.store = store;
     this.settings = settings;
     this.members = health.members();
-    this.coordinator = new ReconfigurationCoordinator(context, layers, peers.eras());
+    LogFormatUpgrade formats = replication.formats();
+    this.inspection = new MemberInspection(context, settings.rules(), peers.eras(),
+        id -> formats.peerReads(id, MemberInspection.FORMAT));
+    this.coordinator = new ReconfigurationCoordinator(context, layers, peers.eras(), inspection);
     this.server = new ReconfigurationServer(context, layers, coordinator);
     this.client =
         new ReconfigurationClient(context, layers, peers.eras(), health.diagnosis()::problem);
     this.automatic = new AutomaticReconfigurer(
         context, layers, peers.eras(), coordinator, peers.suspicions()::hasFailed);
-    LogFormatUpgrade formats = replication.formats();
     coordinator.inspection().formats(() -> formats.logHas(3), id -> formats.peerReads(id, 3));
     replication.replica().joining(coordinator::wantedReplicas);
     client.onEvent(events.to(changed -> peers.notices().tell()));
@@ -87,7 +93,7 @@ public final class MemberChanges {
     if (message instanceof ReconfigMessage.ConfigurationActive m) {
       peers.eras().onMessage(from, m).ifPresent(this::onActivated);
       settings.onAskedBy(from);
-      if (Suspension.mayHappenTo(members.active(), context.self())) {
+      if (automatic.maySuspendThisNode()) {
         peers.notices().onAskedBy(from);
       }
     } else if (message instanceof ReconfigMessage.RequestReconfiguration m) {
@@ -101,6 +107,10 @@ public final class MemberChanges {
       coordinator.inspection().onQuestion(from, m);
     } else if (message instanceof ReconfigMessage.MasterInspected m) {
       coordinator.inspection().onAnswer(from, m);
+    } else if (message instanceof ReconfigMessage.InspectConfiguration m) {
+      inspection.onQuestion(from, m);
+    } else if (message instanceof ReconfigMessage.ConfigurationInspected m) {
+      inspection.onAnswer(from, m);
     } else if (message instanceof ReconfigMessage.Notice m) {
       peers.notices().onNotice(from, m);
       peers.disks().check();
@@ -128,6 +138,12 @@ public final class MemberChanges {
   /** Runs changes while this node leads. */
   public ReconfigurationCoordinator coordinator() {
     return coordinator;
+  }
+
+  /** For a plan: passes what the other members and the master have against a change. */
+  public void objections(Configuration wanted, Consumer<List<String>> then) {
+    inspection.check(members.active(), wanted, ofMembers -> coordinator.inspection().check(wanted,
+        ofMaster -> then.accept(Stream.concat(ofMembers.stream(), ofMaster.stream()).toList())));
   }
 
   /** Accepts changes at any node. */

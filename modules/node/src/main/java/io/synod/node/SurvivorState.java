@@ -4,7 +4,6 @@ import io.synod.api.event.BroadcastEvent.Delivered;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.InstanceId;
-import io.synod.api.model.IntersectionCheck;
 import io.synod.api.model.Invariant;
 import io.synod.api.model.KnownConfigurations;
 import io.synod.api.model.Member;
@@ -13,6 +12,7 @@ import io.synod.api.model.Vote;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.SnapshotContent;
+import io.synod.reconfig.rules.QuorumTraits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -126,16 +126,7 @@ public final class SurvivorState {
    */
   public Configuration alone(Configuration before, Member only) {
     Configuration alone = before.members(List.of(only));
-    return !alone.quorum().contains(":") && hasQuorums(alone)
+    return !alone.quorum().contains(":") && QuorumTraits.error(layers.quorums(), alone).isEmpty()
         ? alone : alone.quorum("majority");
-  }
-
-  private boolean hasQuorums(Configuration configuration) {
-    try {
-      return IntersectionCheck.validationError(layers.quorums().apply(configuration), configuration)
-          .isEmpty();
-    } catch (IllegalArgumentException e) {
-      return false;
-    }
   }
 }

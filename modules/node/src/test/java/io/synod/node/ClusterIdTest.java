@@ -28,7 +28,7 @@ import io.synod.api.storage.DurableRecord;
 import io.synod.api.transport.PeerAddress;
 import io.synod.node.peers.PeerNetwork;
 import io.synod.node.store.StoreRefusedException;
-import io.synod.reconfig.change.ChangeSettings;
+import io.synod.reconfig.ChangeSettings;
 import io.synod.reconfig.change.ReconfigurationClient;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.LogFormatUpgrade;

@@ -57,8 +57,13 @@ public final class CheapPlugin implements Plugins.Quorum {
       throw new IllegalArgumentException(slot().key() + " = " + NAME
           + " needs at least one member with the role acceptor");
     }
-    return new WeightedQuorums(
-        configuration.acceptors(), weights, (mainAcceptors + counting) / 2 + 1);
+    long needed = (mainAcceptors + counting) / 2 + 1;
+    return new WeightedQuorums(configuration.acceptors(), weights, needed) {
+      @Override
+      public boolean expectsAuxiliaries() {
+        return true;
+      }
+    };
   }
 
   private static boolean isMain(Member member) {

@@ -56,6 +56,11 @@ final class DisklessQuorums extends AbstractQuorumSystem {
   }
 
   @Override
+  public boolean expectsLostVotes() {
+    return true;
+  }
+
+  @Override
   public boolean isReadQuorum(Set<NodeId> answered) {
     Set<NodeId> counting = new TreeSet<>(answered);
     counting.removeAll(recovered);

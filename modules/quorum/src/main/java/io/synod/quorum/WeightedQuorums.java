@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Acceptors whose weights add up to at least {@code needed} are both a read and a write quorum. */
-final class WeightedQuorums extends AbstractQuorumSystem {
+class WeightedQuorums extends AbstractQuorumSystem {
   private final long[] weights;
   private final long needed;
 

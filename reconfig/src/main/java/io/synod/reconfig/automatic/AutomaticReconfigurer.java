@@ -3,12 +3,14 @@ package io.synod.reconfig.automatic;
 import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.Role;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.reconfig.change.ActiveConfiguration;
 import io.synod.reconfig.change.ChangeRequest;
 import io.synod.reconfig.change.ChangeRequest.Kind;
 import io.synod.reconfig.change.ReconfigurationCoordinator;
+import io.synod.reconfig.rules.Failover;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -46,7 +48,7 @@ public final class AutomaticReconfigurer {
     this.layers = layers;
     this.coordinator = coordinator;
     this.attendance = new Attendance(context, layers, tracker, seemsFailed);
-    this.latest = new LatestEra(context, layers);
+    this.latest = new LatestEra(context, layers, coordinator.rules());
     this.returning = new ReturningMembers(latest, attendance, tracker);
     this.failed = new FailedMembers(layers, latest, attendance, returning);
     this.changedAt = context.clock().nanos();
@@ -59,6 +61,12 @@ public final class AutomaticReconfigurer {
       checking = true;
       context.timers().after(Attendance.CHECK_NANOS, this::tick);
     }
+  }
+
+  /** Whether a leader may suspend this node. */
+  public boolean maySuspendThisNode() {
+    return latest.failover() != Failover.NONE && layers.configurations().activeConfiguration()
+        .member(context.self()).filter(self -> self.role() == Role.ACCEPTOR).isPresent();
   }
 
   private void tick() {

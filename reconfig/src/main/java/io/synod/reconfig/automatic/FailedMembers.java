@@ -4,14 +4,14 @@ import io.synod.api.model.Member;
 import io.synod.api.model.Role;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.reconfig.change.ChangeRequest.Kind;
-import io.synod.reconfig.change.Suspension;
+import io.synod.reconfig.rules.Suspension;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * {@linkplain Suspension Suspends} acceptors that have failed, also in an era that is not active
- * yet. For quorums {@code cheap} (Cheap Paxos), and {@code all} with a master (Vertical Paxos).
+ * yet, if that era has a failover.
  */
 record FailedMembers(
     ProtocolStack layers, LatestEra latest, Attendance attendance, ReturningMembers returning) {
@@ -28,7 +28,7 @@ record FailedMembers(
         return member;
       }
       reasons.add(member.id() + " " + failure);
-      return Suspension.suspend(member);
+      return Suspension.suspend(latest.last(), member);
     });
     if (!hasAcceptor(members)) {
       members.replaceAll(
@@ -55,7 +55,7 @@ record FailedMembers(
     List<Member> kept = new ArrayList<>(members);
     kept.replaceAll(member -> member.role() == Role.ACCEPTOR
         && !member.id().equals(layers.context().self())
-        ? Suspension.suspend(member) : member);
+        ? Suspension.suspend(latest.last(), member) : member);
     if (!mayReplace(kept)) {
       return;
     }

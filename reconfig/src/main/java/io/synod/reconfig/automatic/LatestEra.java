@@ -6,28 +6,39 @@ import io.synod.api.model.Member;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.plugin.Settings;
+import io.synod.reconfig.ChangeSettings;
 import io.synod.reconfig.change.ChangeRequest.Kind;
-import io.synod.reconfig.change.ChangeSettings;
-import io.synod.reconfig.change.Suspension;
+import io.synod.reconfig.rules.ConfigurationRules;
+import io.synod.reconfig.rules.Failover;
 import java.util.List;
 import java.util.Optional;
 
 /** The last decided era, and which automatic changes its quorums allow. */
 final class LatestEra {
-  private static final String DISKLESS = "diskless";
-
   private final ProtocolStack layers;
-  private final long cheapTimeout;
-  private final long masterTimeout;
-  private final boolean autoRejoin;
+  private final ConfigurationRules rules;
   private final Settings settings;
+  /** The rules ask the quorum plugin, which is too slow for every turn of the loop. */
+  private Judged judged;
 
-  LatestEra(NodeContext context, ProtocolStack layers) {
+  private record Judged(Configuration configuration, Failover failover, boolean countsCrashes) {}
+
+  LatestEra(NodeContext context, ProtocolStack layers, ConfigurationRules rules) {
     this.layers = layers;
+    this.rules = rules;
     this.settings = context.settings();
-    this.cheapTimeout = context.settings().nanos(ChangeSettings.CHEAP_FAILURE_TIMEOUT);
-    this.masterTimeout = context.settings().nanos(ChangeSettings.MASTER_FAILURE_TIMEOUT);
-    this.autoRejoin = context.settings().get(ChangeSettings.DISKLESS_AUTO_REJOIN);
+  }
+
+  private Judged judged() {
+    Configuration last = last();
+    if (judged == null || !judged.configuration().equals(last)) {
+      judged = new Judged(last, rules.failover(last), rules.countsCrashes(last));
+    }
+    return judged;
+  }
+
+  Failover failover() {
+    return judged().failover();
   }
 
   /** The last era, which need not be active. */
@@ -45,20 +56,17 @@ final class LatestEra {
 
   /** The time after which an acceptor that has failed is suspended; 0 for never. */
   long timeout() {
-    String quorum = last().quorum();
-    boolean vertical = quorum.equals(Suspension.ALL) && !layers.configurations().decidedByLog();
-    return quorum.equals(Suspension.CHEAP) ? cheapTimeout : vertical ? masterTimeout : 0;
+    return failover().timeout().map(settings::nanos).orElse(0L);
   }
 
   /** Whether an acceptor that holds up writes is suspended before that time. */
   boolean hurries() {
-    return timeout() > 0 && !settings.has(last().quorum().equals(Suspension.CHEAP)
-        ? ChangeSettings.CHEAP_FAILURE_TIMEOUT : ChangeSettings.MASTER_FAILURE_TIMEOUT);
+    return timeout() > 0 && failover().timeout().filter(settings::has).isEmpty();
   }
 
-  /** The name may be followed by parameters. */
+  /** Whether an acceptor that has lost its memory gets a vote for its new store. */
   boolean rejoins() {
-    return autoRejoin && last().quorum().startsWith(DISKLESS);
+    return settings.get(ChangeSettings.DISKLESS_AUTO_REJOIN) && judged().countsCrashes();
   }
 
   Optional<Due> due(Kind kind, List<Member> members, List<String> reasons) {

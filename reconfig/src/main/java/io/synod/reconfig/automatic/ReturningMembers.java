@@ -3,14 +3,14 @@ package io.synod.reconfig.automatic;
 import io.synod.api.model.Member;
 import io.synod.reconfig.change.ActiveConfiguration;
 import io.synod.reconfig.change.ChangeRequest.Kind;
-import io.synod.reconfig.change.Suspension;
+import io.synod.reconfig.rules.Suspension;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * Gives a member its vote back when it answers again and has caught up: one that was {@linkplain
- * Suspension suspended}, or with quorums {@code diskless} one that has lost its memory. The next
+ * Suspension suspended}, or with diskless quorums one that has lost its memory. The next
  * configuration names its store. Other learners are left alone.
  */
 record ReturningMembers(LatestEra latest, Attendance attendance, ActiveConfiguration tracker) {

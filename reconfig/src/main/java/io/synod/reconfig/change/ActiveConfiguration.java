@@ -65,6 +65,8 @@ public final class ActiveConfiguration {
    * The members of configurations that a leader must read, although these may never become active.
    */
   private final Set<NodeId> asked = new TreeSet<>();
+  /** The last of these configurations. */
+  private Optional<Configuration> readInPhase1 = Optional.empty();
   private Era recorded = Era.ZERO;
   /** The last configuration that this class has reported as active. */
   private Configuration last;
@@ -149,6 +151,7 @@ public final class ActiveConfiguration {
   /** A leader must ask the acceptors of this configuration. */
   public void contactForPhase1(Configuration configuration) {
     asked.addAll(configuration.ids());
+    readInPhase1 = Optional.of(configuration);
     reachable(configuration);
   }
 
@@ -236,6 +239,7 @@ public final class ActiveConfiguration {
     context.effects().persist(new DurableRecord.Activated(era, configuration));
     context.effects().afterSync(() -> recorded = Era.max(recorded, era));
     asked.clear();
+    readInPhase1 = Optional.empty();
     reachable(configuration);
     changedAt = context.clock().nanos();
   }
@@ -348,6 +352,13 @@ public final class ActiveConfiguration {
         .collect(Collectors.toCollection(TreeSet::new));
     useAddresses(configuration.members());
     reachPassive(configuration);
+  }
+
+  /** Goes back to the addresses and the passive acceptors of the eras. */
+  void forgetProposal() {
+    reachable(configurations.configuration(configurations.current()));
+    readInPhase1.filter(read -> !configurations.eras().configurations().containsValue(read))
+        .ifPresent(this::reachable);
   }
 
   /** Sends to these processes at these addresses from now on; returns whether one is new. */

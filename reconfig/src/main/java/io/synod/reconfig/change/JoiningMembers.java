@@ -8,6 +8,7 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
+import io.synod.reconfig.rules.Suspension;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -183,9 +184,8 @@ final class JoiningMembers {
   private Incarnation storeOf(Member member) {
     Optional<Member> before = active.member(member.id());
     if (member.role() == Role.LEARNER) {
-      boolean suspended = Suspension.of(wanted, member.id()) && (Suspension.of(active, member.id())
-          || before.filter(was -> was.role() == Role.ACCEPTOR).isPresent());
-      return suspended ? member.incarnation() : Incarnation.FIRST_STORE;
+      return Suspension.of(wanted, member.id()) && before.isPresent() ? member.incarnation()
+          : Incarnation.FIRST_STORE;
     } else if (!isNew(member.id()) && member.role().votes()) {
       return before.orElseThrow().incarnation();
     }

@@ -12,8 +12,7 @@ import io.synod.api.model.InstanceId;
  * @param snapshot the last instance of the newest snapshot, or 0
  * @param snapshotBytes its length
  * @param logBytes size of the decisions since then
- * @param hasMaster whether a master decides the eras
  */
 public record PlanInput(
     MembershipStatus status, InstanceId decided, InstanceId retained, InstanceId snapshot,
-    long snapshotBytes, long logBytes, boolean hasMaster, int logFormat) {}
+    long snapshotBytes, long logBytes, int logFormat) {}

@@ -11,12 +11,14 @@ import io.synod.api.model.Incarnation;
 import io.synod.api.model.KnownConfigurations;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
-import io.synod.api.model.QuorumSystem;
 import io.synod.api.model.Reconfigure;
 import io.synod.api.model.Role;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.reconfig.ConfigurationSource;
+import io.synod.reconfig.ChangeSettings;
+import io.synod.reconfig.rules.ConfigurationRules;
+import io.synod.reconfig.rules.Suspension;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +38,7 @@ public final class ReconfigurationCoordinator {
   private static final long SILENT_NANOS = MemberStatus.SILENT.toNanos();
 
   /** The change does not wait for a new member that has not answered for this time. */
-  private static final long UNHEARD_NANOS = Duration.ofSeconds(10).toNanos();
+  static final long UNHEARD_NANOS = Duration.ofSeconds(10).toNanos();
 
   /** A change is refused if its request has waited for an answer for this time. */
   private static final long UNANSWERED_NANOS = Duration.ofSeconds(3).toNanos();
@@ -56,6 +58,7 @@ public final class ReconfigurationCoordinator {
   private Function<NodeId, Optional<String>> whySilent = id -> Optional.empty();
   private final DecidedChanges decided;
   private final MasterInspection inspection;
+  private final MemberInspection members;
   private Change running;
   private Timers.Timer timer;
 
@@ -83,6 +86,8 @@ public final class ReconfigurationCoordinator {
     private Stage stage = new Preparing();
     /** Begun when all else is prepared, if the change names another authority. */
     private Optional<AuthorityChange> authority = Optional.empty();
+    /** Present while members have not said whether they can run the configuration. */
+    private Optional<MemberInspection.Round> question = Optional.empty();
     private String doing = "begins";
     private long answeredAt;
 
@@ -109,7 +114,9 @@ public final class ReconfigurationCoordinator {
   }
 
   public ReconfigurationCoordinator(
-      NodeContext context, ProtocolStack layers, ActiveConfiguration tracker) {
+      NodeContext context, ProtocolStack layers, ActiveConfiguration tracker,
+      MemberInspection members) {
+    this.members = members;
     this.context = context;
     this.layers = layers;
     this.tracker = tracker;
@@ -120,6 +127,11 @@ public final class ReconfigurationCoordinator {
   /** Checks the master before the authority changes. */
   public MasterInspection inspection() {
     return inspection;
+  }
+
+  /** The rules with the plugins of this node. */
+  public ConfigurationRules rules() {
+    return members.rules();
   }
 
   /** The known eras and their configurations. */
@@ -152,10 +164,12 @@ public final class ReconfigurationCoordinator {
    * waits for it.
    *
    * @param expected the era that the change follows
-   * @param wanted the new configuration; a member whose store is lost gets its vote for the
+   * @param asked the new configuration; a member whose store is lost gets its vote for the
    *     store that answers under its id now
    */
-  public void change(Era expected, Configuration wanted, ChangeRequest request) {
+  public void change(Era expected, Configuration asked, ChangeRequest request) {
+    Configuration wanted =
+        Suspension.carriedOver(layers.configurations().known(expected).orElse(asked), asked);
     if (runningYieldsTo(request.kind())) {
       Change yields = running;
       release(yields);
@@ -176,8 +190,25 @@ public final class ReconfigurationCoordinator {
     running = change;
     if (!isDecided(change.expected, change.joiningMembers.wanted())) {
       change.joiningMembers.invite();
+      if (change.request.kind() == ChangeRequest.Kind.REQUESTED) {
+        askMembers(change);
+      }
     }
     advance();
+  }
+
+  private void askMembers(Change change) {
+    Configuration wanted = change.joiningMembers.wanted();
+    List<Member> asked = new ArrayList<>(change.before.members());
+    asked.addAll(wanted.members());
+    change.question = members.begin(change.before, wanted, asked, refusals -> {
+      change.question = Optional.empty();
+      if (!refusals.isEmpty() && change.stage instanceof Preparing) {
+        end(change,
+            new ChangeOutcome.Refused(String.join("; ", refusals) + "; nothing was changed"));
+      }
+      advance();
+    });
   }
 
   /** Whether a change of that kind would begin now. */
@@ -243,8 +274,7 @@ public final class ReconfigurationCoordinator {
 
   private Optional<String> validationError(Configuration wanted) {
     ConfigurationSource eras = layers.configurations();
-    return new ConfigurationRules(layers.quorums(), !eras.decidedByLog())
-        .validationError(eras.activeConfiguration(), wanted).or(() -> tracker.refused(wanted));
+    return members.ownRefusal(eras.configuration(eras.current()), wanted);
   }
 
   /** A node has reported its progress, or this node has recorded an era. */
@@ -319,7 +349,8 @@ public final class ReconfigurationCoordinator {
     } else if (change.doing.isEmpty()) {
       successorIfLeaderLeaves(change).ifPresentOrElse(
           successor -> transferLeadership(change, successor), () -> prepareAuthority(change));
-    } else if (change.overdue()) {
+    } else if (change.overdue() || change.since() >= UNHEARD_NANOS
+        && change.joiningMembers.ready() && obstacle(change).isPresent()) {
       end(change, new ChangeOutcome.Refused("not in time: " + change.doing));
     }
   }
@@ -388,24 +419,26 @@ public final class ReconfigurationCoordinator {
     if (!change.joiningMembers.ready()) {
       return change.joiningMembers.behind();
     }
-    Configuration target = change.joiningMembers.resolved();
-    Set<NodeId> heard = new TreeSet<>(target.acceptors());
-    heard.removeIf(id -> !tracker.isAlive(id, SILENT_NANOS));
-    QuorumSystem quorums = layers.quorums().apply(target);
-    if (!quorums.isReadQuorum(heard) || !quorums.isWriteQuorum(heard)) {
-      return "of the acceptors " + target.acceptors() + " only " + heard
-          + " answer, which is no quorum";
-    }
+    return obstacle(change).or(() -> missingFounders(change.joiningMembers.resolved()))
+        .orElse(change.question.isEmpty() ? "" : "asking the members whether they can run it");
+  }
+
+  private Optional<String> obstacle(Change change) {
+    return rules().obstacle(change.joiningMembers.wanted(), this::answers);
+  }
+
+  private boolean answers(NodeId id) {
+    return tracker.isAlive(id, SILENT_NANOS);
+  }
+
+  /** After the change, those that have not met would take each other for emptied members. */
+  private Optional<String> missingFounders(Configuration target) {
     List<NodeId> founders = target.members().stream()
         .filter(m -> m.role() == Role.ACCEPTOR && m.incarnation().equals(Incarnation.FIRST_STORE))
-        .map(Member::id).filter(id -> !heard.contains(id)).toList();
-    if (!founders.isEmpty() && target.ids().stream().anyMatch(tracker::isFounding)) {
-      // After the change, those that have not met would take each other for emptied members.
-      return "the initial members have not all met yet: start " + founders + ", or remove them";
-    }
-    heard.removeAll(target.auxiliaries());
-    return quorums.isWriteQuorum(heard) ? "" : "of the acceptors that keep the log only " + heard
-        + " answer, so the new era could not become active";
+        .map(Member::id).filter(id -> !answers(id)).toList();
+    return founders.isEmpty() || target.ids().stream().noneMatch(tracker::isFounding)
+        ? Optional.empty() : Optional.of(
+            "the initial members have not all met yet: start " + founders + ", or remove them");
   }
 
   /**
@@ -469,11 +502,18 @@ public final class ReconfigurationCoordinator {
   private void release(Change change) {
     running = null;
     change.joiningMembers.uninvite();
-    if (!(change.stage instanceof Proposed)) { // the addresses of the change must not stay
-      tracker.useAddresses(
-          layers.configurations().configuration(layers.configurations().current()).members());
+    if (!mayBeDecided(change)) {
+      tracker.forgetProposal();
     }
+    change.question.ifPresent(MemberInspection.Round::stop);
     change.authority.ifPresent(AuthorityChange::stop);
+  }
+
+  /** A later leader that finds the proposal in a vote takes its addresses from there. */
+  private boolean mayBeDecided(Change change) {
+    return change.stage instanceof Proposed proposed && layers.configurations().known(change.makes)
+        .map(proposed.target()::equals).orElseGet(
+            () -> layers.consensus().ballot().filter(proposed.ballot()::sameLeader).isPresent());
   }
 
   private void end(Change change, ChangeOutcome outcome) {

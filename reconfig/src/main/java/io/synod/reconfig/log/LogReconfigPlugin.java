@@ -6,6 +6,7 @@ import io.synod.api.plugin.Plugins;
 import io.synod.api.reconfig.CompareAndSetRegister;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.reconfig.master.MasterConfigurationSource;
+import java.util.Optional;
 
 /** The option {@code log}: the replicated log itself decides the configurations. */
 public final class LogReconfigPlugin implements Plugins.Reconfig {
@@ -17,6 +18,11 @@ public final class LogReconfigPlugin implements Plugins.Reconfig {
   @Override
   public String description() {
     return "the log itself decides which configuration comes next";
+  }
+
+  @Override
+  public Optional<Authority> authority() {
+    return Optional.of(Authority.LOG);
   }
 
   @Override

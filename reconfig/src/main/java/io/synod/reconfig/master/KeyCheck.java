@@ -10,7 +10,7 @@ import io.synod.api.model.Member;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.reconfig.ConfigurationSource.StoreHistory;
-import io.synod.reconfig.change.Suspension;
+import io.synod.reconfig.rules.Suspension;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

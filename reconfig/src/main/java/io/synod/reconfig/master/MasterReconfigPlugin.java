@@ -1,5 +1,6 @@
 package io.synod.reconfig.master;
 
+import io.synod.api.model.Authority;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Setting;
@@ -7,6 +8,7 @@ import io.synod.api.plugin.Settings;
 import io.synod.api.reconfig.CompareAndSetRegister;
 import io.synod.api.reconfig.ConfigurationSource;
 import java.util.List;
+import java.util.Optional;
 
 /** The option {@code master}: a separate group decides the configurations. */
 public final class MasterReconfigPlugin implements Plugins.Reconfig {
@@ -18,6 +20,11 @@ public final class MasterReconfigPlugin implements Plugins.Reconfig {
   @Override
   public String description() {
     return "a separate group keeps configurations, so that write-all quorums survive failures";
+  }
+
+  @Override
+  public Optional<Authority> authority() {
+    return Optional.of(Authority.MASTER);
   }
 
   @Override

@@ -63,7 +63,7 @@ class ReconfigurationClientTest {
         BallotOnly.of(() -> Ballot.BOTTOM), new FakeElection(), broadcast, null, null);
     client = new ReconfigurationClient(context, layers, tracker, () -> Optional.of("n2 is silent"));
     server = new ReconfigurationServer(context, layers,
-        new ReconfigurationCoordinator(context, layers, tracker));
+        Coordinators.of(context, layers, tracker));
   }
 
   private void ask(Change change) {

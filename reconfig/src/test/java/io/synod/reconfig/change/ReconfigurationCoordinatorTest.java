@@ -25,6 +25,7 @@ import io.synod.api.plugin.Settings;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.register.PassiveAcceptors;
 import io.synod.quorum.FlexiblePlugin;
+import io.synod.reconfig.ChangeSettings;
 import io.synod.reconfig.log.LogReconfigPlugin;
 import io.synod.testkit.fake.FakeBroadcast;
 import io.synod.testkit.fake.FakeElection;
@@ -77,7 +78,7 @@ class ReconfigurationCoordinatorTest {
 
   private ReconfigurationCoordinator reconfiguration(NodeContext withTimeout) {
     FlexiblePlugin flexible = new FlexiblePlugin();
-    return new ReconfigurationCoordinator(
+    return Coordinators.of(
         withTimeout,
         new ProtocolStack(
             withTimeout, true, true,

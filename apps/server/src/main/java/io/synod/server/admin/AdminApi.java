@@ -180,6 +180,7 @@ final class AdminApi {
     fields.put("quorum", status.configuration().quorum());
     fields.put("mode", MembersJson.mode(status.configuration()));
     fields.put("members", members(status, membership));
+    fields.putAll(MembersJson.tolerance(membership));
     fields.put("failures", FailureCases.of(status.configuration(), silent(membership),
         membership.memberStatuses().stream().filter(MemberStatus::confirmsRestart)
             .map(MemberStatus::id).toList()));

@@ -14,7 +14,7 @@ import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.NodeStatus;
 import io.synod.quorum.FailureCases;
-import io.synod.reconfig.change.Suspension;
+import io.synod.reconfig.rules.Suspension;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -41,8 +41,18 @@ final class MembersJson {
     fields.put("authority", authority(status.configuration()));
     fields.put("members", statusOf(status.configuration(), node, status.memberStatuses()));
     fields.put("pending", status.pending().map(MembersJson::configuration).orElse(null));
+    fields.putAll(tolerance(status));
     fields.put("others", others(node, status));
     fields.put("change", status.change().orElse(null));
+    return fields;
+  }
+
+  /** Null where the node cannot know. */
+  static Map<String, Object> tolerance(MembershipStatus status) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    Optional<ChangePlan.FaultTolerance> known = status.tolerance();
+    fields.put("tolerates", known.map(ChangePlan.FaultTolerance::tolerates).orElse(null));
+    fields.put("smallestLoss", known.map(now -> names(now.smallestLoss())).orElse(null));
     return fields;
   }
 

@@ -3,8 +3,6 @@ package io.synod.server.command;
 import io.synod.api.membership.Seat;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
-import io.synod.api.plugin.Slot;
-import io.synod.quorum.CheapPlugin;
 import io.synod.runtime.config.Variant;
 import java.net.URI;
 import java.util.List;
@@ -22,8 +20,8 @@ public record ClusterLayout(Variant variant, int processes) {
    * is a full member.
    */
   public Role role(int index) {
-    boolean reserve = CheapPlugin.NAME.equals(variant.defaults().get(Slot.QUORUM.key()));
-    if (reserve && index < processes && index > processes / 2) {
+    if (index < processes && index > processes / 2
+        && VariantPlugins.of(variant).expectsAuxiliaries()) {
       return Role.AUXILIARY;
     }
     return variant.passive().isPresent() ? Role.PROPOSER : Role.ACCEPTOR;

@@ -1,7 +1,6 @@
 package io.synod.server.command;
 
 import io.synod.api.membership.Seat;
-import io.synod.api.plugin.Slot;
 import io.synod.reconfig.master.MasterSettings;
 import io.synod.runtime.Synod;
 import io.synod.runtime.config.Catalog;
@@ -73,7 +72,7 @@ public final class ConfigurationLoader {
     keys.put(RuntimeSettings.MEMBERS.key(), Stream.concat(processes,
         layout.passive(id -> "/acceptors/" + id).stream())
         .map(Seat::toString).collect(Collectors.joining(",")));
-    if (variant.defaults().get(Slot.RECONFIG.key()).equals("master")) {
+    if (VariantPlugins.of(variant).hasMaster()) {
       keys.put(MasterSettings.SERVERS.key(), "m1:6379,m2:6379,m3:6379");
     }
     keys.putAll(overrides);

@@ -3,7 +3,7 @@ package io.synod.server.members;
 import io.synod.api.membership.Seat;
 import io.synod.api.storage.StorageException;
 import io.synod.node.SurvivorState;
-import io.synod.reconfig.change.ChangeSettings;
+import io.synod.reconfig.ChangeSettings;
 import io.synod.reconfig.master.MasterSettings;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.RuntimeSettings;

@@ -1,10 +1,10 @@
 package io.synod.tools.cluster;
 
 import io.synod.api.plugin.Settings;
-import io.synod.api.plugin.Slot;
 import io.synod.api.transport.PeerAddress;
 import io.synod.reconfig.master.MasterSettings;
 import io.synod.server.cli.CommandFailedException;
+import io.synod.server.command.VariantPlugins;
 import io.synod.server.kv.KeyValueMachine;
 import io.synod.server.resp.RespServer;
 import java.io.IOException;
@@ -34,7 +34,7 @@ public final class MasterGroup implements AutoCloseable {
    */
   public static Optional<MasterGroup> startFor(
       Map<String, String> keys, Path directory, NodeStarter starter) throws InterruptedException {
-    if (!LocalCluster.variantOf(keys).defaults().get(Slot.RECONFIG.key()).equals("master")) {
+    if (!VariantPlugins.of(LocalCluster.variantOf(keys)).hasMaster()) {
       return Optional.empty();
     }
     MasterGroup group = start(directory.resolve("master"), starter);

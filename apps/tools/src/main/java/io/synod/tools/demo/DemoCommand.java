@@ -8,6 +8,7 @@ import io.synod.server.cli.IoErrors;
 import io.synod.server.cli.Progress;
 import io.synod.server.cli.Tool;
 import io.synod.server.command.OptionValues;
+import io.synod.server.command.VariantPlugins;
 import io.synod.testkit.linearizability.HistoryFile;
 import io.synod.tools.cluster.Directories;
 import io.synod.tools.cluster.NodeLogs;
@@ -194,7 +195,7 @@ public final class DemoCommand implements Tool {
     Variant chosen =
         OptionValues.variant(given.hasMatchedOption("--variant") ? variant : "vertical-paxos");
     if (chosen.keepsRegisters() || chosen.passive().isPresent()
-        || chosen.defaults().get(Slot.QUORUM.key()).equals("cheap")) {
+        || VariantPlugins.of(chosen).expectsAuxiliaries()) {
       throw CommandFailedException.usage("--groups needs a variant whose members all have the"
           + " state, such as vertical-paxos or multi-paxos");
     }
@@ -205,7 +206,7 @@ public final class DemoCommand implements Tool {
     if (witness == null) {
       return;
     }
-    if (!chosen.defaults().get(Slot.QUORUM.key()).equals("cheap")) {
+    if (!VariantPlugins.of(chosen).expectsAuxiliaries()) {
       throw CommandFailedException.usage("--witness needs --variant cheap-paxos");
     }
     if (!List.of(DemoWitness.S3, DemoWitness.DISK).contains(witness)) {

@@ -1,6 +1,7 @@
 package io.synod.tools.demo;
 
 import io.synod.runtime.config.Variant;
+import io.synod.server.command.VariantPlugins;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,22 +43,22 @@ record DemoPlan(
 
   /** Whether a restarted node finds its files. */
   boolean durable() {
-    return !"memory".equals(storage == null ? ofVariant("synod.storage") : storage);
+    return !VariantPlugins.of(variant).with(keys()).forgets();
   }
 
   /** Whether a node that has lost its memory gets its vote back automatically. */
   boolean readmits() {
-    return "diskless".equals(ofVariant("synod.quorum"))
+    return VariantPlugins.of(variant).countsCrashes()
         && !"false".equals(ofVariant("synod.diskless.auto-rejoin"));
   }
 
   /** Whether a separate group keeps the configurations. */
   boolean asksMaster() {
-    return "master".equals(ofVariant("synod.reconfig"));
+    return VariantPlugins.of(variant).hasMaster();
   }
 
   boolean hasFixedLeader() {
-    return "fixed".equals(ofVariant("synod.election"));
+    return VariantPlugins.of(variant).hasFixedLeader();
   }
 
   /** Whether the quorums work only with the first members. */

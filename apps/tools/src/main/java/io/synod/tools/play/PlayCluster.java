@@ -7,11 +7,11 @@ import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeStatus;
-import io.synod.api.plugin.Slot;
 import io.synod.election.omega.OmegaPlugin;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.Variant;
+import io.synod.server.command.VariantPlugins;
 import io.synod.tools.cluster.LocalCluster;
 import io.synod.tools.cluster.MasterGroup;
 import io.synod.tools.cluster.SynodStarter;
@@ -139,7 +139,7 @@ final class PlayCluster implements AutoCloseable {
   }
 
   private boolean isDurable() {
-    return !"memory".equals(variant.defaults().get(Slot.STORAGE.key()));
+    return !VariantPlugins.of(variant).forgets();
   }
 
   void cutOff(String name) {

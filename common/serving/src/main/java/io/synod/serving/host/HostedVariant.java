@@ -5,20 +5,22 @@ import io.synod.api.model.Authority;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.api.plugin.Plugin;
+import io.synod.api.plugin.Plugins;
+import io.synod.api.plugin.Quorums;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import io.synod.api.plugin.Slot;
 import io.synod.broadcast.BroadcastSettings;
-import io.synod.election.lease.LeaseElectionPlugin;
 import io.synod.election.omega.OmegaPlugin;
 import io.synod.host.directory.Copy;
 import io.synod.host.directory.Shape;
-import io.synod.reconfig.change.Suspension;
 import io.synod.reconfig.master.MasterSettings;
+import io.synod.reconfig.rules.QuorumTraits;
 import io.synod.replication.limits.ReplicationSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -37,7 +39,7 @@ public record HostedVariant(String name, Map<Slot, Plugin> plugins) {
 
   public Shape shape(int copies, List<String> passives) {
     boolean proposers = passives.stream().anyMatch(seat -> Seat.parse(seat).role() == Role.PASSIVE);
-    int main = passives.isEmpty() && is(Slot.QUORUM, Suspension.CHEAP) ? copies / 2 + 1 : copies;
+    int main = passives.isEmpty() && expectsAuxiliaries() ? copies / 2 + 1 : copies;
     List<Role> roles = IntStream.range(0, copies).mapToObj(
         i -> proposers ? Role.PROPOSER : i < main ? Role.ACCEPTOR : Role.AUXILIARY).toList();
     return new Shape(name, roles, passives, isMastered());
@@ -62,7 +64,7 @@ public record HostedVariant(String name, Map<Slot, Plugin> plugins) {
   public Settings paced(Settings configured) {
     Settings settings = configured.has(BroadcastSettings.PROGRESS)
         ? configured : configured.with(BroadcastSettings.PROGRESS, HEARTBEAT);
-    boolean tuned = is(Slot.ELECTION, LeaseElectionPlugin.NAME)
+    boolean tuned = plugins.get(Slot.ELECTION) instanceof Plugins.Election e && e.needsLease()
         || Stream.of(OmegaPlugin.HEARTBEAT, OmegaPlugin.TIMEOUT, OmegaPlugin.TIMEOUT_MAX)
             .anyMatch(configured::has);
     return tuned ? settings : settings.with(OmegaPlugin.HEARTBEAT, HEARTBEAT)
@@ -70,10 +72,12 @@ public record HostedVariant(String name, Map<Slot, Plugin> plugins) {
   }
 
   private boolean isMastered() {
-    return is(Slot.RECONFIG, Authority.MASTER.label());
+    return plugins.get(Slot.RECONFIG) instanceof Plugins.Reconfig reconfig
+        && reconfig.authority().equals(Optional.of(Authority.MASTER));
   }
 
-  private boolean is(Slot slot, String plugin) {
-    return plugins.containsKey(slot) && plugins.get(slot).name().equals(plugin);
+  private boolean expectsAuxiliaries() {
+    return plugins.get(Slot.QUORUM) instanceof Plugins.Quorum quorum
+        && QuorumTraits.expectsAuxiliaries(new Quorums(any -> quorum)::unchecked, quorum.name());
   }
 }

@@ -7,7 +7,7 @@ import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Slot;
 import io.synod.host.HostSettings;
 import io.synod.node.leader.LeaderPreference;
-import io.synod.reconfig.change.ChangeSettings;
+import io.synod.reconfig.ChangeSettings;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.runtime.config.text.SettingText;
 import java.security.CodeSource;

@@ -1,17 +1,18 @@
 package io.synod.runtime.config;
 
+import io.synod.api.model.Configuration;
 import io.synod.api.model.ConsensusMode;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Quorums;
 import io.synod.api.plugin.Slot;
-import io.synod.election.lease.LeaseElectionPlugin;
 import io.synod.quorum.DisklessPlugin;
-import io.synod.quorum.Tolerance;
 import io.synod.quorum.ToleratedFailures;
-import io.synod.reconfig.change.ChangeSettings;
 import io.synod.reconfig.master.MasterSettings;
+import io.synod.reconfig.rules.ConfigurationRules;
+import io.synod.reconfig.rules.Failover;
+import io.synod.reconfig.rules.NodeTraits;
 import io.synod.register.readlease.LeaseSettings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -55,13 +56,13 @@ public record CompositionProperties(
   }
 
   private static boolean hasMaster(NodeConfig config) {
-    return config.modules().get(Slot.RECONFIG).name().equals("master");
+    return rules(config).node().hasMaster(config.initialConfiguration());
   }
 
   /** The properties of a configuration that was checked before. */
   public static CompositionProperties of(NodeConfig config) {
     QuorumSystem quorums = quorums(config);
-    List<NodeId> loss = tolerance(config).smallestLoss(config.initialConfiguration(), quorums);
+    List<NodeId> loss = rules(config).tolerance(config.initialConfiguration()).smallestLoss();
     boolean stable = config.module(Slot.REGISTER, Plugins.Register.class).stable()
         && config.module(Slot.STORAGE, Plugins.StoragePlugin.class).durable();
     return new CompositionProperties(
@@ -69,10 +70,10 @@ public record CompositionProperties(
         assumptions(config, quorums, stable), reads(config));
   }
 
-  private static Tolerance tolerance(NodeConfig config) {
-    return new Tolerance(
-        leader(config), config.modules().get(Slot.ELECTION).name().equals(LeaseElectionPlugin.NAME),
-        hasMaster(config) && !config.get(ChangeSettings.MASTER_FAILURE_TIMEOUT).isZero());
+  /** The rules for configurations, with the plugins of that node. */
+  public static ConfigurationRules rules(NodeConfig config) {
+    return new ConfigurationRules(
+        new Quorums(config::quorum)::unchecked, NodeTraits.of(config.modules(), config.settings()));
   }
 
   private static boolean passive(NodeConfig config) {
@@ -101,9 +102,11 @@ public record CompositionProperties(
         : "a node that stops forgets its votes, and votes again only with a new store identity:"
             + " safety");
     boolean master = hasMaster(config);
-    boolean diskless = config.modules().get(Slot.QUORUM).name().equals(DisklessPlugin.NAME);
-    int lost = tolerance(config).removesFailedAcceptors(config.initialConfiguration())
-        ? quorums.acceptors().size() - 1 : ToleratedFailures.tolerates(quorums, Set.of());
+    boolean diskless = quorums.expectsLostVotes();
+    Configuration initial = config.initialConfiguration();
+    int lost = rules(config).failover(initial) == Failover.NONE
+        ? ToleratedFailures.tolerates(quorums, Set.of())
+        : rules(config).tolerance(initial).smallestLoss().size() - 1;
     all.add(failures(lost, diskless) + ": progress");
     if (master) {
       all.add("the group at " + MasterSettings.SERVERS.key() + " keeps what it has acknowledged:"
@@ -117,11 +120,8 @@ public record CompositionProperties(
                 + " time-outs"
             : "from some time on messages among a quorum arrive within the election's time-outs")
             + ": progress"));
-    if (config.initialConfiguration().passive().stream()
-        .anyMatch(member -> member.acceptor().getScheme().equals("leased"))) {
-      all.add("a write to plain memory takes effect within a bounded time or never, and the drift"
-          + " of clocks is bounded: safety");
-    }
+    initial.passive().stream().map(member -> member.acceptor().getScheme()).distinct()
+        .forEach(name -> all.addAll(((Plugins.Passive) config.passives().get(name)).assumptions()));
     if (leases(config)) {
       all.add("monotonic clocks are wrong by no more than " + config.get(LeaseSettings.DRIFT)
           + " % (" + LeaseSettings.DRIFT.key() + "): reads in the mode LEASE only");

@@ -6,7 +6,7 @@ import io.synod.api.replication.DiskStateMachine;
 import io.synod.api.replication.Limits;
 import io.synod.api.replication.StateMachine;
 import io.synod.election.omega.OmegaPlugin;
-import io.synod.reconfig.change.ChangeSettings;
+import io.synod.reconfig.ChangeSettings;
 import io.synod.replication.limits.ReplicationSettings;
 import java.time.Duration;
 

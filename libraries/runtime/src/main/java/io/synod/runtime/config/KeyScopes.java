@@ -6,7 +6,7 @@ import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Slot;
 import io.synod.node.leader.LeaderPreference;
-import io.synod.reconfig.change.ChangeSettings;
+import io.synod.reconfig.ChangeSettings;
 import io.synod.reconfig.master.MasterSettings;
 import io.synod.replication.limits.ReplicationSettings;
 import java.util.Collection;

@@ -5,7 +5,7 @@ import io.synod.api.model.Role;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
-import io.synod.reconfig.change.ChangeSettings;
+import io.synod.reconfig.ChangeSettings;
 import io.synod.runtime.config.check.CommandLimit;
 import java.nio.file.Path;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.synod.runtime.config;
 
+import io.synod.api.model.Authority;
 import io.synod.api.model.ConsensusMode;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Plugins;
@@ -26,10 +27,12 @@ import java.util.stream.Stream;
  *
  * @param quorum the quorums as a configuration names them
  * @param mode empty if the variant's consensus has none
+ * @param authority as {@link Plugins.Reconfig#authority}
  * @param ofNodes the keys of the variant that no era contains, with their values
  */
 public record VariantTarget(
-    Variant variant, String quorum, Optional<ConsensusMode> mode, Map<String, String> ofNodes) {
+    Variant variant, String quorum, Optional<ConsensusMode> mode, Optional<Authority> authority,
+    Map<String, String> ofNodes) {
   /** Copies the map, in the order of its keys. */
   public VariantTarget {
     ofNodes = Collections.unmodifiableMap(new TreeMap<>(ofNodes));
@@ -71,16 +74,24 @@ public record VariantTarget(
   public static VariantTarget of(Catalog catalog, Variant variant) {
     Map<String, String> rest = new TreeMap<>(variant.defaults());
     Plugins.Quorum quorum = (Plugins.Quorum) plugin(catalog, variant, Slot.QUORUM);
-    Settings settings = Settings.DEFAULTS;
-    for (Setting<?> setting : quorum.settings()) {
-      String text = rest.remove(setting.key());
-      settings = text == null || text.isEmpty() ? settings : with(settings, setting, text);
-    }
+    Settings settings = settings(quorum, rest);
+    quorum.settings().forEach(setting -> rest.remove(setting.key()));
     Optional<ConsensusMode> mode =
         ((Plugins.Consensus) plugin(catalog, variant, Slot.CONSENSUS)).mode();
     List.of(RuntimeSettings.VARIANT.key(), Slot.QUORUM.key(), Slot.CONSENSUS.key(),
         Slot.RECONFIG.key(), Slot.REGISTER.key()).forEach(rest::remove);
-    return new VariantTarget(variant, Quorums.spec(quorum, settings), mode, rest);
+    return new VariantTarget(variant, Quorums.spec(quorum, settings), mode,
+        ((Plugins.Reconfig) plugin(catalog, variant, Slot.RECONFIG)).authority(), rest);
+  }
+
+  /** The values that these texts give the keys of a plugin. */
+  public static Settings settings(Plugin plugin, Map<String, String> texts) {
+    Settings settings = Settings.DEFAULTS;
+    for (Setting<?> setting : plugin.settings()) {
+      String text = texts.getOrDefault(setting.key(), "");
+      settings = text.isEmpty() ? settings : with(settings, setting, text);
+    }
+    return settings;
   }
 
   private static <T> Settings with(Settings settings, Setting<T> setting, String text) {

@@ -259,7 +259,7 @@ final class LogNode implements NodeKind<Node> {
         core, new MachineAccess(requests, core.machine(), core.report()::outage, measurements),
         shutdown, notifier, environment.snapshots().stored(),
         new NodeMembership.MembershipServices(threads.timers(), threads.clock(),
-            threads.completions(), assembled.layers().quorums(), config));
+            threads.completions(), config));
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.synod.api.model.Release;
 import io.synod.api.plugin.Slot;
 import io.synod.election.omega.OmegaPlugin;
 import io.synod.node.settings.NodeSettings;
+import io.synod.reconfig.rules.NodeTraits;
 import io.synod.register.readlease.LeaseSettings;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.RuntimeSettings;
@@ -29,6 +30,7 @@ final class OwnSettings {
     Release release = Release.current();
     values.put(NodeSettings.RELEASE, release.version() + " (" + release.commit() + ")");
     return new NodeSettings(values, config.get(LeaseSettings.DURATION), OmegaPlugin::besideAnother,
-        () -> MasterKeyCheck.hasKey(config), !config.members().isEmpty());
+        () -> MasterKeyCheck.hasKey(config), !config.members().isEmpty(),
+        NodeTraits.of(config.modules(), config.settings()));
   }
 }

@@ -42,6 +42,11 @@ public final class LeaseElectionPlugin implements Plugins.Election {
   }
 
   @Override
+  public boolean needsLease() {
+    return true;
+  }
+
+  @Override
   public List<Setting<?>> settings() {
     return List.of(
         LEASE, ClockDrift.BOUND, OmegaPlugin.HEARTBEAT, OmegaPlugin.TIMEOUT,

@@ -15,7 +15,7 @@ import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Order;
 import io.synod.node.NodeCore;
 import io.synod.reconfig.change.ReconfigurationClient;
-import io.synod.reconfig.change.Suspension;
+import io.synod.reconfig.rules.Suspension;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

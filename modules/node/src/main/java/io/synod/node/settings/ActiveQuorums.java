@@ -1,9 +1,10 @@
 package io.synod.node.settings;
 
 import io.synod.api.model.Configuration;
-import io.synod.api.model.IntersectionCheck;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.plugin.Quorums;
+import io.synod.reconfig.rules.ConfigurationRules;
+import io.synod.reconfig.rules.QuorumTraits;
 import java.util.Optional;
 
 /**
@@ -13,11 +14,13 @@ import java.util.Optional;
  */
 final class ActiveQuorums {
   private final ProtocolStack layers;
+  private final ConfigurationRules rules;
   private final boolean hosted;
   private Configuration checked;
   private Optional<String> warning = Optional.empty();
 
-  ActiveQuorums(ProtocolStack layers, boolean hosted) {
+  ActiveQuorums(ProtocolStack layers, ConfigurationRules rules, boolean hosted) {
+    this.rules = rules;
     this.hosted = hosted;
     this.layers = layers;
   }
@@ -26,9 +29,10 @@ final class ActiveQuorums {
     Configuration active = layers.configurations().activeConfiguration();
     if (!active.equals(checked)) {
       checked = active;
-      warning = IntersectionCheck.validationError(layers.quorums().apply(active), active)
+      warning = QuorumTraits.error(rules.quorums(), active)
           .map(error -> "acknowledged commands can be lost with the " + error
               + ". " + howToGet("majority"))
+          .or(() -> rules.judge(active, active).inherited().stream().findFirst())
           .or(() -> ignoredKeys(active.quorum()));
     }
     return warning;

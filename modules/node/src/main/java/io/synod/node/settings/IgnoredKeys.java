@@ -4,7 +4,7 @@ import io.synod.api.model.Configuration;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Slot;
 import io.synod.node.store.InitialSettingsCheck;
-import io.synod.reconfig.change.Suspension;
+import io.synod.reconfig.rules.Suspension;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;

@@ -9,6 +9,7 @@ import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Slot;
 import io.synod.node.leader.LeaderPreference;
+import io.synod.reconfig.rules.NodeTraits;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -29,10 +30,11 @@ import java.util.stream.Stream;
  * @param masterHasKey whether the configuration master has this cluster's key; empty if no master
  *     is configured or answers. May block; asked only at the first start of an older store
  * @param listsMembers whether a file names the first members, which a host's replicas do not have
+ * @param traits what the rules for configurations must know about the plugins
  */
 public record NodeSettings(
     SortedMap<String, String> values, Duration readLease, ElectionFactory commonElection,
-    Supplier<Optional<Boolean>> masterHasKey, boolean listsMembers) {
+    Supplier<Optional<Boolean>> masterHasKey, boolean listsMembers, NodeTraits traits) {
   /** The key for the release among the values. */
   public static final String RELEASE = "release";
   /** The key for the use of TLS among the values. */
@@ -71,8 +73,8 @@ public record NodeSettings(
 
   /** For a node whose file names the first members. */
   public NodeSettings(SortedMap<String, String> values, Duration readLease,
-      ElectionFactory commonElection, Supplier<Optional<Boolean>> masterHasKey) {
-    this(values, readLease, commonElection, masterHasKey, true);
+      ElectionFactory commonElection, Supplier<Optional<Boolean>> masterHasKey, NodeTraits traits) {
+    this(values, readLease, commonElection, masterHasKey, true, traits);
   }
 
   /**

@@ -21,6 +21,8 @@ import io.synod.node.peers.ConnectedPeers;
 import io.synod.node.settings.PeerSettings.Difference;
 import io.synod.node.store.StoreChecks;
 import io.synod.node.store.StoreRefusedException;
+import io.synod.reconfig.rules.ConfigurationRules;
+import io.synod.reconfig.rules.NodeTraits;
 import io.synod.replication.log.LogFormatUpgrade;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,6 +56,7 @@ public final class SettingsAgreement {
   private final FormerReadLease formerLease;
   private final PeerSettings peers;
   private final IgnoredKeys ignored;
+  private final ConfigurationRules rules;
   /** Null if the node has no settings to compare. */
   private final NodeSettings own;
   private List<Difference> differences = List.of();
@@ -73,15 +76,22 @@ public final class SettingsAgreement {
     this.peers = new PeerSettings(layers, formats, connected::hears,
         settings.map(NodeSettings::values).orElse(Collections.emptySortedMap()), this::message);
     this.ignored = new IgnoredKeys(context);
+    this.rules = new ConfigurationRules(layers.quorums(), settings.map(NodeSettings::traits)
+        .orElseGet(() -> NodeTraits.of(Map.of(), context.settings())).running(layers));
     settings.ifPresent(given -> election.prepare(
         common -> given.commonElection().create(common, this::support),
         peer -> formats.peerReads(peer, PeerSettings.FORMAT)));
   }
 
+  /** Which configurations this node can run. */
+  public ConfigurationRules rules() {
+    return rules;
+  }
+
   public void reportTo(Concerns concerns) {
     if (own != null) {
       concerns.warning(this::warning, OVER, REMIND_NANOS);
-      concerns.warning(new ActiveQuorums(layers, !own.listsMembers())::warning,
+      concerns.warning(new ActiveQuorums(layers, rules, !own.listsMembers())::warning,
           "the quorums are as they should be");
       concerns.cause(this::warning);
       concerns.cause(this::notCompared);

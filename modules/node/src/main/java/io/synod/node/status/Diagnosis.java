@@ -15,7 +15,7 @@ import io.synod.node.finding.MemberText;
 import io.synod.node.peers.ConnectedPeers;
 import io.synod.node.peers.MemberDisks;
 import io.synod.node.store.StoreChecks;
-import io.synod.reconfig.change.Suspension;
+import io.synod.reconfig.rules.Suspension;
 import io.synod.replication.Replica;
 import io.synod.replication.limits.ReplicationSettings;
 import java.time.Duration;

@@ -39,6 +39,7 @@ public final class MemberView {
   private final ConnectedPeers peers;
   private final MemberDisks disks;
   private final SettingsAgreement settings;
+  private final PresentTolerance tolerance;
 
   MemberView(
       ProtocolStack layers, ActiveConfiguration eras, StoreChecks store, ConnectedPeers peers,
@@ -50,6 +51,7 @@ public final class MemberView {
     this.peers = peers;
     this.disks = disks;
     this.settings = settings;
+    this.tolerance = new PresentTolerance(settings.rules());
   }
 
   /** Whether the active configuration names this node as an acceptor, but its store cannot vote. */
@@ -162,8 +164,9 @@ public final class MemberView {
     pending.ifPresent(p -> ids.addAll(p.ids()));
     ids.addAll(concerned);
     ids.add(context.self());
-    return new MembershipStatus(
-        known.active(), active(), decided, pending, change,
-        ids.stream().map(this::statusOf).toList());
+    List<MemberStatus> all = ids.stream().map(this::statusOf).toList();
+    return new MembershipStatus(known.active(), active(), decided, pending, change, all,
+        active().learners().contains(context.self())
+            ? Optional.of(tolerance.of(active(), pending, all)) : Optional.empty());
   }
 }

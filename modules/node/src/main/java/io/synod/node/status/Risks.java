@@ -5,7 +5,7 @@ import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.node.finding.Finding;
 import io.synod.node.finding.MemberText;
-import io.synod.reconfig.change.Suspension;
+import io.synod.reconfig.rules.Suspension;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

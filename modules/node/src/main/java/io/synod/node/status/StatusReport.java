@@ -73,6 +73,6 @@ public final class StatusReport {
         members, layers.broadcast().decided(), layers.broadcast().firstIndex(),
         snapshot().map(SnapshotInfo::last).orElse(InstanceId.NONE),
         snapshot().map(SnapshotInfo::length).orElse(0L), policy.bytes(),
-        !layers.configurations().decidedByLog(), machine.format());
+        machine.format());
   }
 }

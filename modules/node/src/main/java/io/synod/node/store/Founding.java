@@ -5,7 +5,7 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.node.peers.PeerNetwork;
-import io.synod.reconfig.change.ChangeSettings;
+import io.synod.reconfig.ChangeSettings;
 import java.util.Optional;
 
 /**

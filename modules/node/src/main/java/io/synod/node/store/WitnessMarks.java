@@ -9,7 +9,7 @@ import io.synod.api.model.StoreMark;
 import io.synod.api.model.StoreStart;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.register.PassiveAcceptors;
-import io.synod.reconfig.change.ChangeSettings;
+import io.synod.reconfig.ChangeSettings;
 import io.synod.retransmission.Retransmission;
 import java.time.Duration;
 import java.util.Collections;

@@ -44,6 +44,7 @@ import io.synod.node.NodeCore;
 import io.synod.node.RealLayers;
 import io.synod.node.Surroundings;
 import io.synod.node.store.StoreRefusedException;
+import io.synod.reconfig.rules.NodeTraits;
 import io.synod.testkit.fake.FakeSnapshots;
 import io.synod.testkit.fake.LayerHarness;
 import io.synod.testkit.fake.ListMachine;
@@ -94,7 +95,8 @@ class SettingsAgreementTest {
         era -> real.quorums().apply(era.quorum("majority")),
         eras, real.acceptor(), real.register(), real.consensus(), real.election(),
         real.broadcast(), real.machine(), real.snapshots()), Surroundings.none().with(
-            new NodeSettings(values, lease, OmegaPlugin::besideAnother, () -> masterHasKey)));
+            new NodeSettings(values, lease, OmegaPlugin::besideAnother, () -> masterHasKey,
+            NodeTraits.of(Map.of(), context.settings()))));
     journal.forEach(core::recover);
     core.start(journal.isEmpty());
     for (NodeId peer : List.of(N2, N3)) { // a node listens only to peers that have shown a store

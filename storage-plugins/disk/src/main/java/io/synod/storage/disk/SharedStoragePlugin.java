@@ -27,6 +27,12 @@ public final class SharedStoragePlugin implements Plugins.Passive {
   }
 
   @Override
+  public List<String> assumptions() {
+    return List.of("a write to plain memory takes effect within a bounded time or never, and the"
+        + " drift of clocks is bounded: safety");
+  }
+
+  @Override
   public String description() {
     return "one area for all processes, in a directory where each write ends within the given time:"
         + " leased:///path?write=500ms&lease=5s";

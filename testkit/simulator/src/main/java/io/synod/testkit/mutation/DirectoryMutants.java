@@ -15,8 +15,8 @@ import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Layout;
 import io.synod.host.directory.Order;
 import io.synod.host.directory.Verdict;
-import io.synod.reconfig.change.Suspension;
 import io.synod.reconfig.master.MasterState;
+import io.synod.reconfig.rules.Suspension;
 import io.synod.testkit.simulator.host.HostAlteration;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -131,7 +131,8 @@ final class DirectoryMutants {
     if (Suspension.of(last, copy)) {
       Era next = state.eras().latestDecided().next();
       Configuration alone = last.members(last.members().stream()
-          .map(member -> member.id().equals(copy) ? voting(member) : Suspension.suspend(member))
+          .map(member -> member.id().equals(copy) ? voting(member)
+              : Suspension.suspend(last, member))
           .toList());
       directory.run(new Order.Swap(group.id(), now, new MasterState(
           state.highest(), new KnownConfigurations(next, next, Map.of(next, alone))).encode()));

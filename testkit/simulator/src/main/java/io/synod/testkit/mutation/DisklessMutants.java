@@ -55,6 +55,11 @@ final class DisklessMutants {
     }
 
     @Override
+    public boolean expectsLostVotes() {
+      return inner.expectsLostVotes();
+    }
+
+    @Override
     public List<NodeId> acceptors() {
       return inner.acceptors();
     }

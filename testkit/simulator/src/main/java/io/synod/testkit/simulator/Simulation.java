@@ -1,7 +1,6 @@
 package io.synod.testkit.simulator;
 
 import io.synod.api.transport.MessageCodec;
-import io.synod.election.lease.LeaseElectionPlugin;
 import io.synod.testkit.oracle.Aspect;
 import io.synod.testkit.oracle.Observer;
 import io.synod.testkit.simulator.host.HostCluster;
@@ -118,7 +117,7 @@ public final class Simulation {
     if (change && (VariantTraits.of(variant).hasAuxiliaries()
         || VariantTraits.of(variant).hasPassive() || VariantTraits.of(variant).sharesMemory()
         || !variant.register().stable()
-        || variant.election().name().equals(LeaseElectionPlugin.NAME))) {
+        || variant.election().needsLease())) {
       throw new IllegalArgumentException("the simulator cannot change " + variant.name()
           + " to vertical-paxos: that needs processes with disks as acceptors, and no election"
           + " by lease");

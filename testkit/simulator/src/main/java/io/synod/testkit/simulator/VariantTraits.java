@@ -2,12 +2,17 @@ package io.synod.testkit.simulator;
 
 import io.synod.api.model.Authority;
 import io.synod.api.model.Configuration;
-import io.synod.election.lease.LeaseElectionPlugin;
+import io.synod.api.model.QuorumSystem;
+import io.synod.api.plugin.Settings;
+import io.synod.api.plugin.Slot;
 import io.synod.node.LayerPlugins;
-import io.synod.quorum.DisklessPlugin;
-import io.synod.quorum.Tolerance;
-import io.synod.reconfig.change.ChangeSettings;
 import io.synod.reconfig.master.MasterSettings;
+import io.synod.reconfig.rules.ConfigurationRules;
+import io.synod.reconfig.rules.NodeTraits;
+import io.synod.reconfig.rules.QuorumTraits;
+import io.synod.reconfig.rules.Tolerance;
+import java.util.Map;
+import java.util.function.Predicate;
 
 /** What follows from the plugins of a variant for its clusters and their faults. */
 public record VariantTraits(Variant variant) {
@@ -33,7 +38,7 @@ public record VariantTraits(Variant variant) {
 
   /** Whether half of the first acceptors are auxiliaries (Cheap Paxos). */
   public boolean hasAuxiliaries() {
-    return variant.quorum().name().equals("cheap");
+    return quorumsHave(QuorumSystem::expectsAuxiliaries);
   }
 
   /** Whether a configuration master decides changes (Vertical Paxos), or may come to. */
@@ -44,8 +49,7 @@ public record VariantTraits(Variant variant) {
 
   /** The authority of the first era. */
   public Authority authority() {
-    return variant.reconfig().name().equals(Authority.MASTER.label()) ? Authority.MASTER
-        : Authority.LOG;
+    return variant.reconfig().authority().orElse(Authority.LOG);
   }
 
   /** Whether a single acceptor may be the only one with all votes. */
@@ -60,11 +64,24 @@ public record VariantTraits(Variant variant) {
 
   /** The failures that {@code synod explain} says it survives in an era with that configuration. */
   public Tolerance tolerance(Configuration configuration) {
-    return new Tolerance(
-        variant.election().fixedLeader(variant.settings()),
-        variant.election().name().equals(LeaseElectionPlugin.NAME),
-        configuration.authority().orElse(authority()) == Authority.MASTER
-            && !variant.settings().get(ChangeSettings.MASTER_FAILURE_TIMEOUT).isZero());
+    return rules().tolerance(configuration);
+  }
+
+  /** The rules by which its nodes judge configurations. */
+  public ConfigurationRules rules() {
+    return new ConfigurationRules(variant.quorums(), nodeTraits(variant.settings()));
+  }
+
+  /** Those of a node of this variant that has these settings. */
+  public NodeTraits nodeTraits(Settings settings) {
+    return NodeTraits.of(Map.of(Slot.REGISTER, variant.register(), Slot.CONSENSUS,
+        variant.consensus(), Slot.ELECTION, variant.election(), Slot.RECONFIG, variant.reconfig()),
+        settings);
+  }
+
+  private boolean quorumsHave(Predicate<QuorumSystem> property) {
+    return QuorumTraits.holds(members -> variant.quorum().create(members, variant.settings()),
+        variant.quorum().name(), property);
   }
 
   /** Whether one process may lead after a restart while it reaches no other. */
@@ -74,7 +91,7 @@ public record VariantTraits(Variant variant) {
 
   /** Whether the quorums depend on the number of crashed nodes (variant {@code diskless}). */
   public boolean countsCrashes() {
-    return variant.quorum().name().equals(DisklessPlugin.NAME);
+    return quorumsHave(QuorumSystem::expectsLostVotes);
   }
 
   /** Whether nodes have atomic registers instead of a log; they use its quorums and settings. */

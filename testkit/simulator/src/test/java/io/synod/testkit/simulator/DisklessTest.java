@@ -6,7 +6,7 @@ import io.synod.api.model.Configuration;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.Member;
 import io.synod.quorum.DisklessPlugin;
-import io.synod.reconfig.change.ChangeSettings;
+import io.synod.reconfig.ChangeSettings;
 import io.synod.testkit.simulator.node.SimulatedNode;
 import io.synod.testkit.simulator.world.EventSimulator;
 import java.util.EnumSet;

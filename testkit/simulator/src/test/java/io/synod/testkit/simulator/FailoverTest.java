@@ -12,7 +12,7 @@ import io.synod.api.model.Era;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.replication.ReadMode;
-import io.synod.reconfig.change.ChangeSettings;
+import io.synod.reconfig.ChangeSettings;
 import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.oracle.Observer;
 import io.synod.testkit.simulator.node.SimulatedNode;

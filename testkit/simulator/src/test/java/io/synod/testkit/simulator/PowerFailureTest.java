@@ -6,7 +6,7 @@ import io.synod.api.message.Message;
 import io.synod.api.message.RegisterMessage.Accepted;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
-import io.synod.reconfig.change.ChangeSettings;
+import io.synod.reconfig.ChangeSettings;
 import io.synod.testkit.mutation.Mutants;
 import io.synod.testkit.simulator.node.ForwardingProcess;
 import io.synod.testkit.simulator.passive.SimulatedObjects;

@@ -15,7 +15,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.model.Value;
 import io.synod.api.replication.ReadMode;
 import io.synod.broadcast.BroadcastSettings;
-import io.synod.reconfig.change.ChangeSettings;
+import io.synod.reconfig.ChangeSettings;
 import io.synod.register.proposer.RegisterSettings;
 import io.synod.register.readlease.LeaseSettings;
 import io.synod.testkit.mutation.Mutants;

@@ -7,6 +7,7 @@ import io.synod.runtime.config.Variant;
 import io.synod.server.ServerSettings;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.command.OptionValues;
+import io.synod.server.command.VariantPlugins;
 import io.synod.server.shards.Shards;
 import io.synod.tools.cluster.ServerProcess;
 import io.synod.tools.cluster.WitnessName;
@@ -123,13 +124,12 @@ public record Subject(
 
   /** Whether another cluster stores the configurations. */
   public boolean needsMaster() {
-    return "master".equals(setting(Slot.RECONFIG));
+    return plugins().hasMaster();
   }
 
   /** Whether the service goes on by taking the vote from a member that fails. */
   public boolean failsOver() {
-    String quorum = setting(Slot.QUORUM);
-    return quorum.equals("cheap") || quorum.equals("all") && needsMaster();
+    return plugins().failsOver();
   }
 
   /** The fewest members that survive the loss of a disk. */
@@ -139,11 +139,15 @@ public record Subject(
 
   /** Whether a node that ends has forgotten everything. */
   public boolean forgets() {
-    return "memory".equals(setting(Slot.STORAGE));
+    return plugins().forgets();
   }
 
   /** Whether the nodes send their messages through a network. */
   public boolean usesNetwork() {
     return "netty".equals(setting(Slot.TRANSPORT));
+  }
+
+  private VariantPlugins plugins() {
+    return VariantPlugins.of(variant).with(keys);
   }
 }

@@ -1,11 +1,10 @@
 package io.synod.runtime.config.check;
 
 import io.synod.abd.AbdSettings;
+import io.synod.api.model.Authority;
 import io.synod.api.model.Configuration;
-import io.synod.api.model.IntersectionCheck;
 import io.synod.api.model.Member;
 import io.synod.api.model.Phase1c;
-import io.synod.api.model.QuorumSystem;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Quorums;
@@ -13,12 +12,12 @@ import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import io.synod.api.plugin.Slot;
 import io.synod.broadcast.BroadcastSettings;
-import io.synod.election.lease.LeaseElectionPlugin;
-import io.synod.quorum.CheapPlugin;
-import io.synod.quorum.DisklessPlugin;
 import io.synod.quorum.MajorityPlugin;
 import io.synod.reconfig.master.MasterReconfigPlugin;
 import io.synod.reconfig.master.MasterSettings;
+import io.synod.reconfig.rules.ConfigurationRules;
+import io.synod.reconfig.rules.Failover;
+import io.synod.reconfig.rules.NodeTraits;
 import io.synod.register.readlease.LeaseSettings;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.runtime.config.RuntimeSettings;
@@ -37,7 +36,6 @@ import java.util.Set;
  * is legal by itself.
  */
 public final class ConfigurationChecks {
-  private static final String ELECTION_LEADER = "synod.election.leader";
   /** The longest time-out of an election; each election plugin has at most one of these keys. */
   private static final Set<String> ELECTION_MAX_TIMEOUTS =
       Set.of("synod.election.timeout-max", "synod.election.round-trip");
@@ -63,17 +61,12 @@ public final class ConfigurationChecks {
         errors.add(slot.key() + " = " + plugin.name() + ": " + why);
       }
     });
-    initial.ifPresent(this::checkQuorum);
-    initial.ifPresent(this::checkElection);
-    initial.ifPresent(members -> checkPassive(variant, members));
+    initial.ifPresent(members -> checkMembers(variant, members));
     checkStorage();
-    checkDiskless();
     checkFrame();
     checkLease();
     ReplicationSettings.validateSkip(settings).ifPresent(errors::add);
     checkMaster();
-    checkLeaseholder();
-    initial.ifPresent(members -> checkMemory(variant, members));
     if (settings.get(ReplicationSettings.MAX_COMMAND)
         > settings.get(ReplicationSettings.MAX_WAITING_BYTES)) {
       errors.add(ReplicationSettings.MAX_COMMAND.key() + " is above "
@@ -133,44 +126,31 @@ public final class ConfigurationChecks {
     }
   }
 
-  private void checkQuorum(Configuration initial) {
+  private void checkMembers(Variant variant, Configuration initial) {
     if (!(modules.get(Slot.QUORUM) instanceof Plugins.Quorum quorum)) {
       return;
     }
-    initial.validationError()
-        .ifPresent(error -> errors.add(RuntimeSettings.MEMBERS.key() + ": " + error));
-    if (initial.quorum().equals(MajorityPlugin.NAME)
-        && !quorum.name().equals(MajorityPlugin.NAME)) {
-      return; // the chosen quorums do not fit a single member, and are not used
-    }
-    try {
-      QuorumSystem system = quorum.validate(settings).isEmpty()
-          ? new Quorums(name -> quorum).unchecked(initial) : quorum.create(initial, settings);
-      IntersectionCheck.validationError(system, initial).ifPresent(error ->
-          errors.add(Slot.QUORUM.key() + ": " + error + ". If the cluster exists already, start"
-              + " with " + Slot.QUORUM.key() + " = majority, and run 'synod members quorum'"));
-    } catch (IllegalArgumentException e) {
-      errors.add(Slot.QUORUM.key() + " = " + quorum.name() + " over "
-          + initial.ids() + ": " + e.getMessage());
-    }
-    boolean cheap = quorum.name().equals(CheapPlugin.NAME);
-    if (cheap && initial.auxiliaries().isEmpty()) {
-      lacksMembers(initial, Slot.QUORUM.key() + " = " + quorum.name() + " needs auxiliaries",
-          "append =auxiliary to the addresses of some of " + RuntimeSettings.MEMBERS.key());
-    } else if (!cheap && !initial.auxiliaries().isEmpty()) {
-      errors.add(RuntimeSettings.MEMBERS.key() + " has auxiliaries " + initial.auxiliaries()
-          + ", but " + Slot.QUORUM.key() + " = " + quorum.name() + " uses all acceptors all the"
-          + " time: choose " + CheapPlugin.NAME);
+    // A single member begins with majorities if the chosen quorums do not fit.
+    Quorums installed = new Quorums(name -> name.equals(MajorityPlugin.NAME)
+        && !name.equals(quorum.name()) ? new MajorityPlugin() : quorum);
+    ConfigurationRules rules = new ConfigurationRules(quorum.validate(settings).isEmpty()
+        ? installed::unchecked : members -> quorum.create(members, settings),
+        NodeTraits.of(modules, settings));
+    errors.addAll(rules.judge(initial).refusals());
+    List<String> schemes = variant.passive().map(ConfigurationChecks::schemes).orElse(List.of());
+    rules.lack(initial, variant.name(), schemes).ifPresent(lack -> report(lack, initial));
+    if (variant.keepsRegisters()) {
+      checkMemory(variant, initial, rules);
     }
   }
 
   /** A cluster that begins with one member, such as a restored one, gets the others later. */
-  private void lacksMembers(Configuration initial, String what, String advice) {
+  private void report(ConfigurationRules.Lack lack, Configuration initial) {
     if (initial.members().size() > 1) {
-      errors.add(what + ": " + advice);
+      errors.add(lack.what() + ": " + lack.remedy() + " in " + RuntimeSettings.MEMBERS.key());
     } else {
-      warnings.add(what + ", but the cluster begins with " + initial.ids() + " alone: add them"
-          + " with 'synod members set', unless it has them by now");
+      warnings.add(lack.what() + ", but the cluster begins with " + initial.ids() + " alone: add"
+          + " them with 'synod members set', unless it has them by now");
     }
   }
 
@@ -186,53 +166,15 @@ public final class ConfigurationChecks {
     return modules.containsKey(slot) ? modules.get(slot).settings() : List.of();
   }
 
-  /** A leader named in the configuration must be a member, in a role that may lead. */
-  private void checkElection(Configuration initial) {
-    if (!(modules.get(Slot.ELECTION) instanceof Plugins.Election election)
-        || !election.validate(settings).isEmpty()) {
-      return;
-    }
-    election.fixedLeader(settings).filter(id -> !initial.mayLead(id)).ifPresent(id -> {
-      String why = initial.member(id)
-          .map(member -> id + " may not lead in the role " + member.role())
-          .orElse(id + " is no member");
-      errors.add(ELECTION_LEADER + " = " + id + ": " + why + " of "
-          + RuntimeSettings.MEMBERS.key() + " = " + initial.ids());
-    });
-  }
-
-  /** A lease needs a majority of the acceptors. A single acceptor that is left cannot grant one. */
-  private void checkLeaseholder() {
-    if (!chosen(Slot.ELECTION).equals(LeaseElectionPlugin.NAME)) {
-      return;
-    }
-    String lease = Slot.ELECTION.key() + " = " + LeaseElectionPlugin.NAME + " contradicts ";
-    if (chosen(Slot.QUORUM).equals(CheapPlugin.NAME)) {
-      errors.add(lease + Slot.QUORUM.key() + " = " + CheapPlugin.NAME + ": auxiliaries grant no"
-          + " lease, so that no node could lead after a main has failed; choose another election");
-    }
-    if (chosen(Slot.RECONFIG).equals("master")) {
-      errors.add(lease + Slot.RECONFIG.key() + " = master: the cluster must continue with fewer"
-          + " than a majority of acceptors, which cannot grant a lease; choose another election");
-    }
-  }
-
-  /**
-   * With {@code log}, the addresses of a master prepare for {@code members variant}. A master works
-   * only with the consensus mode {@code fast}.
-   */
+  /** With {@code log}, the addresses of a master prepare for {@code members variant}. */
   private void checkMaster() {
-    boolean master = chosen(Slot.RECONFIG).equals("master");
+    boolean master = NodeTraits.of(modules, settings).firstAuthority() == Authority.MASTER;
     boolean servers = !settings.get(MasterSettings.SERVERS).isEmpty();
     if (!master && servers) {
       errors.addAll(new MasterReconfigPlugin().validate(settings));
       warnings.add(MasterSettings.SERVERS.key() + " is given, but " + Slot.RECONFIG.key() + " = "
           + chosen(Slot.RECONFIG) + ": the master is used only after 'synod members variant"
           + " vertical-paxos'");
-    }
-    if (master && chosen(Slot.CONSENSUS).equals("classic")) {
-      errors.add(Slot.CONSENSUS.key() + " = classic reads before every write, which does not work"
-          + " with " + Slot.RECONFIG.key() + " = master: choose fast");
     }
     try {
       if (ClientKeys.of(settings, MasterSettings.KEYS).isEmpty() && servers
@@ -245,32 +187,6 @@ public final class ConfigurationChecks {
     }
   }
 
-  /**
-   * A variant whose acceptors are disks or databases needs some of them, and the processes must
-   * keep on disk what is chosen there.
-   */
-  private void checkPassive(Variant variant, Configuration initial) {
-    List<String> schemes = variant.passive().map(ConfigurationChecks::schemes).orElse(List.of());
-    boolean has = initial.passive().stream()
-        .anyMatch(member -> schemes.contains(member.acceptor().getScheme()));
-    if (!schemes.isEmpty() && !has) {
-      lacksMembers(initial,
-          RuntimeSettings.VARIANT.key() + " = " + variant.name() + " needs acceptors that are"
-              + " not processes",
-          "add some as id@" + String.join(":… or id@", schemes) + ":… to "
-              + RuntimeSettings.MEMBERS.key()
-              + ", and append =proposer to the addresses of processes that must not vote");
-    }
-    if (!initial.passive().isEmpty()
-        && modules.get(Slot.REGISTER) instanceof Plugins.Register register && !register.stable()) {
-      errors.add(Slot.REGISTER.key() + " = " + register.name() + " contradicts "
-          + RuntimeSettings.MEMBERS.key() + " with passive acceptors "
-          + initial.passive().stream().map(Member::id).toList() + ": the register "
-          + register.name() + " forgets its votes in a crash, passive acceptors keep them; choose"
-          + " stable, or remove the passive acceptors");
-    }
-  }
-
   /** The schemes of acceptors that a variant accepts: plain memory can replace disks. */
   public static List<String> schemes(String usual) {
     return usual.equals("disk") ? List.of(usual, "leased") : List.of(usual);
@@ -280,10 +196,7 @@ public final class ConfigurationChecks {
    * With atomic registers every replica must remember its copies, and a configured writer must be a
    * member.
    */
-  private void checkMemory(Variant variant, Configuration initial) {
-    if (!variant.keepsRegisters()) {
-      return;
-    }
+  private void checkMemory(Variant variant, Configuration initial, ConfigurationRules rules) {
     String abd = RuntimeSettings.VARIANT.key() + " = " + variant.name();
     if (modules.get(Slot.STORAGE) instanceof Plugins.StoragePlugin storage && !storage.durable()) {
       errors.add(Slot.STORAGE.key() + " = " + storage.name() + " contradicts " + abd + ": a replica"
@@ -295,7 +208,7 @@ public final class ConfigurationChecks {
           + ": only processes can keep registers; remove the passive acceptors");
     }
     String quorum = chosen(Slot.QUORUM);
-    if (quorum.equals(DisklessPlugin.NAME) || quorum.equals(CheapPlugin.NAME)) {
+    if (rules.countsCrashes(initial) || rules.failover(initial) == Failover.AUXILIARIES) {
       errors.add(Slot.QUORUM.key() + " = " + quorum + " contradicts " + abd + ": these quorums need"
           + " a leader and a log; choose majority, flexible, weighted, grid or explicit");
     }
@@ -303,27 +216,6 @@ public final class ConfigurationChecks {
     if (!writer.isEmpty() && initial.ids().stream().noneMatch(id -> id.name().equals(writer))) {
       errors.add(AbdSettings.WRITER.key() + " = " + writer + " is not one of the members "
           + initial.ids());
-    }
-  }
-
-  /**
-   * Diskless quorums are for acceptors that forget their votes in a crash. A stable store would
-   * have no use there.
-   */
-  private void checkDiskless() {
-    if (!chosen(Slot.QUORUM).equals(DisklessPlugin.NAME)) {
-      return;
-    }
-    String contradiction = Slot.QUORUM.key() + " = " + DisklessPlugin.NAME + " contradicts ";
-    if (modules.get(Slot.REGISTER) instanceof Plugins.Register register && register.stable()) {
-      errors.add(contradiction + Slot.REGISTER.key() + " = " + register.name()
-          + ": these quorums are for"
-          + " acceptors that lose their votes in a crash; choose volatile, or other quorums");
-    }
-    if (modules.get(Slot.STORAGE) instanceof Plugins.StoragePlugin storage && storage.durable()) {
-      errors.add(contradiction + Slot.STORAGE.key() + " = " + storage.name()
-          + ": these quorums are for"
-          + " nodes that lose all data in a crash; choose memory, or other quorums");
     }
   }
 

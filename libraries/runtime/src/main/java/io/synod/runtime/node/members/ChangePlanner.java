@@ -4,39 +4,37 @@ import io.synod.api.membership.ChangePlan;
 import io.synod.api.membership.ChangePlan.FaultTolerance;
 import io.synod.api.membership.MembershipStatus;
 import io.synod.api.membership.MembershipStatus.MemberStatus;
-import io.synod.api.model.Authority;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
-import io.synod.api.model.QuorumSystem;
 import io.synod.api.model.Role;
-import io.synod.quorum.Tolerance;
-import io.synod.reconfig.change.ConfigurationRules;
+import io.synod.api.plugin.Settings;
+import io.synod.quorum.MajorityPlugin;
 import io.synod.reconfig.change.PlanInput;
+import io.synod.reconfig.rules.ConfigurationRules;
+import io.synod.reconfig.rules.Failover;
+import io.synod.reconfig.rules.QuorumTraits;
+import io.synod.reconfig.rules.Tolerance;
+import io.synod.reconfig.rules.Verdict;
 import io.synod.runtime.config.PassiveMembers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 
 /** Computes what a change of members would do, without doing it. May be used on any thread. */
 final class ChangePlanner {
-  private final Function<Configuration, QuorumSystem> quorums;
+  private final ConfigurationRules rules;
   private final PassiveMembers places;
   private final PlanInput facts;
-  private final Optional<NodeId> fixedLeader;
   private final List<String> refusals = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
 
-  ChangePlanner(
-      Function<Configuration, QuorumSystem> quorums, PassiveMembers places, PlanInput facts,
-      Optional<NodeId> fixedLeader) {
-    this.fixedLeader = fixedLeader;
-    this.quorums = quorums;
+  ChangePlanner(ConfigurationRules rules, PassiveMembers places, PlanInput facts) {
+    this.rules = rules;
     this.places = places;
     this.facts = facts;
   }
@@ -59,20 +57,20 @@ final class ChangePlanner {
     after.passive().stream().filter(member -> joining.contains(member.id()))
         .forEach(member -> places.refused(member).ifPresent(refusals::add));
     refuseIfSame(before, after, joining);
-    FaultTolerance now = faultTolerance(before, Set.of());
-    FaultTolerance then = isValid(before, after) ? faultTolerance(after, joining)
-        : new FaultTolerance(after, -1, List.of(), List.of());
+    Verdict verdict = rules.judge(before, after, id -> isAvailable(id, joining));
+    refusals.addAll(verdict.refusals());
+    warnings.addAll(verdict.inherited());
+    if (refusals.isEmpty()) {
+      verdict.obstacle().ifPresent(why -> refusals.add("the service would stop: " + why));
+    }
+    FaultTolerance now = faultTolerance(rules.tolerance(before), before, Set.of());
+    FaultTolerance then = verdict.tolerance().filter(any -> verdict.refusals().isEmpty())
+        .map(tolerance -> faultTolerance(tolerance, after, joining))
+        .orElseGet(() -> new FaultTolerance(after, -1, List.of(), List.of()));
     FaultTolerance weaker = then.tolerates() < now.tolerates() ? then : now;
-    judge(now, then, after);
+    compare(now, then, after);
     return new ChangePlan(
         status.latestDecided(), now, weaker, then, copies(after, joining), refusals, warnings);
-  }
-
-  private boolean isValid(Configuration before, Configuration after) {
-    Optional<String> error =
-        new ConfigurationRules(quorums, facts.hasMaster()).validationError(before, after);
-    error.ifPresent(refusals::add);
-    return error.isEmpty();
   }
 
   /** New members, members with a new address, and members whose new store gets a vote. */
@@ -108,15 +106,9 @@ final class ChangePlanner {
     }
   }
 
-  /** New members count as available, because the change waits for them. */
-  private FaultTolerance faultTolerance(Configuration configuration, Set<NodeId> joining) {
-    TreeSet<NodeId> silent = new TreeSet<>(configuration.acceptors());
-    silent.removeIf(id -> joining.contains(id) || isVoting(id));
-    boolean master =
-        configuration.authority().map(Authority.MASTER::equals).orElse(facts.hasMaster());
-    List<NodeId> loss = new Tolerance(fixedLeader, false, master)
-        .smallestFurtherLoss(configuration, quorums.apply(configuration), silent);
-    return new FaultTolerance(configuration, loss.size() - 1, List.copyOf(silent), loss,
+  private FaultTolerance faultTolerance(
+      Tolerance tolerance, Configuration configuration, Set<NodeId> joining) {
+    return tolerance.with(id -> isAvailable(id, joining),
         configuration.passive().stream().filter(member -> confirmsRestart(member, joining))
             .map(Member::id).toList());
   }
@@ -129,20 +121,20 @@ final class ChangePlanner {
         && (isNew || memberStatus(member.id()).filter(MemberStatus::confirmsRestart).isPresent());
   }
 
-  private boolean isVoting(NodeId id) {
-    return memberStatus(id).filter(MemberStatus::isVoting).isPresent();
+  /** New members count as available, because the change waits for them. */
+  private boolean isAvailable(NodeId id, Set<NodeId> joining) {
+    return joining.contains(id) || memberStatus(id)
+        .filter(member -> Tolerance.isAvailable(facts.status().configuration(), member))
+        .isPresent();
   }
 
   private Optional<MemberStatus> memberStatus(NodeId id) {
     return facts.status().memberStatuses().stream().filter(s -> s.id().equals(id)).findFirst();
   }
 
-  private void judge(FaultTolerance now, FaultTolerance then, Configuration after) {
-    if (refusals.isEmpty() && then.smallestLoss().isEmpty()) {
-      refusals.add("the service would stop: " + then.silent()
-          + " do not answer or have no vote, and the other acceptors are not a quorum");
-    }
-    if (now.smallestLoss().isEmpty()) {
+  private void compare(FaultTolerance now, FaultTolerance then, Configuration after) {
+    if (now.smallestLoss().isEmpty() && !rules.tolerance(now.configuration())
+        .decidesWithout(Set.copyOf(now.silent()))) {
       refusals.add("the service has stopped: " + now.silent()
           + " do not answer or have no vote, and the other acceptors are not a quorum");
     }
@@ -150,10 +142,16 @@ final class ChangePlanner {
       warnings.add("the new configuration tolerates no failure: the loss of " + then.smallestLoss()
           + " stops the service");
     }
-    if (after.acceptors().size() % 2 == 0 && after.quorum().equals("majority")) {
+    if (then.tolerates() >= 0 && hasEvenMajorities(after)) {
       warnings.add("an even number of acceptors does not help: with one fewer, the cluster"
           + " tolerates as many failures");
     }
+  }
+
+  private boolean hasEvenMajorities(Configuration after) {
+    return after.acceptors().size() % 2 == 0 && rules.failover(after) == Failover.NONE
+        && QuorumTraits.fingerprint(rules.quorums().apply(after))
+            == QuorumTraits.fingerprint(new MajorityPlugin().create(after, Settings.DEFAULTS));
   }
 
   private List<ChangePlan.SnapshotTransfer> copies(Configuration after, Set<NodeId> joining) {

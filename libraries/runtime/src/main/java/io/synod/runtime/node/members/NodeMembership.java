@@ -10,13 +10,11 @@ import io.synod.api.membership.MembershipStatus;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.NodeId;
-import io.synod.api.model.QuorumSystem;
 import io.synod.api.node.NodeStatus;
-import io.synod.api.plugin.Plugins;
-import io.synod.api.plugin.Slot;
 import io.synod.node.NodeCore;
 import io.synod.reconfig.change.PlanInput;
 import io.synod.reconfig.change.ReconfigurationClient;
+import io.synod.reconfig.rules.ConfigurationRules;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.PassiveMembers;
 import io.synod.runtime.node.loop.LoopTimers;
@@ -29,7 +27,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -47,7 +44,6 @@ public final class NodeMembership implements Membership {
   /** The other parts that it uses. */
   public record MembershipServices(
       LoopTimers timers, Clock clock, CallerFutures completions,
-      Function<Configuration, QuorumSystem> quorums,
       NodeConfig config) {}
 
   private final LoopCaller caller;
@@ -71,8 +67,9 @@ public final class NodeMembership implements Membership {
     if (change instanceof Change.Variant variant) {
       return lookUp(variant).thenCompose(found -> facts().thenCompose(f -> plan(found.get(), f)));
     }
-    return facts().thenApply(f -> planner(f)
-        .plan(completed(change, change.applyTo(f.status().configuration()), f.logFormat())));
+    return facts().thenCompose(f -> plan(
+        completed(change, change.applyTo(f.status().configuration()), f.logFormat()),
+        f, List.of()));
   }
 
   private Configuration completed(Change change, Configuration wanted, int logFormat) {
@@ -105,15 +102,18 @@ public final class NodeMembership implements Membership {
     Configuration before = facts.status().configuration();
     Configuration after =
         RequestedQuorums.completed(change.applyTo(before), services.config, facts.logFormat());
-    return caller.<List<String>>ask(
-        query -> core.members().coordinator().inspection().check(after, query::answer))
-        .thenApply(why -> planner(facts).also(why, change.warnings(before, after)).plan(after));
+    return plan(after, facts, change.warnings(before, after));
   }
 
-  private ChangePlanner planner(PlanInput facts) {
-    return new ChangePlanner(services.quorums, new PassiveMembers(services.config), facts,
-        services.config.module(Slot.ELECTION, Plugins.Election.class)
-            .fixedLeader(services.config.settings()));
+  private CompletionStage<ChangePlan> plan(
+      Configuration after, PlanInput facts, List<String> warnings) {
+    return caller.<List<String>>ask(query -> core.members().objections(after, query::answer))
+        .thenApply(why -> new ChangePlanner(rules(), new PassiveMembers(services.config), facts)
+            .also(why, warnings).plan(after));
+  }
+
+  private ConfigurationRules rules() {
+    return core.members().coordinator().rules();
   }
 
   @Override
@@ -145,6 +145,10 @@ public final class NodeMembership implements Membership {
     try {
       VariantChange change = found.get();
       Configuration after = change.applyTo(status.configuration());
+      Optional<String> refusal = rules().judge(status.configuration(), after).refusal();
+      if (refusal.isPresent()) {
+        return refused(refusal.get());
+      }
       return caller.<List<String>>ask(
           query -> core.members().coordinator().inspection().check(after, query::answer))
           .thenCompose(why -> why.isEmpty()

@@ -7,31 +7,32 @@ import io.synod.api.model.Configuration;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
-import io.synod.api.plugin.Quorums;
+import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Slot;
-import io.synod.election.lease.LeaseElectionPlugin;
-import io.synod.quorum.CheapPlugin;
-import io.synod.reconfig.change.Suspension;
+import io.synod.reconfig.rules.ConfigurationRules;
+import io.synod.reconfig.rules.QuorumTraits;
+import io.synod.runtime.config.CompositionProperties;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.Origin;
 import io.synod.runtime.config.VariantTarget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Makes the configuration of a variant from the last one, or says why none can express it. */
-final class VariantChange {
+public final class VariantChange {
   private static final String WITH_MEMBERS = "give all members with --members";
 
   private final NodeConfig node;
+  private final ConfigurationRules rules;
   private final VariantTarget target;
   private final List<Seat> seats;
   private final String name;
 
   /** Looks the variant up, which reads files; refuses one that the cluster can never have. */
-  VariantChange(NodeConfig node, Change.Variant change) {
+  public VariantChange(NodeConfig node, Change.Variant change) {
     this.node = node;
+    this.rules = CompositionProperties.rules(node);
     this.target = VariantTarget.at(node, change.name());
     this.seats = change.seats();
     this.name = target.variant().name();
@@ -57,28 +58,19 @@ final class VariantChange {
         && !target.plugin(Slot.CONSENSUS).equals(own(Slot.CONSENSUS))) {
       return Optional.of(name + " has " + Slot.CONSENSUS.key() + " = "
           + target.plugin(Slot.CONSENSUS) + ", but an era can only name classic or fast");
-    } else if (own(Slot.ELECTION).equals(LeaseElectionPlugin.NAME)
-        && (isCheap() || target.plugin(Slot.RECONFIG).equals(Authority.MASTER.label()))) {
-      return Optional.of(name + " continues with less than a majority, which cannot elect a leader"
-          + " with " + Slot.ELECTION.key() + " = " + own(Slot.ELECTION) + ": change the election"
-          + " first");
     }
     return Optional.empty();
   }
 
-  private boolean isCheap() {
-    return Quorums.name(target.quorum()).equals(CheapPlugin.NAME);
-  }
-
-  private static Optional<Authority> authority(String reconfig) {
-    return Stream.of(Authority.values()).filter(each -> each.label().equals(reconfig)).findFirst();
+  private boolean hasAuxiliaries() {
+    return QuorumTraits.expectsAuxiliaries(rules.quorums(), target.quorum());
   }
 
   /** Refuses with an IllegalArgumentException. */
-  Configuration applyTo(Configuration before) {
+  public Configuration applyTo(Configuration before) {
     Configuration after = withMembers(before).quorum(target.quorum());
     after = withAuthority(target.mode().map(after::mode).orElse(after));
-    checkMembers(before, after);
+    checkMembers(after);
     if (after.sameMembers(before)) {
       throw new IllegalArgumentException("this would change nothing: the cluster has the quorums,"
           + " the mode and the authority of " + name
@@ -89,62 +81,47 @@ final class VariantChange {
 
   /** An authority is named only when it changes: earlier releases can take part in the rest. */
   private Configuration withAuthority(Configuration configuration) {
-    String now = configuration.authority().map(Authority::label).orElse(own(Slot.RECONFIG));
+    Optional<Authority> now = configuration.authority()
+        .or(node.module(Slot.RECONFIG, Plugins.Reconfig.class)::authority);
     String wanted = target.plugin(Slot.RECONFIG);
-    if (now.equals(wanted)) {
+    if (now.isEmpty() ? wanted.equals(own(Slot.RECONFIG)) : now.equals(target.authority())) {
       return configuration;
     }
-    return configuration.authority(authority(now).flatMap(known -> authority(wanted))
-        .orElseThrow(() -> new IllegalArgumentException(Slot.RECONFIG.key() + " = " + now
-            + " cannot hand over to " + wanted + "; only log and master can")));
+    return configuration.authority(now.flatMap(known -> target.authority())
+        .orElseThrow(() -> new IllegalArgumentException(Slot.RECONFIG.key() + " = "
+            + now.map(Authority::label).orElse(own(Slot.RECONFIG)) + " cannot hand over to "
+            + wanted + "; only log and master can")));
   }
 
   private Configuration withMembers(Configuration before) {
     if (!seats.isEmpty()) {
       return new Change.SetMembers(seats).applyTo(before);
-    } else if (isCheap() != before.auxiliaries().isEmpty()) {
+    } else if (hasAuxiliaries() != before.auxiliaries().isEmpty()) {
       return before;
     }
     List<NodeId> mains = before.members().stream().filter(member -> member.role() == Role.ACCEPTOR)
         .map(Member::id).toList();
     List<NodeId> spare = mains.subList(Math.min(mains.size(), mains.size() / 2 + 1), mains.size());
-    return new Change.SetMembers(before.members().stream().map(Seat::of).map(seat -> {
-      if (isCheap()) {
-        return spare.contains(seat.id()) ? seat.as(Role.AUXILIARY) : seat;
-      }
-      return seat.isProcess() && seat.role() == Role.AUXILIARY ? seat.as(Role.ACCEPTOR) : seat;
-    }).toList()).applyTo(before);
+    return before.members(before.members().stream().map(member -> {
+      boolean promoted = member.isProcess() && member.role() == Role.AUXILIARY;
+      Role role = promoted ? Role.ACCEPTOR
+          : hasAuxiliaries() && spare.contains(member.id()) ? Role.AUXILIARY : member.role();
+      return new Member(member.id(), member.incarnation(), member.acceptor(), role);
+    }).toList());
   }
 
-  private static boolean entersMaster(Configuration before, Configuration after) {
-    return after.authority().equals(Optional.of(Authority.MASTER))
-        && !after.authority().equals(before.authority());
-  }
-
-  private void checkMembers(Configuration before, Configuration after) {
-    List<NodeId> suspended = before.ids().stream().filter(id -> Suspension.of(before, id)).toList();
+  /** Only whether they make that variant; the rules say whether a cluster may have them. */
+  private void checkMembers(Configuration after) {
+    rules.lack(after, name, target.schemes()).ifPresent(lack -> {
+      throw new IllegalArgumentException(
+          lack.what() + ": " + WITH_MEMBERS + "; " + lack.remedy() + " in that list");
+    });
     List<NodeId> passive = after.passive().stream()
-        .filter(member -> !isCheap() || member.role() != Role.AUXILIARY).map(Member::id).toList();
-    List<String> schemes = target.schemes();
-    String why = "";
-    if (seats.isEmpty() && !suspended.isEmpty() && !after.sameMembers(before)) {
-      why = suspended + " have lost their votes after a failure, and would stay without them: start"
-          + " them or remove them first";
-    } else if (entersMaster(before, after) && before.ids().stream().noneMatch(after::mayLead)) {
-      why = "only new members could lead, and only present ones can be asked whether they reach the"
-          + " master: change the members first, with 'synod members set'";
-    } else if (isCheap() && after.auxiliaries().isEmpty()) {
-      why = name + " needs an auxiliary beside two acceptors: " + WITH_MEMBERS
-          + ", and append =auxiliary to some";
-    } else if (!schemes.isEmpty() && after.passive().stream()
-        .noneMatch(member -> schemes.contains(member.acceptor().getScheme()))) {
-      why = name + " needs acceptors that are not processes: " + WITH_MEMBERS + ", some as id@"
-          + schemes.get(0) + ":…, and append =proposer to the processes that must not vote";
-    } else if (schemes.isEmpty() && !passive.isEmpty() && seats.isEmpty()) {
-      why = "in " + name + " only processes vote, but " + passive + " are none: " + WITH_MEMBERS;
-    }
-    if (!why.isEmpty()) {
-      throw new IllegalArgumentException(why);
+        .filter(member -> !hasAuxiliaries() || member.role() != Role.AUXILIARY)
+        .map(Member::id).toList();
+    if (target.schemes().isEmpty() && !passive.isEmpty() && seats.isEmpty()) {
+      throw new IllegalArgumentException(
+          "in " + name + " only processes vote, but " + passive + " are none: " + WITH_MEMBERS);
     }
   }
 

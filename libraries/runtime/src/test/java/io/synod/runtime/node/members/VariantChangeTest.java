@@ -13,6 +13,7 @@ import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.runtime.Synod;
+import io.synod.runtime.config.CompositionProperties;
 import io.synod.runtime.config.ConfigurationInputs;
 import io.synod.runtime.config.NodeConfig;
 import java.nio.file.Files;
@@ -40,7 +41,14 @@ class VariantChangeTest {
   }
 
   private Configuration to(String name, Configuration before) {
-    return new VariantChange(node, new Change.Variant(name)).applyTo(before);
+    return judged(before, new VariantChange(node, new Change.Variant(name)).applyTo(before));
+  }
+
+  private Configuration judged(Configuration before, Configuration after) {
+    CompositionProperties.rules(node).judge(before, after).refusal().ifPresent(why -> {
+      throw new IllegalArgumentException(why);
+    });
+    return after;
   }
 
   @Test
@@ -93,8 +101,8 @@ class VariantChangeTest {
 
     assertThat(new VariantChange(node, new Change.Variant("vertical-paxos", List.of(stays, joins)))
         .applyTo(first).ids()).containsExactly(stays.id(), joins.id());
-    assertThatThrownBy(() -> new VariantChange(node,
-        new Change.Variant("vertical-paxos", List.of(joins))).applyTo(first))
+    assertThatThrownBy(() -> judged(first, new VariantChange(node,
+        new Change.Variant("vertical-paxos", List.of(joins))).applyTo(first)))
         .hasMessageContaining("change the members first");
   }
 
@@ -105,7 +113,7 @@ class VariantChangeTest {
     "disk-paxos | '' | --members",
     "multi-paxos | '' | would change nothing",
     "unstable-processes | '' | no era contains synod.election = unstable-processes",
-    "vertical-paxos | synod.election = lease | change the election first",
+    "vertical-paxos | synod.election = lease | choose another election",
     "verticl-paxos | '' | vertical-paxos",
     "../n1.properties | '' | not a path"})
   void anImpossibleChangeSaysWhy(String name, String keys, String why) throws Exception {

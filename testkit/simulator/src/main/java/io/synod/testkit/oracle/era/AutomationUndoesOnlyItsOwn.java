@@ -5,7 +5,7 @@ import io.synod.api.model.Era;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
-import io.synod.reconfig.change.Suspension;
+import io.synod.reconfig.rules.Suspension;
 import io.synod.testkit.oracle.Oracle;
 import io.synod.testkit.oracle.ReplicaState;
 import io.synod.testkit.oracle.ViolationReporter;

@@ -59,7 +59,7 @@ public final class Obstacles {
     boolean takesMember = FaultGroups.losses().contains(kind) || STOP_A_MEMBER.contains(kind)
         || !stable && FaultGroups.crashes().contains(kind);
     return when(takesMember && members.ids().stream().noneMatch(id -> traits.tolerance(members)
-        .tolerates(members, options.variant().quorums(members), Set.of(id))),
+        .tolerates(Set.of(id))),
         "these members do not survive the loss of one; use more nodes or other quorums");
   }
 

@@ -97,7 +97,7 @@ record HostProcedures(HostWorld world, SimulationOptions options, FaultScheduler
   private static boolean isRobust(SimulatedGroup group) {
     Configuration members = group.eras().active();
     return group.entry().isEmpty() || VariantTraits.of(group.variant()).tolerance(members)
-        .smallestLoss(members, group.variant().quorums(members)).size() > 1;
+        .smallestLoss().size() > 1;
   }
 
   private void requireService(List<SimulatedGroup> groups, String property, String fact) {

@@ -6,7 +6,6 @@ import io.synod.api.message.RegisterMessage;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
-import io.synod.election.lease.LeaseElectionPlugin;
 import io.synod.host.directory.Copy;
 import io.synod.host.directory.Entries;
 import io.synod.host.directory.GroupEntry;
@@ -50,8 +49,7 @@ final class HostRecovery {
   private boolean keepsLease(HostMessage message) {
     return message instanceof HostMessage.Envelope envelope
         && !(envelope.message() instanceof RegisterMessage)
-        && world.groups.get(envelope.group()).variant().election().name()
-            .equals(LeaseElectionPlugin.NAME);
+        && world.groups.get(envelope.group()).variant().election().needsLease();
   }
 
   /** Runs until all is well, which returns true, or until the first violation or loss of data. */

@@ -245,7 +245,7 @@ final class SimulatedGroup implements ViolationReporter {
         .forEach(failed::add);
     return !first.isMaster() && entry().isEmpty() || isDoomed()
         || eras.isFounded() && eras.without(failed).stream().allMatch(each -> VariantTraits
-            .of(variant).tolerance(each).tolerates(each, variant.quorums(each), failed));
+            .of(variant).tolerance(each).tolerates(failed));
   }
 
   void lost(NodeId id) {

@@ -136,7 +136,8 @@ public final class SimulatedReplica implements NodeProcess {
     chosen.values().forEach(plugin -> plugin.settings()
         .forEach(setting -> texts.put(setting.key(), settings.get(setting).toString())));
     return new NodeSettings(NodeSettings.valuesOf(chosen, texts),
-        settings.get(LeaseSettings.DURATION), OmegaPlugin::besideAnother, Optional::empty);
+        settings.get(LeaseSettings.DURATION), OmegaPlugin::besideAnother, Optional::empty,
+        VariantTraits.of(variant).nodeTraits(settings));
   }
 
   @Override

@@ -133,8 +133,9 @@ final class QuorumPhase {
     QuorumSystem quorums = variant.quorums(configuration);
     Set<NodeId> left = new TreeSet<>(connected);
     left.retainAll(quorums.acceptors());
-    boolean replaced =
-        VariantTraits.of(variant).tolerance(configuration).removesFailedAcceptors(configuration);
+    Set<NodeId> failed = new TreeSet<>(quorums.acceptors());
+    failed.removeAll(left);
+    boolean replaced = VariantTraits.of(variant).tolerance(configuration).survives(failed);
     boolean leads = variant.election().fixedLeader(variant.settings())
         .filter(id -> quorums.acceptors().contains(id) && !left.contains(id)).isEmpty();
     return leads && keptLeader.map(left::contains).orElseGet(() -> quorums.isReadQuorum(left))
@@ -150,7 +151,7 @@ final class QuorumPhase {
         .filter(node -> configuration.member(node.id())
             .filter(member -> member.role() == Role.PROPOSER).isPresent())
         .toList();
-    if (configuration.passive().isEmpty() || variant.election().name().equals("lease")) {
+    if (configuration.passive().isEmpty() || variant.election().needsLease()) {
       return proposers.stream().map(SimulatedNode::id).toList();
     }
     return proposers.stream().max(Comparator.comparingLong(SimulatedNode::applied))

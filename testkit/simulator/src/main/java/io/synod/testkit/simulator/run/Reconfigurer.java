@@ -153,7 +153,7 @@ final class Reconfigurer implements ReconfigurationClient.Listener {
       }
       after = !master && after.quorum().equals(ALL) ? after.quorum(MajorityPlugin.NAME) : after;
       if (!VariantTraits.of(variant).tolerance(after).tolerates(
-          after, variant.quorums(after), Set.of(after.acceptors().get(0)))) {
+          Set.of(after.acceptors().get(0)))) {
         throw new IllegalArgumentException("it would not tolerate a failure");
       }
       return after;

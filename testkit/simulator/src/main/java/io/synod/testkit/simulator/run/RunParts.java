@@ -33,8 +33,7 @@ public record RunParts(
 
   /** Whether {@code synod explain} promises progress in this configuration without these. */
   public boolean tolerates(Configuration configuration, Set<NodeId> failed) {
-    return VariantTraits.of(variant).tolerance(configuration)
-        .tolerates(configuration, variant.quorums(configuration), failed);
+    return VariantTraits.of(variant).tolerance(configuration).tolerates(failed);
   }
 
   /** Whether it does so in every configuration that the cluster may need. */
@@ -48,6 +47,6 @@ public record RunParts(
    */
   boolean goesOnWithout(Set<NodeId> lost) {
     return eras.without(lost).stream().allMatch(each ->
-        VariantTraits.of(variant).tolerance(each).survives(each, variant.quorums(each), lost));
+        VariantTraits.of(variant).tolerance(each).decidesWithout(lost));
   }
 }

@@ -1,18 +1,15 @@
 package io.synod.testkit.simulator.run.operator;
 
+import io.synod.api.membership.ChangePlan.FaultTolerance;
 import io.synod.api.membership.MembershipStatus;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
-import io.synod.quorum.Tolerance;
 import io.synod.testkit.simulator.FaultKind;
-import io.synod.testkit.simulator.Variant;
-import io.synod.testkit.simulator.VariantTraits;
 import io.synod.testkit.simulator.node.SimulatedNode;
 import io.synod.testkit.simulator.run.RunParts;
 import io.synod.testkit.simulator.world.SeededRandom;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 
 /** Takes the status at its word: as many acceptors fail as the leader says that it tolerates. */
 record TrustedStatus(Site site) {
@@ -41,16 +38,10 @@ record TrustedStatus(Site site) {
     run.heal();
   }
 
-  /** The plan counts acceptors. For those that may lead, {@code synod explain} has the number. */
-  private List<NodeId> victims(MembershipStatus status, SeededRandom random) {
+  private static List<NodeId> victims(MembershipStatus status, SeededRandom random) {
     Configuration active = status.configuration();
-    Set<NodeId> silent = new TreeSet<>(active.acceptors());
-    status.memberStatuses().stream().filter(MembershipStatus.MemberStatus::isVoting)
-        .forEach(member -> silent.remove(member.id()));
-    Variant variant = site.run().variant();
-    Tolerance tolerance = VariantTraits.of(variant).tolerance(active);
-    int count = Math.min(tolerance.smallestLoss(active, variant.quorums(active)).size(),
-        tolerance.smallestFurtherLoss(active, variant.quorums(active), silent).size()) - 1;
+    List<NodeId> silent = status.tolerance().map(FaultTolerance::silent).orElse(List.of());
+    int count = status.tolerance().map(FaultTolerance::tolerates).orElse(0);
     return random.shuffled(active.ids()).stream().filter(id -> !silent.contains(id))
         .filter(id -> active.acceptors().contains(id) || active.mayLead(id))
         .limit(Math.max(0, count)).toList();

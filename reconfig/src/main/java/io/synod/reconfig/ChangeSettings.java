@@ -1,4 +1,4 @@
-package io.synod.reconfig.change;
+package io.synod.reconfig;
 
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Setting;

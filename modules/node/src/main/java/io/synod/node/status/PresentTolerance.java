@@ -1,0 +1,42 @@
+package io.synod.node.status;
+
+import io.synod.api.membership.ChangePlan.FaultTolerance;
+import io.synod.api.membership.MembershipStatus.MemberStatus;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.NodeId;
+import io.synod.reconfig.rules.ConfigurationRules;
+import io.synod.reconfig.rules.Tolerance;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The further failures that the cluster survives, as this node sees it. Loop thread only. */
+final class PresentTolerance {
+  private final ConfigurationRules rules;
+  /** The search tries many sets, so it is repeated only when the situation has changed. */
+  private Situation searched;
+  private FaultTolerance found;
+
+  private record Situation(
+      List<Configuration> eras, List<NodeId> available, List<NodeId> confirming) {}
+
+  PresentTolerance(ConfigurationRules rules) {
+    this.rules = rules;
+  }
+
+  FaultTolerance of(
+      Configuration active, Optional<Configuration> pending, List<MemberStatus> members) {
+    Situation now = new Situation(Stream.concat(Stream.of(active), pending.stream()).toList(),
+        members.stream().filter(member -> Tolerance.isAvailable(active, member))
+            .map(MemberStatus::id).toList(),
+        members.stream().filter(MemberStatus::confirmsRestart).map(MemberStatus::id).toList());
+    if (!now.equals(searched)) {
+      searched = now;
+      found = now.eras().stream()
+          .map(era -> rules.tolerance(era).with(now.available()::contains, now.confirming()))
+          .min(Comparator.comparingInt(FaultTolerance::tolerates)).orElseThrow();
+    }
+    return found;
+  }
+}

@@ -1,0 +1,111 @@
+package io.synod.reconfig.rules;
+
+import io.synod.api.model.Configuration;
+import io.synod.api.model.IntersectionCheck;
+import io.synod.api.model.Member;
+import io.synod.api.model.NodeId;
+import io.synod.api.model.QuorumSystem;
+import io.synod.api.model.Role;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+
+/** The properties of quorums that the rest of Synod depends on, found by asking the quorums. */
+public final class QuorumTraits {
+  /** A fingerprint covers the beginnings of so many orders of the acceptors. */
+  private static final int ORDERS = 256;
+
+  private QuorumTraits() {}
+
+  /** Whether any one acceptor is a read quorum, so that a write needs them all. */
+  public static boolean readsOne(QuorumSystem system) {
+    return system.acceptors().stream().allMatch(id -> system.isReadQuorum(Set.of(id)));
+  }
+
+  /** Whether the quorums with that text are made for auxiliaries, before any roles are chosen. */
+  public static boolean expectsAuxiliaries(
+      Function<Configuration, QuorumSystem> quorums, String spec) {
+    return holds(quorums, spec, QuorumSystem::expectsAuxiliaries);
+  }
+
+  /**
+   * Whether the quorums with that text have a property that does not depend on the members. False
+   * if they fit no usual members.
+   */
+  public static boolean holds(Function<Configuration, QuorumSystem> quorums, String spec,
+      Predicate<QuorumSystem> property) {
+    return Stream.of(3, 5, 7, 9).map(size -> new Configuration(IntStream.rangeClosed(1, size)
+            .mapToObj(i -> Member.initial("n" + i, "n" + i + ":1")).toList(), spec))
+        .flatMap(usual -> ifTheyFit(quorums, usual).stream()).findFirst().filter(property)
+        .isPresent();
+  }
+
+  static Optional<QuorumSystem> ifTheyFit(
+      Function<Configuration, QuorumSystem> quorums, Configuration configuration) {
+    try {
+      return Optional.of(quorums.apply(configuration));
+    } catch (RuntimeException | LinkageError e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Why no cluster may have the quorums of that configuration; empty if one may. */
+  public static Optional<String> error(
+      Function<Configuration, QuorumSystem> quorums, Configuration configuration) {
+    try {
+      return IntersectionCheck.validationError(quorums.apply(configuration), configuration);
+    } catch (IllegalArgumentException e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    } catch (RuntimeException | LinkageError e) { // a request must not stop the leader
+      return Optional.of("the quorum plugin throws " + e);
+    }
+  }
+
+  /** Whether these acceptors, without the auxiliaries among them, are a write quorum. */
+  static boolean keepTheLog(Configuration configuration, QuorumSystem system, Set<NodeId> some) {
+    Set<NodeId> mains = new TreeSet<>(some);
+    mains.removeAll(configuration.auxiliaries());
+    return system.isWriteQuorum(mains);
+  }
+
+  /** Whether the leader may suspend the main acceptors among {@code failed}, and then go on. */
+  static boolean fitWithout(Function<Configuration, QuorumSystem> quorums,
+      Configuration configuration, Set<NodeId> failed) {
+    List<Member> members = configuration.members().stream()
+        .map(m -> m.role() == Role.ACCEPTOR && failed.contains(m.id())
+            ? Suspension.suspend(configuration, m) : m).toList();
+    if (members.stream().noneMatch(member -> member.role() == Role.ACCEPTOR)) {
+      return false;
+    }
+    Configuration next = configuration.members(members);
+    Set<NodeId> left = new TreeSet<>(next.acceptors());
+    left.removeAll(failed);
+    return error(quorums, next).isEmpty() && quorums.apply(next).isReadQuorum(left)
+        && keepTheLog(next, quorums.apply(next), left);
+  }
+
+  /** A number that is the same for the same quorums, and most likely another one for others. */
+  public static long fingerprint(QuorumSystem system) {
+    List<NodeId> order = new ArrayList<>(system.acceptors());
+    Random random = new Random(order.size());
+    CRC32 sum = new CRC32();
+    for (int i = 0; i < ORDERS; i++) {
+      Set<NodeId> some = new TreeSet<>();
+      for (NodeId id : order) {
+        some.add(id);
+        sum.update((system.isReadQuorum(some) ? 2 : 0) + (system.isWriteQuorum(some) ? 1 : 0));
+      }
+      Collections.shuffle(order, random);
+    }
+    return sum.getValue();
+  }
+}

@@ -1,0 +1,164 @@
+package io.synod.reconfig.rules;
+
+import io.synod.api.election.LeaderSupport;
+import io.synod.api.membership.ChangePlan;
+import io.synod.api.membership.MembershipStatus.MemberStatus;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.IntersectionCheck;
+import io.synod.api.model.NodeId;
+import io.synod.api.model.QuorumSystem;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Which failures of members a cluster with one configuration survives. {@code explain}, plans and
+ * the status promise this, and the simulator checks it. Any thread.
+ */
+public final class Tolerance {
+  /** Among more members, a search tries only {@link #SAMPLES} orders in which they fail. */
+  private static final int EXHAUSTIVE = IntersectionCheck.LARGEST;
+  /** The same where each set of failures needs the check of another configuration. */
+  private static final int EXHAUSTIVE_WITH_FAILOVER = 9;
+  private static final int SAMPLES = 8;
+
+  private final ConfigurationRules rules;
+  private final Configuration configuration;
+  private final QuorumSystem system;
+  private final Failover failover;
+  private final Optional<NodeId> fixedLeader;
+  private final LeaderSupport support;
+
+  Tolerance(ConfigurationRules rules, Configuration configuration) {
+    this.rules = rules;
+    this.configuration = configuration;
+    this.system = rules.quorums().apply(configuration);
+    this.failover = rules.failover(configuration);
+    this.fixedLeader = rules.node().fixedLeader(configuration);
+    this.support = LeaderSupport.of(same -> system, true).apply(configuration);
+  }
+
+  /** The members whose failure matters: those that vote or may lead. */
+  public List<NodeId> members() {
+    return Stream.of(fixedLeader.stream(), configuration.acceptors().stream(),
+        configuration.ids().stream().filter(configuration::mayLead))
+        .flatMap(ids -> ids).distinct().toList();
+  }
+
+  /** Whether the service goes on for good without these, if need be after a {@link Failover}. */
+  public boolean survives(Set<NodeId> failed) {
+    Set<NodeId> left = without(system.acceptors(), failed);
+    if (!hasLeader(failed) || !system.isReadQuorum(left)) {
+      return false;
+    }
+    boolean suspends = switch (failover) {
+      case NONE -> false;
+      case AUXILIARIES -> system.isWriteQuorum(left);
+      case MASTER -> rules.node().masterSuspends();
+    };
+    return QuorumTraits.keepTheLog(configuration, system, left)
+        || suspends && QuorumTraits.fitWithout(rules.quorums(), configuration, failed);
+  }
+
+  /** Whether this configuration itself has a leader and its quorums without these. */
+  public boolean decidesWithout(Set<NodeId> failed) {
+    Set<NodeId> left = without(system.acceptors(), failed);
+    return hasLeader(failed) && system.isReadQuorum(left) && system.isWriteQuorum(left);
+  }
+
+  private boolean hasLeader(Set<NodeId> failed) {
+    return fixedLeader.filter(failed::contains).isEmpty()
+        && configuration.members().stream()
+            .anyMatch(member -> member.role().leads() && !failed.contains(member.id()))
+        && (!rules.node().needsLease() || support.leases(without(support.granters(), failed)));
+  }
+
+  private static Set<NodeId> without(Collection<NodeId> some, Set<NodeId> failed) {
+    Set<NodeId> left = new TreeSet<>(some);
+    left.removeAll(failed);
+    return left;
+  }
+
+  /** A smallest set of members whose failure stops the service. */
+  public List<NodeId> smallestLoss() {
+    return smallestLoss(Set.of());
+  }
+
+  /** The same if those have failed already; empty if that has stopped the service. */
+  public List<NodeId> smallestLoss(Set<NodeId> failed) {
+    List<NodeId> alive = new ArrayList<>(members());
+    alive.removeAll(failed);
+    if (alive.size() > (failover == Failover.NONE ? EXHAUSTIVE : EXHAUSTIVE_WITH_FAILOVER)) {
+      return sample(alive, failed);
+    }
+    Set<NodeId> lost = new TreeSet<>(failed);
+    int size = 0;
+    while (!addFatal(lost, alive, size)) { // without any member, nobody leads
+      size++;
+    }
+    return List.copyOf(without(lost, failed));
+  }
+
+  /** Adds so many of the candidates to {@code lost} if some choice of them stops the service. */
+  private boolean addFatal(Set<NodeId> lost, List<NodeId> candidates, int more) {
+    if (more == 0) {
+      return !survives(lost);
+    }
+    for (int i = 0; i + more <= candidates.size(); i++) {
+      lost.add(candidates.get(i));
+      if (addFatal(lost, candidates.subList(i + 1, candidates.size()), more - 1)) {
+        return true;
+      }
+      lost.remove(candidates.get(i));
+    }
+    return false;
+  }
+
+  /** Exact for quorums that only count acceptors; with others, a smaller loss may exist. */
+  private List<NodeId> sample(List<NodeId> alive, Set<NodeId> failed) {
+    Random random = new Random(alive.size());
+    Set<NodeId> smallest = new TreeSet<>(alive);
+    for (int i = 0; i < SAMPLES; i++) {
+      Set<NodeId> lost = new TreeSet<>(members());
+      for (NodeId id : alive) {
+        lost.remove(id);
+        if (survives(lost)) {
+          lost.add(id);
+        }
+      }
+      lost.removeAll(failed);
+      smallest = lost.size() < smallest.size() ? lost : smallest;
+      if (i == 0) {
+        Collections.reverse(alive); // so both the processes and the acceptors have come last
+      } else {
+        Collections.shuffle(alive, random);
+      }
+    }
+    return List.copyOf(smallest);
+  }
+
+  /** Whether fewer of {@link #members} have failed than the smallest loss has. */
+  public boolean tolerates(Set<NodeId> failed) {
+    return members().stream().filter(failed::contains).count() < smallestLoss().size();
+  }
+
+  /** What may still fail while only the {@code available} members answer and have their votes. */
+  public ChangePlan.FaultTolerance with(Predicate<NodeId> available, List<NodeId> confirming) {
+    List<NodeId> silent = members().stream().filter(available.negate()).sorted().toList();
+    List<NodeId> loss = smallestLoss(new TreeSet<>(silent));
+    return new ChangePlan.FaultTolerance(configuration, loss.size() - 1, silent, loss, confirming);
+  }
+
+  /** Whether a member answers, with its vote if the active configuration gives it one. */
+  public static boolean isAvailable(Configuration active, MemberStatus member) {
+    return active.acceptors().contains(member.id()) ? member.isVoting()
+        : member.isHeard() || member.reserve();
+  }
+}

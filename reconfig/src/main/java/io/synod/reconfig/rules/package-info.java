@@ -1,0 +1,11 @@
+/**
+ * What a configuration means for a cluster. {@link io.synod.reconfig.rules.ConfigurationRules}
+ * judges it, whether it comes from a file, a request or automation. The rules look at properties
+ * of plugins, never at their names.
+ *
+ * <p>Only functions of their arguments belong here.
+ */
+@Internal
+package io.synod.reconfig.rules;
+
+import io.synod.api.Internal;
