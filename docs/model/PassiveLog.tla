@@ -25,13 +25,14 @@ Report(q, p) == /\ q \in IF Broken = "reportForced" THEN learned ELSE forced
 Remove(why) == votes = "kept" /\ votes' = why /\ UNCHANGED <<learned, forced, heard>>
 Discard(p) == (IF Broken = "discardAtAll" THEN IsMajority(heard[p]) ELSE heard[p] = Processes) /\ Remove("discarded")
 Activate(p) == (IF Broken = "activateAtMajority" THEN p \in heard[p] ELSE IsMajority(heard[p])) /\ Remove("era ended")
+(* A full witness, or too many votes for absent processes. Any others may count as absent. *)
 MakeRoom(p) == p \in (IF Broken = "roomFromOwnDisk" THEN learned ELSE heard[p]) /\ Remove("store full")
 
 Next == \E p \in Processes : \/ Learn(p) \/ Force(p) \/ Crash(p) \/ Discard(p) \/ Activate(p) \/ MakeRoom(p)
                              \/ \E q \in Processes : Report(q, p)
 Spec == Init /\ [][Next]_vars
 
-(* After a power failure one process goes on alone. It needs a majority after a change, and all after a full witness. *)
+(* After a power failure one process goes on alone. It needs a majority after a change, and all after a full store. *)
 MustGoOn(back) == CASE votes = "era ended" -> IsMajority(back) [] votes = "store full" -> back = Processes [] OTHER -> back # {}
 ValueIsFound == \A back \in SUBSET Processes : MustGoOn(back) => (votes = "kept" \/ back \cap forced # {})
 =============================================================================

@@ -30,6 +30,7 @@ public sealed interface BroadcastMessage extends Message {
   /**
    * The progress of the sender. It can send the decisions from {@code retained} to {@code decided}
    * to a peer. The message also names its store, and the highest era that it knows to be active.
+   * A passive acceptor has no decisions, and has deleted its votes below {@code retained}.
    */
   record NodeProgress(
       InstanceId decided, InstanceId retained, Incarnation incarnation, Era active)

@@ -61,6 +61,13 @@ public interface PassiveAcceptors {
   default void ownPrefix(InstanceId upTo) {}
 
   /**
+   * The decided prefix that is on the disks of this process and of all others that may lead and
+   * keep up. An acceptor with too many votes may delete them up to there. A call of
+   * {@link #durablePrefix} follows, with which it takes effect at the latest.
+   */
+  default void presentPrefix(InstanceId upTo) {}
+
+  /**
    * How many bytes the undecided values may have, so that each passive acceptor can store all of
    * them when it is needed.
    */

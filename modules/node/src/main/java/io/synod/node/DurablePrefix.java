@@ -7,10 +7,13 @@ import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.register.PassiveAcceptors;
+import io.synod.node.peers.AbsentProcesses;
+import io.synod.node.peers.Peers;
 import io.synod.reconfig.change.ActiveConfiguration;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -25,17 +28,19 @@ final class DurablePrefix {
   private final NodeContext context;
   private final ProtocolStack layers;
   private final ActiveConfiguration eras;
+  private final AbsentProcesses absent;
   private final PassiveAcceptors passiveAcceptors;
   private InstanceId own = InstanceId.NONE;
   private boolean asked;
   private boolean changed;
   private boolean waiting;
 
-  DurablePrefix(ProtocolStack layers, ActiveConfiguration eras, PassiveAcceptors passives) {
+  DurablePrefix(ProtocolStack layers, Peers peers, PassiveAcceptors passives) {
     this.context = layers.context();
     this.passiveAcceptors = passives;
     this.layers = layers;
-    this.eras = eras;
+    this.eras = peers.eras();
+    this.absent = peers.absent();
   }
 
   /** A peer has reported its progress. */
@@ -99,11 +104,17 @@ final class DurablePrefix {
     List<InstanceId> prefixes = latest.learners().stream().map(this::prefix).sorted().toList();
     // Only a leader reads votes. If they were kept for an absent learner, a full witness would stop
     // the machine that continues alone. This node counts: a change that it lacks may let it lead.
-    InstanceId atLeaders =
-        Stream.concat(Stream.of(context.self()), latest.ids().stream().filter(latest::mayLead))
-            .map(this::prefix).min(Comparator.naturalOrder()).orElseThrow();
+    List<NodeId> leaders = latest.ids().stream()
+        .filter(id -> latest.mayLead(id) && !id.equals(context.self())).toList();
+    absent.compare(leaders, own);
     passiveAcceptors.ownPrefix(own);
-    passiveAcceptors.durablePrefix(atLeaders, prefixes.get((prefixes.size() - 1) / 2));
+    passiveAcceptors.presentPrefix(hereAndAt(leaders.stream().filter(id -> !absent.isAbsent(id))));
+    passiveAcceptors.durablePrefix(
+        hereAndAt(leaders.stream()), prefixes.get((prefixes.size() - 1) / 2));
+  }
+
+  private InstanceId hereAndAt(Stream<NodeId> peers) {
+    return peers.map(this::prefix).reduce(own, BinaryOperator.minBy(Comparator.naturalOrder()));
   }
 
   private InstanceId prefix(NodeId id) {

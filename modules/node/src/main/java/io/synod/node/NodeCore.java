@@ -86,7 +86,7 @@ public final class NodeCore implements MessageHandler {
     store = new StoreChecks(layers, replica, replication.digests(), events, around.passives(),
         around.equalAtFounders(), around.network());
     peers = Peers.of(layers, around.network(), around.space(), around.passives(), questions);
-    register = new RegisterMessages(layers, store, peers.eras(), around.passives());
+    register = new RegisterMessages(layers, store, peers, around.passives());
     settings = new SettingsAgreement(
         layers, election, replication.formats(), store, peers.connected(), around.settings());
     health = new Health(layers, replica, store, peers, settings, around.passives());
@@ -117,6 +117,7 @@ public final class NodeCore implements MessageHandler {
   private void collect(Concerns concerns, Surroundings around) {
     concerns.warning(replication.verifier()::warning, "the states are equal again", 0);
     new PassiveFailures(layers.configurations(), around.passives()).reportTo(concerns);
+    peers.absent().reportTo(concerns);
     concerns.warning(store.strangers()::warning, "no other cluster calls this node any more");
     around.concerns().accept(concerns);
     settings.reportTo(concerns);

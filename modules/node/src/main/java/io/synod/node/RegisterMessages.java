@@ -7,8 +7,8 @@ import io.synod.api.message.RegisterMessage.Request;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.register.PassiveAcceptors;
+import io.synod.node.peers.Peers;
 import io.synod.node.store.StoreChecks;
-import io.synod.reconfig.change.ActiveConfiguration;
 
 /** Passes the messages of phases 1 and 2 to the acceptor and to the proposer's register. */
 final class RegisterMessages {
@@ -17,13 +17,13 @@ final class RegisterMessages {
   private final FollowerVoteCounter votes;
   private final DurablePrefix durablePrefix;
 
-  RegisterMessages(ProtocolStack layers, StoreChecks store, ActiveConfiguration eras,
+  RegisterMessages(ProtocolStack layers, StoreChecks store, Peers peers,
       PassiveAcceptors passives) {
     this.layers = layers;
     this.store = store;
     this.votes = new FollowerVoteCounter(layers.context().self(),
         layers.acceptor()::currentBallot, layers.broadcast(), layers.quorums());
-    this.durablePrefix = new DurablePrefix(layers, eras, passives);
+    this.durablePrefix = new DurablePrefix(layers, peers, passives);
     layers.broadcast().limitUndecided(() -> Math.min(layers.register().room(), passives.room()));
   }
 

@@ -29,6 +29,7 @@ import io.synod.api.register.LocalAcceptor;
 import io.synod.api.storage.DurableRecord;
 import io.synod.register.AcceptorKind;
 import io.synod.register.PaxosAcceptor;
+import io.synod.register.proposer.RegisterSettings;
 import io.synod.register.readlease.LeaseSettings;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -55,6 +56,9 @@ import java.util.function.Function;
 public final class PassiveAcceptorProxy {
   /** When the records exceed this size, a checkpoint replaces them. */
   private static final FixedLimit COMPACT_BYTES = new FixedLimit(16 << 20, 16 << 10);
+  /** What is kept for absent processes. */
+  private static final FixedLimit KEPT_VOTES = new FixedLimit(1 << 14, 128);
+  private static final long LEAST_KEPT_BYTES = 64 << 10;
   /** What a store keeps for a vote besides its value, at most. */
   private static final int VOTE_OVERHEAD = 200;
 
@@ -75,6 +79,9 @@ public final class PassiveAcceptorProxy {
   private InstanceId durableAtMost = InstanceId.NONE;
   private InstanceId durableAtAll = InstanceId.NONE;
   private InstanceId durableHere = InstanceId.NONE;
+  private InstanceId durableAtPresent = InstanceId.NONE;
+  /** The store shows no votes below it, whichever process has deleted them. */
+  private InstanceId firstVote = InstanceId.FIRST;
   private InstanceId recorded = InstanceId.NONE;
   private boolean looks;
   /** Whether the next step writes even if no request needs it. */
@@ -128,6 +135,7 @@ public final class PassiveAcceptorProxy {
       configurations.recover(record);
       acceptor.recover(record);
       recoverSeenStore(record);
+      noteDeletion(record);
       bytes += sizeOf(record);
     }
     acceptor.discardVotesUpTo(durableAtAll);
@@ -139,6 +147,14 @@ public final class PassiveAcceptorProxy {
     underWay = false;
     looks = true;
     marks.opened();
+  }
+
+  private void noteDeletion(DurableRecord record) {
+    if (record instanceof DurableRecord.DecidedUpTo decided) {
+      firstVote = InstanceId.max(firstVote, decided.upTo().next());
+    } else if (record instanceof DurableRecord.Checkpoint checkpoint) {
+      firstVote = InstanceId.max(firstVote, checkpoint.firstVote());
+    }
   }
 
   private void recoverSeenStore(DurableRecord record) {
@@ -249,6 +265,11 @@ public final class PassiveAcceptorProxy {
     durableHere = upTo;
   }
 
+  /** The decided prefix that is on the disks of the processes that keep up. */
+  public void presentPrefix(InstanceId upTo) {
+    durableAtPresent = upTo;
+  }
+
   /** Sets how many bytes of further votes the store can hold. */
   public void room(long bytes) {
     room = bytes;
@@ -260,7 +281,9 @@ public final class PassiveAcceptorProxy {
       return Optional.empty();
     }
     acceptor.discardVotesUpTo(durableAtAll);
-    if (bytes > COMPACT_BYTES.in(node.settings())) {
+    dropVotesForAbsentProcesses();
+    // A checkpoint repeats all votes, so it must free more than it writes.
+    if (bytes > Math.max(COMPACT_BYTES.in(node.settings()), 2 * acceptor.voteBytes())) {
       return Optional.of(compaction());
     }
     while (!waiting.isEmpty() && isOfThisStep(waiting.peek())) {
@@ -287,6 +310,25 @@ public final class PassiveAcceptorProxy {
     collected.records.forEach(record -> bytes += sizeOf(record));
     underWay = true;
     return Optional.of(new BlockUpdate(ballot, collected.records, votesFrom));
+  }
+
+  /**
+   * A full acceptor votes no more, so it cannot keep everything for a process that stays away. That
+   * process finds a later first vote in phase 1, and must copy the log of a peer.
+   */
+  private void dropVotesForAbsentProcesses() {
+    long requested = durableAtAll.before(durableAtPresent) ? requestedBytes() : 0;
+    if (requested > 0 && (acceptor.voteCount() >= KEPT_VOTES.in(node.settings())
+        || acceptor.voteBytes() + requested > keptBytes())) {
+      durableAtAll = durableAtPresent;
+      acceptor.discardVotesUpTo(durableAtAll);
+    }
+  }
+
+  /** The votes are also in the heap, for each acceptor, and this key shrinks with the heap. */
+  private long keptBytes() {
+    long stream = node.settings().get(RegisterSettings.STREAM_BYTES);
+    return Math.max(LEAST_KEPT_BYTES, Math.min(stream, Phase1c.MAX_WINDOW_BYTES) / 2);
   }
 
   /**
@@ -421,7 +463,7 @@ public final class PassiveAcceptorProxy {
   /** A passive acceptor sends no decisions to nodes that are behind. */
   private NodeProgress progress() {
     return new NodeProgress(
-        InstanceId.NONE, InstanceId.FIRST, context.incarnation(), configurations.active());
+        InstanceId.NONE, firstVote, context.incarnation(), configurations.active());
   }
 
   private DurableRecord checkpoint() {
@@ -441,6 +483,8 @@ public final class PassiveAcceptorProxy {
       probes = false;
       marks.stepWritten();
     }
+    collected.records.forEach(this::noteDeletion);
+    firstVote = InstanceId.max(firstVote, merged.firstVote());
     othersAdopted = Era.max(othersAdopted, merged.adopted());
     MergedReply answer =
         new MergedReply(context.incarnation(), merged, acceptor.adopted(), durableAtMost);

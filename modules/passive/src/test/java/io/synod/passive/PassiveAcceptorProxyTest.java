@@ -293,6 +293,19 @@ class PassiveAcceptorProxyTest {
   }
 
   @Test
+  void tooManyBytesAreKeptOnlyForTheProcessesThatKeepUp() {
+    one.asks(startBallot(B1, Era.ZERO, 1));
+    for (int i = 1; i <= LARGE + 2; i++) {
+      one.passiveAcceptorProxy.presentPrefix(InstanceId.of(i / 2));
+      one.asks(large(i));
+    }
+    InstanceId first = InstanceId.of(LARGE / 2 + 1);
+    assertThat(((Promise) two.asks(prepare(B2)).get(0)).firstVote()).isEqualTo(first);
+    one.passiveAcceptorProxy.look();
+    assertThat(one.asks()).contains(new NodeProgress(InstanceId.NONE, first, DISK, Era.ZERO));
+  }
+
+  @Test
   void aLongBlockIsReplacedByACheckpoint() {
     one.asks(prepare(B1));
     one.asks(startBallot(B1, Era.ZERO, 1));

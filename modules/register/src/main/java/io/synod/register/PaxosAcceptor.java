@@ -470,6 +470,14 @@ public final class PaxosAcceptor implements LocalAcceptor {
     return !votes.isEmpty();
   }
 
+  public int voteCount() {
+    return votes.size();
+  }
+
+  public long voteBytes() {
+    return voteBytes;
+  }
+
   @Override
   public boolean forgetVotesUpTo(InstanceId upTo) {
     if (votes.isEmpty() || upTo.number() < votes.firstKey()) {

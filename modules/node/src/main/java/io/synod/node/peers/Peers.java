@@ -17,10 +17,11 @@ import java.util.Optional;
  * @param connected whom this node talks to
  * @param suspicions who seems to have failed
  * @param disks who has space for commands
+ * @param absent for whom passive acceptors keep no more votes
  */
 public record Peers(
     ActiveConfiguration eras, Notices notices, ConnectedPeers connected, Suspicions suspicions,
-    MemberDisks disks) {
+    MemberDisks disks, AbsentProcesses absent) {
   /** What the parts of the node above its peers know. The answers change nothing. */
   public interface Questions {
     /** The first store that this node has met under each id. */
@@ -45,6 +46,7 @@ public record Peers(
     Suspicions suspicions = new Suspicions(layers);
     ConnectedPeers connected = new ConnectedPeers(layers, eras, network, suspicions, node);
     return new Peers(
-        eras, notices, connected, suspicions, new MemberDisks(layers, notices, connected, space));
+        eras, notices, connected, suspicions, new MemberDisks(layers, notices, connected, space),
+        new AbsentProcesses(layers, eras));
   }
 }

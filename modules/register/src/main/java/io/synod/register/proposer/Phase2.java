@@ -205,6 +205,23 @@ final class Phase2 {
       callSparedIfNeeded();
       onSilent();
     }
+    skipGapsIfNeeded();
+  }
+
+  /**
+   * A passive acceptor cannot fetch the values that it has missed, and skips them by itself only if
+   * all processes have them. The 1c of another ballot begins after the gap.
+   */
+  private void skipGapsIfNeeded() {
+    if (doesWriteQuorumAnswer() && !quorums.isWriteQuorum(
+        acceptorsWhere(stream -> !stream.isSilent() && !hasGap(stream)))) {
+      requestNextBallot();
+    }
+  }
+
+  private boolean hasGap(AcceptorProgress stream) {
+    return stream.acked().next().number() < firstInstance
+        && phase1c.configuration().member(stream.acceptor()).orElseThrow().role() == Role.PASSIVE;
   }
 
   /** Whether a suspected acceptor takes part in this ballot. */
@@ -370,6 +387,9 @@ final class Phase2 {
     }
     stream.onAccepted(accepted.upTo());
     reportChosen();
+    if (hasGap(stream)) {
+      skipGapsIfNeeded();
+    }
   }
 
   private void reportChosen() {

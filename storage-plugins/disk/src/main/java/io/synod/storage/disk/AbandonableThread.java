@@ -52,7 +52,7 @@ final class AbandonableThread {
       if (e.getCause() instanceof StorageException known) {
         throw known;
       }
-      throw new IllegalStateException("at the disk " + place, e.getCause());
+      throw new IllegalStateException("at the disk " + place + ": " + e.getCause(), e.getCause());
     }
   }
 

@@ -44,6 +44,7 @@ public final class PassiveAcceptorDriver implements PassiveAcceptors {
   private final BiConsumer<NodeId, Message> inbox;
   private final Map<NodeId, Driver> drivers = new TreeMap<>();
   private InstanceId durableHere = InstanceId.NONE;
+  private InstanceId durableAtPresent = InstanceId.NONE;
   private InstanceId durableAtAll = InstanceId.NONE;
   private InstanceId durableAtMost = InstanceId.NONE;
   private NodeContext context;
@@ -100,6 +101,11 @@ public final class PassiveAcceptorDriver implements PassiveAcceptors {
   @Override
   public void ownPrefix(InstanceId upTo) {
     durableHere = upTo;
+  }
+
+  @Override
+  public void presentPrefix(InstanceId upTo) {
+    durableAtPresent = upTo;
   }
 
   @Override
@@ -172,6 +178,7 @@ public final class PassiveAcceptorDriver implements PassiveAcceptors {
       }
       passiveAcceptorProxy.durablePrefix(durableAtAll, durableAtMost);
       passiveAcceptorProxy.ownPrefix(durableHere);
+      passiveAcceptorProxy.presentPrefix(durableAtPresent);
       passiveAcceptorProxy.room(access.room(durableAtAll));
       passiveAcceptorProxy.next().ifPresentOrElse(this::exchange, this::useNoteIfDue);
     }

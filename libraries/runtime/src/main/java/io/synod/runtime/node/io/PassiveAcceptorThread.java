@@ -47,8 +47,7 @@ final class PassiveAcceptorThread implements Runnable {
   private volatile long handled;
   /** The size of the votes in the messages that this thread has taken from the queue. */
   private long taken;
-  private volatile DurablePrefix prefix =
-      new DurablePrefix(InstanceId.NONE, InstanceId.NONE, InstanceId.NONE);
+  private volatile DurablePrefix prefix = DurablePrefix.NONE;
   private PassiveAcceptorStore store;
   private volatile OwnCluster cluster = OwnCluster.UNKNOWN;
   /** The id that the node knew when the store was last checked. */
@@ -64,7 +63,10 @@ final class PassiveAcceptorThread implements Runnable {
     PassiveAcceptorStore open() throws StorageException;
   }
 
-  private record DurablePrefix(InstanceId atAll, InstanceId atMost, InstanceId here) {}
+  record DurablePrefix(InstanceId atAll, InstanceId atMost, InstanceId atPresent, InstanceId here) {
+    static final DurablePrefix NONE =
+        new DurablePrefix(InstanceId.NONE, InstanceId.NONE, InstanceId.NONE, InstanceId.NONE);
+  }
 
   /**
    * Starts no thread yet.
@@ -214,6 +216,7 @@ final class PassiveAcceptorThread implements Runnable {
       DurablePrefix now = prefix;
       passiveAcceptorProxy.durablePrefix(now.atAll, now.atMost);
       passiveAcceptorProxy.ownPrefix(now.here);
+      passiveAcceptorProxy.presentPrefix(now.atPresent);
       passiveAcceptorProxy.room(store.room(now.atAll));
       lookIfDue();
       Optional<BlockUpdate> update = passiveAcceptorProxy.next();

@@ -157,14 +157,18 @@ public final class PassiveAcceptorThreads implements PassiveAcceptors, AutoClose
 
   @Override
   public void durablePrefix(InstanceId atAll, InstanceId atMost) {
-    durableAtAll = atAll;
-    durableAtMost = atMost;
-    threads.values().forEach(thread -> thread.durablePrefix(atAll, atMost, durableHere));
+    prefix = new PassiveAcceptorThread.DurablePrefix(atAll, atMost, durableAtPresent, durableHere);
+    threads.values().forEach(thread -> thread.durablePrefix(prefix));
   }
 
   @Override
   public void ownPrefix(InstanceId upTo) {
     durableHere = upTo;
+  }
+
+  @Override
+  public void presentPrefix(InstanceId upTo) {
+    durableAtPresent = upTo;
   }
 
   @Override

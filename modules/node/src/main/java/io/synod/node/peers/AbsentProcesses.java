@@ -1,0 +1,122 @@
+package io.synod.node.peers;
+
+import io.synod.api.membership.MembershipStatus.MemberStatus;
+import io.synod.api.message.BroadcastMessage.NodeProgress;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.InstanceId;
+import io.synod.api.model.NodeId;
+import io.synod.api.model.Role;
+import io.synod.api.plugin.ProtocolStack;
+import io.synod.node.finding.Concerns;
+import io.synod.node.finding.MemberText;
+import io.synod.reconfig.change.ActiveConfiguration;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The processes that may lead, but do not keep up with the log. Passive acceptors keep only a
+ * limited number of votes for them. A process that lacks deleted votes is <em>left behind</em>: it
+ * cannot go on with the passive acceptors alone. Loop thread only.
+ */
+public final class AbsentProcesses {
+  private static final long SILENT_NANOS = MemberStatus.SILENT.toNanos();
+  /** A busy replica in a host reports news only every three seconds. */
+  private static final long SLOW_NANOS = Duration.ofSeconds(6).toNanos();
+
+  private final ProtocolStack layers;
+  private final ActiveConfiguration eras;
+  private final NodeId self;
+  private final Map<NodeId, Goal> goals = new TreeMap<>();
+
+  /** What this node had on disk at that time, and a peer had not reported. */
+  private record Goal(InstanceId upTo, long sinceNanos) {}
+
+  AbsentProcesses(ProtocolStack layers, ActiveConfiguration eras) {
+    this.layers = layers;
+    this.eras = eras;
+    this.self = layers.context().self();
+  }
+
+  public void reportTo(Concerns concerns) {
+    concerns.problem(this::problem, "this node has found the log that it lacked");
+    concerns.warning(this::warning, "each process can go on without the others again", 0);
+  }
+
+  /** Compares the reports of these peers with the prefix on this node's disk. */
+  public void compare(List<NodeId> peers, InstanceId own) {
+    goals.keySet().retainAll(peers);
+    for (NodeId peer : peers) {
+      InstanceId reported = eras.decided(peer);
+      if (goals.containsKey(peer) && !reported.before(goals.get(peer).upTo())
+          && !isLeftBehind(peer)) {
+        goals.remove(peer);
+      }
+      if (reported.before(own)) {
+        goals.putIfAbsent(peer, new Goal(own, layers.context().clock().nanos()));
+      }
+    }
+  }
+
+  /** Also if it runs: its disk may be full, or it may be copying a snapshot. */
+  public boolean isAbsent(NodeId peer) {
+    Goal goal = goals.get(peer);
+    return goal != null && layers.context().clock().nanos() - goal.sinceNanos()
+        >= (eras.isAlive(peer, SILENT_NANOS) ? SLOW_NANOS : SILENT_NANOS);
+  }
+
+  /** By its last report, which may be a little older than its disk. */
+  public boolean isLeftBehind(NodeId peer) {
+    return isAbsent(peer) && lacksDeletedVotes(peer);
+  }
+
+  private boolean lacksDeletedVotes(NodeId id) {
+    return eras.decided(id).before(deleted());
+  }
+
+  /** Auxiliaries do not count, because nobody expects the log from them. */
+  private InstanceId deleted() {
+    return active().passive().stream().filter(member -> member.role() != Role.AUXILIARY)
+        .flatMap(member -> layers.broadcast().progressOf(member.id()).stream())
+        .map(NodeProgress::retained).reduce(InstanceId.FIRST, InstanceId::max).plus(-1);
+  }
+
+  private Configuration active() {
+    return layers.configurations().activeConfiguration();
+  }
+
+  private Optional<String> warning() {
+    List<NodeId> behind = goals.keySet().stream().filter(this::isLeftBehind).toList();
+    if (behind.isEmpty() || active().mayLead(self) && lacksDeletedVotes(self)) {
+      return Optional.empty();
+    }
+    List<NodeId> holders =
+        active().ids().stream().filter(id -> active().mayLead(id) && !behind.contains(id)).toList();
+    String names = MemberText.names(behind);
+    return Optional.of("the passive acceptors have deleted decided values that " + names
+        + " may lack, so count only on the copies at " + MemberText.names(holders) + ". "
+        + (holders.size() <= 1 ? "The service tolerates no failure of that process, and loses data"
+            + " with its disk" : "The service tolerates the failure of at most "
+            + (holders.size() - 1) + " of these processes, and loses data with all their disks")
+        + ". Let " + names + " run and catch up, or use 'synod members replace'");
+  }
+
+  private Optional<String> problem() {
+    if (!eras.hasPassive() || !active().mayLead(self) || !lacksDeletedVotes(self)) {
+      return Optional.empty();
+    }
+    List<NodeId> peers = active().learners().stream().filter(id -> !id.equals(self)).toList();
+    List<NodeId> silent = peers.stream().filter(id -> !eras.isAlive(id, SILENT_NANOS)).toList();
+    if (silent.isEmpty() || peers.stream()
+        .anyMatch(id -> !silent.contains(id) && eras.decided(self).before(eras.decided(id)))) {
+      return Optional.empty();
+    }
+    return Optional.of("this node has the log up to instance " + eras.decided(self) + ", but the"
+        + " passive acceptors have deleted their votes up to instance " + deleted() + ", so it must"
+        + " copy the rest from another process. Start " + MemberText.names(silent) + ", or repair"
+        + " the network between the nodes. If that data is lost, see 'Lost majority' in"
+        + " docs/repair.md");
+  }
+}
