@@ -40,6 +40,13 @@ public interface PassiveAcceptorStore extends AutoCloseable {
   MergedBlocks writeThenRead(BlockUpdate update) throws StorageException;
 
   /**
+   * This process will soon write votes, for which commands then wait. Does now what would make the
+   * first write slow, such as taking a lease. Called again and again while the process prepares a
+   * change of members. It changes no promise or vote. The default does nothing.
+   */
+  default void prepareWrites() throws StorageException {}
+
+  /**
    * How many bytes of further votes fit into the acceptor, as far as this process knows, if the
    * next step deletes the votes up to {@code durablePrefix}.
    */

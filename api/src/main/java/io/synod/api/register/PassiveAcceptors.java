@@ -7,6 +7,7 @@ import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The access of this node to passive acceptors; the runtime or the simulator implements it, and the
@@ -44,6 +45,13 @@ public interface PassiveAcceptors {
    * later.
    */
   default void cluster(ClusterId id, List<Incarnation> stores) {}
+
+  /**
+   * Sets the members of the change that this node prepares as the leader; empty when it has ended.
+   * Passive acceptors among them should be ready for votes before they answer. Called before
+   * {@link #members}.
+   */
+  default void invited(Set<NodeId> members) {}
 
   /** Sets the passive acceptors that the node must reach from now on, in the order of ids. */
   void members(List<Member> known);

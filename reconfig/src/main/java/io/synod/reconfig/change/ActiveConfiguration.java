@@ -145,6 +145,7 @@ public final class ActiveConfiguration {
   /** Contacts these new members until the change is made or refused; the list is then empty. */
   void invite(Collection<NodeId> members) {
     invited = new TreeSet<>(members);
+    passiveAcceptors.invited(new TreeSet<>(members));
     changedAt = context.clock().nanos();
   }
 

@@ -93,6 +93,11 @@ record ObservedPassive(Plugins.Passive inner, ObservedNodes nodes) implements Pl
     }
 
     @Override
+    public void prepareWrites() throws StorageException {
+      inner.prepareWrites();
+    }
+
+    @Override
     public Optional<ClusterId> claim(ClusterId cluster) throws StorageException {
       return inner.claim(cluster);
     }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.synod.api.effect.MessageHandler;
 import io.synod.api.message.Message;
 import io.synod.api.message.RegisterMessage.Prepare;
+import io.synod.api.message.RegisterMessage.Promise;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Era;
 import io.synod.api.model.Incarnation;
@@ -32,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,6 +82,32 @@ class PassiveAcceptorThreadsTest implements MessageHandler {
       }
       assertThat(Thread.getAllStackTraces().keySet()).extracting(Thread::getName)
           .doesNotContain("synod-" + context.self() + "-d1");
+    }
+  }
+
+  /** Otherwise commands would wait until it has the lease. */
+  @Test
+  void anInvitedStorageAnswersUnderALeaseThatOutlastsTheChange(@TempDir Path directory)
+      throws Exception {
+    Path place = Files.createDirectory(directory.resolve("d1"));
+    URI address = URI.create("leased://" + place.toUri().getRawPath() + "?write=300ms&lease=600s");
+    NodeId id = NodeId.of("d1");
+    NodeConfig config = config(directory, "d1@" + address);
+    NodeContext context = new LayerHarness().context(config.settings());
+    try (PassiveAcceptorThreads threads = threads(config, context)) {
+      threads.invited(Set.of(id));
+      threads.members(List.of(new Member(id, Incarnation.FIRST_STORE, address, Role.PASSIVE)));
+      await().until(() -> !queue.isEmpty());
+      final byte[] lease = Files.readAllBytes(place.resolve("lease"));
+
+      threads.members(List.of(new Member(id, new Incarnation(7), address, Role.PASSIVE)));
+      threads.invited(Set.of());
+      await().pollInSameThread().until(() -> {
+        threads.take(id, new Prepare(new Ballot(2, context.self(), 0), Era.ZERO, InstanceId.FIRST));
+        queue.forEach(Runnable::run);
+        return handled.stream().anyMatch(Promise.class::isInstance);
+      });
+      assertThat(place.resolve("lease")).hasBinaryContent(lease);
     }
   }
 

@@ -118,12 +118,21 @@ final class SharedStorageProcess implements PassiveAcceptorStore {
 
   @Override
   public MergedBlocks writeThenRead(BlockUpdate update) throws StorageException {
+    return step(() -> steps.begin(update));
+  }
+
+  @Override
+  public void prepareWrites() throws StorageException {
+    step(steps::take);
+  }
+
+  private MergedBlocks step(Runnable begin) throws StorageException {
     if (failure != null) {
       throw new StorageException("the disk at " + where.path()
           + " has failed and must be opened again: " + failure.getMessage(), failure);
     }
     try {
-      steps.begin(update);
+      begin.run();
       return move();
     } catch (StorageException | RuntimeException e) {
       throw failed(e);

@@ -40,6 +40,7 @@ final class PassiveAcceptorThread implements Runnable {
   private final LinkedBlockingQueue<Object> waiting = new LinkedBlockingQueue<>(MAX_WAITING);
   private final Thread thread;
   private volatile boolean closed;
+  private volatile boolean invited;
   private volatile long room;
   /** The size of all votes that were ever requested. */
   private final AtomicLong requested = new AtomicLong();
@@ -107,9 +108,14 @@ final class PassiveAcceptorThread implements Runnable {
     cluster = known;
   }
 
+  /** Whether this node prepares a change to members that include this acceptor. Any thread. */
+  void invited(boolean is) {
+    invited = is;
+  }
+
   /** Called by one thread only. */
-  void durablePrefix(InstanceId atAll, InstanceId atMost, InstanceId here) {
-    prefix = new DurablePrefix(atAll, atMost, here);
+  void durablePrefix(DurablePrefix known) {
+    prefix = known;
   }
 
   /** How many bytes of votes the acceptor can hold besides the requested ones. Any thread. */
@@ -212,6 +218,9 @@ final class PassiveAcceptorThread implements Runnable {
     try {
       if (hasLearnedId()) {
         clusterToCheck().claim(store, true);
+      }
+      if (invited) {
+        store.prepareWrites();
       }
       DurablePrefix now = prefix;
       passiveAcceptorProxy.durablePrefix(now.atAll, now.atMost);

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -47,10 +48,11 @@ public final class PassiveAcceptorThreads implements PassiveAcceptors, AutoClose
   private final SecureRandom random = new SecureRandom();
   private final Map<NodeId, PassiveAcceptorThread> threads = new TreeMap<>();
   private final Map<NodeId, Long> unusedBytes = new TreeMap<>();
+  private Set<NodeId> invited = Set.of();
   private OwnCluster cluster = OwnCluster.UNKNOWN;
   private InstanceId durableHere = InstanceId.NONE;
-  private InstanceId durableAtAll = InstanceId.NONE;
-  private InstanceId durableAtMost = InstanceId.NONE;
+  private InstanceId durableAtPresent = InstanceId.NONE;
+  private PassiveAcceptorThread.DurablePrefix prefix = PassiveAcceptorThread.DurablePrefix.NONE;
 
   /** {@code inboxes} returns a receiver that passes messages to a handler, on the loop. */
   public PassiveAcceptorThreads(NodeConfig config, NodeContext context,
@@ -81,9 +83,15 @@ public final class PassiveAcceptorThreads implements PassiveAcceptors, AutoClose
   }
 
   @Override
+  public void invited(Set<NodeId> members) {
+    invited = members;
+    threads.forEach((id, thread) -> thread.invited(members.contains(id)));
+  }
+
+  @Override
   public void members(List<Member> known) {
     threads.values().removeIf(thread -> {
-      boolean gone = !known.contains(thread.member());
+      boolean gone = known.stream().noneMatch(member -> isSameUse(member, thread.member()));
       if (gone) {
         thread.close();
         unusedBytes.remove(thread.member().id());
@@ -95,6 +103,15 @@ public final class PassiveAcceptorThreads implements PassiveAcceptors, AutoClose
         begin(member);
       }
     }
+  }
+
+  /**
+   * A change names the store of a new member just before it must vote. A second connection would
+   * then have to wait for the locks or the lease of the first one.
+   */
+  private static boolean isSameUse(Member one, Member other) {
+    return one.id().equals(other.id()) && one.acceptor().equals(other.acceptor())
+        && one.role() == other.role();
   }
 
   private void begin(Member member) {
@@ -118,8 +135,9 @@ public final class PassiveAcceptorThreads implements PassiveAcceptors, AutoClose
         plugin.voteBytes(),
         answered -> measurements.tell(
             observer -> observer.passiveAcceptorUsed(id, answered)));
-    thread.durablePrefix(durableAtAll, durableAtMost, durableHere);
+    thread.durablePrefix(prefix);
     thread.cluster(cluster);
+    thread.invited(invited.contains(id));
     threads.put(id, thread);
     unusedBytes.put(id, allowed.unusedBytes(member));
     thread.start();
