@@ -36,7 +36,8 @@ public interface RoundBasedConsensus {
 
   /**
    * Starts to lead with a ballot above all seen ones; {@code undecided} is the first instance to
-   * decide.
+   * decide. No earlier store of this node may have used the ballot; {@link AbstractConsensus}
+   * ensures that.
    */
   void lead(InstanceId undecided);
 

@@ -88,7 +88,11 @@ public interface LocalAcceptor {
    */
   boolean isVoter();
 
-  /** Makes a checkpoint from the acceptor's state and {@code context}. */
+  /**
+   * Makes a checkpoint from the acceptor's state and {@code context}. It replaces all earlier
+   * records: after {@link #recover} of it alone, the acceptor has the same promise, 1c, era and
+   * marks, and the same votes after {@code context.decided()}.
+   */
   DurableRecord.Checkpoint checkpoint(CheckpointContext context);
 
   /** The parts of a checkpoint that other layers provide; see {@link DurableRecord.Checkpoint}. */

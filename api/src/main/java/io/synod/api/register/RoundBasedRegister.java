@@ -135,9 +135,9 @@ public interface RoundBasedRegister {
   void onReply(NodeId from, Reply reply);
 
   /**
-   * Sends the writes of this turn; returns true if they carry the decisions. After false, the layers
-   * above report the decisions themselves. So a register that leaves out acceptors should return
-   * false: otherwise these learn only at the next report of progress.
+   * Sends the writes of this turn; returns true if they carry the decisions. After false, the
+   * layers above report the decisions themselves. So a register that leaves out acceptors should
+   * return false: otherwise these learn only at the next report of progress.
    */
   boolean flush();
 

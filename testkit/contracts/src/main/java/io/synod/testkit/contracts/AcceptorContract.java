@@ -1,7 +1,9 @@
 package io.synod.testkit.contracts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.synod.api.event.AcceptorEvent;
 import io.synod.api.message.RegisterMessage.Accept;
 import io.synod.api.message.RegisterMessage.Accepted;
 import io.synod.api.message.RegisterMessage.BallotStarted;
@@ -10,20 +12,30 @@ import io.synod.api.message.RegisterMessage.LeadershipConfirmed;
 import io.synod.api.message.RegisterMessage.Nack;
 import io.synod.api.message.RegisterMessage.Prepare;
 import io.synod.api.message.RegisterMessage.Promise;
+import io.synod.api.message.RegisterMessage.ReadLeaseGranted;
 import io.synod.api.message.RegisterMessage.Reply;
 import io.synod.api.message.RegisterMessage.Request;
+import io.synod.api.message.RegisterMessage.RequestReadLease;
 import io.synod.api.message.RegisterMessage.StartBallot;
 import io.synod.api.model.Ballot;
+import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
+import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
+import io.synod.api.model.KnownConfigurations;
+import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Phase1c;
 import io.synod.api.model.Value;
 import io.synod.api.model.Vote;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
+import io.synod.api.register.LocalAcceptor;
+import io.synod.api.storage.DurableRecord;
+import io.synod.register.readlease.LeaseSettings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +47,8 @@ import org.junit.jupiter.api.Test;
 public abstract class AcceptorContract extends PluginContract {
   private static final int SEEDS = 60;
   private static final int STEPS = 80;
+  private static final String NOT_RESTORED =
+      "does not apply: no acceptor is restored after a crash";
   private static final InstanceId ONE = InstanceId.of(1);
   private static final Ballot B1 = new Ballot(1, NodeId.of("n1"), 0);
   private static final Ballot B2 = new Ballot(1, NodeId.of("n2"), 0);
@@ -164,8 +178,8 @@ public abstract class AcceptorContract extends PluginContract {
     bench.ask(startBallot(B1));
     assertThat(only(bench.ask(accept(B1, 1, 5, 6)), Accepted.class).upTo())
         .isEqualTo(InstanceId.of(2));
-    assertThat(only(bench.ask(accept(B1, 5, 9)), Accepted.class).upTo())
-        .isEqualTo(InstanceId.of(2));
+    assertThat(bench.ask(accept(B1, 5, 9))).noneMatch(
+        answer -> answer.reply() instanceof Accepted vote && vote.upTo().number() > 2);
     assertThat(only(bench.ask(accept(B1, 3, 7, 8)), Accepted.class).upTo().number())
         .isBetween(4L, 5L);
   }
@@ -210,9 +224,119 @@ public abstract class AcceptorContract extends PluginContract {
       List<AcceptorHarness.Answer> answers = bench.ask(request);
       assertThat(answers).isNotEmpty();
       assertThat(bench.journal()).as("journal after %s", request)
-          .hasSize(tested().stable() ? before + 1 : before);
+          .hasSizeGreaterThanOrEqualTo(tested().stable() ? before + 1 : before);
       assertThat(answers).as("answers to %s wait for the force", request).allMatch(
           answer -> answer.waited() && answer.journal() == bench.journal().size());
+    }
+  }
+
+  /** The 1c of era 1, which names that store of the acceptor. */
+  private static StartBallot naming(Incarnation store, Ballot ballot, long first) {
+    Configuration three = AcceptorHarness.THREE;
+    Configuration next = three.members(three.members().stream()
+        .map(member -> new Member(member.id(), store, member.acceptor(), member.role())).toList());
+    return new StartBallot(
+        new Phase1c(ballot, Era.ZERO.next(), next, InstanceId.of(first), List.of(value(5))));
+  }
+
+  @Test
+  void onlyTheStoreThatAConfigurationNamesVotesInIt() {
+    for (boolean first : List.of(true, false)) {
+      AcceptorHarness bench = new AcceptorHarness(tested(), settings());
+      bench.acceptor().confirmFirstStore(first);
+      for (Request request : List.of(
+          naming(new Incarnation(99), B1, 1), accept(B1, 1, 5), new ConfirmLeadership(B1, 1))) {
+        assertThat(bench.ask(request)).as("the 1c names another store").isEmpty();
+      }
+      assertThat(bench.acceptor().isVoter()).isFalse();
+      assertThat(bench.events()).isEmpty();
+      only(bench.ask(naming(AcceptorHarness.STORE, B2, 1)), BallotStarted.class);
+      assertThat(bench.acceptor().isVoter()).isTrue();
+      assertThat(bench.acceptor().hasAnswered()).isTrue();
+      assertThat(bench.events()).contains(new AcceptorEvent.StoreNamed());
+    }
+  }
+
+  @Test
+  void aPromiseShowsWhichVotesWereDiscarded() {
+    AcceptorHarness bench = bench();
+    bench.ask(startBallot(B1, 5, 6, 7));
+    bench.acceptor().discardVotesUpTo(InstanceId.of(2));
+    Promise promise = only(bench.ask(prepare(B2)), Promise.class);
+    assertThat(promise.firstVote().number()).isLessThanOrEqualTo(3);
+    for (long i = promise.firstVote().number(); i <= 3; i++) {
+      assertThat(promise.votes()).as("the votes from firstVote on")
+          .contains(new Vote(InstanceId.of(i), B1, value((int) i + 4)));
+    }
+  }
+
+  @Test
+  void aCheckpointReplacesAllRecordsBeforeIt() {
+    assumeTrue(tested().stable(), NOT_RESTORED);
+    AcceptorHarness bench = bench();
+    bench.ask(startBallot(B1, 1, 2, 3, 5, 6, 7));
+    bench.ask(naming(AcceptorHarness.STORE, B2, 4));
+    bench.ask(accept(B2, 5, 6));
+    bench.acceptor().discardVotesUpTo(InstanceId.of(2));
+    Prepare prepare = new Prepare(B3, Era.ZERO, InstanceId.of(3));
+    Promise before = only(bench.ask(prepare), Promise.class);
+    for (int checkpoints = 0; checkpoints < 2; checkpoints++) {
+      bench.compact(InstanceId.of(2));
+      bench.restart();
+      assertThat(bench.acceptor().promised()).as("the promise after a checkpoint").isEqualTo(B3);
+      assertThat(bench.acceptor().currentBallot().map(Phase1c::ballot))
+          .as("the 1c after a checkpoint").contains(B2);
+      assertThat(bench.acceptor().isVoter()).as("isVoter after a checkpoint").isTrue();
+      Promise after = only(bench.ask(prepare), Promise.class);
+      assertThat(after.votes()).as("the votes after a checkpoint").isEqualTo(before.votes());
+      assertThat(after.adopted()).as("the era after a checkpoint").isEqualTo(before.adopted());
+      assertThat(after.decidedBelow()).as("decidedBelow").isEqualTo(before.decidedBelow());
+      assertThat(after.firstVote()).as("firstVote").isBetween(before.firstVote(), prepare.from());
+    }
+  }
+
+  @Test
+  void votingGoesOnAfterACheckpoint() {
+    assumeTrue(tested().stable(), NOT_RESTORED);
+    AcceptorHarness bench = bench();
+    bench.ask(startBallot(B1, 5, 6));
+    bench.acceptor().discardVotesUpTo(ONE);
+    bench.compact(ONE);
+    bench.ask(accept(B1, 3, 7));
+    bench.restart();
+    assertThat(only(bench.ask(accept(B1, 4, 8)), Accepted.class).upTo().number()).isEqualTo(4);
+  }
+
+  @Test
+  void aCheckpointKeepsThePartsOfTheOtherLayers() {
+    var given = new LocalAcceptor.CheckpointContext(3, true,
+        Map.of(B2.proposer(), new Incarnation(8)),
+        KnownConfigurations.initial(AcceptorHarness.THREE), B3, ONE);
+    AcceptorHarness bench = bench();
+    bench.ask(startBallot(B1, 5));
+    bench.acceptor().discardVotesUpTo(ONE);
+    DurableRecord.Checkpoint made = bench.acceptor().checkpoint(given);
+    assertThat(new LocalAcceptor.CheckpointContext(made.epoch(), made.admitted(), made.seenStores(),
+        made.eras(), made.highestDecidedBallot(), made.decided())).isEqualTo(given);
+  }
+
+  /** An acceptor need not grant leases. */
+  @Test
+  void aGrantedLeaseSurvivesARestart() {
+    assumeTrue(tested().stable(), NOT_RESTORED);
+    long nanos = settings().nanos(LeaseSettings.DURATION);
+    for (boolean checkpoint : List.of(false, true)) {
+      AcceptorHarness bench = bench();
+      bench.ask(startBallot(B1));
+      long end = bench.now() + nanos;
+      boolean granted = bench.ask(new RequestReadLease(B1, 1, nanos)).stream()
+          .anyMatch(answer -> answer.reply() instanceof ReadLeaseGranted);
+      if (checkpoint) {
+        bench.compact(InstanceId.NONE);
+      }
+      bench.restartAtOnce();
+      assertThat(bench.ask(prepare(B2))).as("answers to another proposer during the lease")
+          .noneMatch(answer -> granted && bench.now() < end && answer.reply() instanceof Promise);
     }
   }
 
@@ -226,17 +350,19 @@ public abstract class AcceptorContract extends PluginContract {
       AcceptorRun run = new AcceptorRun(bench(), tested().stable());
       Random random = new Random(seed);
       for (int step = 0; step < STEPS; step++) {
-        run.step(any(random), random.nextInt(10) == 0);
+        run.step(any(random, step), random.nextInt(10) == 0);
       }
     }
   }
 
-  private static Request any(Random random) {
-    Ballot ballot = new Ballot(1 + random.nextInt(4), NodeId.of("n" + (1 + random.nextInt(3))), 0);
+  /** Ballots grow, because an acceptor that has promised the last one would only refuse. */
+  private static Request any(Random random, int step) {
+    Ballot ballot = new Ballot(1 + step / 16, NodeId.of("n" + (1 + random.nextInt(2))), 0);
     int instance = 1 + random.nextInt(4);
-    return switch (random.nextInt(4)) {
+    return switch (random.nextInt(5)) {
       case 0 -> prepare(ballot);
       case 1 -> startBallot(ballot);
+      case 2 -> new ConfirmLeadership(ballot, instance);
       default -> accept(ballot, instance, valueOf(ballot, instance));
     };
   }

@@ -3,23 +3,32 @@ package io.synod.testkit.contracts;
 import io.synod.api.effect.Clock;
 import io.synod.api.effect.Effects;
 import io.synod.api.effect.PluginServices;
+import io.synod.api.effect.Timers;
+import io.synod.api.event.AcceptorEvent;
 import io.synod.api.message.Message;
-import io.synod.api.message.PluginMessage;
 import io.synod.api.message.RegisterMessage;
 import io.synod.api.message.RegisterMessage.Reply;
+import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Incarnation;
+import io.synod.api.model.InstanceId;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
+import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.register.LocalAcceptor;
 import io.synod.api.storage.DurableRecord;
 import io.synod.node.plugin.PluginHost;
 import io.synod.reconfig.log.LogReconfigPlugin;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Random;
 
 /** One acceptor that records everything it does, with a journal to restart it from. */
@@ -29,10 +38,21 @@ final class AcceptorHarness {
           Member.initial("n3", "c:1")), "majority");
   static final NodeId SELF = NodeId.of("n1");
 
+  static final Incarnation STORE = new Incarnation(7);
+  /** Longer than any lease, during which an acceptor may stay silent. */
+  private static final long LEASES_END = Duration.ofHours(1).toNanos();
+  private static final int MAX_TIMERS = 100;
+
   private final Plugins.Register plugin;
   private final Settings settings;
   private final List<DurableRecord> journal = new ArrayList<>();
   private final List<Answer> answers = new ArrayList<>();
+  private final Queue<Due> timers = new PriorityQueue<>(Comparator.comparingLong(Due::at));
+  private final List<AcceptorEvent> events = new ArrayList<>();
+  private long now;
+  /** The length of the journal that the running task has waited for. */
+  private int forced;
+  private ConfigurationSource configurations;
   private PluginHost plugins;
   private LocalAcceptor acceptor;
 
@@ -40,6 +60,8 @@ final class AcceptorHarness {
    * One answer, with the length of the journal at that time, and whether it was sent after a force.
    */
   record Answer(NodeId to, Reply reply, int journal, boolean waited) {}
+
+  private record Due(long at, Runnable task) {}
 
   AcceptorHarness(Plugins.Register plugin, Settings settings) {
     this.plugin = plugin;
@@ -49,18 +71,63 @@ final class AcceptorHarness {
 
   private void start() {
     plugins = new PluginHost();
-    NodeContext context = new NodeContext(SELF, new Incarnation(7), THREE, new Recorder(),
-        new Frozen(), (delay, task) -> () -> {}, new Random(1), line -> {}, settings);
-    acceptor = plugin.acceptor(context, new LogReconfigPlugin().create(context));
+    NodeContext context = new NodeContext(SELF, STORE, THREE, new Recorder(),
+        new Time(), this::after, new Random(1), line -> {}, settings);
+    timers.clear();
+    configurations = new LogReconfigPlugin().create(context);
+    acceptor = plugin.acceptor(context, configurations);
+    acceptor.onEvent(events::add);
     journal.forEach(plugins::recover);
     plugins.start(context, context.log());
   }
 
   /** Restarts the acceptor from its journal, as the first store of its id. */
   void restart() {
+    restartAtOnce();
+    now += LEASES_END;
+    runTimers(0);
+  }
+
+  void restartAtOnce() {
     start();
-    List.copyOf(journal).forEach(acceptor::recover);
+    for (DurableRecord record : journal()) {
+      configurations.recover(record);
+      acceptor.recover(record);
+    }
     acceptor.confirmFirstStore(true);
+  }
+
+  /** Replaces the journal by a checkpoint, beside a snapshot up to {@code decided}. */
+  void compact(InstanceId decided) {
+    DurableRecord checkpoint = acceptor.checkpoint(new LocalAcceptor.CheckpointContext(
+        1, true, Map.of(), configurations.eras(), Ballot.BOTTOM, decided));
+    journal.clear();
+    journal.add(checkpoint);
+    plugins.checkpointed();
+  }
+
+  private Timers.Timer after(long delay, Runnable task) {
+    Due due = new Due(now + delay, task);
+    timers.add(due);
+    return () -> timers.remove(due);
+  }
+
+  /** An acceptor may collect its answers for a while. */
+  private void runTimers(long patience) {
+    long end = now + patience;
+    for (int i = 0; i < MAX_TIMERS && !timers.isEmpty()
+        && timers.peek().at() <= (answers.isEmpty() ? end : now); i++) {
+      now = Math.max(now, timers.peek().at());
+      timers.remove().task().run();
+    }
+  }
+
+  long now() {
+    return now;
+  }
+
+  List<AcceptorEvent> events() {
+    return List.copyOf(events);
   }
 
   LocalAcceptor acceptor() {
@@ -79,6 +146,7 @@ final class AcceptorHarness {
   List<Answer> askAs(NodeId from, RegisterMessage.Request request) {
     answers.clear();
     acceptor.onRequest(from, request);
+    runTimers(LayerTestCluster.PATIENCE_MS * LayerTestCluster.MS);
     return List.copyOf(answers);
   }
 
@@ -95,18 +163,20 @@ final class AcceptorHarness {
 
     @Override
     public void sendNow(NodeId to, Message message) {
-      record(to, message, false);
+      record(to, message, forced == journal.size());
     }
 
     private void record(NodeId to, Message message, boolean waited) {
-      if (!(message instanceof PluginMessage)) {
-        answers.add(new Answer(to, (Reply) message, journal.size(), waited));
+      if (message instanceof Reply reply) {
+        answers.add(new Answer(to, reply, journal.size(), waited));
       }
     }
 
     @Override
     public void afterSync(Runnable then) {
+      forced = journal.size();
       then.run();
+      forced = 0;
     }
 
     @Override
@@ -120,11 +190,10 @@ final class AcceptorHarness {
     }
   }
 
-  /** An acceptor must not depend on time. */
-  private static final class Frozen implements Clock {
+  private final class Time implements Clock {
     @Override
     public long nanos() {
-      return 0;
+      return now;
     }
 
     @Override

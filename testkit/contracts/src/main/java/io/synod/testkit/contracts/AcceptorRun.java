@@ -11,6 +11,7 @@ import io.synod.api.message.RegisterMessage.Promise;
 import io.synod.api.message.RegisterMessage.Reply;
 import io.synod.api.message.RegisterMessage.Request;
 import io.synod.api.model.Ballot;
+import io.synod.api.model.InstanceId;
 import io.synod.api.model.Vote;
 import java.util.TreeMap;
 
@@ -22,6 +23,7 @@ final class AcceptorRun {
   private final TreeMap<Long, Vote> asked = new TreeMap<>();
   /** The ballot whose 1c the acceptor has stored last; it refuses another 1a of this ballot. */
   private Ballot started;
+  private int restarts;
   private Ballot promised = Ballot.BOTTOM;
   private Ballot ballotOfAsked = Ballot.BOTTOM;
 
@@ -33,6 +35,9 @@ final class AcceptorRun {
   /** Executes one request, if {@code restart} after a restart. */
   void step(Request request, boolean restart) {
     if (restart && stable) {
+      if (++restarts % 2 == 0) {
+        bench.compact(InstanceId.NONE);
+      }
       bench.restart();
     }
     assertThat(bench.acceptor().promised()).as("promise before %s", request)
@@ -55,6 +60,7 @@ final class AcceptorRun {
   }
 
   private void judge(Request request, Reply reply) {
+    assertThat(reply.incarnation()).as("the store in %s", reply).isEqualTo(AcceptorHarness.STORE);
     if (reply instanceof Nack nack) {
       if (!(request instanceof Prepare && request.ballot().equals(started))) {
         assertThat(nack.promised()).isGreaterThan(nack.ballot());

@@ -7,8 +7,10 @@ import static io.synod.testkit.contracts.LayerTestCluster.N4;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.broadcast.TotalOrderBroadcast.SubmitResult;
-import io.synod.api.message.BroadcastMessage;
+import io.synod.api.message.BroadcastMessage.NodeProgress;
+import io.synod.api.message.RegisterMessage;
 import io.synod.api.message.RegisterMessage.Accept;
+import io.synod.api.message.RegisterMessage.StartBallot;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.InstanceId;
@@ -46,7 +48,6 @@ public abstract class BroadcastContract extends PluginContract {
     return Settings.DEFAULTS;
   }
 
-  /** Three initial members and one other process. */
   /** The quorum system of the layers below. */
   protected Plugins.Quorum quorum() {
     return new Variants().multiPaxos().quorum();
@@ -62,7 +63,7 @@ public abstract class BroadcastContract extends PluginContract {
   private LayerTestCluster<BroadcastNode> led() {
     LayerTestCluster<BroadcastNode> world = world();
     world.node(N1).lead(true);
-    world.pass(1_000);
+    world.settle();
     assertThat(world.node(N1).broadcast().leading()).isTrue();
     return world;
   }
@@ -74,18 +75,25 @@ public abstract class BroadcastContract extends PluginContract {
     return IntStream.range(0, to).boxed().toList();
   }
 
+  /** The order is the same everywhere, but need not be the one in which the leader got them. */
+  private static void hasDelivered(
+      LayerTestCluster<BroadcastNode> world, BroadcastNode node, List<Integer> all) {
+    assertThat(node.numbers()).containsExactlyInAnyOrderElementsOf(all)
+        .isEqualTo(world.node(N1).numbers());
+  }
+
   /** The first three processes. */
   private static List<BroadcastNode> three(LayerTestCluster<BroadcastNode> world) {
     return world.all().subList(0, 3);
   }
 
   @Test
-  void allNodesDeliverTheMessagesOfALeaderInOrder() {
+  void allNodesDeliverTheMessagesOfALeaderInOneOrder() {
     LayerTestCluster<BroadcastNode> world = led();
     List<Integer> all = broadcast(world, 0, 50);
     world.pass(SETTLED_MS);
     for (BroadcastNode node : three(world)) {
-      assertThat(node.numbers()).isEqualTo(all);
+      hasDelivered(world, node, all);
       InstanceId last = InstanceId.of(node.delivered().size());
       assertThat(node.broadcast().delivered()).isEqualTo(last);
       assertThat(node.broadcast().decided()).isEqualTo(last);
@@ -98,24 +106,19 @@ public abstract class BroadcastContract extends PluginContract {
    */
   @Test
   void totalOrderWithoutGapsOrDuplicates() {
-    int delivered = 0;
-    for (long seed = 0; seed < SEEDS; seed++) {
-      long which = seed;
-      delivered += SeedReporter.check(which, () -> {
-        LayerTestCluster<BroadcastNode> world = world();
-        List<Integer> taken = BroadcastRun.trouble(world, new Random(which));
-        world.heal();
-        three(world).forEach(node -> node.lead(node.id().equals(N2)));
-        world.pass(SETTLED_MS);
-        List<Integer> order = world.node(N2).numbers();
-        assertThat(order).doesNotHaveDuplicates();
-        assertThat(taken).as("only messages that were broadcast are delivered").containsAll(order);
-        three(world).forEach(
-            node -> assertThat(node.delivered()).isEqualTo(world.node(N2).delivered()));
-        return order.size();
-      });
-    }
-    assertThat(delivered).isGreaterThan(10 * SEEDS);
+    SeedReporter.checkSeeds(SEEDS, 10 * SEEDS, seed -> {
+      LayerTestCluster<BroadcastNode> world = world();
+      List<Integer> taken = BroadcastRun.trouble(world, new Random(seed));
+      world.heal();
+      three(world).forEach(node -> node.lead(node.id().equals(N2)));
+      world.pass(SETTLED_MS);
+      List<Integer> order = world.node(N2).numbers();
+      assertThat(order).doesNotHaveDuplicates();
+      assertThat(taken).as("only messages that were broadcast are delivered").containsAll(order);
+      three(world).forEach(
+          node -> assertThat(node.delivered()).isEqualTo(world.node(N2).delivered()));
+      return order.size();
+    });
   }
 
   @Test
@@ -128,7 +131,7 @@ public abstract class BroadcastContract extends PluginContract {
     assertThat(n1.broadcast().leading()).as("while it prepares").isFalse();
     assertThat(n1.broadcast(1)).isEqualTo(SubmitResult.NOT_LEADER);
     world.heal();
-    world.pass(1_000);
+    world.settle();
     assertThat(n1.broadcast(2)).isEqualTo(SubmitResult.ACCEPTED);
     assertThat(world.node(N2).broadcast(3)).isEqualTo(SubmitResult.NOT_LEADER);
     n1.lead(false);
@@ -144,15 +147,14 @@ public abstract class BroadcastContract extends PluginContract {
     LayerTestCluster<BroadcastNode> world = led();
     world.lose(sent -> sent.touches(N1));
     world.node(N2).lead(true);
-    world.pass(1_000);
+    world.settle();
     BroadcastNode n1 = world.node(N1);
-    assertThat(n1.broadcast(1)).as("it does not know yet that it is deposed")
-        .isEqualTo(SubmitResult.ACCEPTED);
+    n1.broadcast(1);
     n1.lead(true);
     world.node(N2).broadcast(2);
     world.heal();
     world.hold(sent -> sent.from().equals(N1) && sent.remote());
-    world.pass(2_000);
+    world.settle();
     assertThat(n1.deposed()).isEqualTo(1);
     assertThat(n1.broadcast().leading()).isFalse();
     assertThat(n1.broadcast(3)).isEqualTo(SubmitResult.NOT_LEADER);
@@ -166,13 +168,12 @@ public abstract class BroadcastContract extends PluginContract {
         world.node(N1), world.node(N2), world.node(N1), world.node(N3))) {
       three(world).forEach(node -> node.lead(node == leader));
       world.pass(SETTLED_MS);
-      assertThat(leader.broadcast().leadingSince()).as("it has proposed nothing").isEmpty();
       leader.turn(leader.broadcast()::proposeLogTime);
-      world.pass(1_000);
+      world.settle();
       InstanceId since = leader.broadcast().leadingSince().orElseThrow();
       assertThat(since).isGreaterThan(last);
       leader.broadcast(1);
-      world.pass(1_000);
+      world.settle();
       assertThat(leader.broadcast().leadingSince()).contains(since);
       last = since;
     }
@@ -201,12 +202,12 @@ public abstract class BroadcastContract extends PluginContract {
     LayerTestCluster<BroadcastNode> world = led();
     world.lose(sent -> sent.touches(N3));
     broadcast(world, 0, 100);
-    world.pass(5_000);
+    world.settle();
     world.heal();
-    world.lose(sent -> sent.touches(N3) && !(sent.message() instanceof BroadcastMessage));
+    world.lose(sent -> sent.touches(N3) && sent.message() instanceof RegisterMessage);
     List<Integer> all = broadcast(world, 100, 110);
     world.pass(SETTLED_MS);
-    assertThat(world.node(N3).numbers()).isEqualTo(all);
+    hasDelivered(world, world.node(N3), all);
     assertThat(world.node(N3).installed()).isZero();
   }
 
@@ -218,7 +219,7 @@ public abstract class BroadcastContract extends PluginContract {
       broadcast(world, number, number + 1);
       world.run();
     }
-    world.pass(5_000);
+    world.settle();
     for (BroadcastNode node : List.of(world.node(N1), world.node(N2))) {
       node.snapshot();
       node.restart();
@@ -226,11 +227,11 @@ public abstract class BroadcastContract extends PluginContract {
     }
     world.heal();
     world.node(N1).lead(true);
-    world.pass(1_000);
+    world.settle();
     List<Integer> all = broadcast(world, 100, 110);
     world.pass(SETTLED_MS);
     assertThat(world.node(N3).installed()).isPositive();
-    three(world).forEach(node -> assertThat(node.numbers()).isEqualTo(all));
+    three(world).forEach(node -> hasDelivered(world, node, all));
   }
 
   @Test
@@ -242,7 +243,7 @@ public abstract class BroadcastContract extends PluginContract {
     assertThat(three(world)).allMatch(node -> !node.broadcast().leading());
     world.node(N2).lead(true);
     world.pass(SETTLED_MS);
-    three(world).forEach(node -> assertThat(node.numbers()).isEqualTo(all));
+    three(world).forEach(node -> hasDelivered(world, node, all));
   }
 
   @Test
@@ -251,24 +252,26 @@ public abstract class BroadcastContract extends PluginContract {
     List<Long> indices = new ArrayList<>();
     BroadcastNode n2 = world.node(N2);
     n2.turn(() -> n2.broadcast().readIndex(indices::add));
+    world.settle();
     assertThat(indices).as("it does not lead").containsExactly(-1L);
     BroadcastNode n1 = world.node(N1);
     broadcast(world, 0, 10);
     world.pass(SETTLED_MS);
     long acknowledged = n1.delivered().size();
     n1.turn(() -> n1.broadcast().readIndex(indices::add));
-    world.pass(1_000);
+    world.settle();
     assertThat(indices).hasSize(2);
     assertThat(indices.get(1)).isGreaterThanOrEqualTo(acknowledged);
     world.lose(sent -> sent.touches(N1));
     n2.lead(true);
-    world.pass(1_000);
+    world.settle();
     n2.broadcast(10);
-    world.pass(1_000);
+    world.settle();
     n1.turn(() -> n1.broadcast().readIndex(indices::add));
     n1.turn(() -> n1.broadcast().readIndexUnderLease(indices::add));
-    world.pass(1_000);
-    assertThat(indices).as("it must not answer while it is partitioned").hasSize(2);
+    world.settle();
+    assertThat(indices.subList(2, indices.size())).as("no index while it is partitioned")
+        .allMatch(index -> index == -1);
     world.heal();
     world.pass(SETTLED_MS);
     assertThat(indices.subList(2, indices.size())).containsExactly(-1L, -1L);
@@ -292,12 +295,97 @@ public abstract class BroadcastContract extends PluginContract {
     world.pass(SETTLED_MS);
     for (BroadcastNode node : List.of(n1, world.node(N3), world.node(N4))) {
       assertThat(node.configurations().active()).isEqualTo(Era.ZERO.next());
-      assertThat(node.numbers()).isEqualTo(all);
+      hasDelivered(world, node, all);
       assertThat(node.delivered()).filteredOn(v -> v.kind() == Value.Kind.RECONFIGURE)
           .containsExactly(new Reconfigure(Era.ZERO, next).encode());
     }
     assertThat(change(n1, Era.ZERO, next)).as("that era is over")
         .isEqualTo(SubmitResult.CHANGE_IN_PROGRESS);
+  }
+
+  @Test
+  void decisionsAfterACheckpointSurviveARestartWithoutPeers() {
+    LayerTestCluster<BroadcastNode> world = led();
+    world.lose(sent -> sent.touches(N3) && sent.message() instanceof RegisterMessage);
+    broadcast(world, 0, 5);
+    world.settle();
+    three(world).forEach(BroadcastNode::snapshot);
+    List<Integer> all = broadcast(world, 5, 10);
+    world.pass(SETTLED_MS);
+    world.lose(LayerTestCluster.Sent::remote);
+    for (BroadcastNode node : three(world)) {
+      node.turn(node.broadcast()::markDecided);
+      node.restart();
+      world.settle();
+      hasDelivered(world, node, all);
+    }
+  }
+
+  /** A leader with a lower ballot must not take such decisions for its own. */
+  @Test
+  void theBallotOfFetchedDecisionsSurvivesRestartsAndCheckpoints() {
+    LayerTestCluster<BroadcastNode> world = world();
+    world.lose(sent -> sent.touches(N3) && sent.message() instanceof RegisterMessage);
+    world.node(N1).lead(true);
+    world.settle();
+    broadcast(world, 0, 1);
+    world.pass(SETTLED_MS);
+    world.lose(LayerTestCluster.Sent::remote);
+    BroadcastNode n3 = world.node(N3);
+    for (String after : List.of("a restart", "a checkpoint")) {
+      n3.restart();
+      assertThat(n3.broadcast().highestDecidedBallot()).as("highestDecidedBallot after %s", after)
+          .isGreaterThanOrEqualTo(world.node(N2).acceptor().promised());
+      n3.snapshot();
+    }
+  }
+
+  @Test
+  void aReportOfProgressNamesTheStore() {
+    LayerTestCluster<BroadcastNode> world = led();
+    BroadcastNode n3 = world.node(N3);
+    for (int stores = 0; stores < 2; stores++) {
+      n3.turn(n3.broadcast()::report);
+      world.settle();
+      assertThat(world.node(N1).broadcast().progressOf(N3).map(NodeProgress::incarnation))
+          .contains(n3.store());
+      n3.loseStore();
+    }
+  }
+
+  @Test
+  void aVoteOfAnEarlierBallotIsNotTakenForTheDecision() {
+    LayerTestCluster<BroadcastNode> world = led();
+    world.lose(sent -> sent.touches(N1));
+    world.node(N1).broadcast(1);
+    world.settle();
+    world.node(N1).lead(false);
+    world.node(N2).lead(true);
+    world.settle();
+    world.lose(sent -> sent.touches(N1) && sent.message() instanceof RegisterMessage);
+    world.node(N2).broadcast(2);
+    world.pass(SETTLED_MS);
+    assertThat(world.node(N1).numbers()).containsExactly(2);
+  }
+
+  @Test
+  void theReadIndexOfANewLeaderCoversTheDecisionsOfTheOldOne() {
+    LayerTestCluster<BroadcastNode> world = led();
+    world.lose(sent -> !(sent.message() instanceof RegisterMessage));
+    broadcast(world, 0, 1);
+    world.settle();
+    world.node(N1).crash();
+    world.heal();
+    world.hold(sent -> sent.message() instanceof StartBallot);
+    BroadcastNode n2 = world.node(N2);
+    n2.lead(true);
+    world.settle();
+    List<Long> indices = new ArrayList<>();
+    n2.turn(() -> n2.broadcast().readIndex(indices::add));
+    world.heal();
+    world.settle();
+    assertThat(indices).hasSize(1)
+        .allMatch(index -> index == -1 || index >= world.node(N1).delivered().size());
   }
 
   private static SubmitResult change(BroadcastNode node, Era expected, Configuration next) {

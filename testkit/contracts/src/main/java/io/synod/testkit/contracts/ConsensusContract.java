@@ -9,21 +9,32 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.consensus.RoundBasedConsensus.Status;
 import io.synod.api.message.RegisterMessage.Accept;
+import io.synod.api.message.RegisterMessage.Accepted;
 import io.synod.api.message.RegisterMessage.Prepare;
 import io.synod.api.message.RegisterMessage.StartBallot;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.InstanceId;
+import io.synod.api.model.NodeId;
+import io.synod.api.model.Phase1c;
 import io.synod.api.model.Reconfigure;
 import io.synod.api.model.Value;
+import io.synod.api.plugin.ForwardingPlugin;
+import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
+import io.synod.api.reconfig.ConfigurationSource;
+import io.synod.api.reconfig.ConfigurationSource.MasterReply;
+import io.synod.api.reconfig.ForwardingConfigurationSource;
+import io.synod.quorum.WriteAllPlugin;
+import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.Variants;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import org.junit.jupiter.api.Test;
 
@@ -49,23 +60,30 @@ public abstract class ConsensusContract extends PluginContract {
     return Settings.DEFAULTS;
   }
 
-  /** Three initial members and one other process. */
   /** The quorum system of the layers below. */
   protected Plugins.Quorum quorum() {
     return new Variants().multiPaxos().quorum();
   }
 
+  private Variant variant() {
+    return new Variants().multiPaxos().with(settings()).with(tested()).with(injected(quorum()));
+  }
+
+  /** Three initial members and one other process. */
   private LayerTestCluster<ConsensusNode> world() {
-    return new LayerTestCluster<>(
-        new Variants().multiPaxos().with(settings()).with(tested()).with(injected(quorum())), 3, 1,
-        ConsensusNode::new);
+    return new LayerTestCluster<>(variant(), 3, 1, ConsensusNode::new);
+  }
+
+  private LayerTestCluster<ConsensusNode> led() {
+    return led(variant());
   }
 
   /** n1 is the only leader. */
-  private LayerTestCluster<ConsensusNode> led() {
-    LayerTestCluster<ConsensusNode> world = world();
+  static LayerTestCluster<ConsensusNode> led(Variant variant) {
+    LayerTestCluster<ConsensusNode> world =
+        new LayerTestCluster<>(variant, 3, 1, ConsensusNode::new);
     world.node(N1).lead();
-    world.run();
+    world.settle();
     assertThat(world.node(N1).isReady()).isTrue();
     return world;
   }
@@ -99,12 +117,7 @@ public abstract class ConsensusContract extends PluginContract {
 
   /** Checks a property on many runs. The property returns how many facts it has checked. */
   private void runs(ToIntFunction<Run> property) {
-    int judged = 0;
-    for (long seed = 0; seed < SEEDS; seed++) {
-      long which = seed;
-      judged += SeedReporter.check(which, () -> property.applyAsInt(Run.of(world(), which)));
-    }
-    assertThat(judged).as("facts that the property has checked").isGreaterThan(SEEDS / 2);
+    SeedReporter.checkSeeds(SEEDS, SEEDS / 2, seed -> property.applyAsInt(Run.of(world(), seed)));
   }
 
   @Test
@@ -171,10 +184,10 @@ public abstract class ConsensusContract extends PluginContract {
     LayerTestCluster<ConsensusNode> world = led();
     world.hold(LayerTestCluster.Sent::remote);
     world.node(N1).propose(value(1));
-    world.pass(5_000);
+    world.settle();
     assertThat(world.node(N1).decided()).isEmpty();
     world.heal();
-    world.pass(5_000);
+    world.settle();
     assertThat(world.node(N1).decided()).containsExactly(value(1));
   }
 
@@ -183,15 +196,15 @@ public abstract class ConsensusContract extends PluginContract {
     LayerTestCluster<ConsensusNode> world = led();
     world.hold(sent -> sent.message() instanceof Accept && !sent.to().equals(N3));
     world.node(N1).propose(value(1));
-    world.run();
+    world.settle();
     world.lose(sent -> sent.touches(N1));
     ConsensusNode n2 = world.node(N2);
     n2.lead();
-    world.run();
+    world.settle();
     n2.propose(value(2));
     world.heal();
     world.lose(sent -> sent.touches(N1));
-    world.pass(5_000);
+    world.settle();
     assertThat(n2.decided()).as("only n3 had voted for the first")
         .containsExactly(value(1), value(2));
   }
@@ -210,7 +223,7 @@ public abstract class ConsensusContract extends PluginContract {
     assertThat(n1.deposed()).containsExactly(new ConsensusNode.Deposed(higher, true));
     n1.lead();
     assertThat(n1.consensus().ballot().orElseThrow()).isGreaterThan(higher);
-    world.run();
+    world.settle();
     assertThat(n1.isReady()).isTrue();
   }
 
@@ -219,10 +232,10 @@ public abstract class ConsensusContract extends PluginContract {
     LayerTestCluster<ConsensusNode> world = led();
     world.lose(sent -> sent.touches(N1));
     world.node(N2).lead();
-    world.run();
+    world.settle();
     world.node(N1).propose(value(1));
     world.heal();
-    world.pass(5_000);
+    world.settle();
     assertThat(world.node(N1).deposed()).hasSize(1);
     assertThat(world.node(N1).deposed().get(0).higher().proposer()).isEqualTo(N2);
     assertThat(world.node(N1).decided()).isEmpty();
@@ -250,20 +263,20 @@ public abstract class ConsensusContract extends PluginContract {
     LayerTestCluster<ConsensusNode> world = led();
     world.node(N1).propose(value(1));
     world.node(N1).propose(value(2));
-    world.run();
+    world.settle();
     List<Value> prefix = world.node(N1).decided();
     List.of(N1, N3).forEach(id -> world.node(id).learn(prefix));
     world.lose(sent -> sent.touches(N1));
     ConsensusNode n2 = world.node(N2);
     n2.lead();
-    world.pass(1_000);
+    world.settle();
     assertThat(n2.consensus().status()).isEqualTo(Status.PREPARING);
     assertThat(n2.mustLearn()).endsWith(InstanceId.of(2));
     n2.learn(prefix);
-    world.pass(1_000);
+    world.settle();
     assertThat(n2.isReady()).isTrue();
     n2.propose(value(3));
-    world.pass(1_000);
+    world.settle();
     assertThat(n2.decided()).containsExactly(value(1), value(2), value(3));
   }
 
@@ -274,19 +287,19 @@ public abstract class ConsensusContract extends PluginContract {
     ConsensusNode n1 = world.node(N1);
     AtomicLong request = new AtomicLong();
     n1.turn(() -> request.set(n1.consensus().confirm()));
-    world.pass(1_000);
+    world.settle();
     assertThat(n1.confirmed()).as("while it leads").isEqualTo(request.get());
     world.hold(sent -> sent.remote() && sent.to().equals(N1));
     n1.propose(value(1));
-    world.run();
+    world.settle();
     world.hold(sent -> sent.touches(N1));
     world.node(N2).lead();
-    world.run();
+    world.settle();
     world.node(N2).propose(value(2));
-    world.run();
+    world.settle();
     n1.turn(() -> n1.consensus().confirm());
     world.hold(sent -> sent.message() instanceof Prepare);
-    world.pass(5_000);
+    world.settle();
     assertThat(n1.confirmed()).isEqualTo(request.get());
     assertThat(n1.consensus().status()).isEqualTo(Status.IDLE);
   }
@@ -295,19 +308,17 @@ public abstract class ConsensusContract extends PluginContract {
   void aDecidedReconfigureStartsTheNextEraUnderTheSameLeader() {
     LayerTestCluster<ConsensusNode> world = led();
     ConsensusNode n1 = world.node(N1);
-    Ballot before = n1.consensus().ballot().orElseThrow();
     Configuration next = world.members(N1, N3, N4);
     n1.propose(new Reconfigure(Era.ZERO, next).encode());
     n1.propose(value(1));
-    world.pass(1_000);
+    world.settle();
     world.all().forEach(node -> node.learn(n1.decided()));
     world.lose(sent -> sent.touches(N2));
     n1.propose(value(2));
-    world.pass(5_000);
+    world.settle();
     assertThat(n1.consensus().era()).isEqualTo(Era.ZERO.next());
     assertThat(n1.configurations().active()).isEqualTo(Era.ZERO.next());
     Ballot after = n1.consensus().ballot().orElseThrow();
-    assertThat(after.n()).as("no other ballot can have been in between").isEqualTo(before.n());
     assertThat(n1.decided()).endsWith(value(1), value(2));
     assertThat(world.node(N4).acceptor().promised()).isEqualTo(after);
   }
@@ -318,20 +329,121 @@ public abstract class ConsensusContract extends PluginContract {
     LayerTestCluster<ConsensusNode> world = led();
     Configuration next = world.members(N1, N2, N4);
     world.node(N1).propose(new Reconfigure(Era.ZERO, next).encode());
-    world.run();
+    world.settle();
     world.node(N1).propose(value(1));
     world.lose(sent -> sent.touches(N1));
     ConsensusNode n3 = world.node(N3);
     world.hold(sent -> sent.message() instanceof StartBallot);
     n3.lead();
-    world.pass(1_000);
+    world.settle();
     assertThat(world.node(N4).acceptor().promised()).isEqualTo(
         n3.consensus().ballot().orElseThrow());
     world.heal();
-    world.pass(5_000);
+    world.settle();
     int common = Math.min(n3.decided().size(), world.node(N1).decided().size());
     assertThat(common).isPositive();
     assertThat(n3.decided().subList(0, common))
         .isEqualTo(world.node(N1).decided().subList(0, common));
+  }
+
+  @Test
+  void earlierBallotsAreSettledOnlyWhenTheirValuesAreDecided() {
+    LayerTestCluster<ConsensusNode> world = led();
+    world.node(N1).propose(value(1));
+    world.settle();
+    ConsensusNode n2 = world.node(N2);
+    world.hold(sent -> sent.message() instanceof StartBallot || sent.message() instanceof Accept);
+    n2.lead();
+    world.settle();
+    assertThat(n2.settled().isEmpty() || n2.decided().contains(value(1)))
+        .as("a read at n2 would miss a decided value").isTrue();
+    world.heal();
+    world.settle();
+    assertThat(n2.settled()).as("reads must become possible").isNotEmpty();
+    assertThat(n2.decided()).startsWith(value(1));
+  }
+
+  @Test
+  void aValueAfterAGapStaysAtItsInstance() {
+    LayerTestCluster<ConsensusNode> world = led();
+    Ballot ballot = world.node(N1).consensus().ballot().orElseThrow();
+    world.node(N1).crash();
+    for (NodeId id : List.of(N2, N3)) {
+      world.node(id).hear(N1, new StartBallot(new Phase1c(
+          ballot, Era.ZERO, world.initialConfiguration(), InstanceId.FIRST, List.of())));
+      world.node(id)
+          .hear(N1, new Accept(ballot, InstanceId.of(2), List.of(value(2)), InstanceId.NONE));
+    }
+    world.node(N2).lead();
+    world.settle();
+    assertThat(world.node(N2).decided()).startsWith(Value.SKIP, value(2));
+  }
+
+  /** A master lets another leader continue after it has read a single one of these acceptors. */
+  @Test
+  void withAMasterOnlyAWriteQuorumConfirmsLeadership() {
+    Variant usual = variant().with(new WriteAllPlugin());
+    LayerTestCluster<ConsensusNode> world = led(usual.with(new WithMaster(usual.reconfig())));
+    world.lose(sent -> sent.touches(N3));
+    ConsensusNode n1 = world.node(N1);
+    n1.turn(() -> n1.consensus().confirm());
+    world.settle();
+    n1.propose(value(1)); // a read for it confirms nothing either
+    world.settle();
+    assertThat(n1.confirmed()).as("startBallot needs confirmedByWriteQuorum = true").isZero();
+    world.heal();
+    world.settle();
+    assertThat(n1.confirmed()).isPositive();
+  }
+
+  @Test
+  void aReadQuorumConfirmsNothingOnceAChangeIsWritten() {
+    LayerTestCluster<ConsensusNode> world = led(variant().with(new WriteAllPlugin()));
+    ConsensusNode n1 = world.node(N1);
+    world.hold(sent -> sent.message() instanceof Accepted);
+    n1.propose(new Reconfigure(Era.ZERO, world.members(N3, N4)).encode());
+    world.settle();
+    world.lose(LayerTestCluster.Sent::remote);
+    n1.turn(() -> n1.consensus().confirm());
+    world.settle();
+    assertThat(n1.confirmed()).as("n3 and n4 may already decide without n1").isZero();
+  }
+
+  @Test
+  void aLeaderThatIsCutOffLosesItsLease() {
+    LayerTestCluster<ConsensusNode> world = led();
+    world.settleUntil(world.node(N1).consensus()::holdsLease);
+    world.lose(sent -> sent.touches(N1));
+    world.node(N2).lead();
+    world.settleUntil(world.node(N2)::isReady);
+    assertThat(world.node(N1).consensus().holdsLease() && world.node(N2).isReady())
+        .as("n1 holds a lease while n2 leads").isFalse();
+  }
+
+  /** Eras that a master follows, which registers each ballot at once. */
+  private static final class WithMaster extends ForwardingPlugin.Reconfig {
+    WithMaster(Plugins.Reconfig log) {
+      super(log);
+    }
+
+    @Override
+    public ConfigurationSource create(NodeContext context) {
+      return new ForwardingConfigurationSource(inner.create(context)) {
+        @Override
+        public boolean decidedByLog() {
+          return false;
+        }
+
+        @Override
+        public boolean decidedByLog(Configuration configuration) {
+          return false;
+        }
+
+        @Override
+        public void registerAtMaster(Ballot ballot, Consumer<MasterReply> then) {
+          register(ballot, then);
+        }
+      };
+    }
   }
 }

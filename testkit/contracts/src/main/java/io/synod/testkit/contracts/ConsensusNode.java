@@ -12,6 +12,7 @@ import io.synod.api.event.ConsensusEvent.EarlierBallotsSettled;
 import io.synod.api.event.LayerEventQueue;
 import io.synod.api.message.RegisterMessage.Request;
 import io.synod.api.model.Ballot;
+import io.synod.api.model.Era;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Value;
@@ -126,7 +127,7 @@ final class ConsensusNode extends LayerNode {
       confirmed = e.upTo();
     } else if (event instanceof ConfigurationSwitched e) {
       ours(e.ballot());
-      assertThat(e.era()).isEqualTo(consensus.era());
+      assertThat(e.era()).isBetween(Era.ZERO.next(), configurations().latestDecided());
     } else if (event instanceof ConfigurationActivated) {
       consensus.resume();
     } else if (event instanceof ConsensusEvent.Deposed e) {

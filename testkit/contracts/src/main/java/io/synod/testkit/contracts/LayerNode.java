@@ -9,6 +9,7 @@ import io.synod.api.message.Message;
 import io.synod.api.message.PluginMessage;
 import io.synod.api.message.RegisterMessage.Reply;
 import io.synod.api.message.RegisterMessage.Request;
+import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
@@ -34,12 +35,14 @@ class LayerNode implements Effects, Timers, Clock {
   private LocalAcceptor acceptor;
   private RoundBasedRegister register;
   private PluginHost plugins;
+  private Incarnation store;
   private int run;
   private boolean up;
 
   LayerNode(NodeId id, LayerTestCluster<?> world) {
     this.id = id;
     this.world = world;
+    this.store = LayerTestCluster.incarnation(id);
   }
 
   /** Starts the process, from its journal if it has one. */
@@ -48,7 +51,7 @@ class LayerNode implements Effects, Timers, Clock {
     plugins = new PluginHost();
     Variant variant = world.variant();
     NodeContext context = new NodeContext(
-        id, LayerTestCluster.incarnation(id), world.initialConfiguration(), this, this, this,
+        id, store, world.initialConfiguration(), this, this, this,
         new Random(LayerTestCluster.incarnation(id).number()), EventLog.NONE, variant.settings());
     configurations = variant.reconfig().create(context);
     acceptor = variant.register().acceptor(context, configurations);
@@ -57,7 +60,8 @@ class LayerNode implements Effects, Timers, Clock {
     List.copyOf(journal).forEach(this::recover);
     journal.forEach(plugins::recover);
     plugins.start(context, context.log());
-    acceptor.confirmFirstStore(world.initialConfiguration().member(id).isPresent());
+    acceptor.confirmFirstStore(world.initialConfiguration().member(id).isPresent()
+        && store.equals(LayerTestCluster.incarnation(id)));
     turn(this::begin);
   }
 
@@ -70,6 +74,13 @@ class LayerNode implements Effects, Timers, Clock {
   final void restart() {
     crash();
     start();
+  }
+
+  /** Starts again with an empty store, which no configuration names. */
+  final void loseStore() {
+    journal.clear();
+    store = new Incarnation(store.number() + 100);
+    restart();
   }
 
   /** Replaces the journal by the checkpoint. */
@@ -128,6 +139,10 @@ class LayerNode implements Effects, Timers, Clock {
 
   final NodeId id() {
     return id;
+  }
+
+  final Incarnation store() {
+    return store;
   }
 
   final boolean isUp() {

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -32,6 +33,8 @@ final class LayerTestCluster<N extends LayerNode> {
   static final NodeId N4 = NodeId.of("n4");
   static final long MS = 1_000_000;
 
+  /** The papers limit no delay, so a module may use its timers for this long before each check. */
+  static final long PATIENCE_MS = 5_000;
   private static final int MAX_MESSAGES = 200_000;
 
   private final Variant variant;
@@ -180,6 +183,18 @@ final class LayerTestCluster<N extends LayerNode> {
       run();
     }
     now = end;
+  }
+
+  /** Gives the processes time to do all that they can. */
+  void settle() {
+    pass(PATIENCE_MS);
+  }
+
+  /** Lets time pass until the condition holds, but no longer than {@link #settle}. */
+  void settleUntil(BooleanSupplier done) {
+    for (long millis = 0; millis < PATIENCE_MS && !done.getAsBoolean(); millis++) {
+      pass(1);
+    }
   }
 
   private boolean fireNext(long end) {

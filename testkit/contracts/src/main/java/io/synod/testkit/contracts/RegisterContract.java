@@ -13,13 +13,20 @@ import io.synod.api.event.RegisterEvent.Chosen;
 import io.synod.api.event.RegisterEvent.PrefixDurable;
 import io.synod.api.event.RegisterEvent.WriteAborted;
 import io.synod.api.message.RegisterMessage.Accept;
+import io.synod.api.message.RegisterMessage.Accepted;
+import io.synod.api.message.RegisterMessage.BallotStarted;
 import io.synod.api.message.RegisterMessage.LeadershipConfirmed;
 import io.synod.api.message.RegisterMessage.Prepare;
 import io.synod.api.message.RegisterMessage.Promise;
 import io.synod.api.message.RegisterMessage.Reply;
+import io.synod.api.message.RegisterMessage.StartBallot;
 import io.synod.api.model.Ballot;
+import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
+import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
+import io.synod.api.model.Member;
+import io.synod.api.model.NodeId;
 import io.synod.api.model.Phase1c;
 import io.synod.api.model.Value;
 import io.synod.api.model.Vote;
@@ -40,6 +47,7 @@ import org.junit.jupiter.api.Test;
  */
 public abstract class RegisterContract extends PluginContract {
   private static final int SEEDS = 100;
+  private static final Incarnation OTHER_STORE = new Incarnation(99);
 
   /** The plugin under test. */
   protected abstract Plugins.Register plugin();
@@ -70,12 +78,12 @@ public abstract class RegisterContract extends PluginContract {
   }
 
   /** n1 in its first ballot; all acceptors have stored its 1c. */
-  private static Ballot opened(LayerTestCluster<RegisterNode> world, Value... window) {
+  static Ballot opened(LayerTestCluster<RegisterNode> world, Value... window) {
     RegisterNode n1 = world.node(N1);
     n1.read(n1.ballot(1));
-    world.run();
+    world.settle();
     n1.startBallot(n1.ballot(1), window);
-    world.run();
+    world.settle();
     return n1.ballot(1);
   }
 
@@ -90,7 +98,7 @@ public abstract class RegisterContract extends PluginContract {
     RegisterNode n1 = world.node(N1);
     world.hold(sent -> sent.remote() || sent.message() instanceof Promise);
     n1.read(n1.ballot(1));
-    world.run();
+    world.settle();
     List<LayerTestCluster.Sent> own = world.inFlight().stream()
         .filter(sent -> sent.message() instanceof Promise).toList();
     assertThat(own).isNotEmpty();
@@ -99,7 +107,7 @@ public abstract class RegisterContract extends PluginContract {
     }
     assertThat(n1.reads()).isEmpty();
     world.hold(sent -> sent.touches(N3));
-    world.pass(2_000);
+    world.settle();
     assertThat(n1.reads()).as("once").hasSize(1);
     assertThat(committed(n1.reads().get(0)).votes()).isEmpty();
   }
@@ -111,10 +119,10 @@ public abstract class RegisterContract extends PluginContract {
     world.hold(sent -> sent.touches(N2) || sent.touches(N3));
     world.node(N1).write(1, value(1));
     world.node(N1).write(2, value(2));
-    world.pass(2_000);
+    world.settle();
     assertThat(world.node(N1).told()).containsExactly(new BallotStored(ballot));
     world.hold(sent -> sent.touches(N3));
-    world.pass(2_000);
+    world.settle();
     assertThat(world.node(N1).told()).endsWith(new Chosen(ballot, InstanceId.of(2)));
   }
 
@@ -124,14 +132,14 @@ public abstract class RegisterContract extends PluginContract {
     world.hold(sent -> sent.touches(N2) || sent.touches(N3));
     RegisterNode n1 = world.node(N1);
     n1.read(n1.ballot(1));
-    world.run();
+    world.settle();
     assertThat(n1.reads()).as("one acceptor is a read quorum").hasSize(1);
     n1.startBallot(n1.ballot(1), value(1));
     world.hold(sent -> sent.touches(N3));
-    world.pass(2_000);
+    world.settle();
     assertThat(n1.told()).as("a write quorum needs all acceptors").isEmpty();
     world.heal();
-    world.pass(2_000);
+    world.settle();
     assertThat(n1.told()).contains(
         new BallotStored(n1.ballot(1)), new Chosen(n1.ballot(1), InstanceId.FIRST));
   }
@@ -142,13 +150,13 @@ public abstract class RegisterContract extends PluginContract {
     Ballot first = opened(world, value(1), value(2));
     RegisterNode n2 = world.node(N2);
     n2.read(n2.ballot(2));
-    world.run();
+    world.settle();
     assertThat(committed(n2.reads().get(0)).votes()).containsExactly(
         new Vote(InstanceId.of(1), first, value(1)), new Vote(InstanceId.of(2), first, value(2)));
     n2.startBallot(n2.ballot(2), value(1));
-    world.run();
+    world.settle();
     world.node(N3).read(world.node(N3).ballot(3));
-    world.run();
+    world.settle();
     assertThat(committed(world.node(N3).reads().get(0)).votes()).containsExactly(
         new Vote(InstanceId.of(1), n2.ballot(2), value(1)),
         new Vote(InstanceId.of(2), first, value(2)));
@@ -158,17 +166,18 @@ public abstract class RegisterContract extends PluginContract {
   void aWriteThatAbortedMayStillBeRead() {
     LayerTestCluster<RegisterNode> world = world(quorum());
     Ballot ballot = opened(world);
-    world.hold(sent -> sent.message() instanceof Accept && !sent.to().equals(N3));
+    world.hold(sent -> sent.touches(N2) || sent.from().equals(N3));
     world.node(N1).write(1, value(1));
-    world.run();
+    world.settle();
+    world.heal();
     world.lose(sent -> sent.touches(N1));
     RegisterNode n2 = world.node(N2);
     n2.read(n2.ballot(2));
-    world.run();
-    assertThat(committed(n2.reads().get(0)).votes()).as("n3 alone had voted")
+    world.settle();
+    assertThat(committed(n2.reads().get(0)).votes()).as("n3 had voted")
         .containsExactly(new Vote(InstanceId.FIRST, ballot, value(1)));
     world.heal();
-    world.pass(5_000);
+    world.settle();
     assertThat(world.node(N1).told()).endsWith(new WriteAborted(ballot, n2.ballot(2)));
   }
 
@@ -178,15 +187,16 @@ public abstract class RegisterContract extends PluginContract {
     Ballot ballot = opened(world);
     RegisterNode n1 = world.node(N1);
     world.node(N2).read(world.node(N2).ballot(2));
-    world.run();
+    world.settle();
     n1.write(1, value(1));
-    world.pass(2_000);
-    n1.read(n1.ballot(1).nextForSameLeader());
-    world.pass(2_000);
+    world.settle();
+    Ballot next = n1.nextBallot();
+    n1.read(next);
+    world.settle();
     assertThat(n1.told()).containsExactly(
         new BallotStored(ballot), new WriteAborted(ballot, world.node(N2).ballot(2)));
     assertThat(n1.reads().get(1)).as("a refusal is an outcome, not an exception").isEqualTo(
-        new Phase1Outcome.Aborted(ballot.nextForSameLeader(), world.node(N2).ballot(2)));
+        new Phase1Outcome.Aborted(next, world.node(N2).ballot(2)));
     world.lose(sent -> false);
     world.hold(sent -> true);
     world.pass(10_000);
@@ -217,13 +227,8 @@ public abstract class RegisterContract extends PluginContract {
    * Checks a property on many histories. The property returns how many operations it has checked.
    */
   private void histories(ToIntFunction<RegisterRun> property) {
-    int judged = 0;
-    for (long seed = 0; seed < SEEDS; seed++) {
-      long which = seed;
-      judged += SeedReporter.check(which, () -> property.applyAsInt(
-          new RegisterRun(world(quorum()), tested().stable(), which)));
-    }
-    assertThat(judged).as("operations that the property has checked").isGreaterThan(SEEDS);
+    SeedReporter.checkSeeds(SEEDS, SEEDS,
+        seed -> property.applyAsInt(new RegisterRun(world(quorum()), tested().stable(), seed)));
   }
 
   @Test
@@ -256,12 +261,12 @@ public abstract class RegisterContract extends PluginContract {
     RegisterNode n1 = world.node(N1);
     world.hold(sent -> true);
     n1.read(n1.ballot(5));
-    while (world.inFlight().stream().noneMatch(
-        sent -> sent.remote() && sent.message() instanceof Prepare)) {
-      assertThat(world.inFlight()).as("the read continues").isNotEmpty();
+    world.settle();
+    if (world.inFlight().stream().noneMatch(s -> s.remote() && s.message() instanceof Prepare)) {
       world.hold(LayerTestCluster.Sent::remote);
-      world.run();
+      world.settle();
     }
+    assertThat(world.inFlight()).as("the read continues").anyMatch(LayerTestCluster.Sent::remote);
     n1.restart();
     assertThat(n1.acceptor().promised()).isEqualTo(n1.ballot(5));
   }
@@ -271,13 +276,13 @@ public abstract class RegisterContract extends PluginContract {
     LayerTestCluster<RegisterNode> world = world(quorum());
     RegisterNode n1 = world.node(N1);
     n1.read(n1.ballot(1));
-    world.run();
+    world.settle();
     world.hold(sent -> sent.touches(N4));
     n1.readAlso(world.members(N1, N4));
-    world.pass(1_000);
+    world.settle();
     assertThat(n1.reads()).as("n1 alone is no majority of the two").hasSize(1);
     world.heal();
-    world.pass(5_000);
+    world.settle();
     assertThat(n1.reads()).hasSize(2);
     assertThat(committed(n1.reads().get(1)).ballot()).isEqualTo(n1.ballot(1));
     assertThat(world.node(N4).acceptor().promised()).isEqualTo(n1.ballot(1));
@@ -285,27 +290,20 @@ public abstract class RegisterContract extends PluginContract {
 
   /** Phase 1c in the next ballot of the same leader. */
   @Test
-  void votesInTheBallotBeforeAChangeOfEraStillCount() {
+  void theNextBallotWritesToTheAcceptorsOfItsEra() {
     LayerTestCluster<RegisterNode> world = world(quorum());
-    Ballot before = opened(world);
+    Ballot round = opened(world);
     RegisterNode n1 = world.node(N1);
-    world.hold(sent -> sent.message() instanceof Reply && sent.remote());
+    world.hold(sent -> sent.touches(N2) || sent.touches(N4));
     n1.write(1, value(1));
-    world.run();
-    List<LayerTestCluster.Sent> old = world.inFlight();
-    world.hold(sent -> sent.remote() && !old.contains(sent));
-    Ballot next = before.nextForSameLeader();
-    n1.startBallot(new Phase1c(
-        next, Era.ZERO.next(), world.members(N1, N2, N4), InstanceId.FIRST, List.of(value(1))),
-        true);
-    world.run();
-    assertThat(n1.told()).endsWith(new Chosen(before, InstanceId.FIRST));
+    n1.startBallot(new Phase1c(n1.nextBallot(), Era.ZERO.next(), world.members(N1, N2, N4),
+        InstanceId.FIRST, List.of(value(1))), true);
     n1.write(2, value(2));
+    world.settle();
+    assertThat(n1.told()).doesNotContain(new Chosen(round, InstanceId.of(2)));
     world.heal();
-    world.pass(5_000);
-    assertThat(n1.told()).contains(
-        new BallotStored(next), new PrefixDurable(next),
-        new Chosen(next, InstanceId.of(2)));
+    world.settle();
+    assertThat(n1.told()).contains(new PrefixDurable(round), new Chosen(round, InstanceId.of(2)));
     assertThat(world.node(N3).acceptor().vote(InstanceId.of(2))).as("n3 has left").isNull();
   }
 
@@ -315,18 +313,18 @@ public abstract class RegisterContract extends PluginContract {
     LayerTestCluster<RegisterNode> world = world(quorum());
     RegisterNode n1 = world.node(N1);
     n1.read(n1.ballot(1));
-    world.run();
+    world.settle();
     Phase1c phase1c = new Phase1c(
         n1.ballot(1), Era.ZERO.next(), world.initialConfiguration(), InstanceId.of(3), List.of());
     n1.startBallot(phase1c, true);
-    world.pass(3_000);
+    world.settle();
     assertThat(n1.told()).containsExactly(new BallotStored(n1.ballot(1)));
     hold(world.node(N1), 2);
     hold(world.node(N2), 1);
-    world.pass(3_000);
+    world.settle();
     assertThat(n1.told()).hasSize(1);
     hold(world.node(N2), 2);
-    world.pass(3_000);
+    world.settle();
     assertThat(n1.told()).endsWith(new PrefixDurable(n1.ballot(1)));
   }
 
@@ -335,23 +333,23 @@ public abstract class RegisterContract extends PluginContract {
   }
 
   @Test
-  void aReadQuorumConfirmsOnlyTheHighestBallot() {
+  void aQuorumConfirmsOnlyTheHighestBallot() {
     LayerTestCluster<RegisterNode> world = world(quorum());
     opened(world);
     RegisterNode n1 = world.node(N1);
     world.hold(sent -> sent.remote() && sent.message() instanceof LeadershipConfirmed);
-    n1.turn(() -> n1.register().confirm(1));
-    world.pass(1_000);
+    n1.confirm(1);
+    world.settle();
     assertThat(n1.told()).as("n1 alone").doesNotContain(new RegisterEvent.LeadershipConfirmed(1));
     world.heal();
-    world.pass(1_000);
+    world.settle();
     assertThat(n1.told()).contains(new RegisterEvent.LeadershipConfirmed(1));
     world.lose(sent -> sent.touches(N1));
     world.node(N2).read(world.node(N2).ballot(2));
-    world.run();
-    n1.turn(() -> n1.register().confirm(2));
+    world.settle();
+    n1.confirm(2);
     world.heal();
-    world.pass(5_000);
+    world.settle();
     assertThat(n1.told()).doesNotContain(new RegisterEvent.LeadershipConfirmed(2));
   }
 
@@ -360,8 +358,7 @@ public abstract class RegisterContract extends PluginContract {
     LayerTestCluster<RegisterNode> world = world(quorum());
     opened(world);
     RegisterNode n1 = world.node(N1);
-    n1.turn(() -> n1.register().holdsLease());
-    world.run();
+    world.settleUntil(n1.register()::holdsLease);
     world.lose(sent -> sent.touches(N1));
     world.node(N2).read(world.node(N2).ballot(2));
     for (int millis = 0; millis < 5_000 && world.node(N2).reads().isEmpty(); millis++) {
@@ -374,16 +371,156 @@ public abstract class RegisterContract extends PluginContract {
   }
 
   @Test
-  void theNextWriteContainsTheLastDecision() {
+  void aWriteReportsOnlyRealDecisions() {
     LayerTestCluster<RegisterNode> world = world(quorum());
     opened(world, value(1));
     RegisterNode n1 = world.node(N1);
     n1.register().decided(InstanceId.FIRST);
-    assertThat(n1.register().flush()).as("nothing new").isFalse();
-    n1.register().write(InstanceId.of(2), value(2));
-    assertThat(n1.register().flush()).isTrue();
-    assertThat(world.inFlight()).filteredOn(sent -> sent.message() instanceof Accept).hasSize(3)
-        .allMatch(sent -> ((Accept) sent.message()).decided().equals(InstanceId.FIRST));
+    assertThat(n1.register().flush()).as("no write could carry the decision").isFalse();
+    world.hold(sent -> true);
+    n1.write(2, value(2));
+    n1.write(3, value(3));
+    world.settle();
+    assertThat(world.inFlight()).isNotEmpty().noneMatch(sent ->
+        sent.message() instanceof Accept accept && InstanceId.FIRST.before(accept.decided()));
+  }
+
+  @Test
+  void anyQuorumIsEnoughToReadWriteAndConfirm() {
+    for (NodeId away : List.of(N2, N3)) {
+      LayerTestCluster<RegisterNode> world = world(quorum());
+      world.lose(sent -> sent.touches(away));
+      Ballot ballot = opened(world);
+      world.lose(sent -> sent.touches(away.equals(N2) ? N3 : N2));
+      world.node(N1).write(1, value(1));
+      world.node(N1).confirm(1);
+      world.pass(20_000);
+      assertThat(world.node(N1).reads()).as("without %s", away).hasSize(1);
+      assertThat(world.node(N1).told()).as("with %s instead of the other one", away).contains(
+          new Chosen(ballot, InstanceId.FIRST), new RegisterEvent.LeadershipConfirmed(1));
+    }
+  }
+
+  /** With these quorums, any single acceptor can let another leader continue in a later era. */
+  @Test
+  void onlyAWriteQuorumConfirmsIfTheBallotDemandsIt() {
+    for (boolean fromTheStart : List.of(true, false)) {
+      LayerTestCluster<RegisterNode> world = world(new WriteAllPlugin());
+      RegisterNode n1 = world.node(N1);
+      if (fromTheStart) {
+        n1.needWriteQuorumToConfirm();
+      }
+      opened(world);
+      if (fromTheStart) {
+        confirmsOnlyWithN3(world, 1);
+      }
+      n1.needWriteQuorumToConfirm();
+      n1.startBallot(n1.nextBallot());
+      world.settle();
+      confirmsOnlyWithN3(world, 2);
+      confirmsOnlyWithN3(world, 3);
+    }
+  }
+
+  private static void confirmsOnlyWithN3(LayerTestCluster<RegisterNode> world, long request) {
+    RegisterEvent confirmed = new RegisterEvent.LeadershipConfirmed(request);
+    world.hold(sent -> sent.touches(N3));
+    world.node(N1).confirm(request);
+    world.settle();
+    assertThat(world.node(N1).told())
+        .as("confirmedByWriteQuorum is true, and only a read quorum has answered")
+        .doesNotContain(confirmed);
+    world.heal();
+    world.settle();
+    assertThat(world.node(N1).told()).contains(confirmed);
+  }
+
+  @Test
+  void thePromiseOfAnotherStoreDoesNotCount() {
+    for (NodeId emptied : List.of(N1, N2, N4)) {
+      LayerTestCluster<RegisterNode> world = world(quorum());
+      RegisterNode n1 = world.node(N1);
+      world.node(emptied).loseStore();
+      world.lose(sent -> sent.touches(N3));
+      n1.read(n1.ballot(1));
+      world.settle();
+      if (emptied.equals(N4)) { // a store that a configuration names by its incarnation
+        n1.readAlso(world.members(N1, N3, N4));
+        world.settle();
+      }
+      assertThat(n1.reads()).as("%s has a new, empty store, so it completes no quorum", emptied)
+          .hasSize(emptied.equals(N4) ? 1 : 0);
+    }
+  }
+
+  @Test
+  void aPromiseCountsOnlyInTheConfigurationsThatNameItsStore() {
+    LayerTestCluster<RegisterNode> world = world(quorum());
+    RegisterNode n1 = world.node(N1);
+    world.lose(sent -> sent.touches(N3));
+    n1.read(n1.ballot(1));
+    world.settle();
+    Configuration initial = world.initialConfiguration();
+    n1.readAlso(initial.members(initial.members().stream().map(m -> m.id().equals(N2)
+        ? new Member(N2, OTHER_STORE, m.acceptor(), m.role()) : m).toList()));
+    world.settle();
+    assertThat(n1.reads()).as("the next configuration names another store of n2").hasSize(1);
+  }
+
+  @Test
+  void theVoteOfAnotherStoreDoesNotCount() {
+    LayerTestCluster<RegisterNode> world = world(quorum());
+    RegisterNode n1 = world.node(N1);
+    n1.read(n1.ballot(1));
+    world.settle();
+    world.lose(sent -> sent.touches(N2));
+    n1.startBallot(new Phase1c(n1.ballot(1), Era.ZERO.next(), world.members(N1, N2, N4),
+        InstanceId.FIRST, List.of()), true);
+    ignoresAnswersOfAnotherStore(world);
+    n1.write(1, value(1));
+    n1.confirm(1);
+    ignoresAnswersOfAnotherStore(world);
+  }
+
+  private static void ignoresAnswersOfAnotherStore(LayerTestCluster<RegisterNode> world) {
+    RegisterNode n1 = world.node(N1);
+    world.hold(sent -> sent.from().equals(N4));
+    world.settle();
+    List<RegisterEvent> before = n1.told();
+    for (LayerTestCluster.Sent sent : world.inFlight()) {
+      if (sent.message() instanceof BallotStarted m) {
+        n1.hear(N4, new BallotStarted(m.ballot(), OTHER_STORE, m.durablePrefix()));
+      } else if (sent.message() instanceof Accepted m) {
+        n1.hear(N4, new Accepted(m.ballot(), OTHER_STORE, m.upTo()));
+      } else if (sent.message() instanceof LeadershipConfirmed m) {
+        n1.hear(N4, new LeadershipConfirmed(m.ballot(), OTHER_STORE, m.round()));
+      }
+    }
+    world.settle();
+    assertThat(n1.told()).as("the configuration names another store of n4").isEqualTo(before);
+    world.hold(sent -> false);
+    world.settle();
+    assertThat(n1.told()).as("the right store counts").hasSizeGreaterThan(before.size());
+  }
+
+  @Test
+  void aReadReportsTheHighestMarksAndErasOfItsQuorum() {
+    for (NodeId ahead : List.of(N2, N3)) {
+      LayerTestCluster<RegisterNode> world = world(quorum());
+      world.lose(sent -> sent.touches(N1));
+      Era era = Era.ZERO.next();
+      world.node(ahead).hear(N1, new StartBallot(new Phase1c(world.node(N1).ballot(1), era,
+          world.initialConfiguration(), InstanceId.of(5), List.of())));
+      world.node(ahead).configurations().activate(era, world.initialConfiguration());
+      hold(world.node(ahead), 2);
+      world.node(N2).read(world.node(N2).ballot(2));
+      world.settle();
+      Phase1Outcome.Committed read = committed(world.node(N2).reads().get(0));
+      assertThat(List.of(read.firstVote(), read.decidedBelow())).as("firstVote, decidedBelow")
+          .containsExactly(InstanceId.of(3), InstanceId.of(5));
+      assertThat(List.of(read.active(), read.adopted())).as("active, adopted").containsOnly(era);
+      assertThat(read.configurations()).containsKey(era);
+    }
   }
 
   @Test
@@ -393,14 +530,16 @@ public abstract class RegisterContract extends PluginContract {
     RegisterNode n1 = world.node(N1);
     List<RegisterEvent> before = n1.told();
     world.hold(sent -> sent.message() instanceof Reply);
-    n1.turn(() -> n1.register().holdsLease());
     n1.write(1, value(1));
+    world.settle();
+    n1.turn(() -> n1.register().holdsLease());
     world.run();
     n1.turn(() -> n1.register().stop());
-    world.hold(sent -> !(sent.message() instanceof Reply));
+    world.hold(sent -> sent.from().equals(N1) && !(sent.message() instanceof Reply));
+    world.run();
+    assertThat(n1.register().holdsLease()).isFalse();
     world.pass(10_000);
     assertThat(n1.told()).isEqualTo(before);
     assertThat(world.inFlight()).isEmpty();
-    assertThat(n1.register().holdsLease()).isFalse();
   }
 }

@@ -6,11 +6,14 @@ import io.synod.api.event.RegisterEvent;
 import io.synod.api.event.RegisterEvent.Chosen;
 import io.synod.api.event.RegisterEvent.WriteAborted;
 import io.synod.api.model.Ballot;
+import io.synod.api.model.InstanceId;
 import io.synod.api.model.Value;
 import io.synod.api.model.Vote;
+import io.synod.api.register.LocalAcceptor;
 import io.synod.api.register.Phase1Outcome;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
@@ -81,6 +84,10 @@ final class RegisterRun {
       reads.put(ballot, new Operation(ballot, step));
       node.read(ballot);
     } else if (what < 6 && restarts) {
+      if (dice.nextBoolean()) {
+        node.compact(node.acceptor().checkpoint(new LocalAcceptor.CheckpointContext(
+            1, true, Map.of(), node.configurations().eras(), Ballot.BOTTOM, InstanceId.NONE)));
+      }
       node.restart();
     } else {
       world.adversary(dice);

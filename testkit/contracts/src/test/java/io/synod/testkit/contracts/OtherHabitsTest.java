@@ -1,0 +1,114 @@
+package io.synod.testkit.contracts;
+
+import static io.synod.testkit.contracts.Altered.argument;
+import static io.synod.testkit.contracts.Altered.around;
+import static io.synod.testkit.contracts.Altered.each;
+import static io.synod.testkit.contracts.Altered.with;
+import static io.synod.testkit.contracts.LayerTestCluster.MS;
+import static io.synod.testkit.contracts.LayerTestCluster.N3;
+
+import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.effect.Effects;
+import io.synod.api.event.ConsensusEvent.EarlierBallotsSettled;
+import io.synod.api.event.RegisterEvent;
+import io.synod.api.event.RegisterEvent.BallotStored;
+import io.synod.api.event.RegisterEvent.NextBallotNeeded;
+import io.synod.api.message.Message;
+import io.synod.api.message.RegisterMessage.Accept;
+import io.synod.api.message.RegisterMessage.Request;
+import io.synod.api.model.InstanceId;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.Plugins;
+import io.synod.api.register.RoundBasedRegister;
+import io.synod.api.storage.DurableRecord;
+import io.synod.testkit.contracts.Altered.Change;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+
+/** Correct modules whose traffic and timing differ from the built-in ones pass the contracts. */
+@Tag("slow")
+class OtherHabitsTest {
+  /** Answers wait for a timer and then for the disk, and each promise is stored twice. */
+  private static Change lateAnswers() {
+    return each(Effects.class, "sendAfterSync", (inner, node) -> (args, proceed) ->
+        node.timers().after(20 * MS,
+            () -> inner.afterSync(() -> inner.sendNow((NodeId) args[0], (Message) args[1]))))
+        .and(around(Effects.class, "persist", (args, proceed) -> {
+          proceed.call();
+          return args[0] instanceof DurableRecord.Promised ? proceed.call() : null;
+        }));
+  }
+
+  /** n3 gets only half of the requests, and no 2a reports a decision. */
+  private static Change sparing() {
+    return each(Effects.class, "sendNow", (inner, node) -> (args, proceed) ->
+        args[0].equals(N3) && args[1] instanceof Request && node.random().nextBoolean() ? null
+            : proceed.call())
+        .and(argument(
+            Effects.class, "sendNow", Accept.class, m -> with(m, "decided", InstanceId.NONE)));
+  }
+
+  /** After each read it asks for the next ballot, as a register does that changes its quorum. */
+  @SuppressWarnings("unchecked") // The parameter of onEvent.
+  private static Change nextBallots() {
+    return each(RoundBasedRegister.class, "onEvent", (inner, node) -> (args, proceed) -> {
+      Consumer<RegisterEvent> receiver = (Consumer<RegisterEvent>) args[0];
+      inner.onEvent(event -> receiver.accept(event instanceof BallotStored e && e.ballot().k() == 0
+          ? new NextBallotNeeded(e.ballot()) : event));
+      return null;
+    });
+  }
+
+  /** Proposals at a full second, which is when the tests make them, wait for a timer. */
+  private static Change lateProposals() {
+    return each(RoundBasedRegister.class, "flush write", (inner, node) -> (args, proceed) -> {
+      if (args != null) {
+        node.timers().after(20 * MS, inner::flush);
+      }
+      return args != null || node.clock().nanos() / MS % 1_000 != 0 ? proceed.call() : false;
+    });
+  }
+
+  /** A new leader begins with an empty entry, as in Raft. */
+  private static Change firstEntry() {
+    return each(TotalOrderBroadcast.class, "handle", (inner, node) -> (args, proceed) -> {
+      if (args[0] instanceof EarlierBallotsSettled) {
+        inner.proposeLogTime();
+      }
+      return proceed.call();
+    });
+  }
+
+  @Nested
+  class OfAcceptors extends AcceptorContract {
+    @Override
+    protected Plugins.Register plugin() {
+      return Altered.register(lateAnswers());
+    }
+  }
+
+  @Nested
+  class OfRegisters extends RegisterContract {
+    @Override
+    protected Plugins.Register plugin() {
+      return Altered.register(lateAnswers().and(sparing()).and(nextBallots()));
+    }
+  }
+
+  @Nested
+  class OfProposers extends ConsensusContract {
+    @Override
+    protected Plugins.Consensus plugin() {
+      return Altered.consensus(lateProposals());
+    }
+  }
+
+  @Nested
+  class OfBroadcasts extends BroadcastContract {
+    @Override
+    protected Plugins.Broadcast plugin() {
+      return Altered.broadcast(firstEntry());
+    }
+  }
+}
