@@ -18,6 +18,7 @@ import io.synod.api.plugin.Quorums;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import io.synod.replication.log.LogFormatUpgrade;
+import io.synod.runtime.NodeBuilder;
 import io.synod.runtime.Synod;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -79,12 +80,16 @@ class OwnQuorumsTest {
     }
   }
 
-  private Node start(int number, String members, Own plugin, int copies) throws Exception {
-    Node node = Synod.node().set("synod.node", "n" + number).set("synod.cluster", "own")
+  private NodeBuilder builder(int number, String members) {
+    return Synod.node().set("synod.node", "n" + number).set("synod.cluster", "own")
         .set("synod.members", members).set("synod.listen", "127.0.0.1:" + number)
-        .set("synod.transport", "local").set(COPIES.key(), Integer.toString(copies))
-        .set("synod.data", directory.resolve("n" + number).toString())
-        .plugin(plugin).stateMachine(new Tally()).start();
+        .set("synod.transport", "local").stateMachine(new Tally())
+        .set("synod.data", directory.resolve("n" + number).toString());
+  }
+
+  private Node start(int number, String members, Own plugin, int copies) throws Exception {
+    Node node =
+        builder(number, members).set(COPIES.key(), Integer.toString(copies)).plugin(plugin).start();
     nodes.add(node);
     return node;
   }
@@ -187,5 +192,36 @@ class OwnQuorumsTest {
       assertThatThrownBy(() -> result(host.create(GroupSpec.named("a").copies(2))))
           .hasMessageContaining(DISJOINT);
     }
+  }
+
+  @Test
+  void aMemberWhoseJarMakesOtherQuorumsIsNamed() throws Exception {
+    Node node = start(1, TWO, COPYING, 1);
+    start(2, TWO, new Own((all, copies) -> List.of(all, all)), 1);
+    await().until(() -> result(node.status()).logFormat() == LogFormatUpgrade.SUPPORTED);
+    Change change = new Change.Quorum("own:synod.own.sites=two");
+
+    assertThat(result(node.membership().plan(change)).refusals()).asString()
+        .contains("at n2: the plugin own makes other quorums");
+    assertThat(change(node, change)).asString().contains("install the same jar");
+  }
+
+  @Test
+  void aNewMemberWithoutThePluginIsNamed() throws Exception {
+    Node node = start(1, ONE, COPYING, 1);
+    nodes.add(builder(2, ONE).start());
+
+    assertThat(change(node, new Change.Add(Seat.parse(SECOND)))).asString()
+        .contains("Refused", "at n2: ", "own");
+  }
+
+  @Test
+  void aMemberDoesNotStartWithoutThePluginOfItsEra() throws Exception {
+    result(start(1, ONE, COPYING, 1).membership()
+        .change(new Change.Mode(ConsensusMode.CLASSIC), step -> {}));
+    stop();
+
+    assertThatThrownBy(() -> nodes.add(builder(1, ONE).start()))
+        .hasMessageContaining("put its jar");
   }
 }

@@ -29,8 +29,7 @@ class SimulationTest {
   /** Shorter runs rarely change their members. */
   private static final double LONG_SECONDS = 30;
   /** The long runs with changes that show an open fault, which docs/simulation.md lists. */
-  private static final Map<String, String> STILL_FAILING = Map.of(
-      "shared-storage 1", "ProgressWithinTolerance", "sql 2", "DeadlinesKept");
+  private static final Map<String, String> STILL_FAILING = Map.of("sql 2", "DeadlinesKept");
 
   private static Stream<String> all() {
     return Stream.concat(changing(), Stream.of("abd"));

@@ -108,9 +108,14 @@ final class DurablePrefix {
         .filter(id -> latest.mayLead(id) && !id.equals(context.self())).toList();
     absent.compare(leaders, own);
     passiveAcceptors.ownPrefix(own);
-    passiveAcceptors.presentPrefix(hereAndAt(leaders.stream().filter(id -> !absent.isAbsent(id))));
+    List<NodeId> present = leaders.stream().filter(id -> !absent.isAbsent(id)).toList();
+    InstanceId atPresent = hereAndAt(present.stream());
+    InstanceId atMost = prefixes.get((prefixes.size() - 1) / 2);
+    // An era must not wait for failed processes that it tolerates. One that stays needs the log.
+    boolean oneStays = latest.mayLead(context.self()) || !present.isEmpty();
+    passiveAcceptors.presentPrefix(atPresent);
     passiveAcceptors.durablePrefix(
-        hereAndAt(leaders.stream()), prefixes.get((prefixes.size() - 1) / 2));
+        hereAndAt(leaders.stream()), oneStays ? InstanceId.max(atMost, atPresent) : atMost);
   }
 
   private InstanceId hereAndAt(Stream<NodeId> peers) {

@@ -1,5 +1,6 @@
 package io.synod.quorum;
 
+import io.synod.api.membership.ChangePlan;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
@@ -50,7 +51,7 @@ public final class FailureCases {
    * @param silent members that do not answer now
    * @param confirming the witnesses with which a node can continue after a restart
    */
-  public static List<FailureCase> of(
+  static List<FailureCase> of(
       Configuration configuration, Set<NodeId> silent, Collection<NodeId> confirming) {
     List<NodeId> mainAcceptors = configuration.members().stream()
         .filter(member -> member.role() == Role.ACCEPTOR).map(member -> member.id()).toList();
@@ -62,6 +63,18 @@ public final class FailureCases {
         .anyMatch(member -> member.role() == Role.AUXILIARY && member.isProcess());
     return new FailureCases(mainAcceptors, configuration.auxiliaries(), silent, processes,
         confirming.stream().filter(id -> !silent.contains(id)).toList()).all();
+  }
+
+  /**
+   * The same for a judged configuration. Empty also if auxiliaries that answer do not help, as with
+   * a fixed leader.
+   */
+  public static List<FailureCase> of(ChangePlan.FaultTolerance tolerance) {
+    Configuration judged = tolerance.configuration();
+    boolean shouldHelp = !tolerance.silent().containsAll(judged.auxiliaries())
+        && judged.acceptors().size() - judged.auxiliaries().size() > 1;
+    return shouldHelp && tolerance.tolerates() < 1 ? List.of()
+        : of(judged, Set.copyOf(tolerance.silent()), tolerance.confirming());
   }
 
   private List<FailureCase> all() {

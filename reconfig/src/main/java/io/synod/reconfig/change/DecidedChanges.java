@@ -126,6 +126,11 @@ final class DecidedChanges {
     copies.removeAll(change.target().auxiliaries());
     copies.removeIf(id -> last.member(id)
         .filter(member -> member.role().votes() && !tracker.replaced(member)).isEmpty());
+    List<NodeId> replicas = change.target().learners();
+    if (2 * replicas.stream().filter(id -> tracker.isAlive(id, SILENT_NANOS)).count()
+        <= replicas.size()) { // passive acceptors stand for the logs of these processes
+      change.target().passive().forEach(member -> copies.remove(member.id()));
+    }
     if (!layers.quorums().apply(change.target()).isWriteQuorum(copies)) {
       return List.of();
     }

@@ -199,6 +199,8 @@ public final class ReconfigurationCoordinator {
 
   private void askMembers(Change change) {
     Configuration wanted = change.joiningMembers.wanted();
+    change.before.learners().stream().filter(id -> !id.equals(context.self()))
+        .forEach(tracker::ask);
     List<Member> asked = new ArrayList<>(change.before.members());
     asked.addAll(wanted.members());
     change.question = members.begin(change.before, wanted, asked, refusals -> {
@@ -424,7 +426,16 @@ public final class ReconfigurationCoordinator {
   }
 
   private Optional<String> obstacle(Change change) {
-    return rules().obstacle(change.joiningMembers.wanted(), this::answers);
+    return rules().obstacle(change.joiningMembers.wanted(), id -> answers(id, change));
+  }
+
+  /**
+   * Operators change members right after a failure, so an earlier report proves nothing. Automation
+   * has just counted the members itself.
+   */
+  private boolean answers(NodeId id, Change change) {
+    return answers(id) && (change.request.kind() != ChangeRequest.Kind.REQUESTED
+        || tracker.isAlive(id, change.since()));
   }
 
   private boolean answers(NodeId id) {

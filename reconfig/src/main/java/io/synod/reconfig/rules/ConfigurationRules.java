@@ -126,12 +126,6 @@ public record ConfigurationRules(Function<Configuration, QuorumSystem> quorums, 
       return Optional.of("of the acceptors that keep the log only " + heard
           + " answer, so the new era could not become active" + advice);
     }
-    wanted.passive().forEach(member -> heard.remove(member.id()));
-    List<NodeId> replicas = wanted.learners().stream().filter(answers).toList();
-    if (!system.isWriteQuorum(heard) && 2 * replicas.size() <= wanted.learners().size()) {
-      return Optional.of("the new era becomes active when most of the processes "
-          + wanted.learners() + " have the log, but only " + replicas + " answer" + advice);
-    }
     return tolerance(wanted).decidesWithout(silent) ? Optional.empty()
         : Optional.of("the members that answer could not elect a leader" + advice);
   }

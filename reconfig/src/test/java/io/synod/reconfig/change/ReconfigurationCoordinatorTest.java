@@ -540,4 +540,16 @@ class ReconfigurationCoordinatorTest {
   void knownErasAreShown() {
     assertThat(reconfiguration.eras().configurations()).containsEntry(Era.ZERO, THREE);
   }
+
+  @Test
+  void aRefusedChangeLeavesNoPassiveAcceptorBehind() {
+    reconfiguration.change(Era.ZERO, new Change.Add(Seat.parse("d1@disk:///d1"))
+        .applyTo(configurations.activeConfiguration()), outcomes::add);
+    assertThat(tracker.hasPassive()).isTrue();
+
+    harness.advance(1_100);
+
+    assertThat(refusal()).contains("d1");
+    assertThat(tracker.hasPassive()).isFalse();
+  }
 }

@@ -3,7 +3,6 @@ package io.synod.server.admin;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.synod.api.membership.MembershipStatus;
 import io.synod.api.membership.MembershipStatus.MemberStatus;
-import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeResources;
 import io.synod.api.node.NodeStatus;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -26,7 +24,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * What the admin port answers. May be used on any thread; the node's threads complete the answers.
@@ -181,9 +178,7 @@ final class AdminApi {
     fields.put("mode", MembersJson.mode(status.configuration()));
     fields.put("members", members(status, membership));
     fields.putAll(MembersJson.tolerance(membership));
-    fields.put("failures", FailureCases.of(status.configuration(), silent(membership),
-        membership.memberStatuses().stream().filter(MemberStatus::confirmsRestart)
-            .map(MemberStatus::id).toList()));
+    fields.put("failures", membership.tolerance().map(FailureCases::of).orElse(List.of()));
     fields.put("decided", status.decided().number());
     fields.put("applied", status.applied().number());
     fields.put("lag", status.decided().minus(status.applied()));
@@ -202,11 +197,6 @@ final class AdminApi {
 
   private static Long orNull(OptionalLong number) {
     return number.isPresent() ? Long.valueOf(number.getAsLong()) : null;
-  }
-
-  private static Set<NodeId> silent(MembershipStatus membership) {
-    return membership.memberStatuses().stream().filter(status -> !status.isHeard())
-        .map(MemberStatus::id).collect(Collectors.toSet());
   }
 
   private static List<Map<String, Object>> members(

@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Writes members, changes and plans as JSON fields; {@code members[]} is the same in all answers.
@@ -87,8 +86,7 @@ final class MembersJson {
     fields.put("tolerates", tolerance.tolerates());
     fields.put("silent", names(tolerance.silent()));
     fields.put("smallestLoss", names(tolerance.smallestLoss()));
-    fields.put("failures", FailureCases.of(
-        tolerance.configuration(), Set.copyOf(tolerance.silent()), tolerance.confirming()));
+    fields.put("failures", FailureCases.of(tolerance));
     return fields;
   }
 

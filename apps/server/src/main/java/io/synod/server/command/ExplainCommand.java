@@ -1,5 +1,6 @@
 package io.synod.server.command;
 
+import io.synod.api.model.Configuration;
 import io.synod.api.model.ConsensusMode;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
@@ -23,7 +24,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -208,8 +208,9 @@ public final class ExplainCommand implements Callable<Integer> {
   }
 
   private static List<FailureCases.FailureCase> failures(NodeConfig config) {
-    return FailureCases.of(config.initialConfiguration(), Set.of(),
-        config.initialConfiguration().passive().stream()
-            .filter(new PassiveMembers(config)::confirmsRestart).map(Member::id).toList());
+    Configuration initial = config.initialConfiguration();
+    return FailureCases.of(CompositionProperties.rules(config).tolerance(initial).with(id -> true,
+        initial.passive().stream().filter(new PassiveMembers(config)::confirmsRestart)
+            .map(Member::id).toList()));
   }
 }

@@ -104,9 +104,12 @@ public record NodeConfig(
   public Plugins.Quorum quorum(String name) {
     Plugin found = quorums.get(name);
     if (found == null) {
+      String hint = SpellingHints.hint(name, quorums.keySet());
       throw new IllegalArgumentException(
           "no quorum system is named '" + name + "'; known: "
-              + String.join(", ", quorums.keySet()) + SpellingHints.hint(name, quorums.keySet()));
+              + String.join(", ", quorums.keySet()) + (!hint.isEmpty() ? hint
+                  : ". If it is a plugin, put its jar into plugins/ or on the class path, and"
+                      + " restart that node"));
     }
     return (Plugins.Quorum) found;
   }

@@ -13,6 +13,7 @@ import io.synod.api.model.QuorumSystem;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.node.finding.MemberText;
+import io.synod.node.peers.AbsentProcesses;
 import io.synod.node.peers.ConnectedPeers;
 import io.synod.node.peers.MemberDisks;
 import io.synod.node.settings.SettingsAgreement;
@@ -43,7 +44,7 @@ public final class MemberView {
 
   MemberView(
       ProtocolStack layers, ActiveConfiguration eras, StoreChecks store, ConnectedPeers peers,
-      MemberDisks disks, SettingsAgreement settings) {
+      MemberDisks disks, SettingsAgreement settings, AbsentProcesses absent) {
     this.context = layers.context();
     this.layers = layers;
     this.eras = eras;
@@ -51,7 +52,7 @@ public final class MemberView {
     this.peers = peers;
     this.disks = disks;
     this.settings = settings;
-    this.tolerance = new PresentTolerance(settings.rules());
+    this.tolerance = new PresentTolerance(settings.rules(), absent);
   }
 
   /** Whether the active configuration names this node as an acceptor, but its store cannot vote. */

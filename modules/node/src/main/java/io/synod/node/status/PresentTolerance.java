@@ -4,6 +4,7 @@ import io.synod.api.membership.ChangePlan.FaultTolerance;
 import io.synod.api.membership.MembershipStatus.MemberStatus;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
+import io.synod.node.peers.AbsentProcesses;
 import io.synod.reconfig.rules.ConfigurationRules;
 import io.synod.reconfig.rules.Tolerance;
 import java.util.Comparator;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 /** The further failures that the cluster survives, as this node sees it. Loop thread only. */
 final class PresentTolerance {
   private final ConfigurationRules rules;
+  private final AbsentProcesses absent;
   /** The search tries many sets, so it is repeated only when the situation has changed. */
   private Situation searched;
   private FaultTolerance found;
@@ -21,7 +23,8 @@ final class PresentTolerance {
   private record Situation(
       List<Configuration> eras, List<NodeId> available, List<NodeId> confirming) {}
 
-  PresentTolerance(ConfigurationRules rules) {
+  PresentTolerance(ConfigurationRules rules, AbsentProcesses absent) {
+    this.absent = absent;
     this.rules = rules;
   }
 
@@ -29,7 +32,7 @@ final class PresentTolerance {
       Configuration active, Optional<Configuration> pending, List<MemberStatus> members) {
     Situation now = new Situation(Stream.concat(Stream.of(active), pending.stream()).toList(),
         members.stream().filter(member -> Tolerance.isAvailable(active, member))
-            .map(MemberStatus::id).toList(),
+            .map(MemberStatus::id).filter(id -> !absent.isLeftBehind(id)).toList(),
         members.stream().filter(MemberStatus::confirmsRestart).map(MemberStatus::id).toList());
     if (!now.equals(searched)) {
       searched = now;

@@ -123,7 +123,9 @@ final class ChangePlanner {
 
   /** New members count as available, because the change waits for them. */
   private boolean isAvailable(NodeId id, Set<NodeId> joining) {
-    return joining.contains(id) || memberStatus(id)
+    boolean countsAsFailed =
+        facts.status().tolerance().filter(now -> now.silent().contains(id)).isPresent();
+    return joining.contains(id) || !countsAsFailed && memberStatus(id)
         .filter(member -> Tolerance.isAvailable(facts.status().configuration(), member))
         .isPresent();
   }
@@ -141,6 +143,11 @@ final class ChangePlanner {
     if (then.tolerates() == 0 && now.tolerates() > 0) {
       warnings.add("the new configuration tolerates no failure: the loss of " + then.smallestLoss()
           + " stops the service");
+    }
+    List<NodeId> absent = then.silent().stream().filter(after::mayLead).toList();
+    if (!absent.isEmpty() && after.members().stream().anyMatch(m -> m.role() == Role.PASSIVE)) {
+      warnings.add(absent + " do not answer. After the change they can get the log only from"
+          + " another process, and no longer from the passive acceptors");
     }
     if (then.tolerates() >= 0 && hasEvenMajorities(after)) {
       warnings.add("an even number of acceptors does not help: with one fewer, the cluster"

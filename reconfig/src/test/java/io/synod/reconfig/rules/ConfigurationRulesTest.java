@@ -1,0 +1,138 @@
+package io.synod.reconfig.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.api.model.Authority;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.ConsensusMode;
+import io.synod.api.model.Incarnation;
+import io.synod.api.model.Member;
+import io.synod.api.model.NodeId;
+import io.synod.api.model.Role;
+import io.synod.api.plugin.Plugins;
+import io.synod.api.plugin.Quorums;
+import io.synod.quorum.CheapPlugin;
+import io.synod.quorum.FlexiblePlugin;
+import io.synod.quorum.MajorityPlugin;
+import io.synod.quorum.WriteAllPlugin;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What the rules refuse, and what they promise. */
+class ConfigurationRulesTest {
+  private static final NodeId N1 = NodeId.of("n1");
+  private static final NodeId N3 = NodeId.of("n3");
+  private static final Map<String, Plugins.Quorum> PLUGINS = Map.of(
+      "majority", new MajorityPlugin(), "all", new WriteAllPlugin(), "cheap", new CheapPlugin(),
+      "flexible", new FlexiblePlugin(), "own", new CheapPlugin());
+
+  /** {@code traits} may have the words master, lease, fixed and modeless. */
+  private static ConfigurationRules rules(String traits) {
+    return new ConfigurationRules(new Quorums(PLUGINS::get)::unchecked, new NodeTraits(
+        Optional.of(N1).filter(id -> traits.contains("fixed")), traits.contains("lease"), true,
+        true, !traits.contains("modeless"),
+        traits.contains("master") ? Authority.MASTER : Authority.LOG, true, Map.of()));
+  }
+
+  /** One letter for each member: acceptor, learner, auxiliary (x), proposer or disk. */
+  private static Configuration of(String roles, String quorum) {
+    return new Configuration(IntStream.rangeClosed(1, roles.length()).mapToObj(i -> {
+      Role role = Role.values()["alxpd".indexOf(roles.charAt(i - 1))];
+      return new Member(NodeId.of("n" + i), Incarnation.FIRST_STORE,
+          URI.create(role == Role.PASSIVE ? "disk:///" + i : "node://host:" + i), role);
+    }).toList(), quorum);
+  }
+
+  /** With n3 as a learner that names its real store. */
+  private static Configuration withStoredLearner(String quorum) {
+    Configuration all = of("aaa", quorum);
+    return all.members(all.members().stream().map(member -> !member.id().equals(N3) ? member
+        : new Member(N3, new Incarnation(7), member.acceptor(), Role.LEARNER)).toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', aaaaa, majority, 2", "'', aaa, all, 0", "master, aaa, all, 2",
+    "master, aaa, flexible:read=1, 2", "master, aaa, flexible:write=3, 0", "master, aad, all, 0",
+    "'', aaaxx, own, 2", "'', aaax, majority, 1", "fixed, aaa, majority, 0",
+    "'', pddd, majority, 0", "'', ppddd, majority, 1", "lease, ppddd, majority, 0",
+    "'', aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa, majority, 15", "master, aaaaaaaaaa, all, 9",
+    "'', ppddddddddddddddddd, majority, 1"})
+  void toleranceFollowsFromProperties(String traits, String roles, String quorum, int failures) {
+    Verdict verdict = rules(traits).judge(of(roles, quorum));
+
+    assertThat(verdict.refusals()).isEmpty();
+    assertThat(verdict.tolerance().orElseThrow().smallestLoss()).hasSize(failures + 1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "lease, aax, own, grant no lease", "lease, aaax, majority, grant no lease",
+    "'', aax, majority, need them for good", "'', aax, all, write quorum by themselves",
+    "fixed, laa, majority, synod.election.leader"})
+  void aFileAndAChangeAreRefusedAlike(String traits, String roles, String quorum, String why) {
+    Configuration wanted = of(roles, quorum);
+
+    assertThat(rules(traits).judge(wanted).refusals()).asString().contains(why);
+    assertThat(rules(traits).judge(of("aaa", "majority"), wanted).refusals()).asString()
+        .contains(why);
+  }
+
+  @Test
+  void aClusterThatHasAContradictionCanStillChangeItsMembers() {
+    Verdict verdict = rules("lease").judge(of("aax", "cheap"), of("aaxa", "cheap"));
+
+    assertThat(verdict.refusals()).isEmpty();
+    assertThat(verdict.inherited()).asString().contains("grant no lease");
+  }
+
+  @Test
+  void aModeThatTheProposerWouldIgnoreIsRefused() {
+    Configuration before = of("aaa", "majority");
+
+    assertThat(rules("modeless").judge(before, before.mode(ConsensusMode.CLASSIC)).refusals())
+        .asString().contains("only one mode");
+  }
+
+  @Test
+  void aSuspendedMemberMustBeAbleToGetItsVoteBack() {
+    Configuration before = withStoredLearner("all");
+    ConfigurationRules rules = rules("master");
+
+    assertThat(List.of(before.quorum("majority"), before.authority(Authority.LOG))).allSatisfy(
+        wanted -> assertThat(rules.judge(before, wanted).refusals()).asString().contains("[n3]"));
+    assertThat(rules.judge(before, of("aal", "majority")).refusals()).isEmpty();
+  }
+
+  @Test
+  void aSuspensionOutlastsAChangeToQuorumsWithAFailover() {
+    Configuration before = withStoredLearner("all");
+    Configuration wanted = before.quorum("flexible:read=1");
+
+    assertThat(rules("master").judge(before, wanted).refusals()).isEmpty();
+    assertThat(Suspension.in(Suspension.carriedOver(before, wanted))).containsExactly(N3);
+  }
+
+  @Test
+  void aLearnerOfAnEarlierReleaseNeverCountsAsSuspended() {
+    Configuration before = withStoredLearner("flexible:read=1");
+
+    assertThat(Suspension.in(before)).isEmpty();
+    assertThat(Suspension.in(Suspension.carriedOver(before, before.quorum("all")))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', aaa, all, no quorum", "'', aax, cheap, keep the log",
+    "lease, ppddd, majority, elect a leader", "'', plddd, majority, elect a leader"})
+  void aChangeThatNeedsASilentMemberCannotBecomeActive(
+      String traits, String roles, String quorum, String why) {
+    assertThat(rules(traits).judge(of("aaa", "majority"), of(roles, quorum), id -> !id.equals(N1))
+        .obstacle()).asString().contains(why, "start [n1]");
+  }
+}
