@@ -1,5 +1,6 @@
 package io.synod.testkit.simulator;
 
+import io.synod.api.membership.Seat;
 import io.synod.api.transport.MessageCodec;
 import io.synod.testkit.oracle.Aspect;
 import io.synod.testkit.oracle.Observer;
@@ -220,6 +221,12 @@ public final class Simulation {
     });
   }
 
+  /** The members of era 0 in a run with a script; the processes are n1, n2, … */
+  Simulation firstMembers(List<Seat> seats) {
+    return nodes((int) seats.stream().filter(Seat::isProcess).count())
+        .with(o -> o.firstMembers = List.copyOf(seats));
+  }
+
   /** The least number of nodes of a run with a script. */
   Simulation candidates(int candidates) {
     return with(o -> o.candidates = candidates);
@@ -259,7 +266,9 @@ public final class Simulation {
    * @throws IllegalArgumentException if the variant does not fit the number of nodes
    */
   public SimulationReport run() {
-    ClusterSizes.require(options.variant, options.nodes);
+    if (options.firstMembers.isEmpty()) {
+      ClusterSizes.require(options.variant, options.nodes);
+    }
     Optional<HostOptions> hosts =
         options.hosts.map(given -> options.nodes == 0 ? given : given.withHosts(options.nodes));
     if (hosts.isPresent() && !options.messages.isEmpty()) {

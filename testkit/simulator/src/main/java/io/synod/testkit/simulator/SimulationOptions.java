@@ -1,5 +1,6 @@
 package io.synod.testkit.simulator;
 
+import io.synod.api.membership.Seat;
 import io.synod.api.transport.MessageCodec;
 import io.synod.codec.KryoCodec;
 import io.synod.testkit.oracle.Aspect;
@@ -42,6 +43,8 @@ public final class SimulationOptions implements Cloneable {
   Alteration alteration = Alteration.NONE;
   /** The least number of nodes if members change: members, and nodes that may become members. */
   int candidates = 7;
+  /** Empty for the usual members of the variant. */
+  List<Seat> firstMembers = List.of();
   int clients = 3;
   long thinkNanos = 20 * EventSimulator.MILLI;
   List<Observer> observers = List.of();
@@ -130,6 +133,10 @@ public final class SimulationOptions implements Cloneable {
 
   public Alteration alteration() {
     return alteration;
+  }
+
+  public List<Seat> firstMembers() {
+    return firstMembers;
   }
 
   public int candidates() {

@@ -109,13 +109,13 @@ public final class NodeCluster implements Subject {
         : ClusterSizes.nearest(options.variant(), size(options.variant(),
         simulator.stream("size")));
     int size = options.reconfigure() ? Math.max(initialSize, options.candidates()) : initialSize;
-    Configuration usual = ClusterBuilder.initial(options.variant(), initialSize);
+    Configuration usual = first(options.variant(), initialSize);
     FaultChoice choice = new FaultChoice(
         simulator, options, kind -> Obstacles.ofNodes(kind, options, usual), FaultGroups.lasting());
     this.variant = settings(options, choice, initialSize);
     this.processes = options.processes().apply(variant);
     this.ledger = new BallotHistory(variant::quorums);
-    Configuration initial = drawnQuorums(ClusterBuilder.initial(variant, initialSize));
+    Configuration initial = drawnQuorums(first(variant, initialSize));
     this.eras = new PossibleConfigurations(initial);
     FaultCounts counts = new FaultCounts();
     this.networkFaults = new NetworkFaults(size, counts);
@@ -149,6 +149,11 @@ public final class NodeCluster implements Subject {
       // Drawn configurations survive one loss, but the size or the quorums of the first may not.
       faults.budget().onlyWhile(parts::goesOnWithout);
     }
+  }
+
+  private Configuration first(Variant of, int size) {
+    return options.firstMembers().isEmpty() ? ClusterBuilder.initial(of, size)
+        : ClusterBuilder.initial(of, options.firstMembers());
   }
 
   private FaultScheduler scheduler(FaultChoice choice, DiskFaults disks, FaultBudget budget) {
