@@ -33,6 +33,8 @@ final class AcceptorProgress {
   private boolean probing;
   /** The values are repeated when it has answered a small request. */
   private boolean awaitsSign;
+  /** It has voted since the last repetition, which therefore only asks for the prefix. */
+  private boolean onlyPrefixIsLate;
   private int unanswered;
   private InstanceId acked;
   private InstanceId sent;
@@ -110,6 +112,7 @@ final class AcceptorProgress {
     stored = true;
     acked = InstanceId.max(acked, startBallot.phase1c().windowEnd());
     unanswered = 0;
+    onlyPrefixIsLate = false;
     hasPrefix |= !durablePrefix.next().before(startBallot.phase1c().firstUndecided());
     retransmission.answered();
     endIfDone();
@@ -129,7 +132,9 @@ final class AcceptorProgress {
 
   /** 2b, cumulative. A repeated one must not delay the repetition of lost writes either. */
   void onAccepted(InstanceId upTo) {
-    if (!stored || acked.before(upTo)) {
+    boolean isNews = !stored || acked.before(upTo);
+    onlyPrefixIsLate |= isNews && awaitsPrefix();
+    if (isNews && !awaitsPrefix()) {
       retransmission.answered();
     } else {
       retransmission.peerAlive();
@@ -143,8 +148,13 @@ final class AcceptorProgress {
     endIfDone();
   }
 
+  /** A vote does not answer that question, so it must not put off its repetition. */
+  private boolean awaitsPrefix() {
+    return needsPrefix && !hasPrefix;
+  }
+
   private void endIfDone() {
-    if (stored && !acked.before(sent) && (hasPrefix || !needsPrefix)) {
+    if (stored && !acked.before(sent) && !awaitsPrefix()) {
       retransmission.stop();
     }
   }
@@ -175,6 +185,11 @@ final class AcceptorProgress {
 
   /** No answer came in time. Returns true if the acceptor counts as silent from now on. */
   boolean resend() {
+    if (onlyPrefixIsLate) {
+      onlyPrefixIsLate = false;
+      sendPhase1c();
+      return false;
+    }
     probing = true;
     if (!stored) {
       sendPhase1c();
@@ -186,7 +201,7 @@ final class AcceptorProgress {
     } else {
       sent = acked;
     }
-    if (stored && needsPrefix && !hasPrefix) {
+    if (stored && awaitsPrefix()) {
       sendPhase1c();
     }
     unanswered++;

@@ -356,4 +356,24 @@ class RegisterEraTest {
     stores(OLD, STORE, 0, N1, N2, N3);
     assertThat(taken()).containsExactly("stored " + OLD);
   }
+
+  @Test
+  void steadyVotesDoNotPutOffTheQuestionForThePrefix() {
+    startBallot(NEXT, ONE, 5);
+    stores(NEXT, STORE, 3, N3, N4, N5);
+    asked.take();
+
+    for (int i = 5; i < 500; i++) {
+      register.write(InstanceId.of(i), value(i));
+      register.flush();
+      timers.advance(Duration.ofMillis(2).toNanos());
+      for (NodeId voter : LATER.acceptors()) {
+        register.onReply(voter, new Accepted(NEXT, STORE, InstanceId.of(i)));
+      }
+    }
+
+    assertThat(asked.take()).map(effect -> ((SentNow) effect).message())
+        .anyMatch(StartBallot.class::isInstance)
+        .filteredOn(Accept.class::isInstance).as("no value is repeated").hasSize(3 * 495);
+  }
 }
