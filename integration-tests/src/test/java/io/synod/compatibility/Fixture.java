@@ -27,6 +27,7 @@ interface Fixture {
         new AbdFixture(), new PluginFixture(), new KeysFixture(), new MessagesFixture(),
         new ValuesFixture(), new DiskStateFixture(), new HostFixture(), new GuardsFixture()));
     all.add(new ShardsFixture());
+    all.add(new ChangedGroupFixture());
     all.addAll(AcceptorFixture.all());
     return all;
   }

@@ -1,6 +1,7 @@
 package io.synod.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -13,6 +14,7 @@ import io.synod.examples.embedding.Counter;
 import io.synod.runtime.Synod;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /** A host with its master, a group with a snapshot, one of Vertical Paxos, and a deleted one. */
@@ -24,14 +26,14 @@ final class HostFixture implements Fixture {
     return "host";
   }
 
-  private static Host start(Path directory) throws Exception {
+  static Host start(Path directory) throws Exception {
     return Synod.host().set("synod.node", "h1").set("synod.cluster", "hosts")
         .set("synod.members", "h1@127.0.0.1:7371").set("synod.transport", "local")
         .set("synod.storage.file.segment", "16K").set("synod.data", directory + "/data")
         .machines(group -> new Counter()).start();
   }
 
-  private static Node replica(Host host, String group) {
+  static Node replica(Host host, String group) {
     return Site.result(host.replica(group)).orElseThrow();
   }
 
@@ -58,6 +60,9 @@ final class HostFixture implements Fixture {
     try (Host host = start(directory)) {
       assertThat(count(host)).containsOnly(expected.path("count").asLong() + 1);
       assertThat(host.group("deleted")).isEmpty();
+      await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(
+          Site.result(host.overview()).groups()).map(group -> group.keys().get("synod.quorum"))
+          .containsExactly("majority", "all"));
     }
   }
 }

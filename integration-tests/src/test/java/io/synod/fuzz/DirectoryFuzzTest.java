@@ -2,6 +2,7 @@ package io.synod.fuzz;
 
 import io.synod.api.host.GroupId;
 import io.synod.api.model.Configuration;
+import io.synod.api.model.ConsensusMode;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
@@ -10,6 +11,7 @@ import io.synod.api.transport.PeerAddress;
 import io.synod.host.directory.Directory;
 import io.synod.host.directory.HostEntry;
 import io.synod.host.directory.Order;
+import io.synod.host.directory.ResolvedVariant;
 import io.synod.host.directory.Shape;
 import io.synod.reconfig.master.MasterState;
 import io.synod.testkit.fuzz.Fuzz;
@@ -19,6 +21,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -27,15 +30,21 @@ import org.junit.jupiter.api.Test;
 class DirectoryFuzzTest {
   private static final List<NodeId> HOSTS = List.of(NodeId.of("h1"));
   private static final GroupId GROUP = new GroupId("g", 8);
+  private static final ResolvedVariant VARIANT = new ResolvedVariant("v", "all",
+      Optional.of(ConsensusMode.FAST), new TreeMap<>(), new TreeMap<>(Map.of("k", "v")));
   private static final List<byte[]> ORDERS = Stream.of(
       new Order.Register(new HostEntry.Profile(HOSTS.get(0), 1, new PeerAddress("h", 1), "z", 9,
           new TreeMap<>(Map.of("k", "v"))).ofThisRelease(), 0, 1, 0, HOSTS),
-      new Order.Create("g", new Shape("v", List.of(Role.ACCEPTOR), List.of(), true), List.of(),
-          HOSTS, 2, true, 5),
+      new Order.Create("g", new Shape("v", List.of(Role.ACCEPTOR), List.of(), true).with(VARIANT),
+          List.of(), HOSTS, 2, true, 5),
       new Order.Settle(GROUP, List.of(9L)),
       new Order.Swap(GROUP, new byte[0], MasterState.initial(
           new Configuration(List.of(Member.initial("9-h1", "h:1")), "all")).encode()),
       new Order.Place(GROUP, 10, HOSTS, 0, 0, true),
+      new Order.Resolve(GROUP, VARIANT),
+      new Order.Reshape(GROUP, 0,
+          new Shape("w", List.of(Role.ACCEPTOR), List.of(), false).with(VARIANT), HOSTS, true),
+      new Order.Restarted(GROUP, 15, 9),
       new Order.Assign(HOSTS.get(0), 6, HostEntry.Duty.DRAINING), new Order.Mark(1, 2),
       new Order.Define(new TreeMap<>(Map.of("k", "v"))),
       new Order.Follow(0), new Order.Delete(GROUP)).map(Order::encode).toList();
@@ -58,7 +67,7 @@ class DirectoryFuzzTest {
   @Test
   void anySnapshotIsReadOrRefusedAsDamaged() throws Exception {
     ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
-    after(5).snapshot().writeTo(snapshot);
+    after(7).snapshot().writeTo(snapshot);
     new Fuzz(1, List.of(snapshot.toByteArray())).check(5_000,
         bytes -> after(0).restore(new ByteArrayInputStream(bytes)), IOException.class);
   }

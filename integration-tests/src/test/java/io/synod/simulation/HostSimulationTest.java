@@ -11,6 +11,7 @@ import io.synod.testkit.simulator.Simulation;
 import io.synod.testkit.simulator.SimulationReport;
 import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.host.HostOptions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -109,5 +110,16 @@ class HostSimulationTest {
     LongStream.rangeClosed(1, 10)
         .forEach(seed -> assertThat(hosts(Alteration.NONE).seed(seed).run().violations())
             .as("seed %s", seed).isEmpty());
+  }
+
+  @Test
+  @Tag("slow")
+  void allPropertiesHoldWhileGroupsChangeTheirVariants() {
+    List<String> log = new ArrayList<>();
+    Simulation run = HostSimulations.of(new HostOptions(
+        4, HostOptions.USUAL_GROUPS, VARIANTS, Alteration.NONE, Optional.of(log::add)));
+    LongStream.rangeClosed(1, 4).forEach(seed -> assertThat(
+        run.changeVariant(true).seed(seed).run().violations()).as("seed %s", seed).isEmpty());
+    assertThat(log).anyMatch(line -> line.contains("to restart [Copy"));
   }
 }

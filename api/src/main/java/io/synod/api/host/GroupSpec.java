@@ -10,7 +10,8 @@ import java.util.Objects;
  *
  * <p>Later releases may add components.
  *
- * @param variant as for {@code synod.variant}; a variant file must be at every host
+ * @param variant as for {@code synod.variant}; the asked host resolves it, and the master stores
+ *     the result
  * @param copies the number of hosts with a replica, 1 to 9; 0 for the usual number of the variant:
  *     two for {@code vertical-paxos}, otherwise three, or fewer in a cluster of fewer hosts
  * @param hosts where the copies must be; empty if the master may choose, and balance them

@@ -3,7 +3,9 @@ package io.synod.api.host;
 import io.synod.api.MayGrow;
 import io.synod.api.model.NodeId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * How a group is, according to the hosts that have answered.
@@ -12,15 +14,26 @@ import java.util.Optional;
  *
  * @param leader its host. A group that rests may have none until it gets a request
  * @param resting whether all its replicas rest, and so cost no time
- * @param problems a sentence for each copy that does not work
+ * @param problems a sentence for each copy that does not work, and for a change that is held up
+ * @param keys the resolved variant, as the master stores it. Empty for the master itself, and while
+ *     some hosts run a release that cannot store it
+ * @param tolerates how many more members may fail, or -1 if too many have; passive acceptors count
+ *     as working. Empty if that is not known, as while the members change
  */
 @MayGrow
 public record GroupStatus(
     GroupInfo info, Health health, Optional<NodeId> leader, boolean resting,
-    List<String> problems) {
-  /** Copies the list. */
+    List<String> problems, Map<String, String> keys, OptionalInt tolerates) {
+  /** Copies the collections. */
   public GroupStatus {
     problems = List.copyOf(problems);
+    keys = Map.copyOf(keys);
+  }
+
+  /** Without keys, and with an unknown tolerance. */
+  public GroupStatus(GroupInfo info, Health health, Optional<NodeId> leader, boolean resting,
+      List<String> problems) {
+    this(info, health, leader, resting, problems, Map.of(), OptionalInt.empty());
   }
 
   /** Later releases may add kinds. */

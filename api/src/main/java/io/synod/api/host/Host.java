@@ -5,6 +5,7 @@ import io.synod.api.node.Node;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -22,9 +23,10 @@ public interface Host extends AutoCloseable {
   NodeId name();
 
   /**
-   * Creates a group, and completes when it has a leader. If a group of that name has the same
-   * variant and number of copies, completes with its id. So the program of each host may make the
-   * same call at each start. Waits up to 30 s for the master, and for enough hosts.
+   * Creates a group, and completes when it has a leader. If a group of that name has this variant
+   * and number of copies, or was created with them, completes with its id and changes nothing. So
+   * the program of each host may make the same call at each start. Waits up to 30 s for the master,
+   * and for enough hosts.
    */
   CompletionStage<GroupId> create(GroupSpec group);
 
@@ -49,9 +51,19 @@ public interface Host extends AutoCloseable {
   CompletionStage<List<CopyMove>> plan(HostChange change);
 
   /**
+   * Like {@link #plan}, but also with what each group would run and tolerate. The default refuses;
+   * the hosts of Synod implement it.
+   */
+  default CompletionStage<List<GroupPlan>> planGroups(HostChange.Configure change) {
+    return CompletableFuture.failedStage(
+        new IllegalArgumentException("this host cannot change what groups run"));
+  }
+
+  /**
    * The replica of that group at this host; empty if there is none. It is an ordinary node, but the
    * host owns it: do not close it, and move it with {@link #change}. It stops when the master moves
-   * it away. A client reaches a group wherever it is. The stage fails if the replica has stopped.
+   * it away, or restarts it for another variant. A client reaches a group wherever it is. The stage
+   * fails if the replica has stopped.
    * Send no requests to an auxiliary: it has no state, and may know no leader. The configuration in
    * the status of a replica shows its role.
    */

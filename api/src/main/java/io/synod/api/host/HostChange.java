@@ -3,6 +3,9 @@ package io.synod.api.host;
 import io.synod.api.MayGrow;
 import io.synod.api.model.NodeId;
 import io.synod.api.replication.StateMachine;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 
 /** A change that the master makes on request. Later releases may add kinds. */
 @MayGrow
@@ -33,6 +36,71 @@ public sealed interface HostChange {
    * replaces a damaged copy. The master no longer moves this group to balance the hosts.
    */
   record Move(String group, NodeId from, NodeId to) implements HostChange {}
+
+  /**
+   * Changes the variant, the quorums or the number of copies of groups while they serve. Begin with
+   * {@link #of}; what is not given stays. Later releases may add components.
+   *
+   * <p>All groups are checked before any is changed. A group that is as wanted stays as it is, so
+   * the change can be repeated. If keys change that no era contains, such as the election, the
+   * replicas of a group restart one after the other: each old {@code Node} stops, as after a move.
+   * The change is complete when {@link GroupInfo#moving} is false.
+   *
+   * @param variant as in {@link GroupSpec}; it is resolved anew, so a changed file takes effect
+   * @param quorum such as {@code flexible:read=2}, in the place of the quorums of the variant
+   * @param copies 0 keeps the number, unless a new variant usually has more than the old one
+   * @param passives all passive acceptors afterwards, for a single group. By default they stay,
+   *     unless a new variant has no use for them
+   */
+  @MayGrow
+  record Configure(List<String> groups, Optional<String> variant, Optional<String> quorum,
+      int copies, Optional<List<String>> passives) implements HostChange {
+    /** Refuses wrong values with an IllegalArgumentException. */
+    public Configure {
+      groups = groups.stream().distinct().toList();
+      passives = passives.map(List::copyOf);
+      Objects.requireNonNull(variant, "variant");
+      Objects.requireNonNull(quorum, "quorum");
+      for (String group : groups) { // the rules of new groups apply
+        GroupSpec.named(group).copies(copies).passives(passives.orElse(List.of()));
+      }
+      if (groups.isEmpty()) {
+        throw new IllegalArgumentException("name at least one group");
+      } else if (groups.size() > 1 && !passives.orElse(List.of()).isEmpty()) {
+        throw new IllegalArgumentException("groups cannot share passive acceptors");
+      }
+    }
+
+    /** Leaves these groups as they are. */
+    public static Configure of(List<String> groups) {
+      return new Configure(groups, Optional.empty(), Optional.empty(), 0, Optional.empty());
+    }
+
+    /** Leaves that group as it is. */
+    public static Configure of(String group) {
+      return of(List.of(group));
+    }
+
+    /** The same with another variant. */
+    public Configure variant(String other) {
+      return new Configure(groups, Optional.of(other), quorum, copies, passives);
+    }
+
+    /** The same with other quorums. */
+    public Configure quorum(String other) {
+      return new Configure(groups, variant, Optional.of(other), copies, passives);
+    }
+
+    /** The same with so many copies. */
+    public Configure copies(int number) {
+      return new Configure(groups, variant, quorum, number, passives);
+    }
+
+    /** The same with these passive acceptors. */
+    public Configure passives(List<String> members) {
+      return new Configure(groups, variant, quorum, copies, Optional.of(members));
+    }
+  }
 
   /** Moves all copies away from a host, also from one that is down, and puts no new ones there. */
   record Drain(NodeId host) implements HostChange {}

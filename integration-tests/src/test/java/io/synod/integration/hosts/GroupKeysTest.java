@@ -1,8 +1,10 @@
 package io.synod.integration.hosts;
 
 import static io.synod.integration.hosts.CounterHosts.join;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.api.host.GroupSpec;
 import io.synod.api.host.HostChange;
 import io.synod.api.replication.StateMachine;
 import io.synod.examples.embedding.Counter;
@@ -11,6 +13,7 @@ import io.synod.testkit.decorator.ForwardingMachine;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -87,15 +90,16 @@ class GroupKeysTest {
   }
 
   @Test
-  void aGroupIsRefusedIfAKeyOfTheHostWouldReplaceTheQuorumsOfItsVariant() throws Exception {
-    hosts.keys.put("synod.quorum", "majority");
+  void theVariantOverrulesAKeyOfTheHostAndShowsOneThatItTakes() throws Exception {
+    hosts.keys.putAll(Map.of("synod.quorum", "majority", "synod.election", "plain"));
     hosts.start(1, 2, 3);
-    assertThatThrownBy(() -> hosts.create("vertical-paxos"))
-        .hasMessageContaining("needs synod.quorum = all");
-
-    hosts.keys.remove("synod.quorum");
-    restart();
-    hosts.assertCountTo(1, hosts.create("vertical-paxos"));
+    join(hosts.any().create(GroupSpec.named("g").variant("vertical-paxos")
+        .on(List.of(CounterHosts.name(1), CounterHosts.name(2)))));
+    assertThat(hosts.any().group("g").orElseThrow().variant())
+        .isEqualTo("vertical-paxos+plain");
+    hosts.assertCountTo(1, List.of("g"));
+    hosts.stop(2);
+    hosts.assertCountTo(2, List.of("g"));
   }
 
   @Test

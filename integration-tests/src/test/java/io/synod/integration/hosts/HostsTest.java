@@ -75,7 +75,7 @@ class HostsTest {
     assertRefused(host.create(GroupSpec.named("third")), "too many groups");
     assertRefused(host.create(GroupSpec.named("g0").variant("paxos")), "exists already");
     assertRefused(host.create(GroupSpec.named("x").variant("abd")), "no state machine");
-    assertRefused(host.create(GroupSpec.named("x").variant("raft")), "'raft' is unknown");
+    assertRefused(host.create(GroupSpec.named("x").variant("raft")), "no variant is named 'raft'");
     assertRefused(host.create(GroupSpec.named("x").passives(List.of("d@disk:///d"))), "allowed");
     assertRefused(host.change(new HostChange.Delete("x")), "no group is named x");
     assertRefused(host.change(new HostChange.Drain(name(9))), "no host is named h9");

@@ -33,7 +33,8 @@ final class HostsUpgrade implements AutoCloseable {
   private final Cluster cluster;
   private final String earlier;
   private final Map<String, String> keys = new TreeMap<>(Map.of(
-      "synod.kv.shards", Integer.toString(SHARDS), "synod.kv.shard-copies", "3"));
+      "synod.kv.shards", Integer.toString(SHARDS), "synod.kv.shard-copies", "3",
+      "synod.election", "plain"));
   private final List<String> written = new ArrayList<>();
 
   HostsUpgrade(Path directory, String commit, Map<String, String> more) {
@@ -52,6 +53,9 @@ final class HostsUpgrade implements AutoCloseable {
     atEachReplica((host, group) -> eventually(() ->
         assertThat(replica(host, group).path("logFormat").asInt())
             .isEqualTo(LogFormatUpgrade.SUPPORTED)));
+    atEachReplica((host, group) -> eventually(() ->
+        assertThat(cluster.get(host, "/group?group=" + group).path("variant").asText())
+            .as("what it really runs").endsWith("+plain")));
     snapshots();
     cluster.kill(cluster.members());
     cluster.members().forEach(this::startNew);

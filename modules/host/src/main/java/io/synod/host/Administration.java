@@ -2,11 +2,13 @@ package io.synod.host;
 
 import io.synod.api.host.CopyMove;
 import io.synod.api.host.GroupId;
+import io.synod.api.host.GroupPlan;
 import io.synod.api.host.GroupSpec;
 import io.synod.api.host.HostChange;
 import io.synod.api.message.HostMessage;
 import io.synod.api.model.NodeId;
 import io.synod.host.directory.Copy;
+import io.synod.host.directory.Directory;
 import io.synod.host.directory.Entries;
 import io.synod.host.directory.Forecast;
 import io.synod.host.directory.GroupEntry;
@@ -28,9 +30,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Carries out what applications and operators ask for, with orders to the master. */
 public final class Administration {
@@ -45,6 +47,7 @@ public final class Administration {
   private final Calls calls;
   private final Registration registration;
   private final Supplier<Placer.Absences> hosts;
+  private final GroupJudge judge;
   private final Queue<Runnable> waiting = new ArrayDeque<>();
   private final List<BooleanSupplier> conditions = new ArrayList<>();
   private final Window window = new Window();
@@ -54,13 +57,25 @@ public final class Administration {
   /**
    * A group to create.
    *
-   * @param shapes for the number of hosts that there are; refuses with an IllegalArgumentException
    * @param token a random number, under which a backup for the group can be found
    */
-  public record NewGroup(GroupSpec spec, IntFunction<Shape> shapes, long token, boolean restored) {}
+  public record NewGroup(GroupSpec spec, Shapes shapes, long token, boolean restored) {}
+
+  /** The shapes that a new group can have. Does not block. */
+  public interface Shapes {
+    /**
+     * For so many hosts, which may not all read a resolved variant. Refuses with an
+     * IllegalArgumentException.
+     */
+    Shape of(int hosts, boolean resolved);
+  }
+
+  /** Another shape for a group that had this entry; see {@link Order.Reshape}. */
+  public record NewShape(GroupEntry group, Shape shape, boolean durable) {}
 
   Administration(HostContext context, Entries entries, Calls calls, Registration registration,
-      Supplier<Placer.Absences> hosts) {
+      Supplier<Placer.Absences> hosts, GroupJudge judge) {
+    this.judge = judge;
     this.context = context;
     this.entries = entries;
     this.calls = calls;
@@ -91,8 +106,9 @@ public final class Administration {
     Optional<GroupEntry> exists = entries.group(spec.name());
     int serving = (int) entries.hosts().stream()
         .filter(host -> host.duty() == HostEntry.Duty.SERVING).count();
-    Shape shape = group.shapes()
-        .apply(exists.map(entry -> entry.shape().roles().size()).orElse(Math.max(1, serving)));
+    Shape shape = exists.flatMap(entry -> asked(entry, spec)).orElseGet(() -> group.shapes().of(
+        exists.map(entry -> entry.shape().roles().size()).orElse(Math.max(1, serving)),
+        entries.hostsBefore(Wire.VARIANTS).isEmpty()));
     List<NodeId> first = spec.hosts();
     if (group.restored() && first.isEmpty()) {
       first = List.of(context.self());
@@ -104,10 +120,19 @@ public final class Administration {
         group.token(), group.restored(), tokenFloor(group));
   }
 
+  /** A program repeats its creation at each start, also when the group has been changed since. */
+  private static Optional<Shape> asked(GroupEntry group, GroupSpec spec) {
+    return Stream.of(group.shape(), group.founding())
+        .filter(shape -> List.of(shape.variant(), shape.label()).contains(spec.variant())
+            && shape.passives().equals(spec.passives())
+            && (spec.copies() == 0 || spec.copies() == shape.roles().size()))
+        .findFirst();
+  }
+
   /** A restored group needs none, because its first snapshot has a floor in every release. */
   private long tokenFloor(NewGroup group) {
     String name = group.spec().name();
-    List<NodeId> earlier = entries.hostsOfEarlierReleases();
+    List<NodeId> earlier = entries.hostsBefore(Wire.FLOORS);
     if (earlier.isEmpty()) {
       return SuccessorTokens.at(context.clock().wallMillis());
     } else if (!group.restored() && entries.last(name).filter(GroupEntry::isDeleted).isPresent()) {
@@ -120,7 +145,7 @@ public final class Administration {
 
   /** Carries out the order; false, without asking the master, until all hosts can read it. */
   public void define(Order.Define order, Request<Boolean> request) {
-    if (entries.hostsOfEarlierReleases().isEmpty()) {
+    if (entries.hostsBefore(Wire.FLOORS).isEmpty()) {
       begin(request, job -> job.order(order, () -> job.done(true)));
     } else {
       request.done(false);
@@ -147,7 +172,42 @@ public final class Administration {
     });
   }
 
-  /** Any change but the creation of a group. */
+  /** The latest entries of these groups, if their shapes can be changed. */
+  public void changeable(List<String> names, Request<List<GroupEntry>> request) {
+    begin(request, job -> job.current(() -> {
+      List<NodeId> earlier = entries.hostsBefore(Wire.VARIANTS);
+      if (!earlier.isEmpty()) {
+        throw new IllegalArgumentException(earlier + " have not started with this release, so no"
+            + " group can be changed yet. Upgrade or remove them first");
+      }
+      List<GroupEntry> groups = names.stream().map(this::group).toList();
+      groups.stream().filter(group -> group.shape().resolved().isEmpty()).forEach(group -> {
+        throw new IllegalArgumentException(group.id().name() + " has not told the master yet what"
+            + " it runs, for which it needs a leader. Send it a request, and try again");
+      });
+      job.done(groups);
+    }));
+  }
+
+  /** Refuses all if one of them would be refused. */
+  public void plan(List<NewShape> shapes, Request<List<GroupPlan>> request) {
+    begin(request, job -> job.current(() -> {
+      Directory trial = Directory.trial(entries);
+      job.done(shapes.stream().map(shape -> judge.plan(trial, order(shape))).toList());
+    }));
+  }
+
+  /** For a shape that has passed its plan. */
+  public void reshape(NewShape shape, Request<Void> request) {
+    begin(request, job -> job.order(order(shape), () -> job.done(null)));
+  }
+
+  private Order.Reshape order(NewShape wanted) {
+    return new Order.Reshape(wanted.group().id(), wanted.group().revisionNumber(), wanted.shape(),
+        List.copyOf(hosts.get().live()), wanted.durable());
+  }
+
+  /** Any change that needs no shape. */
   public void change(HostChange change, Request<Void> request) {
     begin(request, job -> job.current(() -> {
       if (change instanceof HostChange.Delete delete) {
@@ -207,7 +267,7 @@ public final class Administration {
 
   private void plan(Supplier<Order> order, Request<List<CopyMove>> request) {
     begin(request,
-        job -> job.current(() -> job.done(Forecast.of(entries, hosts.get(), order.get()))));
+        job -> job.current(() -> job.done(Forecast.of(entries, hosts.get(), judge, order.get()))));
   }
 
   private Order order(HostChange change) {
@@ -235,7 +295,7 @@ public final class Administration {
       throw new IllegalArgumentException("no copy of " + move.group() + " can move from "
           + move.from() + " to " + move.to() + ": its hosts are " + wanted);
     }
-    new HostChoice(entries, entries.loads(), hosts.get().live()).require(move.to());
+    new HostChoice(entries, entries.loads(), hosts.get().live()).require(move.to(), group.shape());
     wanted.set(position, move.to());
     return new Order.Place(group.id(), group.version(), wanted, position, group.layout().leader(),
         !group.isMaster() && !move.to().equals(move.from()));

@@ -12,11 +12,13 @@ import io.synod.api.storage.Journal;
 import io.synod.api.transport.PeerAddress;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.HostEntry;
+import io.synod.host.directory.Shape;
 import io.synod.host.replica.HostedReplica;
 import io.synod.host.replica.Liveness;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -69,6 +71,9 @@ public record HostContext(
 
     /** What was published last, or {@link Liveness#UNKNOWN}. Any thread. */
     Liveness liveness();
+
+    /** Empty if this host lacks the plugins of that shape, or has not loaded them yet. */
+    Optional<ShapeRules> rules(Shape shape);
 
     /** Begins to start a replica. What is posted to it runs after its start. */
     Running start(ReplicaPlan plan);

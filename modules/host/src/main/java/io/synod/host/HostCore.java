@@ -37,6 +37,7 @@ public final class HostCore {
   private final ReplicaTable replicas;
   private final CallService service;
   private final DirectoryFollower follower;
+  private final GroupJudge judge;
   private final Placement placement;
   private final Administration administration;
   /** Of the directory in the replica of the master that is here. */
@@ -60,9 +61,10 @@ public final class HostCore {
         () -> master.apply(new Directory(this::onMasterVersion)));
     service = new CallService(context, records.entries(), replicas, this::send);
     follower = new DirectoryFollower(records, peers, calls, this::onChanges);
-    placement = new Placement(context, peers, records.entries(), calls);
-    administration =
-        new Administration(context, records.entries(), calls, registration, placement::absences);
+    judge = new GroupJudge(context.environment()::rules);
+    placement = new Placement(context, peers, records.entries(), calls, judge);
+    administration = new Administration(
+        context, records.entries(), calls, registration, placement::absences, judge);
     peers.onChange(this::onLiveness);
   }
 
@@ -91,7 +93,7 @@ public final class HostCore {
   }
 
   private boolean mayStart(GroupEntry group) {
-    return bootstrap.allows(group) && (!group.shape().mastered() || registration.isConfirmed());
+    return bootstrap.allows(group) && (!group.usesMaster() || registration.isConfirmed());
   }
 
   private void stopReplicas() {
@@ -107,6 +109,7 @@ public final class HostCore {
     calls.check();
     follower.tick();
     replicas.tick(interval);
+    replicas.resolveVariants();
     placement.check();
     administration.check();
   }
@@ -211,7 +214,7 @@ public final class HostCore {
   /** Starts the replica of that group, if it is here and waits; gives the one to use. */
   public void replica(String group, Request<Optional<HostContext.Running>> request) {
     if (registration.isConfirmed()
-        || replicas.of(group).stream().noneMatch(replica -> replica.group().shape().mastered())) {
+        || replicas.of(group).stream().noneMatch(replica -> replica.group().usesMaster())) {
       replicaNow(group, request);
     } else {
       registration.afterConfirmation(() -> replicaNow(group, request));
@@ -222,6 +225,9 @@ public final class HostCore {
     Optional<LocalReplica> best = replicas.of(group).stream().filter(r -> !r.group().isMaster())
         .max(Comparator.comparing(LocalReplica::hasState)
             .thenComparing(replica -> replica.lastReport().hasLeader()));
+    if (best.isPresent() && best.get().afterRestart(() -> replica(group, request))) {
+      return;
+    }
     Optional<HostContext.Running> loop = best.flatMap(replicas::need);
     if (bootstrap.problem().isPresent()) {
       request.failed(new IllegalStateException(bootstrap.problem().get()));
@@ -240,7 +246,7 @@ public final class HostCore {
     List<String> problems =
         new ArrayList<>(registration.isConfirmed() ? List.of() : peers.strangers());
     bootstrap.problem().or(disk::problem).or(registration::problem).ifPresent(problems::add);
-    new Overviews(records.entries()).collect(peers, calls, problems, then);
+    new Overviews(records.entries(), judge).collect(peers, calls, problems, then);
   }
 
   /** What the replicas ask for. */
@@ -257,14 +263,18 @@ public final class HostCore {
 
     /** A replica that is awake sends from time to time, or at least asks the master. */
     private void mayVote(LocalReplica replica) {
-      if (replica.group().shape().mastered()) {
+      if (replica.group().usesMaster()) {
         registration.voted();
       }
     }
 
     @Override
     public void ask(HostMessage.Call.Kind kind, Order order, Consumer<HostMessage.Answer> then) {
-      if (order instanceof Order.Swap) {
+      if (order instanceof Order.Swap && !registration.isConfirmed()) {
+        // An old copy of this host does not know that its group has changed to the master.
+        then.accept(Calls.answer(0, HostMessage.Answer.Status.UNKNOWN, "it has not registered"));
+        return;
+      } else if (order instanceof Order.Swap) {
         registration.voted();
       }
       calls.master(kind, order, then);

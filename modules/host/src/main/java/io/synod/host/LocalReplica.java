@@ -6,6 +6,7 @@ import io.synod.api.replication.StateMachine;
 import io.synod.host.directory.Copy;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Order;
+import io.synod.host.directory.Shape;
 import io.synod.host.replica.Liveness;
 import io.synod.host.replica.ReplicaReport;
 import java.util.ArrayList;
@@ -20,6 +21,8 @@ final class LocalReplica implements ReplicaPlan.Link {
   private final Owner owner;
   private final Copy copy;
   private GroupEntry group;
+  /** With whose keys it was last started. */
+  private Shape startedWith;
   private boolean hasState = true;
   private Stage stage = new Waiting();
   private ReplicaReport report = ReplicaReport.WAITING;
@@ -46,6 +49,9 @@ final class LocalReplica implements ReplicaPlan.Link {
 
   /** It is retired, and its last turn may still run. */
   private record Stopping() implements Stage {}
+
+  /** It stops, and will start again. {@code waiting} runs then. */
+  private record Restarting(List<Runnable> waiting) implements Stage {}
 
   private record Ended() implements Stage {}
 
@@ -85,6 +91,7 @@ final class LocalReplica implements ReplicaPlan.Link {
 
   void start(Incarnation incarnation, boolean fresh, Optional<StateMachine> master) {
     report = ReplicaReport.STARTING;
+    startedWith = group.shapeOf(copy);
     held = fresh ? Optional.of(new ArrayList<>()) : Optional.empty();
     stage = new Started(context.environment()
         .start(new ReplicaPlan(group, copy, incarnation, fresh, master, this)));
@@ -103,14 +110,42 @@ final class LocalReplica implements ReplicaPlan.Link {
       hasState = newer.shape().roles().get(position).learns();
     }
     running().ifPresent(loop -> loop.post(replica -> replica.assign(newer)));
+    if (stage instanceof Ended && hasOtherKeys()) {
+      stage = new Waiting();
+    }
+  }
+
+  /** A replica that has failed gets another try with other keys, as when a change is undone. */
+  private boolean hasOtherKeys() {
+    return !group.shapeOf(copy).startsLike(startedWith);
+  }
+
+  /** Returns false, and drops the task, unless the replica is restarting. */
+  boolean afterRestart(Runnable task) {
+    return stage instanceof Restarting restarting && restarting.waiting().add(task);
+  }
+
+  @Override
+  public void restart() {
+    context.environment().post(() -> running().ifPresent(loop -> {
+      stage = new Restarting(new ArrayList<>());
+      loop.stop();
+    }));
+  }
+
+  private void enter(Stage next) {
+    if (stage instanceof Restarting restarting) {
+      restarting.waiting().forEach(context.environment()::post);
+    }
+    stage = next;
   }
 
   /** Returns whether its store is free now; otherwise {@link Owner#ended} follows. */
   boolean retire() {
-    Optional<HostContext.Running> loop = running();
-    loop.ifPresent(HostContext.Running::stop);
-    stage = loop.isPresent() ? new Stopping() : new Ended();
-    return loop.isEmpty();
+    boolean runs = stage instanceof Started || stage instanceof Restarting;
+    running().ifPresent(HostContext.Running::stop);
+    enter(runs ? new Stopping() : new Ended());
+    return !runs;
   }
 
   @Override
@@ -126,8 +161,11 @@ final class LocalReplica implements ReplicaPlan.Link {
 
   @Override
   public void ask(HostMessage.Call.Kind kind, Order order, Consumer<HostMessage.Answer> then) {
-    context.environment().post(() -> owner.ask(kind, order,
-        answer -> running().ifPresent(loop -> loop.post(replica -> then.accept(answer)))));
+    context.environment().post(() -> {
+      Optional<HostContext.Running> asker = running(); // a later start must not get the answer
+      owner.ask(kind, order, answer -> asker.filter(any -> asker.equals(running()))
+          .ifPresent(loop -> loop.post(replica -> then.accept(answer))));
+    });
   }
 
   @Override
@@ -141,8 +179,8 @@ final class LocalReplica implements ReplicaPlan.Link {
   @Override
   public void ended(Optional<Throwable> failure) {
     context.environment().post(() -> {
-      stage = new Ended();
-      report = ReplicaReport.stopped(failure
+      enter(stage instanceof Restarting && failure.isEmpty() ? new Waiting() : new Ended());
+      report = isWaiting() ? ReplicaReport.WAITING : ReplicaReport.stopped(failure
           .map(cause -> Objects.requireNonNullElse(cause.getMessage(), cause.toString()))
           .orElse("the application has closed it"));
       owner.ended(this, failure);

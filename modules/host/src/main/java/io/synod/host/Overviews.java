@@ -7,14 +7,18 @@ import io.synod.api.model.NodeId;
 import io.synod.host.directory.Copy;
 import io.synod.host.directory.Entries;
 import io.synod.host.directory.GroupEntry;
+import io.synod.host.directory.Layout;
+import io.synod.host.directory.ResolvedVariant;
 import io.synod.host.directory.Wire;
 import io.synod.host.replica.ReplicaReport;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -23,9 +27,12 @@ import java.util.function.Consumer;
 final class Overviews {
   private final Entries entries;
   private final Map<NodeId, Map<Long, ReplicaReport>> reports = new TreeMap<>();
+  private final GroupJudge judge;
+  private final Map<ResolvedVariant, Map<String, String>> keys = new LinkedHashMap<>();
   private int awaited;
 
-  Overviews(Entries entries) {
+  Overviews(Entries entries, GroupJudge judge) {
+    this.judge = judge;
     this.entries = entries;
   }
 
@@ -55,21 +62,34 @@ final class Overviews {
     List<String> problems = new ArrayList<>();
     Optional<NodeId> leader = Optional.empty();
     boolean resting = true;
-    int working = 0;
     for (Copy copy : copies) {
       ReplicaReport report = report(copy);
-      if (report.problem().isEmpty()) {
-        working++;
-      } else {
+      if (!report.problem().isEmpty()) {
         problems.add("the copy at " + copy.host() + ": " + report.problem());
       }
       resting &= report.resting();
       leader = report.state() == ReplicaReport.State.LEADING ? Optional.of(copy.host()) : leader;
     }
-    GroupStatus.Health health = problems.isEmpty() ? GroupStatus.Health.HEALTHY
-        : group.shape().mayWorkWith(working, group.layout().copies().size())
+    GroupStatus.Health health = copies.stream().allMatch(this::works) ? GroupStatus.Health.HEALTHY
+        : judge.mayWork(group, this::works)
             ? GroupStatus.Health.DEGRADED : GroupStatus.Health.UNAVAILABLE;
-    return new GroupStatus(group.info(), health, leader, resting, problems);
+    return new GroupStatus(group.info(), health, leader, resting, problems,
+        group.shape().resolved().map(its -> keys.computeIfAbsent(its, ResolvedVariant::keys))
+            .orElseGet(TreeMap::new),
+        hasUnknownVoters(group) ? OptionalInt.empty() : judge.tolerates(group, this::works));
+  }
+
+  /** The directory knows neither how far a change is, nor who is suspended without a master. */
+  private boolean hasUnknownVoters(GroupEntry group) {
+    Layout layout = group.layout();
+    return layout.moving() || !group.isMaster() && group.shape().resolved().isEmpty()
+        || layout.degraded() && layout.copies().stream().allMatch(this::works)
+        || group.usesMaster() && entries.group(GroupEntry.MASTER.name())
+            .filter(master -> judge.mayWork(master, this::works)).isEmpty();
+  }
+
+  private boolean works(Copy copy) {
+    return report(copy).works();
   }
 
   private ReplicaReport report(Copy copy) {

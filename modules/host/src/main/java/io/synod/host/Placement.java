@@ -22,6 +22,7 @@ final class Placement {
   private final HostPeers peers;
   private final Entries entries;
   private final Calls calls;
+  private final Placer.Health health;
   private final long lostNanos;
   /** What the last round was computed from; nothing is computed while that stays the same. */
   private Optional<Map.Entry<Long, Placer.Absences>> basis = Optional.empty();
@@ -29,7 +30,9 @@ final class Placement {
   private long awaitedVersion;
   private long nextRound;
 
-  Placement(HostContext context, HostPeers peers, Entries entries, Calls calls) {
+  Placement(
+      HostContext context, HostPeers peers, Entries entries, Calls calls, Placer.Health health) {
+    this.health = health;
     this.clock = context.clock();
     this.nextRound = clock.nanos();
     this.peers = peers;
@@ -53,7 +56,7 @@ final class Placement {
       return;
     }
     basis = Optional.of(now);
-    List<Order.Place> orders = Placer.next(entries, now.getValue());
+    List<Order.Place> orders = Placer.next(entries, now.getValue(), health);
     nextRound = clock.nanos() + (orders.isEmpty() ? PAUSE_PER_GROUP_NANOS * entries.size() : 0);
     for (Order order : orders) {
       unanswered++;

@@ -1,14 +1,11 @@
 package io.synod.host;
 
-import io.synod.api.membership.Seat;
-import io.synod.api.model.Configuration;
 import io.synod.api.model.Incarnation;
-import io.synod.api.model.Member;
 import io.synod.api.replication.StateMachine;
 import io.synod.host.directory.Copy;
 import io.synod.host.directory.GroupEntry;
+import io.synod.host.directory.Shape;
 import io.synod.host.replica.HostLink;
-import java.util.Iterator;
 import java.util.Optional;
 
 /**
@@ -43,19 +40,8 @@ public record ReplicaPlan(GroupEntry group, Copy copy, Incarnation incarnation, 
     return new ReplicaPlan(group, copy, incarnation, false, master, link);
   }
 
-  /**
-   * Era 0 of the group.
-   *
-   * @param template that of its variant, with a process for each founder, in the same order
-   */
-  public Configuration initial(Configuration template) {
-    Iterator<Copy> founders = group.founders().iterator();
-    return template.members(template.members().stream().map(member -> {
-      if (!member.isProcess()) {
-        return member;
-      }
-      Seat seat = founders.next().seat(member.role());
-      return new Member(seat.id(), member.incarnation(), seat.acceptor(), seat.role());
-    }).toList());
+  /** The shape with whose keys it starts. */
+  public Shape shape() {
+    return group.shapeOf(copy);
   }
 }

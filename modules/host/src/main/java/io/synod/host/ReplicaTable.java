@@ -4,7 +4,9 @@ import io.synod.api.model.Incarnation;
 import io.synod.api.replication.StateMachine;
 import io.synod.host.directory.Copy;
 import io.synod.host.directory.GroupEntry;
+import io.synod.host.directory.Wire;
 import io.synod.host.replica.HostedReplica;
+import io.synod.host.replica.ReplicaReport;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,6 +31,8 @@ final class ReplicaTable {
   private static final int TOLD_PER_SECOND = 1_000;
   /** Each one that wakes adds work for seconds, which a busy host would never catch up with. */
   private static final int TOLD_WHILE_BUSY = 25;
+  /** So many groups tell the master their variant in one tick. Each then wakes. */
+  private static final int RESOLVED_AT_ONCE = 16;
 
   private final HostContext context;
   private final HostRecords records;
@@ -41,6 +45,7 @@ final class ReplicaTable {
   private final Map<LocalReplica, Long> startedAt = new LinkedHashMap<>();
   private final Window starting = new Window();
   private final Set<LocalReplica> untold = new LinkedHashSet<>();
+  private final Set<LocalReplica> unresolved = new LinkedHashSet<>();
 
   ReplicaTable(HostContext context, HostRecords records, LocalReplica.Owner owner,
       Predicate<GroupEntry> mayStart, Supplier<StateMachine> masters) {
@@ -77,6 +82,11 @@ final class ReplicaTable {
           copy.number(), number -> new LocalReplica(context, owner, group, copy));
       replica.assign(group);
       now.add(replica);
+      if (group.isMaster() || group.shape().resolved().isPresent()) {
+        unresolved.remove(replica);
+      } else {
+        unresolved.add(replica);
+      }
       if (replica.isWaiting()) {
         waiting.add(replica);
       }
@@ -89,6 +99,7 @@ final class ReplicaTable {
 
   private void retire(LocalReplica replica) {
     byNumber.remove(replica.copy().number());
+    unresolved.remove(replica);
     waiting.remove(replica);
     if (replica.retire()) {
       erase(replica.copy().number());
@@ -99,6 +110,9 @@ final class ReplicaTable {
     startedAt.remove(replica);
     if (!byNumber.containsKey(replica.copy().number())) {
       erase(replica.copy().number());
+    } else if (replica.isWaiting()) {
+      waiting.add(replica);
+      need(replica);
     }
   }
 
@@ -165,6 +179,18 @@ final class ReplicaTable {
         replica.running().ifPresent(loop -> loop.post(HostedReplica::onLiveness));
       }
     }
+  }
+
+  /** Once all hosts can read it, groups that have only the name of a variant store all of it. */
+  void resolveVariants() {
+    if (unresolved.isEmpty() || !records.entries().hostsBefore(Wire.VARIANTS).isEmpty()) {
+      return;
+    }
+    unresolved.stream()
+        .filter(replica -> replica.lastReport().state() == ReplicaReport.State.LEADING)
+        .limit(context.environment().isBusy() ? 1 : RESOLVED_AT_ONCE)
+        .flatMap(replica -> replica.running().stream())
+        .forEach(loop -> loop.post(HostedReplica::resolveVariant));
   }
 
   void tick(long intervalNanos) {

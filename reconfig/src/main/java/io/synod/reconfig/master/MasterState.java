@@ -53,7 +53,7 @@ public record MasterState(Ballot highest, KnownConfigurations eras) {
    * Whether the log is the authority of the last era, so that the master makes no era. Ballots are
    * registered all the same.
    */
-  boolean isClosed() {
+  public boolean isClosed() {
     Configuration last = eras.configurations().get(eras.latestDecided());
     return last == null || last.authority().equals(Optional.of(Authority.LOG));
   }

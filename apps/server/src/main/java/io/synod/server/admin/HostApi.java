@@ -1,28 +1,21 @@
 package io.synod.server.admin;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.synod.api.host.CopyMove;
 import io.synod.api.host.GroupId;
 import io.synod.api.host.GroupInfo;
 import io.synod.api.host.GroupSpec;
-import io.synod.api.host.HostChange;
-import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
 import io.synod.runtime.host.ServerHost;
 import io.synod.server.http.AdminRequest;
 import io.synod.server.http.AdminResponse;
 import io.synod.server.http.HttpRoutes;
 import java.io.InputStream;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** What the admin port of a host answers. May be used on any thread. */
 final class HostApi {
@@ -76,7 +69,7 @@ final class HostApi {
       case GRID -> with.apply(request -> show(new GroupSearch(request)::grid));
       case GROUP -> with.apply(this::group);
       case CHANGE -> with.apply(this::change);
-      case PLAN -> with.apply(this::plan);
+      case PLAN -> with.apply(new HostPlans(host, recent)::plan);
       case RESTORE -> routes.upload(route.path(), this::restore);
       case BACKUP ->
           routes.stream(route.path(), request -> replica(request).thenCompose(Node::backup));
@@ -124,6 +117,7 @@ final class HostApi {
     return recent.get().thenCombine(local, (view, replica) ->
         view.all().filter(group -> group.info().id().name().equals(name)).findFirst().map(group -> {
           Map<String, Object> fields = HostView.group(group);
+          fields.put("keys", new TreeMap<>(group.keys()));
           fields.put("replica", replica);
           return AdminResponse.ok(fields);
         }).orElseGet(() -> AdminResponse.error(HttpResponseStatus.NOT_FOUND, unknown(name))));
@@ -152,50 +146,7 @@ final class HostApi {
     });
   }
 
-  private static boolean isRefusal(Throwable failure) {
+  static boolean isRefusal(Throwable failure) {
     return AdminResponse.cause(failure) instanceof IllegalArgumentException;
-  }
-
-  private CompletionStage<AdminResponse> plan(AdminRequest request) {
-    List<HostChange> changes = HostChangeRequest.parse(request.body());
-    if (changes.size() > 1) {
-      throw new IllegalArgumentException("a plan is for one group");
-    }
-    return host.plan(changes.get(0)).thenCompose(moves -> planned(changes.get(0), moves))
-        .exceptionally(failure -> {
-          if (!isRefusal(failure)) {
-            throw new CompletionException(AdminResponse.cause(failure));
-          }
-          return plan(List.of(), List.of(), List.of(AdminResponse.reason(failure)));
-        });
-  }
-
-  /** A drain also names the groups whose copy cannot leave. */
-  private CompletionStage<AdminResponse> planned(HostChange change, List<CopyMove> moves) {
-    if (!(change instanceof HostChange.Drain drain)) {
-      return CompletableFuture.completedFuture(plan(moves, List.of(), List.of()));
-    }
-    Set<String> moved = moves.stream().filter(move -> move.from().equals(Optional.of(drain.host())))
-        .map(CopyMove::group).collect(Collectors.toSet());
-    recent.forget();
-    return recent.get().thenApply(view -> plan(moves, view.all()
-        .filter(group -> group.info().hosts().contains(drain.host()))
-        .map(group -> group.info().id().name()).filter(name -> !moved.contains(name)).toList(),
-        List.of()));
-  }
-
-  private static AdminResponse plan(
-      List<CopyMove> moves, List<String> staying, List<String> refusals) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("moves", moves.stream().map(move -> {
-      Map<String, Object> step = new LinkedHashMap<>();
-      step.put("group", move.group());
-      step.put("from", move.from().map(NodeId::name).orElse(null));
-      step.put("to", move.to().map(NodeId::name).orElse(null));
-      return step;
-    }).toList());
-    fields.put("staying", staying);
-    fields.put("refusals", refusals);
-    return AdminResponse.ok(fields);
   }
 }

@@ -10,6 +10,8 @@ import io.synod.node.variant.VariantText;
 import io.synod.server.http.JsonBody;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** Reads the body of {@code POST /change} and {@code POST /plan}, as docs/http.md describes it. */
 public final class HostChangeRequest {
@@ -36,6 +38,7 @@ public final class HostChangeRequest {
     });
     return switch (kind) {
       case "create" -> creations(fields);
+      case "change" -> List.of(configuration(fields));
       case "delete" -> List.of(new HostChange.Delete(
           GroupId.checkedName(text(fields, "group")), flag(fields, "force")));
       case "move" -> List.of(new HostChange.Move(GroupId.checkedName(text(fields, "group")),
@@ -49,29 +52,49 @@ public final class HostChangeRequest {
   private static List<String> fieldsOf(String kind) {
     return switch (kind) {
       case "create" -> List.of("groups", "variant", "copies", "hosts", "passives");
+      case "change" -> List.of("groups", "variant", "quorum", "copies", "passives");
       case "delete" -> List.of("group", "force");
       case "move" -> List.of("group", "from", "to");
       case "drain", "resume", "remove" -> List.of("host");
       default -> throw new IllegalArgumentException(
-          "unknown kind '" + kind + "'; known: create, delete, move, drain, resume, remove");
+          "unknown kind '" + kind + "'; known: create, change, delete, move, drain, resume,"
+              + " remove");
     };
   }
 
   private static List<HostChange> creations(ObjectNode fields) {
-    List<String> names = texts(fields, "groups");
+    List<String> names = groups(fields);
     List<NodeId> hosts = texts(fields, "hosts").stream().map(NodeId::of).toList();
     List<String> passives = texts(fields, "passives");
-    JsonNode copies = fields.path("copies");
-    if (names.isEmpty() || names.size() > MAX_GROUPS) {
-      throw new IllegalArgumentException("expected 1 to " + MAX_GROUPS + " names in 'groups'");
-    } else if (names.size() > 1 && !passives.isEmpty()) {
+    if (names.size() > 1 && !passives.isEmpty()) {
       throw new IllegalArgumentException("groups cannot share passive acceptors");
-    } else if (!copies.isMissingNode() && !copies.isInt()) {
-      throw new IllegalArgumentException("expected a whole number as 'copies'");
     }
     return names.stream().<HostChange>map(name -> new HostChange.Create(new GroupSpec(name,
         fields.has("variant") ? variant(text(fields, "variant")) : GroupSpec.named(name).variant(),
-        copies.asInt(hosts.size()), hosts, passives))).toList();
+        copies(fields, hosts.size()), hosts, passives))).toList();
+  }
+
+  private static HostChange configuration(ObjectNode fields) {
+    Function<String, Optional<String>> given = name -> Optional.of(name).filter(fields::has);
+    return new HostChange.Configure(groups(fields),
+        given.apply("variant").map(name -> variant(text(fields, name))),
+        given.apply("quorum").map(name -> text(fields, name)), copies(fields, 0),
+        given.apply("passives").map(name -> texts(fields, name)));
+  }
+
+  private static List<String> groups(ObjectNode fields) {
+    List<String> names = texts(fields, "groups");
+    if (names.isEmpty() || names.size() > MAX_GROUPS) {
+      throw new IllegalArgumentException("expected 1 to " + MAX_GROUPS + " names in 'groups'");
+    }
+    return names;
+  }
+
+  private static int copies(ObjectNode fields, int otherwise) {
+    if (fields.has("copies") && !fields.path("copies").isInt()) {
+      throw new IllegalArgumentException("expected a whole number as 'copies'");
+    }
+    return fields.path("copies").asInt(otherwise);
   }
 
   /** A request must not make a host read a file of the caller's choice. */

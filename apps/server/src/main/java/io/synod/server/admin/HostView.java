@@ -149,11 +149,13 @@ final class HostView {
     fields.put("generation", info.id().generation());
     fields.put("variant", info.variant());
     fields.put("health", label(group.health()));
+    fields.put("tolerates", group.tolerates().isEmpty() ? null : group.tolerates().getAsInt());
     fields.put("hosts", names(info.hosts()));
     fields.put("leaving", names(info.leaving()));
     fields.put("leader", group.leader().map(NodeId::name).orElse(null));
     fields.put("preferredLeader", info.preferredLeader().name());
     fields.put("moving", info.moving());
+    fields.put("restarting", info.restarting().map(NodeId::name).orElse(null));
     fields.put("resting", group.resting());
     fields.put("problems", group.problems());
     return fields;

@@ -24,6 +24,11 @@ abstract class ChangeCommand implements Callable<Integer> {
   /** The body of the request for its plan. */
   abstract ObjectNode change();
 
+  /** Asks for its plan. */
+  JsonNode plan(HostConnection host) {
+    return host.plan(change());
+  }
+
   /** Makes the change, and prints the outcome. */
   abstract void make(HostConnection host);
 
@@ -47,13 +52,13 @@ abstract class ChangeCommand implements Callable<Integer> {
       make(host);
       return ExitCodes.DONE;
     }
-    JsonNode plan = host.plan(change());
+    JsonNode plan = plan(host);
     host.print(plan, () -> print(plan, host.out()));
     return plan.path("refusals").isEmpty() ? ExitCodes.DONE : ExitCodes.FAILED;
   }
 
   /** One row for each pair of hosts, because there may be thousands of moves. */
-  private void print(JsonNode plan, PrintWriter out) {
+  void print(JsonNode plan, PrintWriter out) {
     Map<List<String>, List<String>> ways = new LinkedHashMap<>();
     plan.path("moves").forEach(move -> ways.computeIfAbsent(
         List.of(move.path("from").asText("(new)"), move.path("to").asText("(deleted)")),
@@ -80,7 +85,7 @@ abstract class ChangeCommand implements Callable<Integer> {
         + " that are down";
   }
 
-  private static String some(List<String> groups) {
+  static String some(List<String> groups) {
     return groups.size() <= NAMED_GROUPS ? String.join(", ", groups)
         : String.join(", ", groups.subList(0, NAMED_GROUPS)) + " and "
             + (groups.size() - NAMED_GROUPS) + " more";

@@ -18,10 +18,10 @@ import picocli.CommandLine.Spec;
 
 /** {@code synod groups}: shows and changes the groups of hosts. */
 @Command(name = "groups", sortOptions = false, mixinStandardHelpOptions = true,
-    description = {"Shows, creates, moves and deletes the groups of hosts, at any host.",
+    description = {"Shows, creates, changes, moves and deletes the groups of hosts, at any host.",
       "For one group, backup, snapshot, verify and limits take --group."},
     subcommands = {GroupChanges.Create.class, GroupChanges.Delete.class, GroupChanges.Move.class,
-      RestoreGroupCommand.class, PlanCommand.OfGroups.class},
+      ChangeGroupsCommand.class, RestoreGroupCommand.class, PlanCommand.OfGroups.class},
     footer = {"", "Example: synod groups --server 127.0.0.1:8371 list --state unavailable"})
 public final class GroupsCommand implements Callable<Integer>, HostConnection.Owner {
   @Spec
@@ -96,10 +96,20 @@ public final class GroupsCommand implements Callable<Integer>, HostConnection.Ow
         print(List.of(group));
         HostConnection.texts(group.path("problems")).stream().skip(1).forEach(host.out()::println);
         host.out().println();
+        printVariant(group);
         printReplica(group.path("replica"));
       });
     });
     return ExitCodes.DONE;
+  }
+
+  private void printVariant(JsonNode group) {
+    Table table = new Table("group", "value");
+    table.row("tolerates", group.path("tolerates").asText("unknown"));
+    group.path("keys").properties()
+        .forEach(key -> table.row(key.getKey(), key.getValue().asText()));
+    table.print(host.out());
+    host.out().println();
   }
 
   private void printReplica(JsonNode replica) {

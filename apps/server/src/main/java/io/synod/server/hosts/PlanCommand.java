@@ -28,7 +28,8 @@ abstract class PlanCommand implements Callable<Integer> {
   @Command(name = "plan", sortOptions = false, mixinStandardHelpOptions = true,
       description = {SUMMARY, CODES}, modelTransformer = Summaries.class,
       subcommands = {
-        GroupChanges.Create.class, GroupChanges.Delete.class, GroupChanges.Move.class},
+        GroupChanges.Create.class, GroupChanges.Delete.class, GroupChanges.Move.class,
+        ChangeGroupsCommand.class},
       footer = {"", "Example: synod groups plan --server 127.0.0.1:8371 move orders h1 h4"})
   static final class OfGroups extends PlanCommand {}
 

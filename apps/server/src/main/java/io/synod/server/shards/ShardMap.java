@@ -22,7 +22,7 @@ public final class ShardMap {
   /**
    * A host that is up and has a copy of a shard.
    *
-   * @param leaving whether the copy is about to be removed
+   * @param leaving whether the copy is about to be removed or restarted
    */
   public record Server(NodeId host, PeerAddress redis, boolean leaving) {}
 
@@ -35,7 +35,9 @@ public final class ShardMap {
     Map<NodeId, PeerAddress> live = livePorts();
     return host.group(Shards.name(shard)).map(group -> bestFirst(group).stream()
         .filter(live::containsKey)
-        .map(name -> new Server(name, live.get(name), !group.hosts().contains(name))).toList());
+        .map(name -> new Server(name, live.get(name),
+            !group.hosts().contains(name) || group.restarting().equals(Optional.of(name))))
+        .toList());
   }
 
   /**
@@ -44,12 +46,14 @@ public final class ShardMap {
    */
   static List<NodeId> bestFirst(GroupInfo group) {
     List<NodeId> wanted = group.hosts();
-    int staying = !group.moving() ? wanted.size()
-        : group.leaving().isEmpty() ? 1 : Math.max(0, wanted.size() - group.leaving().size());
+    int staying = !group.moving() || group.restarting().isPresent() ? wanted.size()
+        : group.leaving().isEmpty() || group.leaving().size() > wanted.size() ? 1
+        : wanted.size() - group.leaving().size();
     List<NodeId> order = new ArrayList<>(wanted.subList(0, staying));
     if (order.remove(group.preferredLeader())) {
       order.add(0, group.preferredLeader());
     }
+    group.restarting().ifPresent(order::remove);
     order.addAll(group.leaving());
     order.addAll(wanted);
     return order.stream().distinct().toList();

@@ -82,6 +82,10 @@ class HostCommandsTest {
     eventually(() -> assertThat(json("groups list").path("total").asInt()).isEqualTo(1));
     assertThat(json("groups plan create g --count 2").path("moves")).hasSize(3);
     assertThat(run(0, "groups create g --count 2")).contains("g-0 to g-1");
+    assertThat(run(0, "groups plan change g-* --quorum all")).contains("tolerates no failure");
+    assertThat(run(1, "groups change g-* --copies 4")).contains("Add a host");
+    assertThat(run(0, "groups change g-* --quorum flexible:read=2")).contains("g-0, g-1");
+    assertThat(json("groups show g-1").at("/replica/quorum").asText()).isEqualTo("flexible:read=2");
     run(0, "groups create pair --variant vertical-paxos --hosts h0,h1");
     assertThat(json("groups show pair").at("/replica/members")).hasSize(2);
 

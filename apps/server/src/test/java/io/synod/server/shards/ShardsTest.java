@@ -6,6 +6,7 @@ import io.synod.api.host.GroupId;
 import io.synod.api.host.GroupInfo;
 import io.synod.api.model.NodeId;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ShardsTest {
@@ -37,5 +38,12 @@ class ShardsTest {
 
   private static List<NodeId> names(String letters) {
     return letters.chars().mapToObj(Character::toString).map(NodeId::of).toList();
+  }
+
+  @Test
+  void aHostWhoseReplicaRestartsComesLast() {
+    List<NodeId> hosts = List.of(NodeId.of("a"), NodeId.of("b"));
+    assertThat(ShardMap.bestFirst(new GroupInfo(new GroupId("shard-0", 1), "multi-paxos", hosts,
+        List.of(), hosts.get(0), true, Optional.of(hosts.get(0))))).endsWith(hosts.get(0));
   }
 }

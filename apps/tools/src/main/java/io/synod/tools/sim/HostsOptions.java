@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
 final class HostsOptions {
   /** These describe a cluster of nodes. */
   private static final List<String> ONLY_FOR_NODES = List.of("--nodes", "--election", "--config",
-      "-D", "--reconfigure", "--change-variant");
+      "-D", "--reconfigure");
 
   private static final List<Integer> SIZES = List.of(3, 10, 30, 100);
   private static final int GROUPS_PER_HOST = 2;
@@ -82,6 +82,7 @@ final class HostsOptions {
     Simulation run = simulation(
         variants, hosts, Objects.requireNonNullElse(groups, HostOptions.USUAL_GROUPS), alteration);
     run = isGiven("--state-on-disk") ? run.stateOnDisk(true) : run;
+    run = isGiven("--change-variant") ? run.changeVariant(true) : run;
     run = isGiven("--operator") ? run.operator(true) : run;
     return run.scenario(given.over(run.scenario()));
   }

@@ -112,7 +112,8 @@ public final class SimCommand implements Tool {
   private boolean reconfigure;
 
   @Option(names = "--change-variant",
-      description = "as --reconfigure, and also changes to and from vertical-paxos")
+      description = "as --reconfigure, and also changes to and from vertical-paxos;"
+          + " with --hosts, groups change their variants, quorums and copies")
   private boolean changeVariant;
 
   @Option(names = "--state-on-disk",

@@ -6,7 +6,6 @@ import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Plugins;
-import io.synod.api.plugin.Quorums;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import io.synod.api.plugin.Slot;
@@ -15,7 +14,6 @@ import io.synod.election.omega.OmegaPlugin;
 import io.synod.host.directory.Copy;
 import io.synod.host.directory.Shape;
 import io.synod.reconfig.master.MasterSettings;
-import io.synod.reconfig.rules.QuorumTraits;
 import io.synod.replication.limits.ReplicationSettings;
 import java.time.Duration;
 import java.util.List;
@@ -24,8 +22,12 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** How hosts run the variant with that name and these plugins: the copies and their settings. */
-public record HostedVariant(String name, Map<Slot, Plugin> plugins) {
+/**
+ * How hosts run the variant with that name: its copies and their settings.
+ *
+ * @param auxiliaries whether its quorums are made for them
+ */
+public record HostedVariant(String name, Map<Slot, Plugin> plugins, boolean auxiliaries) {
   private static final int USUAL_COPIES = 3;
   /** Failures are the hosts' business; these only find a replica that hangs or is cut off. */
   private static final Duration HEARTBEAT = Duration.ofMillis(400);
@@ -34,18 +36,29 @@ public record HostedVariant(String name, Map<Slot, Plugin> plugins) {
 
   /** The copies of a group that names no number. */
   public int usualCopies(List<String> passives) {
-    return isMastered() || !passives.isEmpty() ? 2 : USUAL_COPIES;
+    return usualCopies(isMastered(), passives);
+  }
+
+  private static int usualCopies(boolean mastered, List<String> passives) {
+    return mastered || !passives.isEmpty() ? 2 : USUAL_COPIES;
+  }
+
+  /** For a group that changes to this variant. It loses no copy, and stays small if it was. */
+  public int copiesAfter(Shape before, List<String> passives) {
+    int now = before.roles().size();
+    return now < usualCopies(before.mastered(), before.passives()) ? now
+        : Math.max(now, usualCopies(passives));
   }
 
   public Shape shape(int copies, List<String> passives) {
     boolean proposers = passives.stream().anyMatch(seat -> Seat.parse(seat).role() == Role.PASSIVE);
-    int main = passives.isEmpty() && expectsAuxiliaries() ? copies / 2 + 1 : copies;
+    int main = passives.isEmpty() && auxiliaries ? copies / 2 + 1 : copies;
     List<Role> roles = IntStream.range(0, copies).mapToObj(
         i -> proposers ? Role.PROPOSER : i < main ? Role.ACCEPTOR : Role.AUXILIARY).toList();
     return new Shape(name, roles, passives, isMastered());
   }
 
-  /** Stand-ins for the first copies, from which each replica makes its era 0. */
+  /** Stand-ins for the copies of a shape. */
   public static List<Copy> placeholders(int copies) {
     return IntStream.rangeClosed(1, copies)
         .mapToObj(i -> new Copy(i, NodeId.of("copy"), Copy.ANY_STORE)).toList();
@@ -61,10 +74,10 @@ public record HostedVariant(String name, Map<Slot, Plugin> plugins) {
   }
 
   /** With longer periods than single nodes have, unless they are configured. */
-  public Settings paced(Settings configured) {
+  public static Settings paced(Plugins.Election election, Settings configured) {
     Settings settings = configured.has(BroadcastSettings.PROGRESS)
         ? configured : configured.with(BroadcastSettings.PROGRESS, HEARTBEAT);
-    boolean tuned = plugins.get(Slot.ELECTION) instanceof Plugins.Election e && e.needsLease()
+    boolean tuned = election.needsLease()
         || Stream.of(OmegaPlugin.HEARTBEAT, OmegaPlugin.TIMEOUT, OmegaPlugin.TIMEOUT_MAX)
             .anyMatch(configured::has);
     return tuned ? settings : settings.with(OmegaPlugin.HEARTBEAT, HEARTBEAT)
@@ -74,10 +87,5 @@ public record HostedVariant(String name, Map<Slot, Plugin> plugins) {
   private boolean isMastered() {
     return plugins.get(Slot.RECONFIG) instanceof Plugins.Reconfig reconfig
         && reconfig.authority().equals(Optional.of(Authority.MASTER));
-  }
-
-  private boolean expectsAuxiliaries() {
-    return plugins.get(Slot.QUORUM) instanceof Plugins.Quorum quorum
-        && QuorumTraits.expectsAuxiliaries(new Quorums(any -> quorum)::unchecked, quorum.name());
   }
 }

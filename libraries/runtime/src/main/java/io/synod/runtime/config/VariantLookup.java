@@ -61,6 +61,11 @@ public final class VariantLookup {
         inputs.environment());
   }
 
+  /** For a name that is given to a process with these inputs: beside its file, and then here. */
+  public static VariantLookup beside(Catalog catalog, ConfigurationInputs inputs) {
+    return of(catalog, inputs, false);
+  }
+
   /** Refuses an unknown name or a wrong file with an IllegalArgumentException. */
   public ComposedVariant compose(String written, Consumer<String> warnings) {
     String name = spelled(written);

@@ -2,6 +2,7 @@ package io.synod.runtime.host;
 
 import io.synod.api.host.GroupId;
 import io.synod.api.host.GroupSpec;
+import io.synod.api.host.HostChange;
 import io.synod.api.storage.StorageException;
 import io.synod.host.Administration;
 import io.synod.host.directory.GroupEntry;
@@ -19,7 +20,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.function.IntFunction;
 
 /**
  * Creates a group whose first replica reads a backup, and deletes it again if that fails. The
@@ -37,7 +37,7 @@ final class GroupRestore {
   }
 
   /** On a thread of its own, because the stream of the caller may be slow. */
-  CompletionStage<GroupId> start(Function<BackupHeader, GroupSpec> spec) {
+  CompletionStage<GroupId> start(Function<BackupHeader, Administration.NewGroup> spec) {
     return CompletableFuture.supplyAsync(() -> run(spec), task -> {
       Thread thread = new Thread(task, "synod-" + host.config().node() + "-restore");
       thread.setDaemon(true);
@@ -45,16 +45,34 @@ final class GroupRestore {
     });
   }
 
+  Administration.NewGroup as(GroupSpec spec) {
+    if (!spec.passives().isEmpty()) {
+      throw refusal("a restored group cannot have passive acceptors", null);
+    }
+    return as(spec, host.parts().shapes().ofNew(spec));
+  }
+
+  private Administration.NewGroup as(GroupSpec spec, Administration.Shapes shapes) {
+    return new Administration.NewGroup(
+        spec, shapes, host.parts().commons().random().nextLong(), true);
+  }
+
   /** See {@link ServerHost#restore(String, Optional, int, InputStream)}. */
-  GroupSpec asBefore(BackupHeader header, Optional<String> wanted, int copies) {
+  Administration.NewGroup asBefore(BackupHeader header, Optional<String> wanted, int copies) {
     Optional<Shape> before = host.known().last(name).map(GroupEntry::shape)
-        .filter(host.parts().configs()::canBeRestored);
+        .filter(host.parts().shapes()::canBeRestored);
     String variant = wanted.or(() -> before.map(Shape::variant)).orElseGet(() -> variantIn(header));
     int hosts = (int) host.known().hosts().stream()
         .filter(other -> other.live() && !other.draining()).count();
-    return GroupSpec.named(name).variant(variant).copies(copies > 0 ? copies
+    GroupSpec spec = GroupSpec.named(name).variant(variant).copies(copies > 0 ? copies
         : before.filter(shape -> shape.variant().equals(variant))
             .map(shape -> shape.roles().size()).filter(former -> former <= hosts).orElse(0));
+    if (wanted.isPresent() || before.flatMap(Shape::resolved).isEmpty()) {
+      return as(spec);
+    }
+    Shape same = host.parts().shapes().changed(before.get(),
+        HostChange.Configure.of(name).copies(spec.copies() > 0 ? spec.copies() : hosts));
+    return as(spec, (any, resolved) -> same);
   }
 
   /** A backup must not make a host read a file of its author's choice. */
@@ -65,22 +83,16 @@ final class GroupRestore {
     return header.variant().isEmpty() ? Variant.DEFAULT : header.variant();
   }
 
-  private GroupId run(Function<BackupHeader, GroupSpec> chosen) {
+  private GroupId run(Function<BackupHeader, Administration.NewGroup> chosen) {
     BackupReader reader;
     try {
       reader = BackupReader.open(stream);
     } catch (StorageException e) {
       throw refusal(e.getMessage(), e);
     }
-    GroupSpec spec = chosen.apply(reader.header());
-    if (!spec.passives().isEmpty()) {
-      throw refusal("a restored group cannot have passive acceptors", null);
-    }
+    Administration.NewGroup group = chosen.apply(reader.header());
     ReplicaParts parts = host.parts();
-    IntFunction<Shape> shapes = parts.configs().shapesOfNew(spec);
-    GroupBackup backup = open(shapes.apply(GroupSpec.MAX_COPIES), reader);
-    Administration.NewGroup group =
-        new Administration.NewGroup(spec, shapes, parts.commons().random().nextLong(), true);
+    GroupBackup backup = open(group.shapes().of(GroupSpec.MAX_COPIES, true), reader);
     parts.backups().put(group.token(), backup);
     CompletableFuture<GroupId> created = host
         .<GroupId>ask(request -> host.core().administration().create(group, request))
@@ -102,7 +114,8 @@ final class GroupRestore {
 
   private GroupBackup open(Shape shape, BackupReader reader) {
     try {
-      return new GroupBackup(host.parts().configs().template(shape.first(1)), reader);
+      return new GroupBackup(
+          shape.label(), host.parts().configs().template(shape.first(1)).config(), reader);
     } catch (InvalidConfigurationException e) {
       throw refusal("it would begin with one copy: " + e.getMessage(), e);
     } catch (StorageException e) {

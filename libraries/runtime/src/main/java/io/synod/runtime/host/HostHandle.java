@@ -3,6 +3,7 @@ package io.synod.runtime.host;
 import io.synod.api.host.CopyMove;
 import io.synod.api.host.GroupId;
 import io.synod.api.host.GroupInfo;
+import io.synod.api.host.GroupPlan;
 import io.synod.api.host.GroupSpec;
 import io.synod.api.host.HostChange;
 import io.synod.api.host.HostInfo;
@@ -22,6 +23,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /** Passes the calls of the embedding program to the loop of a host. */
 final class HostHandle implements ServerHost {
@@ -50,7 +52,8 @@ final class HostHandle implements ServerHost {
   public CompletionStage<GroupId> restore(GroupSpec group, InputStream backup) {
     Objects.requireNonNull(group, "group");
     Objects.requireNonNull(backup, "backup");
-    return forCaller(new GroupRestore(host, group.name(), backup).start(header -> group));
+    GroupRestore restore = new GroupRestore(host, group.name(), backup);
+    return forCaller(restore.start(header -> restore.as(group)));
   }
 
   @Override
@@ -80,16 +83,49 @@ final class HostHandle implements ServerHost {
   private CompletionStage<Administration.NewGroup> prepared(GroupSpec group) {
     Objects.requireNonNull(group, "group");
     ReplicaParts parts = host.parts();
-    return CompletableFuture.supplyAsync(() -> new Administration.NewGroup(group,
-        group(group.name()).isPresent()
-            ? parts.configs().shapes(group) : parts.configs().shapesOfNew(group),
-        parts.commons().random().nextLong(), false), parts.background());
+    return CompletableFuture.supplyAsync(() -> {
+      Supplier<Administration.Shapes> shapes =
+          GroupShapes.outcome(() -> parts.shapes().ofNew(group));
+      // A group that exists needs no file any more. Only the master can say that it does not.
+      return new Administration.NewGroup(group,
+          (hosts, resolved) -> shapes.get().of(hosts, resolved),
+          parts.commons().random().nextLong(), false);
+    }, parts.background());
+  }
+
+  private CompletionStage<List<Administration.NewShape>> prepared(HostChange.Configure change) {
+    return host.<List<GroupEntry>>ask(
+            request -> host.core().administration().changeable(change.groups(), request))
+        .thenApplyAsync(
+            groups -> host.parts().shapes().changed(groups, change), host.parts().background());
+  }
+
+  private CompletionStage<List<GroupPlan>> plan(List<Administration.NewShape> shapes) {
+    return host.ask(request -> host.core().administration().plan(shapes, request));
+  }
+
+  @Override
+  public CompletionStage<List<GroupPlan>> planGroups(HostChange.Configure change) {
+    return forCaller(prepared(Objects.requireNonNull(change, "change")).thenCompose(this::plan));
+  }
+
+  private CompletionStage<Void> reshape(List<Administration.NewShape> shapes) {
+    CompletableFuture<Void> all = CompletableFuture.allOf(shapes.stream().map(shape -> host
+            .<Void>ask(request -> host.core().administration().reshape(shape, request))
+            .toCompletableFuture()).toArray(CompletableFuture<?>[]::new));
+    return shapes.size() == 1 ? all : all.exceptionally(failure -> {
+      throw new IllegalStateException("only some of the groups may be changed, so repeat the"
+          + " change: " + failure.getCause().getMessage(), failure.getCause());
+    });
   }
 
   @Override
   public CompletionStage<Void> change(HostChange change) {
     if (Objects.requireNonNull(change, "change") instanceof HostChange.Create create) {
       return create(create.group()).thenAccept(id -> {});
+    } else if (change instanceof HostChange.Configure configure) {
+      return forCaller(prepared(configure)
+          .thenCompose(shapes -> plan(shapes).thenCompose(passed -> reshape(shapes))));
     }
     return forCaller(host.ask(request -> host.core().administration().change(change, request)));
   }
@@ -99,6 +135,9 @@ final class HostHandle implements ServerHost {
     if (Objects.requireNonNull(change, "change") instanceof HostChange.Create create) {
       return forCaller(prepared(create.group()).thenCompose(
           ready -> host.ask(request -> host.core().administration().plan(ready, request))));
+    } else if (change instanceof HostChange.Configure configure) {
+      return planGroups(configure)
+          .thenApply(plans -> plans.stream().flatMap(plan -> plan.moves().stream()).toList());
     }
     return forCaller(host.ask(request -> host.core().administration().plan(change, request)));
   }

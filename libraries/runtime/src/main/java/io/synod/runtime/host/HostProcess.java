@@ -23,8 +23,10 @@ import io.synod.host.HostSettings;
 import io.synod.host.HostStoppedException;
 import io.synod.host.ReplicaPlan;
 import io.synod.host.Request;
+import io.synod.host.ShapeRules;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.HostEntry;
+import io.synod.host.directory.Shape;
 import io.synod.host.replica.Liveness;
 import io.synod.runtime.config.HeapShare;
 import io.synod.runtime.config.InvalidConfigurationException;
@@ -54,6 +56,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Puts a {@link HostCore} into this process, and ends it. */
 public final class HostProcess implements HostContext.Environment, EventLoop.Turn, MessageHandler {
@@ -97,7 +100,10 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
           config.get(HostSettings.MAX_COPIES), Runtime.getRuntime().maxMemory() / HEAP_PER_COPY);
       this.core = new HostCore(new HostContext(
           new HostEntry.Profile(config.node(), incarnation.number(), address,
-              config.get(HostSettings.ZONE), capacity, inputs.labels()),
+              config.get(HostSettings.ZONE), capacity, inputs.labels())
+              .having(Stream.of(Slot.values())
+                  .flatMap(slot -> inputs.assembly().catalog().options(slot).values().stream())
+                  .toList()),
           config.members(), store.own(), clock, timers, new SecureRandom(), log, config.settings(),
           this));
       this.parts = new ReplicaParts(config, inputs, store);
@@ -260,6 +266,14 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   @Override
   public void changed(GroupEntry group) {
     known.changed(group);
+    if (!group.isDeleted()) {
+      rules(group.shape()); // so that they are loaded when a status needs them
+    }
+  }
+
+  @Override
+  public Optional<ShapeRules> rules(Shape shape) {
+    return parts.configs().rules(shape, parts.background());
   }
 
   @Override

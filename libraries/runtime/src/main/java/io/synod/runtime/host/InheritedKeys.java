@@ -7,6 +7,7 @@ import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import io.synod.api.plugin.Slot;
 import io.synod.host.ReplicaPlan;
+import io.synod.host.directory.ResolvedVariant;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.limits.SkippedCommand;
 import io.synod.runtime.config.Catalog;
@@ -19,6 +20,8 @@ import io.synod.runtime.node.HostedNode;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -58,7 +61,28 @@ final class InheritedKeys {
             + " groups of a host do not inherit it. Remove the key").toList();
   }
 
-  /** Refuses a group that would bear the name of a variant without tolerating what that does. */
+  /** The keys in which no variant overrules the host. One without a disk keeps its storage. */
+  Set<String> ofTheProcess(Catalog catalog) {
+    return given().filter(value -> KeyScopes.of(value.setting(), catalog) == KeyScope.PROCESS)
+        .map(value -> value.setting().key()).filter(key -> !key.equals(Slot.STORAGE.key()))
+        .collect(Collectors.toSet());
+  }
+
+  /** One sentence for each key that this variant overrules. {@code named} is of the host's keys. */
+  List<String> ignoredBy(ResolvedVariant variant, Map<Slot, Plugin> named) {
+    Map<String, String> own = new TreeMap<>();
+    given().filter(value -> KeyScopes.of(value.setting(), named.values()) == KeyScope.EACH_LOG)
+        .forEach(value -> own.put(value.setting().key(), value.text()));
+    named.forEach((slot, plugin) -> own.replace(slot.key(), plugin.name()));
+    return variant.keys().entrySet().stream()
+        .filter(key -> !own.getOrDefault(key.getKey(), key.getValue()).equals(key.getValue()))
+        .map(key -> key.getKey() + " = " + own.get(key.getKey()) + " has no effect on groups of "
+            + variant.label() + ", for which the master stores " + key.getValue()
+            + ". Remove the key, or change the groups with 'synod groups change --variant'")
+        .toList();
+  }
+
+  /** For a variant that is only a name, and so is resolved beneath the keys of the host. */
   void requireUnchanged(Variant variant) {
     Map<String, String> usual = host.variant().defaults();
     for (Slot slot : List.of(Slot.QUORUM, Slot.RECONFIG)) {
@@ -67,8 +91,8 @@ final class InheritedKeys {
       if (!own.equals(usual.get(slot.key())) && !Quorums.name(own).equals(chosen)
           && given().anyMatch(value -> value.setting().key().equals(slot.key()))) {
         throw new IllegalArgumentException(variant.name() + " needs " + slot.key() + " = " + own
-            + ", but this host sets it to " + chosen + " for all groups. Remove the key from the"
-            + " files of all hosts and restart them, or choose another variant");
+            + ", but this host sets it to " + chosen + ", which counts for all groups while some"
+            + " hosts run an earlier release. Upgrade them first, or remove the key everywhere");
       }
     }
   }

@@ -46,6 +46,7 @@ final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
   private final HostInputs inputs;
   private final HostStore store;
   private final GroupConfigs configs;
+  private final GroupShapes shapes;
   private final long queueBytes;
   private final LoopPool pool;
   private final CallbackExecutor callbacks;
@@ -60,6 +61,7 @@ final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
     this.inputs = inputs;
     this.store = store;
     this.configs = new GroupConfigs(inputs.assembly());
+    this.shapes = new GroupShapes(inputs.assembly(), configs);
     this.queueBytes = HeapShare.limited(config).get(RuntimeSettings.QUEUE_BYTES);
     this.certificate = new CertificateWatch(config);
     this.warnings = new WarningBudget(config.node());
@@ -81,6 +83,10 @@ final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
 
   GroupConfigs configs() {
     return configs;
+  }
+
+  GroupShapes shapes() {
+    return shapes;
   }
 
   /** The backups that wait for the first replica of their group, by the token of the group. */

@@ -17,10 +17,7 @@ import java.util.function.Supplier;
 
 /** A backup on its way from a caller to the first replica of a new group in a host. */
 public final class GroupBackup {
-  /** For {@link BackupHeader#variant}. No file can set it: a host gives it to each replica. */
-  public static final Setting<String> VARIANT =
-      Setting.text("synod.group.variant", "", "the variant that backups name");
-  /** The same for {@link BackupHeader#part}. */
+  /** For {@link BackupHeader#part}. No file can set it: a host gives it to each replica. */
   static final Setting<String> PART =
       Setting.text("synod.group.part", "", "the part of the data that backups name");
 
@@ -36,9 +33,10 @@ public final class GroupBackup {
   }
 
   /** {@code config} is that of a replica of the group. */
-  public GroupBackup(NodeConfig config, BackupReader backup) throws StorageException {
+  public GroupBackup(String variant, NodeConfig config, BackupReader backup)
+      throws StorageException {
     if (!BackupRestorer.keepsLog(config)) {
-      throw new StorageException("a replica of " + config.variant().name() + " in this host keeps"
+      throw new StorageException("a replica of " + variant + " in this host keeps"
           + " no log on disk, so it would not start from a restored one");
     }
     this.reader = backup;

@@ -4,6 +4,7 @@ import io.synod.api.effect.Clock;
 import io.synod.api.effect.EventLog;
 import io.synod.api.effect.Timers;
 import io.synod.api.host.GroupId;
+import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
 import io.synod.api.reconfig.CompareAndSetRegister;
@@ -15,6 +16,7 @@ import io.synod.api.transport.Transport;
 import io.synod.callbacks.CallbackExecutor;
 import io.synod.host.HostContext;
 import io.synod.host.ReplicaPlan;
+import io.synod.host.directory.ResolvedVariant;
 import io.synod.host.replica.HostedReplica;
 import io.synod.replication.apply.ApplyFailedException;
 import io.synod.replication.limits.SkippedCommand;
@@ -40,6 +42,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * A node that is a replica in a host. It has the same parts as a single node, but the threads, the
@@ -67,8 +70,13 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     }
   }
 
-  /** The configuration of a replica, and the factory that all replicas of its variant share. */
-  public record Composition(NodeConfig config, ReplicaFactory factory) {}
+  /**
+   * The configuration of a replica, and the factory that all replicas of its variant share.
+   *
+   * @param running what it runs in an era with that configuration
+   */
+  public record Composition(NodeConfig config, ReplicaFactory factory,
+      Function<Configuration, ResolvedVariant> running) {}
 
   /** What the host provides. The methods that may block are called on the replica's loop. */
   public interface Parts {
@@ -150,18 +158,17 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     if (plan.beginsWithBackup()) {
       restore(composition, network);
     }
-    CompareAndSetRegister master = plan.group().shape().mastered()
-        ? replica.register(plan.group().id()) : CompareAndSetRegister.NONE;
     Layers layers = new Layers(plan.beginsWithBackup() ? plan.used() : plan, composition, network,
-        replica.timers(), master);
+        replica.timers(), replica.register(plan.group().id()));
     StateMachine machine = parts.machine(plan);
     LogNode node = LogNode.open(GroupBackup.naming(machine, config), layers, machine,
         measurements, threads, parts.certificate(), parts.commons());
     shutdown = new Shutdown(toString(), threads, node.resources());
     NodeStarter.boot(config, node, replay -> {});
-    replica.started(node.core(), node.layers(), plan.group());
+    replica.started(node.core(), node.layers(), plan.group(), composition.running());
     turn = node.turn(replica);
-    started.complete(new Started(plan.group().id(), node.handle(shutdown), node.clients()));
+    Node handle = node.handle(shutdown, () -> GroupBackup.fits(config) ? replica.variant() : "");
+    started.complete(new Started(plan.group().id(), handle, node.clients()));
   }
 
   private void restore(Composition composition, Transport network) throws StorageException {

@@ -50,6 +50,7 @@ import io.synod.serving.space.Capacity;
 import io.synod.serving.space.ProcessSpace;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Puts a {@link NodeCore} into this process: gives it disk, network, clients and listeners. */
 final class LogNode implements NodeKind<Node> {
@@ -255,9 +256,14 @@ final class LogNode implements NodeKind<Node> {
 
   @Override
   public Node handle(Shutdown shutdown) {
+    return handle(shutdown, () -> "");
+  }
+
+  /** {@code variant} is for {@link BackupHeader#variant}. */
+  Node handle(Shutdown shutdown, Supplier<String> variant) {
     return new NodeHandle(new ProcessResources(config.data(), certificate::end), threads.loop(),
         core, new MachineAccess(requests, core.machine(), core.report()::outage, measurements),
-        shutdown, notifier, environment.snapshots().stored(),
+        shutdown, notifier, new NodeHandle.Backups(environment.snapshots().stored(), variant),
         new NodeMembership.MembershipServices(threads.timers(), threads.clock(),
             threads.completions(), config));
   }

@@ -38,6 +38,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** Passes the calls of the embedding program to the loop of a node. */
@@ -57,14 +58,19 @@ final class NodeHandle implements Node {
   private final NodeNotifier notifier;
   private final StoredSnapshots snapshots;
   private final Timers timers;
+  private final Supplier<String> variant;
+
+  /** What a backup is made of. {@code variant} is asked on the loop. */
+  record Backups(StoredSnapshots snapshots, Supplier<String> variant) {}
 
   NodeHandle(
       NodeResources resources, EventLoop loop, NodeCore core, MachineAccess machine,
-      Shutdown shutdown, NodeNotifier notifier, StoredSnapshots snapshots,
+      Shutdown shutdown, NodeNotifier notifier, Backups backups,
       NodeMembership.MembershipServices services) {
+    this.variant = backups.variant();
     this.resources = resources;
     this.config = services.config();
-    this.snapshots = snapshots;
+    this.snapshots = backups.snapshots();
     this.timers = services.timers();
     this.loop = loop;
     this.core = core;
@@ -205,7 +211,7 @@ final class NodeHandle implements Node {
     boolean begun = snapshot(query, written -> snapshots.open(
         (info, content) ->
             query.answer(BackupFormat.pack(new BackupHeader(config.cluster(), info.last(),
-                config.get(GroupBackup.VARIANT), config.get(GroupBackup.PART)), content)),
+                variant.get(), config.get(GroupBackup.PART)), content)),
         failure -> query.refuse(new IllegalStateException(
             "the snapshot cannot be read: " + failure.getMessage(), failure))));
     if (!begun) {

@@ -2,15 +2,20 @@ package io.synod.runtime.wiring;
 
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Slot;
+import io.synod.node.variant.ComposedVariant;
+import io.synod.node.variant.UnknownVariantException;
 import io.synod.runtime.config.Catalog;
 import io.synod.runtime.config.ConfigurationInputs;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.ReplacedPlugins;
+import io.synod.runtime.config.VariantLookup;
+import io.synod.runtime.config.text.SafeText;
 import io.synod.runtime.injection.SharedInjector;
 import io.synod.security.SafeLog;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -26,6 +31,7 @@ public final class HostAssembly {
   private final ConfigurationInputs inputs;
   private final SharedInjector injector;
   private final NodeAssembly host;
+  private final Catalog withOwn;
   private final Set<String> warned = new HashSet<>();
 
   /** Resolves and checks the configuration of the host. Opens nothing. */
@@ -35,6 +41,7 @@ public final class HostAssembly {
     this.inputs = inputs;
     this.injector = new SharedInjector(application.application(), application.received());
     this.host = Overrides.logged(Overrides.resolve(catalog, inputs, injector::of));
+    this.withOwn = new ReplacedPlugins(host.plugins().replacements()).addedTo(catalog);
     inject(host);
   }
 
@@ -44,8 +51,30 @@ public final class HostAssembly {
   }
 
   /** The installed plugins, and those of the application. */
-  public Catalog catalog() throws InvalidConfigurationException {
-    return new ReplacedPlugins(host.plugins().replacements()).addedTo(catalog);
+  public Catalog catalog() {
+    return withOwn;
+  }
+
+  /** Reads the variant as it is now. */
+  public ComposedVariant variant(String name) throws InvalidConfigurationException {
+    VariantLookup lookup = VariantLookup.beside(withOwn, inputs);
+    try {
+      return lookup.compose(name, warning -> {});
+    } catch (IllegalArgumentException e) {
+      throw new InvalidConfigurationException(SafeText.messages(List.of(e.getMessage()
+          + (e instanceof UnknownVariantException unknown ? lookup.hint(unknown.name()) : ""))));
+    }
+  }
+
+  /** The plugin of that name, or what the application puts in its place. */
+  public synchronized Plugin plugin(Slot slot, String name) throws InvalidConfigurationException {
+    Map<Slot, Plugin> named = named(Map.of(slot.key(), name));
+    if (!named.containsKey(slot)) {
+      throw new InvalidConfigurationException(
+          withOwn.validationError(slot, name).stream().toList());
+    }
+    return injector.of(Overrides.options(catalog, named)).replacements().stream()
+        .filter(plugin -> plugin.slot() == slot).findFirst().orElse(named.get(slot));
   }
 
   /** The configuration of the host with other values for some keys. */
@@ -65,7 +94,7 @@ public final class HostAssembly {
 
   /** The plugins that it would name, before the application replaces any, and despite errors. */
   public Map<Slot, Plugin> named(Map<String, String> others) throws InvalidConfigurationException {
-    Map<Slot, Plugin> named = ReplacedPlugins.configured(catalog(), with(others));
+    Map<Slot, Plugin> named = ReplacedPlugins.configured(withOwn, with(others));
     named.replaceAll((slot, plugin) -> catalog.options(slot).getOrDefault(plugin.name(), plugin));
     return named;
   }
@@ -97,7 +126,7 @@ public final class HostAssembly {
 
   private ConfigurationInputs with(Map<String, String> others) {
     Map<String, String> all = new LinkedHashMap<>(inputs.overrides());
-    all.putAll(others);
+    others.forEach((key, text) -> all.put(key, text.replace("${", "$${"))); // they are final
     return new ConfigurationInputs(inputs.file(), all, inputs.environment());
   }
 }

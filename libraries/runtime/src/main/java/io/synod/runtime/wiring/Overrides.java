@@ -59,7 +59,7 @@ public record Overrides(ApplicationBindings application, List<?> received) {
         new ReplacedPlugins(plugins.replacements()).resolve(catalog, inputs, configured), plugins);
   }
 
-  private static PluginOptions options(Catalog catalog, Map<Slot, Plugin> configured) {
+  static PluginOptions options(Catalog catalog, Map<Slot, Plugin> configured) {
     List<Plugin> installed = Arrays.stream(Slot.values())
         .flatMap(slot -> catalog.options(slot).values().stream()).toList();
     return new PluginOptions(configured, installed.stream()

@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The state machine of the master. It keeps the hosts and groups, and for each group of Vertical
@@ -111,12 +112,18 @@ public final class Directory implements StateMachine {
     } else if (order instanceof Order.Create o) {
       return Wire.number(create(o).version());
     } else if (order instanceof Order.Define o) {
-      requireLatestFormat();
+      require(Wire.FLOORS);
       o.constants().forEach(entries::define);
     } else if (order instanceof Order.Delete o) {
       delete(o.group());
     } else if (order instanceof Order.Place o) {
       place(o);
+    } else if (order instanceof Order.Resolve o) {
+      resolve(o);
+    } else if (order instanceof Order.Reshape o) {
+      reshape(o);
+    } else if (order instanceof Order.Restarted o) {
+      restarted(o);
     } else if (order instanceof Order.Settle o) {
       settle(o);
     } else if (order instanceof Order.Assign o) {
@@ -135,8 +142,9 @@ public final class Directory implements StateMachine {
     refuseIf(order.known() > entries.version(), "the master has forgotten changes that "
         + host.name() + " knows, so its hosts run with old or empty directories. Stop them, and"
         + " start them with their latest ones");
-    refuseIf(!host.readsLatestFormat() && entries.needsLatestFormat(), host.name() + " cannot read"
-        + " format " + Wire.FORMAT + " of the directory. Start it with the release of the others");
+    int format = entries.format();
+    refuseIf(!host.reads(format), host.name() + " cannot read format " + format
+        + " of the directory. Start it with the release of the others");
     if (entries.host(host.name()).filter(known -> known.profile().equals(host)).isEmpty()
         && order.known() < entries.versionOf(host.name())) {
       return false;
@@ -165,26 +173,29 @@ public final class Directory implements StateMachine {
   }
 
   private GroupEntry create(Order.Create order) {
+    order.shape().resolved().ifPresent(any -> require(Wire.VARIANTS));
     Optional<GroupEntry> last = entries.last(order.name());
     if (last.isPresent() && last.get().token() == order.token()) {
       return last.get(); // also if it is deleted: a late repetition must not bring it back
     } else if (last.isPresent() && !last.get().isDeleted()) {
       Shape shape = last.get().shape();
-      refuseIf(order.restored() || !shape.equals(order.shape()) || last.get().isMaster(),
+      boolean same = Stream.of(shape, last.get().founding()).map(Shape::unresolved)
+          .anyMatch(order.shape().unresolved()::equals);
+      refuseIf(order.restored() || !same || last.get().isMaster(),
           "the group " + order.name() + " exists already, with " + shape.roles().size()
-              + " copies of " + shape.variant());
+              + " copies of " + shape.label());
       return last.get();
     }
     long floor = tokenFloor(order, last);
     List<NodeId> hosts = new HostChoice(entries, entries.loads(), order.live())
-        .forNewGroup(order.first(), order.shape().roles().size());
+        .forNewGroup(order.first(), order.shape());
     GroupId id = new GroupId(order.name(), entries.next());
     List<Copy> copies = hosts.stream().map(this::newCopy).toList();
     boolean grows = order.restored() && copies.size() > 1;
     GroupEntry group = new GroupEntry(id, entries.next(), order.shape(),
         grows ? copies.subList(0, 1) : copies, order.token(), order.restored(),
         new Layout(copies, List.of(), 0, grows, !grows && hosts.equals(order.first()), false),
-        floor);
+        floor, Optional.empty());
     entries.put(group);
     return group;
   }
@@ -194,14 +205,14 @@ public final class Directory implements StateMachine {
     if (order.tokenFloor() == 0) {
       return 0;
     }
-    requireLatestFormat();
+    require(Wire.FLOORS);
     return last.map(earlier -> SuccessorTokens.above(earlier.tokenFloor(), order.tokenFloor()))
         .orElse(order.restored() ? order.tokenFloor() : 0);
   }
 
   /** A replica of an earlier release refuses such an order too, so all keep the same state. */
-  private void requireLatestFormat() {
-    List<NodeId> earlier = entries.hostsOfEarlierReleases();
+  private void require(int format) {
+    List<NodeId> earlier = entries.hostsBefore(format);
     refuseIf(!earlier.isEmpty(), earlier + " have not started with this release: upgrade them");
   }
 
@@ -241,11 +252,41 @@ public final class Directory implements StateMachine {
         old.degraded()));
   }
 
+  private void resolve(Order.Resolve order) {
+    require(Wire.VARIANTS);
+    GroupEntry group = group(order.group());
+    refuseIf(group.isMaster(), "the master has the keys of its hosts");
+    if (group.shape().resolved().isEmpty()) {
+      entries.put(group.with(
+          entries.next(), group.shape().with(order.variant()), group.layout(), group.revision()));
+    }
+  }
+
+  private void reshape(Order.Reshape order) {
+    GroupEntry group = group(order.group());
+    refuseIf(group.shape().resolved().isEmpty() || order.shape().resolved().isEmpty(),
+        "only a resolved variant can be changed");
+    if (!group.shape().equals(order.shape())) {
+      refuseIf(group.revisionNumber() != order.revision(),
+          "the group has changed meanwhile: try again");
+      entries.put(new Reshaping(entries, group, order).entry(this::newCopy));
+    }
+  }
+
+  private void restarted(Order.Restarted order) {
+    GroupEntry group = group(order.group());
+    if (group.revisionNumber() == order.revision()
+        && group.restarting().filter(copy -> copy.number() == order.copy()).isPresent()) {
+      entries.put(group.with(entries.next(), group.shape(), group.layout(),
+          group.revision().map(Revision::afterRestart)));
+    }
+  }
+
   private void settle(Order.Settle order) {
-    GroupEntry group = withCopies(order.group(), order.copies());
+    GroupEntry group = withTarget(order.group(), order.target());
     // The next leader would read the acceptors of each era from the complete one on.
     refuseIf(registers.containsKey(group.id().generation())
-        && !namesOnly(MasterState.decode(register(group)), group.layout().copies()),
+        && !needsOnly(group, MasterState.decode(register(group)), group.layout().copies()),
         "the master does not know yet that the last era is complete");
     if (group.layout().moving()) {
       put(group, group.layout().settled());
@@ -271,7 +312,8 @@ public final class Directory implements StateMachine {
     GroupEntry group = group(order.group());
     if (Arrays.equals(register(group), order.expected())) {
       MasterState state = MasterState.decode(order.update());
-      refuseIf(!namesOnly(state, group.layout().all()), "an era names a copy that is retired");
+      refuseIf(!needsOnly(group, state, group.layout().all()),
+          "an era names a copy that is retired");
       registers.put(group.id().generation(), order.update());
       Configuration last = state.eras().configurations().get(state.eras().latestDecided());
       boolean degraded =
@@ -283,7 +325,11 @@ public final class Directory implements StateMachine {
     return register(group);
   }
 
-  private static boolean namesOnly(MasterState state, List<Copy> copies) {
+  /** When the log has taken over, the register only keeps its last eras for late leaders. */
+  private static boolean needsOnly(GroupEntry group, MasterState state, List<Copy> copies) {
+    if (group.revision().isPresent() && state.isClosed()) {
+      return true;
+    }
     List<NodeId> ids = copies.stream().map(Copy::id).toList();
     return state.eras().configurations().values().stream().flatMap(era -> era.members().stream())
         .allMatch(member -> !member.isProcess() || ids.contains(member.id()));
@@ -309,7 +355,7 @@ public final class Directory implements StateMachine {
     } else if (order instanceof Order.Swap o) {
       return register(group(o.group()));
     } else if (order instanceof Order.Confirm o) {
-      return Wire.number(withCopies(o.group(), o.copies()).version());
+      return Wire.number(withTarget(o.group(), o.target()).version());
     } else if (order instanceof Order.Version) {
       return Wire.number(entries.version());
     }
@@ -322,9 +368,9 @@ public final class Directory implements StateMachine {
         .orElseThrow(() -> new IllegalArgumentException("the group " + id + " is deleted"));
   }
 
-  private GroupEntry withCopies(GroupId id, List<Long> numbers) {
+  private GroupEntry withTarget(GroupId id, List<Long> target) {
     GroupEntry group = group(id);
-    refuseIf(!group.layout().numbers().equals(numbers), "the group has another target now");
+    refuseIf(!group.target().equals(target), "the group has another target now");
     return group;
   }
 

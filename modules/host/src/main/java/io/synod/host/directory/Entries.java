@@ -1,7 +1,9 @@
 package io.synod.host.directory;
 
 import io.synod.api.model.NodeId;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -14,6 +16,8 @@ public final class Entries {
   private final SortedMap<String, GroupEntry> groups = new TreeMap<>();
   private final NavigableMap<Long, GroupEntry> byVersion = new TreeMap<>();
   private final SortedMap<String, String> constants = new TreeMap<>();
+  /** One object for each, because thousands of groups have the same. */
+  private final Map<ResolvedVariant, ResolvedVariant> variants = new LinkedHashMap<>();
   private final Loads loads = new Loads();
   private long origin;
   private long version;
@@ -80,17 +84,22 @@ public final class Entries {
     }
   }
 
-  /** The hosts that have not said that they read the latest format, also unregistered founders. */
-  public List<NodeId> hostsOfEarlierReleases() {
+  /** The hosts that have not said that they read that format, also unregistered founders. */
+  public List<NodeId> hostsBefore(int format) {
     Stream<NodeId> masters =
         group(GroupEntry.MASTER.name()).stream().flatMap(all -> all.layout().hosts().stream());
     return Stream.concat(hosts().stream().map(HostEntry::name), masters).distinct()
-        .filter(name -> host(name).filter(host -> host.profile().readsLatestFormat()).isEmpty())
+        .filter(name -> host(name).filter(host -> host.profile().reads(format)).isEmpty())
         .toList();
   }
 
-  boolean needsLatestFormat() {
-    return !constants.isEmpty() || groups.values().stream().anyMatch(one -> one.tokenFloor() > 0);
+  /** The format in which these entries are written. */
+  int format() {
+    if (groups.values().stream().anyMatch(one -> one.shape().resolved().isPresent())) {
+      return Wire.VARIANTS;
+    }
+    return !constants.isEmpty() || groups.values().stream().anyMatch(one -> one.tokenFloor() > 0)
+        ? Wire.FLOORS : 1;
   }
 
   /** Whether the host of that copy still has the store in which it was made. */
@@ -113,7 +122,14 @@ public final class Entries {
     hosts.merge(host.name(), host, (old, now) -> old.version() > now.version() ? old : now);
   }
 
-  void put(GroupEntry group) {
+  private Shape shared(Shape shape) {
+    return shape.resolved().map(own -> shape.with(variants.computeIfAbsent(own, first -> first)))
+        .orElse(shape);
+  }
+
+  void put(GroupEntry entry) {
+    GroupEntry group = entry.with(entry.version(), shared(entry.shape()), entry.layout(),
+        entry.revision().map(revision -> revision.sharing(this::shared)));
     GroupEntry old = groups.get(group.id().name());
     if (old != null && old.version() > group.version()) {
       return;

@@ -12,15 +12,16 @@ public final class Forecast {
   private Forecast() {}
 
   /** Refuses with an IllegalArgumentException, as the master would. */
-  public static List<CopyMove> of(Entries entries, Placer.Absences hosts, Order order) {
+  public static List<CopyMove> of(
+      Entries entries, Placer.Absences hosts, Placer.Health health, Order order) {
     Directory trial = Directory.trial(entries);
     trial.run(order);
     Entries after = trial.entries();
     boolean rests = order instanceof Order.Delete || order instanceof Order.Create;
     while (!rests) {
       after.groups().stream().filter(group -> group.layout().moving())
-          .forEach(group -> trial.run(new Order.Settle(group.id(), group.layout().numbers())));
-      List<Order.Place> next = Placer.allAtOnce(after, hosts);
+          .forEach(group -> trial.run(new Order.Settle(group.id(), group.target())));
+      List<Order.Place> next = Placer.allAtOnce(after, hosts, health);
       next.forEach(trial::run);
       rests = next.isEmpty();
     }
@@ -35,6 +36,17 @@ public final class Forecast {
     return IntStream.range(0, Math.max(old.size(), now.size()))
         .filter(i -> !at(old, i).equals(at(now, i))).mapToObj(i -> new CopyMove(
             after.id().name(), at(old, i).map(Copy::host), at(now, i).map(Copy::host)));
+  }
+
+  /** The same for a new shape, in which copies may have other positions. */
+  public static List<CopyMove> ofReshaping(GroupEntry before, GroupEntry after) {
+    List<Copy> old = before.layout().copies();
+    List<Copy> now = after.layout().copies();
+    return Stream.concat(now.stream(), old.stream())
+        .filter(copy -> old.contains(copy) != now.contains(copy)).map(Copy::host).distinct()
+        .map(host -> new CopyMove(after.id().name(),
+            Optional.of(host).filter(before.layout().hosts()::contains),
+            Optional.of(host).filter(after.layout().hosts()::contains))).toList();
   }
 
   private static Optional<Copy> at(List<Copy> copies, int position) {

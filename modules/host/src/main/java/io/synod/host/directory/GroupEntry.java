@@ -2,7 +2,10 @@ package io.synod.host.directory;
 
 import io.synod.api.host.GroupId;
 import io.synod.api.host.GroupInfo;
+import io.synod.api.membership.Change;
 import io.synod.api.membership.Seat;
+import io.synod.api.model.Authority;
+import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import java.io.DataInputStream;
@@ -11,7 +14,9 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A group in the directory. The entry of a deleted one stays until its name is used again, so that
@@ -22,9 +27,10 @@ import java.util.stream.IntStream;
  * @param token of the request that has created it
  * @param restored whether its only founder begins with a backup
  * @param tokenFloor above the fencing tokens of earlier groups of this name; 0 for the first one
+ * @param revision empty while it has its first shape
  */
 public record GroupEntry(GroupId id, long version, Shape shape, List<Copy> founders, long token,
-    boolean restored, Layout layout, long tokenFloor) {
+    boolean restored, Layout layout, long tokenFloor, Optional<Revision> revision) {
   public static final GroupId MASTER = new GroupId("synod.master", 0);
   /** More members would only make the master slower. */
   public static final int MAX_MASTERS = 5;
@@ -32,7 +38,8 @@ public record GroupEntry(GroupId id, long version, Shape shape, List<Copy> found
 
   public GroupEntry {
     founders = List.copyOf(founders);
-    if (Math.max(founders.size(), layout.copies().size()) > shape.roles().size()) {
+    if (layout.copies().size() > shape.roles().size()
+        || founders.size() > revision.map(Revision::founding).orElse(shape).roles().size()) {
       throw new IllegalArgumentException("the group " + id + " has more copies than roles");
     }
   }
@@ -40,7 +47,7 @@ public record GroupEntry(GroupId id, long version, Shape shape, List<Copy> found
   /** The first group of its name. */
   public GroupEntry(GroupId id, long version, Shape shape, List<Copy> founders, long token,
       boolean restored, Layout layout) {
-    this(id, version, shape, founders, token, restored, layout, 0);
+    this(id, version, shape, founders, token, restored, layout, 0, Optional.empty());
   }
 
   /** The master as these hosts found it. It grows to three copies when there are enough hosts. */
@@ -63,7 +70,71 @@ public record GroupEntry(GroupId id, long version, Shape shape, List<Copy> found
   }
 
   GroupEntry with(long newVersion, Layout other) {
-    return new GroupEntry(id, newVersion, shape, founders, token, restored, other, tokenFloor);
+    return with(newVersion, shape, other, revision);
+  }
+
+  GroupEntry with(long newVersion, Shape newShape, Layout newLayout, Optional<Revision> changes) {
+    return new GroupEntry(id, newVersion, newShape, founders, token, restored, newLayout,
+        tokenFloor, changes.map(kept -> kept.in(newLayout)));
+  }
+
+  /** The shape of era 0. */
+  public Shape founding() {
+    return revision.map(Revision::founding).orElse(shape);
+  }
+
+  /** Whether the master may decide one of its eras, now or when a change is complete. */
+  public boolean usesMaster() {
+    return shape.mastered() || revision.filter(Revision::leavesMaster).isPresent();
+  }
+
+  /** 0 while it has its first shape. */
+  public long revisionNumber() {
+    return revision.map(Revision::number).orElse(0L);
+  }
+
+  /** Identifies what it should become: the numbers of its copies, and that of its revision. */
+  public List<Long> target() {
+    return Stream.concat(layout.numbers().stream(), revision.map(Revision::number).stream())
+        .toList();
+  }
+
+  /** The copies that stay and have still to restart, in their order. */
+  public List<Copy> outdated() {
+    return revision.isEmpty() ? List.of() : revision.get().outdated().stream()
+        .flatMap(one -> layout.copies().stream().filter(copy -> copy.number() == one.copy()))
+        .toList();
+  }
+
+  /** The copy whose turn it is. The members change first. */
+  public Optional<Copy> restarting() {
+    return layout.moving() || revision.isEmpty()
+        ? Optional.empty() : outdated().stream().findFirst();
+  }
+
+  /** The shape with whose keys that copy starts now. */
+  public Shape shapeOf(Copy copy) {
+    return formerShapeOf(copy).filter(any -> !restarting().equals(Optional.of(copy))).orElse(shape);
+  }
+
+  Optional<Shape> formerShapeOf(Copy copy) {
+    return revision.stream().flatMap(last -> last.outdated().stream())
+        .filter(one -> one.copy() == copy.number()).map(Revision.Outdated::shape).findFirst();
+  }
+
+  /** The configuration that it should have after that one, in which the log decides or not. */
+  public Configuration wantedAfter(Configuration last, boolean byLog) {
+    List<Seat> members = revision.isPresent() ? shape.seats(layout.copies())
+        : Stream.concat(seats().stream(), last.passive().stream().map(Seat::of)).toList();
+    Configuration wanted = new Change.SetMembers(members).applyTo(last);
+    if (shape.resolved().isPresent()) {
+      ResolvedVariant variant = shape.resolved().get();
+      wanted = variant.mode().map(wanted::mode).orElse(wanted).quorum(variant.quorum());
+    }
+    // Only present members can show that they reach the master, so new ones must join before.
+    boolean later = shape.mastered() && last.ids().stream().noneMatch(wanted::mayLead);
+    return revision.isEmpty() || shape.mastered() != byLog || later ? wanted
+        : wanted.authority(shape.mastered() ? Authority.MASTER : Authority.LOG);
   }
 
   /** The members that the group should have, besides passive acceptors. */
@@ -73,10 +144,10 @@ public record GroupEntry(GroupId id, long version, Shape shape, List<Copy> found
   }
 
   public GroupInfo info() {
-    return new GroupInfo(id, shape.variant(), layout.copies().stream()
+    return new GroupInfo(id, shape.label(), layout.copies().stream()
         .sorted(Comparator.comparingLong(Copy::number)).map(Copy::host).toList(),
         layout.leaving().stream().map(Copy::host).toList(), layout.preferred().host(),
-        layout.moving());
+        layout.moving() || restarting().isPresent(), restarting().map(Copy::host));
   }
 
   void writeTo(DataOutputStream out) throws IOException {
@@ -88,11 +159,12 @@ public record GroupEntry(GroupId id, long version, Shape shape, List<Copy> found
     out.writeBoolean(restored);
     layout.writeTo(out);
     Wire.floor(tokenFloor, out);
+    Wire.optional(revision, Revision::writeTo, out);
   }
 
   static GroupEntry readFrom(DataInputStream in) throws IOException {
     return new GroupEntry(Wire.group(in), in.readLong(), Shape.readFrom(in),
         Wire.list(in, Copy::readFrom), in.readLong(), in.readBoolean(), Layout.readFrom(in),
-        Wire.floor(in));
+        Wire.floor(in), Wire.optional(in, Revision::readFrom));
   }
 }

@@ -4,7 +4,9 @@ import io.synod.api.model.NodeId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Chooses the host for a copy: first by zone, then by the number of copies, then by name. */
@@ -12,6 +14,7 @@ public final class HostChoice {
   private final Entries entries;
   private final Loads loads;
   private final List<HostEntry> serving;
+  private final Map<ResolvedVariant, List<HostEntry>> able = new LinkedHashMap<>();
 
   /** Chooses among the {@code live} hosts that are not drained. */
   public HostChoice(Entries entries, Loads loads, Collection<NodeId> live) {
@@ -31,10 +34,22 @@ public final class HostChoice {
   }
 
   /** The best host besides those that have the other copies. */
-  Optional<NodeId> beside(List<NodeId> others) {
-    return serving.stream().filter(host -> !others.contains(host.name()) && hasRoom(host))
+  Optional<NodeId> beside(List<NodeId> others, Shape shape) {
+    return able(shape).stream().filter(host -> !others.contains(host.name()) && hasRoom(host))
         .map(HostEntry::name).min(Comparator.<NodeId>comparingLong(host -> inZoneOf(host, others))
             .thenComparingInt(loads::copies));
+  }
+
+  private List<HostEntry> able(Shape shape) {
+    return shape.resolved().map(variant -> able.computeIfAbsent(variant, first -> serving.stream()
+        .filter(host -> host.profile().lack(variant).isEmpty()).toList())).orElse(serving);
+  }
+
+  /** Refuses a host that could not start a replica of that shape. */
+  static void requirePlugins(HostEntry host, Shape shape) {
+    shape.resolved().flatMap(host.profile()::lack).ifPresent(why -> {
+      throw new IllegalArgumentException(why);
+    });
   }
 
   private boolean hasRoom(HostEntry host) {
@@ -52,32 +67,46 @@ public final class HostChoice {
   }
 
   /** Unless {@code first} says otherwise, the host that leads the fewest groups comes first. */
-  List<NodeId> forNewGroup(List<NodeId> first, int copies) {
-    first.forEach(this::require);
+  List<NodeId> forNewGroup(List<NodeId> first, Shape shape) {
+    int copies = shape.roles().size();
+    first.forEach(host -> require(host, shape));
     if (first.size() > copies || first.stream().distinct().count() < first.size()) {
       throw new IllegalArgumentException(copies + " copies cannot be at " + first);
     }
-    List<NodeId> hosts = new ArrayList<>(first);
-    while (hosts.size() < copies) {
-      hosts.add(beside(hosts).orElseThrow(() -> serving.size() < copies
-          ? new IllegalArgumentException(copies + " copies need as many hosts that are up and not"
-              + " drained, but there are " + serving.stream().map(HostEntry::name).toList())
-          : full("the hosts have")));
-    }
+    List<NodeId> hosts = completed(first, shape);
     if (first.isEmpty()) {
       hosts.sort(Comparator.comparingInt(loads::leaders));
     }
     return hosts;
   }
 
+  /** These hosts, and the best others for the copies of that shape. */
+  List<NodeId> completed(List<NodeId> first, Shape shape) {
+    int copies = shape.roles().size();
+    List<NodeId> hosts = new ArrayList<>(first);
+    while (hosts.size() < copies) {
+      Optional<NodeId> next = beside(hosts, shape);
+      if (next.isEmpty()) {
+        serving.forEach(host -> requirePlugins(host, shape));
+      }
+      hosts.add(next.orElseThrow(() -> serving.size() < copies
+          ? new IllegalArgumentException(copies + " copies need as many hosts that are up and not"
+              + " drained, but there are " + serving.stream().map(HostEntry::name).toList()
+              + ". Add a host, or ask for fewer copies")
+          : full("the hosts have")));
+    }
+    return hosts;
+  }
+
   /** Refuses a host that cannot take a copy now. */
-  public void require(NodeId name) {
+  public void require(NodeId name, Shape shape) {
     HostEntry host = entries.host(name).orElseThrow(() -> unknown(name, entries));
     if (!serving.contains(host)) {
       throw new IllegalArgumentException("the host " + name + " is down or drained");
     } else if (!hasRoom(host)) {
       throw full(name + " has");
     }
+    requirePlugins(host, shape);
   }
 
   private static IllegalArgumentException full(String who) {

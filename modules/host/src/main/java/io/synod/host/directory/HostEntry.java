@@ -1,13 +1,20 @@
 package io.synod.host.directory;
 
 import io.synod.api.model.NodeId;
+import io.synod.api.plugin.Plugin;
+import io.synod.api.plugin.Slot;
 import io.synod.api.transport.PeerAddress;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A host in the directory.
@@ -28,8 +35,9 @@ public record HostEntry(Profile profile, long version, Duty duty) {
       SortedMap<String, String> labels) {
     /** Leaves room for the number in the name of a replica. */
     public static final int MAX_NAME = 40;
-    /** A label, because a master of any release keeps those. */
-    private static final String READS_FORMAT = "synod.reads-format-" + Wire.FORMAT;
+    /** Labels, because a master of any release keeps those. A later format is this one's value. */
+    private static final String READS_FORMAT = "synod.reads-format-" + Wire.FLOORS;
+    private static final String PLUGINS = "synod.plugins";
 
     public Profile {
       labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
@@ -41,19 +49,45 @@ public record HostEntry(Profile profile, long version, Duty duty) {
 
     /** The same for a host that reads the latest format of the directory. */
     public Profile ofThisRelease() {
+      return with(READS_FORMAT, Integer.toString(Wire.FORMAT));
+    }
+
+    /** The same for a host that has these plugins. */
+    public Profile having(Collection<Plugin> plugins) {
+      return with(PLUGINS, plugins.stream().map(plugin -> entry(plugin.slot(), plugin.name()))
+          .sorted().collect(Collectors.joining()));
+    }
+
+    private static String entry(Slot slot, String plugin) {
+      return "[" + slot.key() + "=" + plugin + "]";
+    }
+
+    private Profile with(String label, String value) {
       SortedMap<String, String> all = new TreeMap<>(labels);
-      all.put(READS_FORMAT, "");
+      all.put(label, value);
       return new Profile(name, store, address, zone, capacity, all);
     }
 
-    boolean readsLatestFormat() {
-      return labels.containsKey(READS_FORMAT);
+    /** Why it cannot run that variant. Empty also if it has not listed its plugins. */
+    public Optional<String> lack(ResolvedVariant variant) {
+      Map<String, String> keys = variant.keys();
+      return Stream.of(Slot.values())
+          .filter(slot -> labels.containsKey(PLUGINS) && keys.containsKey(slot.key())
+              && !labels.get(PLUGINS).contains(entry(slot, keys.get(slot.key()))))
+          .findFirst().map(slot -> name + " has no plugin for " + slot.key() + " = "
+              + keys.get(slot.key()) + ": add its jar there, and restart that host");
+    }
+
+    boolean reads(int format) {
+      String latest = labels.getOrDefault(READS_FORMAT, "1");
+      return format <= (latest.matches("[0-9]{1,3}") ? Integer.parseInt(latest) : Wire.FLOORS);
     }
 
     /** The labels that the application has set. */
     public SortedMap<String, String> ownLabels() {
       SortedMap<String, String> own = new TreeMap<>(labels);
       own.remove(READS_FORMAT);
+      own.remove(PLUGINS);
       return own;
     }
 

@@ -38,13 +38,18 @@ public record Layout(List<Copy> copies, List<Copy> leaving, int leader, boolean 
     return copies.stream().map(Copy::host).toList();
   }
 
-  /** These identify the target of a move. */
   public List<Long> numbers() {
     return copies.stream().map(Copy::number).toList();
   }
 
   public Copy preferred() {
     return copies.get(leader);
+  }
+
+  /** On its way to these copies. The others leave. */
+  Layout movingTo(List<Copy> wanted) {
+    return new Layout(wanted, all().stream().filter(copy -> !wanted.contains(copy)).toList(), 0,
+        true, pinned, degraded);
   }
 
   Layout settled() {

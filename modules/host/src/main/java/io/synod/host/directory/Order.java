@@ -49,8 +49,23 @@ public sealed interface Order {
   record Place(GroupId group, long version, List<NodeId> hosts, int renewed, int leader,
       boolean pins) implements Order {}
 
-  /** The members of a group are exactly these copies, and each has the log. */
-  record Settle(GroupId group, List<Long> copies) implements Order {}
+  /** Stores what a group runs, unless its variant is resolved already. */
+  record Resolve(GroupId group, ResolvedVariant variant) implements Order {}
+
+  /**
+   * Gives a group another shape, unless it has got one since that revision.
+   *
+   * @param live hosts among which the master may choose for new copies
+   * @param durable whether its replicas keep their state and their votes over a restart
+   */
+  record Reshape(GroupId group, long revision, Shape shape, List<NodeId> live, boolean durable)
+      implements Order {}
+
+  /** That copy runs with the keys of this revision, and takes part in its group again. */
+  record Restarted(GroupId group, long revision, long copy) implements Order {}
+
+  /** The last era of a group is that {@link GroupEntry#target}, and each copy has the log. */
+  record Settle(GroupId group, List<Long> target) implements Order {}
 
   /** Sets the duty of a host, unless its entry has changed since. */
   record Assign(NodeId host, long version, HostEntry.Duty duty) implements Order {}
@@ -64,8 +79,8 @@ public sealed interface Order {
   /** A query for the version of the directory. */
   record Version() implements Order {}
 
-  /** A query that fails unless these are still the copies of that group. */
-  record Confirm(GroupId group, List<Long> copies) implements Order {}
+  /** A query that fails unless this is still the target of that group. */
+  record Confirm(GroupId group, List<Long> target) implements Order {}
 
   default byte[] encode() {
     return Wire.encode(this, OrderFormat::write);

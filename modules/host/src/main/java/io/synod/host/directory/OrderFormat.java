@@ -57,12 +57,25 @@ final class OrderFormat {
       out.writeByte(o.renewed());
       out.writeByte(o.leader());
       out.writeBoolean(o.pins());
+    } else if (order instanceof Order.Resolve o) {
+      begin('E', o.group(), out);
+      Wire.variant(o.variant(), out);
+    } else if (order instanceof Order.Reshape o) {
+      begin('H', o.group(), out);
+      out.writeLong(o.revision());
+      o.shape().writeTo(out);
+      Wire.list(o.live(), Wire::name, out);
+      out.writeBoolean(o.durable());
+    } else if (order instanceof Order.Restarted o) {
+      begin('T', o.group(), out);
+      Wire.added(Wire.VARIANTS, o.revision(), 0L, (number, to) -> to.writeLong(number), out);
+      out.writeLong(o.copy());
     } else if (order instanceof Order.Settle o) {
       begin('S', o.group(), out);
-      Wire.list(o.copies(), (number, to) -> to.writeLong(number), out);
+      Wire.list(o.target(), (number, to) -> to.writeLong(number), out);
     } else if (order instanceof Order.Confirm o) {
       begin('K', o.group(), out);
-      Wire.list(o.copies(), (number, to) -> to.writeLong(number), out);
+      Wire.list(o.target(), (number, to) -> to.writeLong(number), out);
     } else {
       Order.Swap o = (Order.Swap) order;
       begin('W', o.group(), out);
@@ -98,6 +111,11 @@ final class OrderFormat {
       case 'D' -> new Order.Delete(Wire.group(in));
       case 'P' -> new Order.Place(Wire.group(in), in.readLong(), names(in), in.readByte(),
           in.readByte(), in.readBoolean());
+      case 'E' -> new Order.Resolve(Wire.group(in), Wire.variant(in));
+      case 'H' -> new Order.Reshape(
+          Wire.group(in), in.readLong(), Shape.readFrom(in), names(in), in.readBoolean());
+      case 'T' -> new Order.Restarted(Wire.group(in),
+          Wire.added(Wire.VARIANTS, in, 0L, DataInputStream::readLong), in.readLong());
       case 'S' -> new Order.Settle(Wire.group(in), Wire.list(in, DataInputStream::readLong));
       case 'K' -> new Order.Confirm(Wire.group(in), Wire.list(in, DataInputStream::readLong));
       case 'W' -> new Order.Swap(Wire.group(in), Wire.bytes(in), Wire.bytes(in));

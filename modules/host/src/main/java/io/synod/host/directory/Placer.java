@@ -40,31 +40,39 @@ public final class Placer {
    */
   public record Absences(Set<NodeId> live, Set<NodeId> away, Set<NodeId> lost) {}
 
-  private Placer(Entries entries, Absences absences, int movesPerHost) {
+  /** Knows what groups tolerate. */
+  public interface Health {
+    /** Whether the group can probably go on with the copies that run. It knows better itself. */
+    boolean mayWork(GroupEntry group, Predicate<Copy> runs);
+  }
+
+  private Placer(Entries entries, Absences absences, Health health, int movesPerHost) {
     this.entries = entries;
     this.absences = absences;
     this.loads = entries.loads().copy();
     this.choice = new HostChoice(entries, loads, absences.live());
-    this.groups = entries.groups().stream().filter(this::canMove).toList();
+    // A group without enough copies cannot carry out a move, and must not hold up others.
+    this.groups = entries.groups().stream().filter(one -> health.mayWork(one, this::isUp)).toList();
     this.moves = (long) movesPerHost * choice.size() - groups.stream()
         .filter(group -> group.layout().moving() && areUp(group.layout().copies())).count();
   }
 
   /** Nothing, if most hosts seem to be down: then the one that asks is probably cut off. */
-  public static List<Order.Place> next(Entries entries, Absences absences) {
-    return next(entries, absences, MOVES_PER_HOST);
+  public static List<Order.Place> next(Entries entries, Absences absences, Health health) {
+    return next(entries, absences, health, MOVES_PER_HOST);
   }
 
   /** The same without a limit for the groups that move at once. */
-  static List<Order.Place> allAtOnce(Entries entries, Absences absences) {
-    return next(entries, absences, Integer.MAX_VALUE);
+  static List<Order.Place> allAtOnce(Entries entries, Absences absences, Health health) {
+    return next(entries, absences, health, Integer.MAX_VALUE);
   }
 
-  private static List<Order.Place> next(Entries entries, Absences absences, int movesPerHost) {
+  private static List<Order.Place> next(
+      Entries entries, Absences absences, Health health, int movesPerHost) {
     List<HostEntry> hosts = entries.hosts();
     long live = hosts.stream().filter(host -> absences.live().contains(host.name())).count();
     return 2 * live < hosts.size() ? List.of()
-        : new Placer(entries, absences, movesPerHost).orders();
+        : new Placer(entries, absences, health, movesPerHost).orders();
   }
 
   private List<Order.Place> orders() {
@@ -78,13 +86,6 @@ public final class Placer {
           .takeWhile(group -> orders.size() < MAX_NEW_LEADERS).forEach(this::lead);
     }
     return List.copyOf(orders.values());
-  }
-
-  /** A group without enough copies cannot carry out a move, and must not hold up others. */
-  private boolean canMove(GroupEntry group) {
-    Layout layout = group.layout();
-    return group.shape().mayWorkWith(
-        layout.all().stream().filter(this::isUp).count(), layout.copies().size());
   }
 
   private boolean isUp(Copy copy) {
@@ -106,7 +107,7 @@ public final class Placer {
       for (int i = 0; i < copies.size() && mayMove(group); i++) {
         if (mustGo.test(group, copies.get(i))) {
           int position = i;
-          choice.beside(others(group, i)).or(() -> emptiedHost(copies.get(position)))
+          choice.beside(others(group, i), group.shape()).or(() -> emptiedHost(copies.get(position)))
               .ifPresent(host -> move(group, position, host));
         }
       }
@@ -132,7 +133,7 @@ public final class Placer {
   private void grow(GroupEntry group) {
     List<NodeId> hosts = new ArrayList<>(group.layout().hosts());
     for (int i = hosts.size(); i < group.shape().roles().size(); i++) {
-      choice.beside(hosts).ifPresent(hosts::add);
+      choice.beside(hosts, group.shape()).ifPresent(hosts::add);
     }
     if (hosts.size() == group.shape().roles().size()) {
       order(group, hosts, -1, group.layout().leader());
@@ -148,7 +149,7 @@ public final class Placer {
     for (int position : fullestFirst) {
       NodeId from = hosts.get(position);
       List<NodeId> others = others(group, position);
-      NodeId to = choice.beside(others).orElse(from);
+      NodeId to = choice.beside(others, group.shape()).orElse(from);
       long gain = choice.inZoneOf(from, others) - choice.inZoneOf(to, others);
       if (gain > 0 || gain == 0 && !group.isMaster() && loads.copies(to) + 1 < loads.copies(from)) {
         move(group, position, to);

@@ -14,20 +14,24 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
  * The bytes of the directory and of its orders. All are stored, so each begins with a version.
- * Format 2 adds floors of fencing tokens and constants. A value without them is written in format
- * 1, which hosts of every release read.
+ * Format 2 adds floors of fencing tokens and constants. Format 3 adds resolved variants and their
+ * changes. A value is written in the lowest format that has room for it.
  */
 public final class Wire {
+  public static final int FLOORS = 2;
+  public static final int VARIANTS = 3;
   /** The latest format. */
-  static final int FORMAT = 2;
+  static final int FORMAT = VARIANTS;
 
   private Wire() {}
 
@@ -43,6 +47,7 @@ public final class Wire {
 
   private static final class Out extends DataOutputStream {
     private final int format;
+    private final Map<ResolvedVariant, Integer> variants = new LinkedHashMap<>();
     private int needed = 1;
 
     Out(OutputStream bytes, int format) throws IOException {
@@ -54,6 +59,7 @@ public final class Wire {
 
   private static final class In extends DataInputStream {
     private final int format;
+    private final List<ResolvedVariant> variants = new ArrayList<>();
 
     In(InputStream bytes) throws IOException {
       super(bytes);
@@ -61,27 +67,65 @@ public final class Wire {
     }
   }
 
-  /** Writes a field of format 2. If each has the value {@code absent}, format 1 is written. */
-  static <T> void added(T value, T absent, Writer<T> writer, DataOutputStream stream)
+  /** Writes a field that exists {@code since} that format, and needs it unless it is absent. */
+  static <T> void added(int since, T value, T absent, Writer<T> writer, DataOutputStream stream)
       throws IOException {
     Out out = (Out) stream;
-    if (out.format == FORMAT) {
+    if (out.format >= since) {
       writer.write(value, out);
     } else if (!value.equals(absent)) {
-      out.needed = FORMAT;
+      out.needed = Math.max(out.needed, since);
     }
   }
 
-  static <T> T added(DataInputStream in, T absent, Reader<T> reader) throws IOException {
-    return ((In) in).format == FORMAT ? reader.read(in) : absent;
+  static <T> T added(int since, DataInputStream in, T absent, Reader<T> reader) throws IOException {
+    return ((In) in).format >= since ? reader.read(in) : absent;
+  }
+
+  /** An optional field of format 3. */
+  static <T> void optional(Optional<T> value, Writer<T> writer, DataOutputStream out)
+      throws IOException {
+    added(VARIANTS, value, Optional.<T>empty(), (same, to) -> {
+      to.writeBoolean(same.isPresent());
+      if (same.isPresent()) {
+        writer.write(same.get(), to);
+      }
+    }, out);
+  }
+
+  static <T> Optional<T> optional(DataInputStream in, Reader<T> reader) throws IOException {
+    return added(VARIANTS, in, Optional.empty(),
+        from -> from.readBoolean() ? Optional.of(reader.read(from)) : Optional.empty());
+  }
+
+  /** Its number in this stream, and only the first time its content: many groups have the same. */
+  static void variant(ResolvedVariant variant, DataOutputStream stream) throws IOException {
+    Out out = (Out) stream;
+    boolean first = out.variants.putIfAbsent(variant, out.variants.size()) == null;
+    out.needed = Math.max(out.needed, VARIANTS);
+    out.writeInt(out.variants.get(variant));
+    if (first) {
+      variant.writeTo(out);
+    }
+  }
+
+  static ResolvedVariant variant(DataInputStream in) throws IOException {
+    List<ResolvedVariant> known = ((In) in).variants;
+    int number = in.readInt();
+    if (number == known.size()) {
+      known.add(ResolvedVariant.readFrom(in));
+    } else if (number < 0 || number > known.size()) {
+      throw new IOException("no variant has the number " + number);
+    }
+    return known.get(number);
   }
 
   static void floor(long floor, DataOutputStream out) throws IOException {
-    added(floor, 0L, (same, to) -> to.writeLong(same), out);
+    added(FLOORS, floor, 0L, (same, to) -> to.writeLong(same), out);
   }
 
   static long floor(DataInputStream in) throws IOException {
-    long floor = added(in, 0L, DataInputStream::readLong);
+    long floor = added(FLOORS, in, 0L, DataInputStream::readLong);
     if (floor < 0 || floor > Long.MAX_VALUE / 2) {
       throw new IOException(floor + " is no floor of fencing tokens");
     }
@@ -89,11 +133,11 @@ public final class Wire {
   }
 
   static void constants(SortedMap<String, String> all, DataOutputStream out) throws IOException {
-    added(all, Collections.<String, String>emptySortedMap(), Wire::texts, out);
+    added(FLOORS, all, Collections.<String, String>emptySortedMap(), Wire::texts, out);
   }
 
   static SortedMap<String, String> constants(DataInputStream in) throws IOException {
-    return added(in, Collections.emptySortedMap(), Wire::texts);
+    return added(FLOORS, in, Collections.emptySortedMap(), Wire::texts);
   }
 
   static void texts(SortedMap<String, String> texts, DataOutputStream out) throws IOException {

@@ -22,15 +22,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.function.UnaryOperator;
 
 /**
- * At the leader of a group: gives it the members and the leader that the directory wants, and tells
- * the master when the copies that leave are no longer needed.
+ * At the leader of a group: gives it the configuration and the leader that the directory wants, and
+ * tells the master when the copies that leave are no longer needed.
  *
  * <p>The entry may be old. So the keeper notes the last era, lets the master confirm the target,
- * and changes only that era. A later target has a copy that the noted era lacks, so the group can
- * settle on it only in a later era. Hence no change names a copy that is already retired.
+ * and changes only that era. A target that replaces an unsettled one has a copy that the noted era
+ * lacks, so the group can settle on it only in a later era. Hence no change names a copy that is
+ * already retired.
  */
 final class GroupKeeper {
   private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
@@ -49,6 +50,8 @@ final class GroupKeeper {
   private final ProtocolStack layers;
   private final HostLink host;
   private GroupEntry entry;
+  /** The last era that was found to be as this entry wants it, or null. */
+  private Configuration onTarget;
   private boolean waiting;
   private long nextTry;
   private long nextTransfer;
@@ -58,6 +61,7 @@ final class GroupKeeper {
   private Optional<Map.Entry<Era, InstanceId>> reached = Optional.empty();
   private OptionalLong withoutVoteSince = OptionalLong.empty();
   private long refusals;
+  private String lastRefusal = "";
 
   GroupKeeper(NodeCore core, ProtocolStack layers, HostLink host, GroupEntry entry) {
     this.core = core;
@@ -70,7 +74,8 @@ final class GroupKeeper {
 
   void assign(GroupEntry newer) {
     entry = newer;
-    if (changingTo.filter(target -> !target.equals(newer.layout().numbers())).isPresent()) {
+    onTarget = null;
+    if (changingTo.filter(target -> !target.equals(newer.target())).isPresent()) {
       core.members().cancel(result -> {});
     }
   }
@@ -81,10 +86,17 @@ final class GroupKeeper {
         && (entry.layout().moving() || withoutVoteSince.isPresent() || !isOnTarget());
   }
 
+  /** Why a new shape is not reached, or empty. An earlier release would take it for a failure. */
+  String obstacle() {
+    return entry.revision().isPresent() && layers.broadcast().leading() && !isOnTarget()
+        ? lastRefusal : "";
+  }
+
   /** The replica that should lead in the place of this one, if its host seems fit. */
   Optional<NodeId> successor() {
     Copy preferred = entry.layout().preferred();
     return layers.broadcast().leading() && host.liveness().isSteady(preferred.host())
+        && !entry.restarting().equals(Optional.of(preferred))
         ? Optional.of(preferred.id()).filter(id -> !id.equals(layers.context().self()))
         : Optional.empty();
   }
@@ -99,7 +111,7 @@ final class GroupKeeper {
       confirmAndChange();
     } else if (emptied.isPresent()) {
       change(layers.configurations().current(), entry,
-          new Change.Replace(emptied.get().id(), Seat.of(emptied.get())));
+          new Change.Replace(emptied.get().id(), Seat.of(emptied.get()))::applyTo);
     } else if (entry.layout().moving()) {
       settleIfCopied();
     } else if (now() - nextTransfer >= 0) {
@@ -132,33 +144,39 @@ final class GroupKeeper {
     return layers.configurations().configuration(layers.configurations().current());
   }
 
+  /** Suspended members are no difference: the group gives them their votes back by itself. */
   private boolean isOnTarget() {
-    List<Member> members = lastEra().members().stream().filter(Member::isProcess).toList();
-    List<NodeId> wanted = entry.layout().copies().stream().map(Copy::id).toList();
-    return members.size() == wanted.size()
-        && members.stream().allMatch(member -> wanted.contains(member.id()));
+    Configuration last = lastEra();
+    if (!last.equals(onTarget)) {
+      Configuration wanted = entry.wantedAfter(last, layers.configurations().decidedByLog());
+      if (!wanted.ids().equals(last.ids()) || !wanted.members(last.members()).equals(last)) {
+        return false;
+      }
+      onTarget = last;
+    }
+    return true;
   }
 
   private void confirmAndChange() {
     Era era = layers.configurations().current();
     GroupEntry target = entry;
-    Change change = new Change.SetMembers(Stream.concat(
-        target.seats().stream(), lastEra().passive().stream().map(Seat::of)).toList());
     waiting = true;
-    host.ask(HostMessage.Call.Kind.QUERY, new Order.Confirm(target.id(), target.layout().numbers()),
+    host.ask(HostMessage.Call.Kind.QUERY, new Order.Confirm(target.id(), target.target()),
         answer -> {
           if (answer.status() == HostMessage.Answer.Status.DONE) {
-            change(era, target, change);
+            change(era, target,
+                last -> target.wantedAfter(last, layers.configurations().decidedByLog(last)));
           } else {
             done(RETRY_NANOS);
           }
         });
   }
 
-  private void change(Era era, GroupEntry target, Change change) {
+  private void change(Era era, GroupEntry target, UnaryOperator<Configuration> change) {
     waiting = true;
-    changingTo = Optional.of(target.layout().numbers());
-    core.members().client().change(Optional.of(era), change, new Changed());
+    changingTo = Optional.of(target.target());
+    core.members().client().change(Optional.of(era),
+        target.shape().label() + " at " + target.layout().hosts(), change, new Changed());
   }
 
   private final class Changed implements ReconfigurationClient.Listener {
@@ -170,6 +188,8 @@ final class GroupKeeper {
       changingTo = Optional.empty();
       GroupKeeper.this.done(outcome instanceof ChangeOutcome.Active ? 0 : RETRY_NANOS);
       refusals = outcome instanceof ChangeOutcome.Refused ? refusals + 1 : 0;
+      lastRefusal = outcome instanceof ChangeOutcome.Refused last
+          ? "the change is refused, and tried again: " + last.reason() : "";
       if (outcome instanceof ChangeOutcome.Refused refused && refusals >= USUAL_REFUSALS
           && Long.bitCount(refusals) == 1) {
         layers.context().log().warn("the move to " + entry.layout().hosts() + " is tried again: "
@@ -193,7 +213,7 @@ final class GroupKeeper {
     InstanceId upTo = reached.orElseThrow().getValue();
     Configuration members = lastEra();
     if (members.learners().stream().allMatch(id -> !Suspension.of(members, id) && has(id, upTo))) {
-      Order settle = new Order.Settle(entry.id(), entry.layout().numbers());
+      Order settle = new Order.Settle(entry.id(), entry.target());
       waiting = true;
       layers.broadcast().markDecided();
       layers.context().effects().afterSync(() -> host.ask(HostMessage.Call.Kind.COMMAND, settle,

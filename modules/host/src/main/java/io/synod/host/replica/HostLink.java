@@ -20,6 +20,9 @@ public interface HostLink {
   /** Asks the master once. {@code then} is called once, on the loop of the replica. */
   void ask(HostMessage.Call.Kind kind, Order order, Consumer<HostMessage.Answer> then);
 
+  /** Stops the replica, and starts it with the keys that the directory has for it. */
+  void restart();
+
   /** The state of the replica has changed. */
   void report(ReplicaReport report);
 }

@@ -9,6 +9,7 @@ import io.synod.api.message.HostMessage;
 import io.synod.api.message.Message;
 import io.synod.api.message.ReconfigMessage;
 import io.synod.api.message.RegisterMessage;
+import io.synod.api.model.Configuration;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.ProtocolStack;
@@ -16,11 +17,13 @@ import io.synod.api.reconfig.CompareAndSetRegister;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.host.directory.GroupEntry;
+import io.synod.host.directory.ResolvedVariant;
 import io.synod.node.Activity;
 import io.synod.node.NodeCore;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /**
  * One node in a host. The environment creates the layers with {@link #timers} and {@link #register}
@@ -54,6 +57,7 @@ public final class HostedReplica implements MessageHandler {
   private ProtocolStack layers;
   private Activity activity;
   private GroupKeeper keeper;
+  private VariantKeeper variant;
   private long workedAt;
   private long hurriedAt;
   private long repeatedAt;
@@ -92,13 +96,19 @@ public final class HostedReplica implements MessageHandler {
         && host.liveness().answers(peer.copy().host())).isPresent();
   }
 
-  /** Called once, when the node has started. */
-  public void started(NodeCore node, ProtocolStack itsLayers, GroupEntry entry) {
+  /**
+   * Called once, when the node has started.
+   *
+   * @param running what the node runs in an era with that configuration
+   */
+  public void started(NodeCore node, ProtocolStack itsLayers, GroupEntry entry,
+      Function<Configuration, ResolvedVariant> running) {
     core = node;
     node.runsInHost();
     layers = itsLayers;
     activity = node.activity();
     keeper = new GroupKeeper(node, itsLayers, host, entry);
+    variant = new VariantKeeper(node, itsLayers, host, entry, running);
     hurry();
   }
 
@@ -153,7 +163,18 @@ public final class HostedReplica implements MessageHandler {
   /** The directory has another entry for the group. */
   public void assign(GroupEntry entry) {
     keeper.assign(entry);
+    variant.assign(entry);
     hurry();
+  }
+
+  /** The variant of its group, as the directory names it now. */
+  public String variant() {
+    return variant.entry().shape().label();
+  }
+
+  /** If it leads, it tells the master what its group runs. */
+  public void resolveVariant() {
+    variant.resolve();
   }
 
   /**
@@ -164,7 +185,7 @@ public final class HostedReplica implements MessageHandler {
     Liveness hosts = host.liveness();
     Optional<NodeId> leader = layers.election().leader();
     boolean elects = layers.configurations().decidedByLog();
-    if (!reported.problem().isEmpty() || keeper.successor().isPresent() || peers.any(
+    if (!reported.works() || keeper.successor().isPresent() || peers.any(
         peer -> peer.isAbsent() ? hosts.answers(peer.copy().host())
             : elects && peer.hasFailed(hosts) && leader.equals(Optional.of(peer.id())))) {
       work();
@@ -237,7 +258,7 @@ public final class HostedReplica implements MessageHandler {
     boolean stalled =
         checked.equals(decided) && (activity.hasRequests() || layers.consensus().inFlight() > 0);
     checked = decided;
-    return state() == ReplicaReport.State.LEADERLESS || keeper.isMoving()
+    return state() == ReplicaReport.State.LEADERLESS || keeper.isMoving() || variant.hasTurn()
         || stalled && peers.any(peer -> !peer.isReachable(host.liveness()))
         || activity.owesVote(this::isReachable)
         || activity.untilDeadline().orElse(Long.MAX_VALUE) < DEADLINE_NANOS;
@@ -246,8 +267,13 @@ public final class HostedReplica implements MessageHandler {
   /** After each run of the node's periodic tasks. */
   private void check() {
     keeper.check(this::isReachable);
+    variant.check(state() != ReplicaReport.State.LEADERLESS);
     remindAuxiliaries();
-    if (activity.hasRequests() || keeper.isMoving()) {
+    if (!reported.equals(new ReplicaReport(reported.state(), false, keeper.obstacle()))
+        && !reported.resting()) {
+      report(false, keeper.obstacle());
+    }
+    if (activity.hasRequests() || keeper.isMoving() || variant.hasTurn()) {
       work();
     }
     timers.pace(needsTimers() || clock.nanos() - hurriedAt < HURRY_NANOS

@@ -8,7 +8,8 @@ import java.io.IOException;
 /**
  * How a replica is.
  *
- * @param problem why it has stopped, or rests although it cannot serve; otherwise empty
+ * @param problem why it has stopped, or rests although it cannot serve. While it is awake, why the
+ *     group does not reach its new shape. Otherwise empty
  */
 public record ReplicaReport(State state, boolean resting, String problem) {
   public static final ReplicaReport WAITING = new ReplicaReport(State.WAITING, true, "");
@@ -24,6 +25,10 @@ public record ReplicaReport(State state, boolean resting, String problem) {
 
   public static ReplicaReport stopped(String why) {
     return new ReplicaReport(State.STOPPED, true, why);
+  }
+
+  public boolean works() {
+    return problem.isEmpty() || !resting;
   }
 
   public boolean hasLeader() {

@@ -12,6 +12,10 @@ import java.util.stream.IntStream;
 
 /** A directory with hosts h1, h2, …, whose stores have the same numbers. */
 final class Cluster {
+  /** Majorities, or any one copy with a master. */
+  static final Placer.Health HEALTH = (group, runs) -> group.layout().all().stream().filter(runs)
+      .count() > (group.shape().mastered() ? 0 : group.layout().copies().size() / 2);
+
   final Directory directory = new Directory(version -> {});
   final Set<NodeId> live = new TreeSet<>();
   final Set<NodeId> away = new TreeSet<>();
@@ -78,7 +82,7 @@ final class Cluster {
   int rest() {
     Set<Long> made = new TreeSet<>();
     for (int round = 0; round < 1_000; round++) {
-      List<Order.Place> orders = Placer.next(entries(), absences());
+      List<Order.Place> orders = Placer.next(entries(), absences(), HEALTH);
       if (orders.isEmpty()) {
         return made.size();
       }

@@ -16,7 +16,7 @@ class PlacerTest {
     cluster.create(90, 2);
     assertThat(cluster.copies()).containsOnly(60);
     assertThat(cluster.leaders()).containsOnly(30);
-    assertThat(Placer.next(cluster.entries(), cluster.absences())).isEmpty();
+    assertThat(Placer.next(cluster.entries(), cluster.absences(), Cluster.HEALTH)).isEmpty();
   }
 
   @Test
@@ -116,7 +116,8 @@ class PlacerTest {
     long version = cluster.entries().version();
     Order drain = new Order.Assign(host(3),
         cluster.entries().host(host(3)).orElseThrow().version(), HostEntry.Duty.DRAINING);
-    assertThat(Forecast.of(cluster.entries(), cluster.absences(), drain)).hasSize(20)
+    assertThat(Forecast.of(cluster.entries(), cluster.absences(), Cluster.HEALTH, drain))
+        .hasSize(20)
         .allMatch(move -> move.from().equals(Optional.of(host(3))));
     assertThat(cluster.entries().version()).isEqualTo(version);
   }

@@ -33,7 +33,7 @@ final class ActiveQuorums {
           .map(error -> "acknowledged commands can be lost with the " + error
               + ". " + howToGet("majority"))
           .or(() -> rules.judge(active, active).inherited().stream().findFirst())
-          .or(() -> ignoredKeys(active.quorum()));
+          .or(() -> hosted ? Optional.empty() : ignoredKeys(active.quorum()));
     }
     return warning;
   }
@@ -52,7 +52,7 @@ final class ActiveQuorums {
   }
 
   private String howToGet(String quorums) {
-    return hosted ? "Copy the data of this group into a new one with the quorums " + quorums
+    return hosted ? "Run 'synod groups change NAME --quorum " + quorums + "' for this group"
         : "Run 'synod members quorum " + quorums + "' at this node while all members are up";
   }
 }

@@ -139,9 +139,11 @@ public final class SettingsAgreement {
     if (own == null) {
       return;
     }
-    ignored.quorumAndMode(layers.configurations().activeConfiguration());
-    stored.decidedReconfig().ifPresent(decided ->
-        ignored.compare(NodeSettings.RECONFIG, own.values().get(NodeSettings.RECONFIG), decided));
+    if (own.listsMembers()) { // a replica in a host has no file that could be behind
+      ignored.quorumAndMode(layers.configurations().activeConfiguration());
+      stored.decidedReconfig().ifPresent(decided ->
+          ignored.compare(NodeSettings.RECONFIG, own.values().get(NodeSettings.RECONFIG), decided));
+    }
     peers.repeat();
     compare();
   }
@@ -261,7 +263,9 @@ public final class SettingsAgreement {
             : ". They may find no common leader until " + MemberText.names(earlier)
                 + " is upgraded")
         + (leasesSuspended ? ". Meanwhile LEASE reads ask a quorum" : "")
-        + ". Finish or undo the change: restart each member with the same values");
+        + (own.listsMembers()
+            ? ". Finish or undo the change: restart each member with the same values"
+            : ". Unless the group is changing its variant, restart its hosts with the same keys"));
   }
 
   private Optional<String> notCompared() {

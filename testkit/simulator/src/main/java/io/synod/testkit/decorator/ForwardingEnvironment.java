@@ -6,10 +6,13 @@ import io.synod.api.model.NodeId;
 import io.synod.api.transport.PeerAddress;
 import io.synod.host.HostContext;
 import io.synod.host.ReplicaPlan;
+import io.synod.host.ShapeRules;
 import io.synod.host.directory.GroupEntry;
+import io.synod.host.directory.Shape;
 import io.synod.host.replica.Liveness;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Forwards all calls to the environment of a host. */
 public abstract class ForwardingEnvironment implements HostContext.Environment {
@@ -62,5 +65,10 @@ public abstract class ForwardingEnvironment implements HostContext.Environment {
   @Override
   public void changed(List<HostInfo> hosts) {
     inner.changed(hosts);
+  }
+
+  @Override
+  public Optional<ShapeRules> rules(Shape shape) {
+    return inner.rules(shape);
   }
 }

@@ -149,6 +149,11 @@ public final class HostMutants {
     }
 
     @Override
+    public void restart() {
+      inner.restart();
+    }
+
+    @Override
     public void send(List<Outgoing> messages) {
       inner.send(messages);
     }

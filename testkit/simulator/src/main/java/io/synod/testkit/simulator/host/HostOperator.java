@@ -1,6 +1,7 @@
 package io.synod.testkit.simulator.host;
 
 import io.synod.api.host.GroupId;
+import io.synod.api.host.GroupPlan;
 import io.synod.api.host.GroupSpec;
 import io.synod.api.host.HostChange;
 import io.synod.api.model.NodeId;
@@ -10,6 +11,7 @@ import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.HostEntry;
 import io.synod.host.directory.Shape;
 import io.synod.testkit.simulator.Variant;
+import io.synod.testkit.simulator.VariantTraits;
 import io.synod.testkit.simulator.workload.Workload;
 import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.simulator.world.SeededRandom;
@@ -18,7 +20,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 
-/** Creates, deletes and moves groups, drains and adds hosts, and lets clients come and go. */
+/** Creates, changes, moves and deletes groups, drains and adds hosts, and lets clients pause. */
 final class HostOperator {
   private static final long BETWEEN_CHANGES = 2 * EventSimulator.SECOND;
   /** The further host joins within this time, or else when the faults end. */
@@ -28,6 +30,7 @@ final class HostOperator {
 
   /** The first group is always busy and the second one rarely. They share journals to the end. */
   private static final int LASTING = 2;
+  private static final int MOST_COPIES = 5;
 
   private final HostWorld world;
   private final SeededRandom random;
@@ -63,6 +66,9 @@ final class HostOperator {
     world.simulator.after(random.nextLong(JOINS), world.hosts.get(world.options.hosts())::start);
     createAll();
     changeLater();
+    if (world.run.changesVariant()) {
+      reshapeLater(world.simulator.stream("shapes of groups"));
+    }
   }
 
   /** Moves groups instead of deleting them. */
@@ -108,6 +114,50 @@ final class HostOperator {
     }
   }
 
+  private void reshapeLater(SeededRandom draws) {
+    world.simulator.after(draws.exponential(BETWEEN_CHANGES / 2), () -> {
+      if (!finished) {
+        world.master.entries().group(name(draws.nextInt(world.options.groups())))
+            .filter(group -> group.shape().resolved().isPresent())
+            .ifPresent(group -> reshape(group, otherShape(group.shape(), draws)));
+        reshapeLater(draws);
+      }
+    });
+  }
+
+  /** Any variant of the run with the same stores, any size, and sometimes other quorums. */
+  private Shape otherShape(Shape now, SeededRandom draws) {
+    Variant old = world.shapes.variant(now);
+    Variant variant = draws.shuffled(world.options.variants()).stream()
+        .filter(other -> other.register().name().equals(old.register().name())
+            && other.passive().equals(old.passive())
+            && GroupVariants.shape(other).passives().equals(now.passives()))
+        .findFirst().orElse(old);
+    VariantTraits traits = VariantTraits.of(variant);
+    int most = Math.min(MOST_COPIES, world.options.hosts() + 1);
+    int copies = traits.fewestNodes() + draws.nextInt(most - traits.fewestNodes() + 1);
+    boolean flexible = !traits.hasAuxiliaries() && !traits.hasPassive() && draws.nextInt(4) == 0;
+    return GroupVariants.shape(variant, copies, now.passives(),
+        flexible ? "flexible:read=" + (1 + draws.nextInt(copies)) : variant.quorumSpec());
+  }
+
+  /** As {@code Host.change} does: first the plan, which may refuse. */
+  void reshape(GroupEntry group, Shape shape) {
+    Administration.NewShape wanted = new Administration.NewShape(group, shape, true);
+    this.<Void>ask("change " + group.id().name() + " to " + shape.label() + " " + shape.roles(),
+        (host, then) -> host.plan(List.of(wanted), new Request<>() {
+          @Override
+          public void done(List<GroupPlan> passed) {
+            host.reshape(wanted, then);
+          }
+
+          @Override
+          public void failed(RuntimeException why) {
+            then.failed(why);
+          }
+        }));
+  }
+
   private void move(GroupEntry group) {
     NodeId from = any(group.layout().hosts());
     NodeId to = any(world.hosts.stream().map(SimulatedHost::name)
@@ -118,13 +168,14 @@ final class HostOperator {
   private void create(int group) {
     List<Variant> variants = world.options.variants();
     Shape shape = GroupVariants.shape(variants.get((firstVariant + group) % variants.size()));
-    create(
-        GroupSpec.named(name(group)).variant(shape.variant()).copies(shape.roles().size()), shape);
+    // Some begin as the groups of an earlier release do, with only the name of their variant.
+    create(GroupSpec.named(name(group)).variant(shape.variant()).copies(shape.roles().size()),
+        world.run.changesVariant() && group % 2 == 1 ? shape.unresolved() : shape);
   }
 
   void create(GroupSpec spec, Shape shape) {
     Administration.NewGroup wanted =
-        new Administration.NewGroup(spec, hosts -> shape, random.nextLong(), false);
+        new Administration.NewGroup(spec, (hosts, resolved) -> shape, random.nextLong(), false);
     this.<GroupId>ask("create " + spec.name(), (host, then) -> host.create(wanted, then));
   }
 

@@ -3,13 +3,16 @@ package io.synod.testkit.simulator.host;
 import io.synod.api.host.HostChange;
 import io.synod.api.message.HostMessage;
 import io.synod.api.message.RegisterMessage;
+import io.synod.api.model.Authority;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
+import io.synod.host.GroupJudge;
 import io.synod.host.directory.Copy;
 import io.synod.host.directory.Entries;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Placer;
+import io.synod.host.directory.Shape;
 import io.synod.testkit.oracle.Aspect;
 import io.synod.testkit.simulator.world.EventSimulator;
 import java.util.List;
@@ -84,7 +87,8 @@ final class HostRecovery {
       }
     }
     return world.groups.values().stream().flatMap(group -> problem(group).stream()).findFirst()
-        .or(() -> Placer.next(entries, new Placer.Absences(live, Set.of(), Set.of())).stream()
+        .or(() -> Placer.next(entries, new Placer.Absences(live, Set.of(), Set.of()),
+                new GroupJudge(world.shapes::rulesOf)).stream()
             .findFirst().map(order -> "the master has not ordered " + order))
         .or(() -> world.running().stream().flatMap(this::leftOver).findFirst());
   }
@@ -108,10 +112,12 @@ final class HostRecovery {
   private Optional<String> problem(SimulatedGroup group, GroupEntry entry) {
     List<RunningReplica> replicas = replicas(group);
     Configuration members = group.eras().active();
-    if (entry.layout().moving() || group.eras().isPending()) {
+    if (entry.info().moving() || group.eras().isPending()) {
       return Optional.of("still moves");
     } else if (replicas.size() < entry.layout().copies().size()) {
       return Optional.of("has a replica that does not run");
+    } else if (!entry.isMaster() && !runsItsVariant(entry, members, replicas)) {
+      return Optional.of("does not run " + entry.shape() + ", but " + members.quorumAndAuthority());
     } else if (group.workload().filter(clients -> !clients.satisfied()).isPresent()) {
       return Optional.of("does not answer: " + group.workload().get().waiting());
     } else if (learners(group).stream().map(replica -> replica.state().applied()).distinct()
@@ -124,6 +130,18 @@ final class HostRecovery {
         .filter(replica -> !members.acceptors().contains(replica.run().node())
         || !replica.process().orElseThrow().votes()).findFirst()
         .map(replica -> "has no vote of " + replica.run());
+  }
+
+  private static boolean runsItsVariant(
+      GroupEntry entry, Configuration era, List<RunningReplica> replicas) {
+    Shape shape = entry.shape();
+    return shape.resolved()
+        .filter(its -> its.quorum().equals(era.quorum()) && its.mode().equals(era.mode()))
+        .isPresent()
+        && era.authority().map(Authority.MASTER::equals).orElse(entry.founding().mastered())
+            == shape.mastered()
+        && replicas.stream().map(replica -> replica.plan().shape())
+            .allMatch(own -> own.resolved().isEmpty() || own.startsLike(shape));
   }
 
   /** Those that run. */

@@ -1,6 +1,5 @@
 package io.synod.testkit.simulator.host;
 
-import io.synod.testkit.simulator.VariantTraits;
 import io.synod.testkit.simulator.disk.SimulatedDisk;
 import io.synod.testkit.simulator.fault.Store;
 import io.synod.testkit.simulator.world.SeededRandom;
@@ -46,8 +45,7 @@ record HostStore(HostWorld world, SimulatedHost host, SeededRandom random) imple
     HostDisk.Image image = host.disk().copy();
     long store = host.disk().store();
     int starts = world.master.startsOf(store);
-    boolean joined = host.replicas().stream()
-        .anyMatch(replica -> VariantTraits.of(replica.group().variant()).hasMaster());
+    boolean joined = host.replicas().stream().anyMatch(one -> one.plan().group().usesMaster());
     boolean sound = !host.isSpoiled();
     if (random.nextBoolean()) {
       host.crash();

@@ -10,8 +10,10 @@ import io.synod.host.HostContext;
 import io.synod.host.HostCore;
 import io.synod.host.HostStoppedException;
 import io.synod.host.ReplicaPlan;
+import io.synod.host.ShapeRules;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.HostEntry;
+import io.synod.host.directory.Shape;
 import io.synod.host.replica.Liveness;
 import io.synod.node.store.StoreRefusedException;
 import io.synod.replication.limits.SkippedCommand;
@@ -223,6 +225,11 @@ final class RunningHost implements HostContext.Environment {
   @Override
   public void post(Runnable task) {
     loop.post(task);
+  }
+
+  @Override
+  public Optional<ShapeRules> rules(Shape shape) {
+    return world.shapes.rulesOf(shape);
   }
 
   @Override

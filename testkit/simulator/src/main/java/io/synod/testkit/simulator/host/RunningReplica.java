@@ -84,8 +84,9 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
     this.host = host;
     this.plan = plan;
     this.group = world.group(plan.group());
-    this.variant = host.machine().configured(group.variant()).with(ReplicationSettings.SKIP,
-        world.alteration.skipped(
+    this.variant = host.machine()
+        .configured(world.shapes.variant(plan.group().founding(), plan.shape()))
+        .with(ReplicationSettings.SKIP, world.alteration.skipped(
             world.settings.with(ReplicationSettings.SKIP, host.machine().skipped()), skipName()));
     this.stored = host.disk().of(group, plan.copy());
     this.run = group.nextRun(plan);
@@ -133,13 +134,14 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
       restart = Optional.of(
           new RestartWatch(group, run, node.layers().configurations().activeConfiguration().ids()));
     }
-    replica.started(node.core(), node.layers(), plan.group());
+    replica.started(node.core(), node.layers(), plan.group(),
+        era -> world.shapes.running(plan.shape(), era));
   }
 
   private NodeInputs inputs() throws IOException {
     EventSimulator simulator = world.simulator;
     NodeContext context = new NodeContext(run.node(), run.incarnation(),
-        world.shapes.initial(plan), effects, clock, replica.timers(),
+        world.shapes.initial(plan.group()), effects, clock, replica.timers(),
         simulator.stream("replica " + run), line -> world.log(() -> this + ": " + line),
         variant.settings());
     SnapshotDriver.Site site = new SnapshotDriver.Site(stored.snapshots(),
@@ -156,8 +158,7 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
     } else {
       snapshots = SnapshotDriver.inHeap(site);
     }
-    CompareAndSetRegister master = plan.group().shape().mastered()
-        ? group.watched(replica.register(plan.group().id())) : CompareAndSetRegister.NONE;
+    CompareAndSetRegister master = group.watched(replica.register(plan.group().id()));
     passives = PassiveProxies.create(group.passives(), run, loop::runs, (from, message) ->
         loop.post(() -> {
           received(from, message);
@@ -286,7 +287,11 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
     crash();
     records.close();
     host.clients().ended(serving());
-    plan.link().ended(failure);
+    if (world.run.changesVariant()) { // it may start again, and a simulated start cannot block
+      host.storage().reload(plan.copy().number(), () -> plan.link().ended(failure));
+    } else {
+      plan.link().ended(failure);
+    }
   }
 
   void crash() {
@@ -310,6 +315,10 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
 
   SimulatedGroup group() {
     return group;
+  }
+
+  ReplicaPlan plan() {
+    return plan;
   }
 
   NodeRun run() {

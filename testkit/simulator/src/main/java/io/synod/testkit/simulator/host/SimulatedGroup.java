@@ -96,7 +96,7 @@ final class SimulatedGroup implements ViolationReporter {
     });
     first.founders().forEach(copy -> everyCopy.put(copy.id(), copy));
     all.addAll(Oracles.all(this, ledger, variant.quorums(initial)));
-    boolean alone = VariantTraits.of(variant).mayLeadAlone();
+    boolean alone = VariantTraits.of(variant).mayLeadAlone() || world.run.changesVariant();
     if (alone) {
       all.add(new ClocksSetWhileRunning(clocks::get));
     }
@@ -222,7 +222,8 @@ final class SimulatedGroup implements ViolationReporter {
   /** The next leader reads each era from the complete one on, so their copies must stay. */
   void checkRegister(GroupEntry entry) {
     List<NodeId> kept = entry.layout().all().stream().map(Copy::id).toList();
-    register.ifPresent(state -> state.eras().configurations().forEach((era, members) -> {
+    Optional<MasterState> open = register.filter(state -> !state.isClosed());
+    open.ifPresent(state -> state.eras().configurations().forEach((era, members) -> {
       if (!entry.isDeleted() && !kept.containsAll(members.ids())) {
         violated("NamedCopyKept", "era " + era + " at the master names " + members.ids(),
             "the directory has only " + kept);
@@ -277,8 +278,9 @@ final class SimulatedGroup implements ViolationReporter {
     return first.id();
   }
 
+  /** With the plugins that the directory wants now, and the authority of era 0. */
   Variant variant() {
-    return variant;
+    return entry().map(now -> world.shapes.variant(first.shape(), now.shape())).orElse(variant);
   }
 
   Observer observer() {

@@ -231,7 +231,7 @@ final class SimulatedHost extends SimulatedMachine {
 
   /** Checks a replica that this host is about to start. */
   void starts(ReplicaPlan plan) {
-    if (content == Content.OUTDATED && plan.group().shape().mastered()) {
+    if (content == Content.OUTDATED && plan.group().usesMaster()) {
       world.findings.violated("OldHostRefused",
           "the master has recorded a start of " + id() + " that its directory lacks",
           "it starts its replica of " + plan.group().id());

@@ -116,7 +116,9 @@ final class WatchedMaster {
   }
 
   private void changed(GroupEntry entry) {
-    world.log(() -> "directory: " + entry.id() + " " + entry.layout());
+    world.log(() -> "directory: " + entry.id() + " " + entry.layout() + entry.revision()
+        .map(any -> " as " + entry.shape().label() + ", to restart " + entry.outdated())
+        .orElse(""));
     SimulatedGroup group = world.group(entry);
     group.changed(entry);
     for (Copy copy : entry.layout().all()) {
@@ -131,7 +133,7 @@ final class WatchedMaster {
 
   /** Besides each swap, so that a loss shows although the group rests. */
   private void readRegisters(Directory directory) {
-    entries.groups().stream().filter(group -> group.shape().mastered()).forEach(group -> {
+    entries.groups().stream().filter(GroupEntry::usesMaster).forEach(group -> {
       byte[] query = new Order.Swap(group.id(), new byte[0], new byte[0]).encode();
       swapped(world.group(group), Verdict.decode(directory.query(ByteBuffer.wrap(query))).bytes());
     });

@@ -1,0 +1,158 @@
+package io.synod.host;
+
+import io.synod.api.host.GroupPlan;
+import io.synod.api.model.Authority;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.NodeId;
+import io.synod.host.directory.Copy;
+import io.synod.host.directory.Directory;
+import io.synod.host.directory.Entries;
+import io.synod.host.directory.Forecast;
+import io.synod.host.directory.GroupEntry;
+import io.synod.host.directory.Order;
+import io.synod.host.directory.Placer;
+import io.synod.host.directory.Shape;
+import io.synod.reconfig.rules.Verdict;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Asks the rules of configurations about groups, as the directory describes them. A copy counts as
+ * a member that answers if it runs, and a passive acceptor always. For one thread.
+ */
+public final class GroupJudge implements Placer.Health {
+  private final Function<Shape, Optional<ShapeRules>> known;
+  /** Thousands of groups ask the same. */
+  private final Map<Question, OptionalInt> answers = new LinkedHashMap<>();
+
+  /** Whether the copy at each position runs. */
+  private record Question(Shape shape, List<Boolean> running) {}
+
+  /** {@code known} is as {@link HostContext.Environment#rules}. */
+  public GroupJudge(Function<Shape, Optional<ShapeRules>> known) {
+    this.known = known;
+  }
+
+  /** The members may still be those that leave, so each of these stands in for one that is down. */
+  @Override
+  public boolean mayWork(GroupEntry group, Predicate<Copy> runs) {
+    List<Boolean> running = new ArrayList<>(running(group, runs));
+    long spare = group.layout().leaving().stream().filter(runs).count();
+    for (; spare > 0 && running.contains(false); spare--) {
+      running.set(running.indexOf(false), true);
+    }
+    return !running.contains(false)
+        || running.contains(true) && tolerates(group, running).orElse(0) >= 0;
+  }
+
+  private static List<Boolean> running(GroupEntry group, Predicate<Copy> runs) {
+    return group.layout().copies().stream().map(runs::test).toList();
+  }
+
+  /** How many more members may fail; -1 if too many have. Empty without the group's plugins. */
+  OptionalInt tolerates(GroupEntry group, Predicate<Copy> runs) {
+    return tolerates(group, running(group, runs));
+  }
+
+  private OptionalInt tolerates(GroupEntry group, List<Boolean> running) {
+    List<Copy> copies = group.layout().copies();
+    return known.apply(group.shape()).map(its -> answers.computeIfAbsent(
+        new Question(group.shape(), running), first -> {
+          Set<NodeId> failed = down(group, copy -> running.get(copies.indexOf(copy)));
+          return its.rules().judge(its.of(group.shape(), copies)).tolerance().stream()
+              .mapToInt(tolerance -> tolerance.smallestLoss(failed).size() - 1).findFirst();
+        })).orElse(OptionalInt.empty());
+  }
+
+  private static Set<NodeId> down(GroupEntry group, Predicate<Copy> runs) {
+    return group.layout().copies().stream().filter(runs.negate()).map(Copy::id)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Plays the order on that directory. Refuses with an IllegalArgumentException. */
+  GroupPlan plan(Directory trial, Order.Reshape order) {
+    Entries entries = trial.entries();
+    String name = order.group().name();
+    GroupEntry before = entries.last(name).orElseThrow();
+    Predicate<Copy> runs = copy -> order.live().contains(copy.host()) && entries.exists(copy);
+    try {
+      trial.run(order);
+      GroupEntry after = entries.group(name).orElseThrow();
+      if (!after.equals(before)) {
+        require(before, after, runs);
+      }
+      return new GroupPlan(name, setup(before, runs), setup(after, runs),
+          Forecast.ofReshaping(before, after), after.outdated().stream().map(Copy::host).toList(),
+          warnings(before, after, runs));
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(name + " cannot change to " + order.shape().roles().size()
+          + " copies of " + order.shape().label() + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** The era changes before any replica restarts, so each must run it with the keys that it has. */
+  private void require(GroupEntry before, GroupEntry after, Predicate<Copy> runs) {
+    Configuration last = rules(before.shape()).of(before.shape(), before.layout().copies())
+        .authority(before.shape().mastered() ? Authority.MASTER : Authority.LOG);
+    Configuration wanted = after.wantedAfter(last, !before.shape().mastered());
+    Set<NodeId> silent = down(after, runs);
+    for (Shape shape : after.layout().all().stream().map(after::shapeOf).distinct().toList()) {
+      Verdict verdict = rules(shape).rules().judge(last, wanted, id -> !silent.contains(id));
+      if (verdict.refusal().isPresent()) {
+        throw new IllegalArgumentException(verdict.refusal().get() + (shape.equals(after.shape())
+            ? "" : ". Its replicas get other plugins only after the new era, so take two steps:"
+                + " first change to a variant with the new plugins and the present quorums"));
+      } else if (verdict.obstacle().isPresent()) {
+        throw new IllegalArgumentException("that could not become active without the copies at "
+            + hostsDown(after, runs) + ". Start those hosts, or move their copies first");
+      }
+    }
+    if (!before.layout().moving() && !mayWork(before, runs)) {
+      throw new IllegalArgumentException("it decides nothing without the copies at "
+          + hostsDown(before, runs) + ". Start those hosts first");
+    }
+  }
+
+  private ShapeRules rules(Shape shape) {
+    return known.apply(shape).orElseThrow(() -> new IllegalArgumentException(
+        "this host cannot run " + shape.label() + ". Ask a host that has a copy of the group"));
+  }
+
+  private static List<NodeId> hostsDown(GroupEntry group, Predicate<Copy> runs) {
+    return group.layout().copies().stream().filter(runs.negate()).map(Copy::host).toList();
+  }
+
+  private GroupPlan.Setup setup(GroupEntry group, Predicate<Copy> runs) {
+    Shape shape = group.shape();
+    return new GroupPlan.Setup(shape.label(), shape.resolved().orElseThrow().keys(),
+        shape.roles().size(), tolerates(group, runs).orElse(-1));
+  }
+
+  private List<String> warnings(GroupEntry before, GroupEntry after, Predicate<Copy> runs) {
+    List<String> warnings = new ArrayList<>();
+    int then = tolerates(after, runs).orElse(-1);
+    if (then < tolerates(before, runs).orElse(-1)) {
+      warnings.add(then > 0 ? "it then tolerates fewer failures" : "it then tolerates no failure");
+    }
+    if (then == 0 && !after.outdated().isEmpty()) {
+      warnings.add("it pauses while a replica restarts");
+    }
+    if (after.layout().moving() && !hostsDown(after, runs).isEmpty()) {
+      warnings.add("the change is complete only when the copies at " + hostsDown(after, runs)
+          + " are back or replaced");
+    }
+    if (!after.shape().passives().containsAll(before.shape().passives())) {
+      warnings.add("passive acceptors leave it; delete their data when the change is complete");
+    }
+    return warnings;
+  }
+}

@@ -1,0 +1,91 @@
+package io.synod.host.directory;
+
+import io.synod.api.model.NodeId;
+import io.synod.api.model.Role;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/**
+ * Makes the entry of a group with another shape. As many copies as possible stay. A copy keeps its
+ * role for life, so one that should have another is made again. Used once.
+ */
+final class Reshaping {
+  private final Entries entries;
+  private final GroupEntry group;
+  private final Order.Reshape order;
+  private final List<Role> roles;
+
+  Reshaping(Entries entries, GroupEntry group, Order.Reshape order) {
+    this.entries = entries;
+    this.group = group;
+    this.order = order;
+    this.roles = order.shape().roles();
+  }
+
+  /** Refuses with an IllegalArgumentException, before it draws a number. */
+  GroupEntry entry(Function<NodeId, Copy> newCopy) {
+    group.layout().all().forEach(copy -> entries.host(copy.host())
+        .ifPresent(host -> HostChoice.requirePlugins(host, order.shape())));
+    List<Copy> best = bestCopies();
+    List<NodeId> hosts = new HostChoice(entries, entries.loads(), order.live())
+        .completed(best.stream().map(Copy::host).toList(), order.shape());
+    List<Copy> staying = new ArrayList<>(
+        IntStream.range(0, best.size()).filter(i -> fits(best.get(i), i)).mapToObj(best::get)
+            .toList());
+    if (group.layout().moving() && staying.size() == roles.size()) {
+      // The group may still make its former target. With a new member, this one can only follow.
+      staying.remove(staying.stream().filter(this::isUp).reduce((first, last) -> last).orElseThrow(
+          () -> new IllegalArgumentException("no copy is up: start one of " + hosts)));
+    }
+    Layout layout = group.layout().movingTo(hosts.stream().map(host -> staying.stream()
+        .filter(copy -> copy.host().equals(host)).findFirst().orElseGet(() -> newCopy.apply(host)))
+        .toList());
+    long number = entries.next();
+    return group.with(number, order.shape(), layout,
+        Optional.of(new Revision(number, group.founding(), group.usesMaster(), outdated(layout))));
+  }
+
+  /** Those whose hosts keep a copy, by position. A host that is down gets no new one. */
+  private List<Copy> bestCopies() {
+    List<Copy> left = new ArrayList<>(group.layout().copies());
+    List<Copy> best = new ArrayList<>();
+    HostChoice zones = new HostChoice(entries, entries.loads(), order.live());
+    while (!left.isEmpty() && best.size() < roles.size()) {
+      List<NodeId> chosen = best.stream().map(Copy::host).toList();
+      Copy next = Collections.min(left, Comparator.comparing((Copy copy) -> !isUp(copy))
+          .thenComparing(copy -> !copy.equals(group.layout().preferred()))
+          .thenComparing(copy -> !fits(copy, best.size()))
+          .thenComparingLong(copy -> zones.inZoneOf(copy.host(), chosen)));
+      left.remove(next);
+      if (isUp(next) || fits(next, best.size())) {
+        best.add(next);
+      }
+    }
+    return best;
+  }
+
+  private boolean fits(Copy copy, int position) {
+    return group.shape().roles().get(group.layout().copies().indexOf(copy)) == roles.get(position)
+        && (order.durable() || order.shape().startsLike(group.shape()));
+  }
+
+  private boolean isUp(Copy copy) {
+    return order.live().contains(copy.host()) && entries.exists(copy)
+        && entries.host(copy.host()).isPresent();
+  }
+
+  /** The leader comes last. A copy whose turn had come may run with either shape, so it stays. */
+  private List<Revision.Outdated> outdated(Layout layout) {
+    return group.layout().all().stream()
+        .sorted(Comparator.comparing(layout.preferred()::equals))
+        .flatMap(copy -> group.formerShapeOf(copy)
+            .or(() -> Optional.of(group.shape()).filter(old -> !old.startsLike(order.shape())))
+            .map(shape -> new Revision.Outdated(copy.number(), shape)).stream())
+        .toList();
+  }
+}
