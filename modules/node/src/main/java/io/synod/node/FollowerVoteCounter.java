@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  * because then it has the values. It uses the quorums that apply without any lost store. The leader
  * counts in its register.
  */
-final class FollowerVoteCounter {
+public final class FollowerVoteCounter {
   private final NodeId self;
   private final Supplier<Optional<Phase1c>> stored;
   private final TotalOrderBroadcast broadcast;
@@ -31,7 +31,7 @@ final class FollowerVoteCounter {
   private long[] votedUpTo = {};
 
   /** {@code stored} returns the 1c of the ballot in which this node's own acceptor votes. */
-  FollowerVoteCounter(
+  public FollowerVoteCounter(
       NodeId self, Supplier<Optional<Phase1c>> stored, TotalOrderBroadcast broadcast,
       Function<Configuration, QuorumSystem> quorums) {
     this.self = self;
@@ -40,7 +40,7 @@ final class FollowerVoteCounter {
     this.quorums = quorums;
   }
 
-  void onAccepted(NodeId from, Accepted votes) {
+  public void onAccepted(NodeId from, Accepted votes) {
     Phase1c phase1c = stored.get().orElse(null);
     if (phase1c == null || !votes.ballot().equals(phase1c.ballot())
         || phase1c.ballot().proposer().equals(self)

@@ -18,6 +18,7 @@ import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.FailureTable;
 import io.synod.server.cli.JsonLine;
 import io.synod.server.cli.Table;
+import io.synod.server.cost.Costs;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -108,9 +109,9 @@ public final class ExplainCommand implements Callable<Integer> {
 
   private void print(NodeConfig config, CompositionProperties properties, QuorumCapacity capacity) {
     PrintWriter out = spec.commandLine().getOut();
-    CommandCosts costs = CommandCosts.of(config);
+    Costs costs = Costs.of(config);
     if (json) {
-      line(config, properties, costs).put("load", capacity.json()).print(out);
+      line(config, properties, costs).put("load", capacity.json(costs.areComputed())).print(out);
       return;
     }
     tree(config, out);
@@ -126,6 +127,18 @@ public final class ExplainCommand implements Callable<Integer> {
     table.row("consensus mode", properties.mode().map(ConsensusMode::label).orElse(null));
     table.row("failures tolerated", properties.tolerates());
     table.row("a smallest failure that stops progress", names(properties.smallestLoss()));
+    costs.command().ifPresent(command -> rows(command, table));
+    costs.reads().forEach((mode, cost) -> table.row("read " + mode, cost));
+    table.print(out);
+    costs.note().ifPresent(out::println);
+    out.println();
+    capacity.print(out, !speeds.isEmpty(), costs.areComputed());
+    FailureTable.print(failures(config), "if this happens", out);
+    out.println();
+    printAssumptions(properties.assumptions(), out);
+  }
+
+  private static void rows(CommandCosts costs, Table table) {
     table.row("message delays until decided", costs.messageDelays());
     table.row("message delays until all members know it", costs.learnDelays());
     table.row("messages between nodes", costs.messages());
@@ -133,13 +146,6 @@ public final class ExplainCommand implements Callable<Integer> {
       table.row("accesses to passive acceptors", costs.accesses());
     }
     table.row("forced logs one after the other", costs.forcedLogs());
-    properties.reads().forEach((mode, cost) -> table.row("read " + mode, cost));
-    table.print(out);
-    out.println();
-    capacity.print(out, !speeds.isEmpty());
-    FailureTable.print(failures(config), "if this happens", out);
-    out.println();
-    printAssumptions(properties.assumptions(), out);
   }
 
   static void printAssumptions(List<String> assumptions, PrintWriter out) {
@@ -178,7 +184,7 @@ public final class ExplainCommand implements Callable<Integer> {
   }
 
   private static JsonLine line(
-      NodeConfig config, CompositionProperties properties, CommandCosts costs) {
+      NodeConfig config, CompositionProperties properties, Costs costs) {
     Map<String, String> modules = new LinkedHashMap<>();
     config.modules().forEach((slot, plugin) -> modules.put(slot.key(), plugin.name()));
     return new JsonLine()
@@ -190,12 +196,14 @@ public final class ExplainCommand implements Callable<Integer> {
         .put("mode", properties.mode().map(ConsensusMode::label).orElse(null))
         .put("tolerates", properties.tolerates())
         .put("smallestLoss", properties.smallestLoss().stream().map(NodeId::name).toList())
-        .put("messageDelays", costs.messageDelays())
-        .put("learnDelays", costs.learnDelays())
-        .put("messages", costs.messages())
-        .put("accesses", costs.accesses())
-        .put("forcedLogs", costs.forcedLogs())
-        .put("reads", withOldName(properties.reads()))
+        .put("costs", costs.source())
+        .put("costsNote", costs.note().orElse(null))
+        .put("messageDelays", costs.command().map(CommandCosts::messageDelays).orElse(null))
+        .put("learnDelays", costs.command().map(CommandCosts::learnDelays).orElse(null))
+        .put("messages", costs.command().map(CommandCosts::messages).orElse(null))
+        .put("accesses", costs.command().map(CommandCosts::accesses).orElse(null))
+        .put("forcedLogs", costs.command().map(CommandCosts::forcedLogs).orElse(null))
+        .put("reads", withOldName(costs.reads()))
         .put("assumptions", properties.assumptions())
         .put("failures", failures(config));
   }

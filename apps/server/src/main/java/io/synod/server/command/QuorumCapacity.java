@@ -81,7 +81,7 @@ record QuorumCapacity(Map<NodeId, Double> speeds, QuorumLoad writes, QuorumLoad 
         "--speeds " + id + "=" + text + ": expected commands per second, above 0");
   }
 
-  void print(PrintWriter out, boolean speedsGiven) {
+  void print(PrintWriter out, boolean speedsGiven, boolean sendsToAll) {
     out.println("load, if quorums are chosen in the best way, "
         + (speedsGiven ? "at the given speeds:" : "and all nodes are equally fast (--speeds):"));
     Table table = new Table("acceptor", "speed", "% of commands", "% of reads", "% busy");
@@ -92,9 +92,10 @@ record QuorumCapacity(Map<NodeId, Double> speeds, QuorumLoad writes, QuorumLoad 
     String unit = speedsGiven ? " per second" : " times the speed of one";
     out.println("capacity: commands " + number(writes.capacity()) + unit + ", confirmed reads "
         + number(reads.capacity()) + unit);
-    out.println("Synod sends each command to all acceptors except auxiliaries in reserve, and the"
-        + " first quorum that answers decides it: "
-        + number(writes.sentToAll()) + unit);
+    if (sendsToAll) {
+      out.println("Synod sends each command to all acceptors except auxiliaries in reserve, and the"
+          + " first quorum that answers decides it: " + number(writes.sentToAll()) + unit);
+    }
     out.flush();
   }
 
@@ -106,19 +107,19 @@ record QuorumCapacity(Map<NodeId, Double> speeds, QuorumLoad writes, QuorumLoad 
     return String.format(Locale.ROOT, value < PERCENT ? "%.2f" : "%.0f", value);
   }
 
-  Map<String, Object> json() {
+  Map<String, Object> json(boolean sendsToAll) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("speeds", named(speeds));
-    fields.put("commands", json(writes));
-    fields.put("reads", json(reads));
+    fields.put("commands", json(writes, sendsToAll));
+    fields.put("reads", json(reads, sendsToAll));
     return fields;
   }
 
-  private static Map<String, Object> json(QuorumLoad load) {
+  private static Map<String, Object> json(QuorumLoad load, boolean sendsToAll) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("load", load.busiest());
     fields.put("capacity", load.capacity());
-    fields.put("sentToAll", load.sentToAll());
+    fields.put("sentToAll", sendsToAll ? load.sentToAll() : null);
     fields.put("shares", named(load.shares()));
     fields.put("utilisation", named(load.utilisation()));
     return fields;

@@ -4,7 +4,7 @@
  * {@code ConfigurationLoader} reads the configuration for all commands, and {@code RunningServer}
  * joins a node and its ports, as {@code RunningHost} does for a host.
  *
- * <p>May use the libraries, the algorithms, {@code cli}, {@code kv}, {@code shards} and the ports.
- * Never the commands of other packages; they use this one.
+ * <p>May use the libraries, the algorithms, {@code cli}, {@code cost}, {@code kv}, {@code shards}
+ * and the ports. Never the commands of other packages; they use this one.
  */
 package io.synod.server.command;

@@ -12,6 +12,7 @@ import io.synod.server.cli.Progress;
 import io.synod.server.cli.Tool;
 import io.synod.server.command.ConfigurationLoader;
 import io.synod.server.command.OptionValues;
+import io.synod.server.cost.Costs;
 import io.synod.tools.cluster.Directories;
 import io.synod.tools.cluster.NodeLogs;
 import io.synod.tools.cluster.SynodStarter;
@@ -120,6 +121,9 @@ public final class CompareCommand implements Tool {
   /** Each failure happens in a new cluster, because some variants tolerate only one. */
   private VariantResult measure(String variant, NodeConfig config, Path directory)
       throws IOException, InterruptedException {
+    Costs costs = Costs.of(config);
+    CommandCosts command = costs.command()
+        .orElseThrow(() -> CommandFailedException.failed(costs.note().orElseThrow()));
     double latency;
     double throughput;
     long followerPause;
@@ -130,7 +134,7 @@ public final class CompareCommand implements Tool {
     }
     try (VariantTrial trial = trial(variant, directory)) {
       return new VariantResult(
-          variant, CommandCosts.of(config), CompositionProperties.of(config).tolerates(),
+          variant, command, CompositionProperties.of(config).tolerates(),
           throughput, latency, followerPause, trial.pauseMillis(true));
     }
   }

@@ -6,11 +6,15 @@ import com.google.inject.Module;
 import com.google.inject.ProvisionException;
 import io.synod.api.plugin.InstalledPlugins;
 import io.synod.api.plugin.Plugin;
+import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.plugin.Quorums;
+import io.synod.api.plugin.Slot;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.Transport;
 import io.synod.codec.ClusterLabel;
+import io.synod.node.LayerPlugins;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.TwoTransportsPlugin;
 import io.synod.runtime.injection.ApplicationBindings;
@@ -66,6 +70,16 @@ public final class NodeAssembly {
   /** The configuration, with the plugins of the application in their slots. */
   public NodeConfig config() {
     return config;
+  }
+
+  /** The plugins of the layers with what they ask for, for a command that runs no node. */
+  public LayerPlugins layerPlugins() {
+    return new LayerPlugins(new Quorums(name -> plugins.inject(config.quorum(name))),
+        plugins.inject(config.module(Slot.RECONFIG, Plugins.Reconfig.class)),
+        plugins.inject(config.module(Slot.REGISTER, Plugins.Register.class)),
+        plugins.inject(config.module(Slot.CONSENSUS, Plugins.Consensus.class)),
+        config.module(Slot.ELECTION, Plugins.Election.class),
+        plugins.inject(config.module(Slot.BROADCAST, Plugins.Broadcast.class)));
   }
 
   PluginInjector plugins() {
