@@ -114,4 +114,9 @@ public abstract class ForwardingConsensus implements RoundBasedConsensus {
   public boolean mayReplacePendingEra(Configuration next) {
     return inner.mayReplacePendingEra(next);
   }
+
+  @Override
+  public boolean mayReadAgain() {
+    return inner.mayReadAgain();
+  }
 }

@@ -66,6 +66,15 @@ public interface RoundBasedConsensus {
     return false;
   }
 
+  /**
+   * Whether this leader may run phase 1 again, which can put values of earlier leaders before those
+   * proposed here. True is always safe, and may cost a new leader some empty instances. Only while
+   * READY.
+   */
+  default boolean mayReadAgain() {
+    return true;
+  }
+
   /** The era of this proposer's ballot. Only while READY. */
   Era era();
 

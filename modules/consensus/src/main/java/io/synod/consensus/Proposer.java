@@ -1,6 +1,7 @@
 package io.synod.consensus;
 
 import io.synod.api.consensus.AbstractConsensus;
+import io.synod.api.model.Configuration;
 import io.synod.api.model.ConsensusMode;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
@@ -15,23 +16,25 @@ import java.util.List;
  * 21).
  */
 final class Proposer extends AbstractConsensus {
+  private final ConfigurationSource configurations;
   private final ConsensusMode usual;
 
   Proposer(
       NodeId self, Incarnation store, RoundBasedRegister register,
       ConfigurationSource configurations, ConsensusMode usual) {
     super(self, store, register, configurations);
+    this.configurations = configurations;
     this.usual = usual;
   }
 
-  private boolean isClassic() {
-    return configuration().mode().orElse(usual) == ConsensusMode.CLASSIC;
+  private boolean isClassic(Configuration era) {
+    return era.mode().orElse(usual) == ConsensusMode.CLASSIC;
   }
 
   @Override
   protected List<Value> onRead(List<Value> found) {
     List<Value> safe = new ArrayList<>(found);
-    if (isClassic()
+    if (isClassic(configuration())
         && proposals().stream().noneMatch(value -> value.kind() == Value.Kind.RECONFIGURE)) {
       // also safe, because no acceptor has voted there: for them the 1c replaces the 2a
       safe.addAll(proposals());
@@ -42,7 +45,7 @@ final class Proposer extends AbstractConsensus {
 
   @Override
   protected void onProposals(boolean justRead) {
-    if (justRead || !isClassic()) {
+    if (justRead || !isClassic(configuration())) {
       while (!proposals().isEmpty()) {
         write(proposals().remove());
       }
@@ -53,6 +56,11 @@ final class Proposer extends AbstractConsensus {
 
   @Override
   protected boolean readsInNextEra() {
-    return isClassic();
+    return isClassic(configuration());
+  }
+
+  @Override
+  public boolean mayReadAgain() {
+    return isClassic(configurations.activeConfiguration());
   }
 }

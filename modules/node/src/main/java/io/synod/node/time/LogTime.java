@@ -6,7 +6,6 @@ import io.synod.api.broadcast.Batch;
 import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.message.ReplicationMessage.RequestTime;
 import io.synod.api.message.ReplicationMessage.TimeReply;
-import io.synod.api.model.ConsensusMode;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Value;
@@ -14,7 +13,6 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.storage.DurableRecord;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -127,14 +125,14 @@ public final class LogTime implements TotalOrderBroadcast.TimeSource {
   }
 
   /**
-   * If this node has lost time, entries of an earlier leader must not follow its own. In the mode
-   * classic they may also precede its own, because each round reads again. That leader may have
+   * If this node has lost time, entries of an earlier leader must not follow its own. They may
+   * also precede its own if the proposer reads again, as in the mode classic. That leader may have
    * lost time, but its entries are not older than the decided ones.
    */
   @Override
   public boolean couldJump() {
     long now = now();
-    boolean readsAgain = replicas.active().mode().equals(Optional.of(ConsensusMode.CLASSIC));
+    boolean readsAgain = layers.consensus().mayReadAgain();
     return knowsTime(true, now)
         && (isBehind(now) || readsAgain && deliveredMillis.getAsLong() != 0 && isFarAhead(now));
   }

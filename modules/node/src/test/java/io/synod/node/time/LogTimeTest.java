@@ -5,6 +5,8 @@ import static io.synod.testkit.fake.LayerHarness.N3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.broadcast.TotalOrderBroadcast.TimeSource;
+import io.synod.api.consensus.ForwardingConsensus;
+import io.synod.api.consensus.RoundBasedConsensus;
 import io.synod.api.message.ReplicationMessage.RequestTime;
 import io.synod.api.message.ReplicationMessage.TimeReply;
 import io.synod.api.model.Configuration;
@@ -286,6 +288,25 @@ class LogTimeTest {
     assertThat(time.couldJump()).as("the time is not known yet").isFalse();
     reply(N2, now(), age * LogClock.MILLI, 0);
     assertThat(time.couldJump()).isEqualTo(couldJump);
+  }
+
+  @Test
+  void theProposerSaysWhetherItReadsAgainWhateverModeTheEraNames() {
+    ProtocolStack real = RealLayers.layers(
+        harness.context(Settings.DEFAULTS), true, new ListMachine(), new FakeSnapshots());
+    RoundBasedConsensus own = new ForwardingConsensus(real.consensus()) {
+      @Override
+      public boolean mayReadAgain() {
+        return true;
+      }
+    };
+    time = new LogTime(new ProtocolStack(real.context(), true, true, real.quorums(),
+        real.configurations(), real.acceptor(), real.register(), own, real.election(),
+        real.broadcast(), real.machine(), real.snapshots()), () -> applied, member -> false);
+    time.recover(new DurableRecord.ClockOffset(0));
+    leads();
+    reply(N2, now(), 600 * LogClock.MILLI, 0);
+    assertThat(time.couldJump()).isTrue();
   }
 
   @Test
