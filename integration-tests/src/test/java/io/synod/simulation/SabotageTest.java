@@ -190,7 +190,7 @@ class SabotageTest {
       return Set.of(
           "Liveness", "EventuallyOneLeader", "LeaderDecidesInTime", "ProgressWithQuorum",
           "ProgressWithinTolerance", "StallIsReported", "BytesPerDecidedByte",
-          "ToleratesWhatItSays")
+          "ToleratesWhatItSays", "SteadyService")
           .contains(property) ? LIVENESS : CONSENSUS;
     }
   }

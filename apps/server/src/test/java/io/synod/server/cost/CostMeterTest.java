@@ -3,16 +3,32 @@ package io.synod.server.cost;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.model.Configuration;
+import io.synod.api.model.InstanceId;
+import io.synod.api.model.QuorumSystem;
+import io.synod.api.model.Value;
+import io.synod.api.plugin.ForwardingPlugin;
+import io.synod.api.plugin.NodeContext;
+import io.synod.api.plugin.Plugin;
+import io.synod.api.register.ForwardingRegister;
+import io.synod.api.register.RoundBasedRegister;
+import io.synod.register.StableRegisterPlugin;
 import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.config.ReplacedPlugins;
 import io.synod.runtime.config.cost.CommandCosts;
 import io.synod.server.command.ConfigurationLoader;
 import io.synod.server.command.OptionValues;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 class CostMeterTest {
   private static NodeConfig config(String variant, String keys) throws Exception {
     return ConfigurationLoader.ofVariant(OptionValues.variant(variant), 5, Optional.empty(),
@@ -32,5 +48,41 @@ class CostMeterTest {
     CostMeter meter = new CostMeter(config("multi-paxos", null));
     assertThat(meter.read(TotalOrderBroadcast::readIndex)).startsWith("2 message delays and 0");
     assertThat(meter.read(TotalOrderBroadcast::readIndexUnderLease)).startsWith("0 message delays");
+  }
+
+  /** It keeps the name of the built-in register. */
+  private static Costs ofDecorator(UnaryOperator<RoundBasedRegister> wrap) throws Exception {
+    Plugin decorator = new ForwardingPlugin.Register(new StableRegisterPlugin()) {
+      @Override
+      public RoundBasedRegister register(
+          NodeContext context, Function<Configuration, QuorumSystem> quorums) {
+        return wrap.apply(inner.register(context, quorums));
+      }
+    };
+    return Costs.of(new ReplacedPlugins(List.of(decorator)).in(config("multi-paxos", null)));
+  }
+
+  @Test
+  void anUnknownModuleIsMeasured() throws Exception {
+    Costs costs = ofDecorator(register -> new ForwardingRegister(register) {
+      @Override
+      public void write(InstanceId instance, Value value) {
+        super.write(instance, value);
+        confirm(-instance.number());
+      }
+    });
+    assertThat(costs.source()).isEqualTo("measured");
+    assertThat(costs.command().orElseThrow().messages()).as("a round trip more").isEqualTo(12 + 8);
+  }
+
+  @Test
+  void aModuleThatDecidesNothingHasUnknownCosts() throws Exception {
+    Costs costs = ofDecorator(register -> new ForwardingRegister(register) {
+      @Override
+      public void write(InstanceId instance, Value value) {}
+    });
+    assertThat(costs.command()).isEmpty();
+    assertThat(costs.reads()).containsEntry("LINEARIZABLE", "unknown");
+    assertThat(costs.note().orElseThrow()).contains("a command is not delivered");
   }
 }

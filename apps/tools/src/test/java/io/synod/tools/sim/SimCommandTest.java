@@ -60,6 +60,23 @@ class SimCommandTest {
   }
 
   @Test
+  void safetyProgressAndCostAreReportedApart() throws IOException {
+    String quiet = " --shrink-runs 0 --diagram " + directory.resolve("run.html");
+    String late = "sim --sabotage time-stands-still --seed 1" + quiet;
+    assertThat(run(late)).isOne();
+    assertThat(out.toString()).contains("this concerns cost", "--check safety,progress")
+        .containsPattern("violations of safety +0").containsPattern("violations of cost +1");
+    assertThat(run(late + " --check safety,progress")).isZero();
+    assertThat(out.toString()).containsPattern("violations of cost +not checked");
+    assertThat(run("sim --sabotage votes-forgotten --seed 2 --sim-seconds 6 --json"
+        + " --check safety,progress" + quiet)).isOne();
+    assertThat(lastLine().get("violationsOf"))
+        .hasToString("{\"safety\":1,\"progress\":0,\"cost\":null}");
+    assertThat(lastLine().get("replay").asText()).contains("--check safety,progress");
+    assertThat(run("sim --check cost")).isEqualTo(2);
+  }
+
+  @Test
   void aCampaignCountsTheFaultsThatHappenedAndListsAllExemptions() throws IOException {
     String campaign = "sim --sim-seconds 1 --nodes 1 --seeds 1-6 --faults slow-loop,wiped-disk";
     assertThat(run(campaign)).isZero();

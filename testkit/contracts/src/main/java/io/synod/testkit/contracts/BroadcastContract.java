@@ -18,6 +18,7 @@ import io.synod.api.model.Reconfigure;
 import io.synod.api.model.Value;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
+import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.Variants;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -36,6 +37,8 @@ public abstract class BroadcastContract extends PluginContract {
   private static final int SEEDS = 40;
   private static final long SETTLED_MS = 20_000;
 
+  private final Variant builtIn = new Variants().multiPaxos();
+
   /** The plugin under test. */
   protected abstract Plugins.Broadcast plugin();
 
@@ -50,12 +53,12 @@ public abstract class BroadcastContract extends PluginContract {
 
   /** The quorum system of the layers below. */
   protected Plugins.Quorum quorum() {
-    return new Variants().multiPaxos().quorum();
+    return builtIn.quorum();
   }
 
   private LayerTestCluster<BroadcastNode> world() {
     return new LayerTestCluster<>(
-        new Variants().multiPaxos().with(settings()).with(tested()).with(injected(quorum())), 3, 1,
+        builtIn.with(settings()).with(tested()).with(injected(quorum())), 3, 1,
         BroadcastNode::new);
   }
 

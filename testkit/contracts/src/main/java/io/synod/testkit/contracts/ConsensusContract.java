@@ -48,6 +48,8 @@ public abstract class ConsensusContract extends PluginContract {
   private static final int SEEDS = 100;
   private static final int STEPS = 500;
 
+  private final Variant builtIn = new Variants().multiPaxos();
+
   /** The plugin under test. */
   protected abstract Plugins.Consensus plugin();
 
@@ -62,11 +64,11 @@ public abstract class ConsensusContract extends PluginContract {
 
   /** The quorum system of the layers below. */
   protected Plugins.Quorum quorum() {
-    return new Variants().multiPaxos().quorum();
+    return builtIn.quorum();
   }
 
   private Variant variant() {
-    return new Variants().multiPaxos().with(settings()).with(tested()).with(injected(quorum()));
+    return builtIn.with(settings()).with(tested()).with(injected(quorum()));
   }
 
   /** Three initial members and one other process. */

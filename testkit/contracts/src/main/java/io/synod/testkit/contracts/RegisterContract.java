@@ -34,6 +34,7 @@ import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
 import io.synod.api.register.Phase1Outcome;
 import io.synod.quorum.WriteAllPlugin;
+import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.Variants;
 import java.util.List;
 import java.util.function.ToIntFunction;
@@ -48,6 +49,8 @@ import org.junit.jupiter.api.Test;
 public abstract class RegisterContract extends PluginContract {
   private static final int SEEDS = 100;
   private static final Incarnation OTHER_STORE = new Incarnation(99);
+
+  private final Variant builtIn = new Variants().multiPaxos();
 
   /** The plugin under test. */
   protected abstract Plugins.Register plugin();
@@ -67,13 +70,13 @@ public abstract class RegisterContract extends PluginContract {
 
   /** The quorum system over its acceptors. */
   protected Plugins.Quorum quorum() {
-    return new Variants().multiPaxos().quorum();
+    return builtIn.quorum();
   }
 
   /** Three initial members and one other process. */
   private LayerTestCluster<RegisterNode> world(Plugins.Quorum quorum) {
     return new LayerTestCluster<>(
-        new Variants().multiPaxos().with(settings()).with(tested()).with(injected(quorum)), 3, 1,
+        builtIn.with(settings()).with(tested()).with(injected(quorum)), 3, 1,
         RegisterNode::new);
   }
 

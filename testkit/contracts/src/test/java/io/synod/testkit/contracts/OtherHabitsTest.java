@@ -6,27 +6,37 @@ import static io.synod.testkit.contracts.Altered.each;
 import static io.synod.testkit.contracts.Altered.with;
 import static io.synod.testkit.contracts.LayerTestCluster.MS;
 import static io.synod.testkit.contracts.LayerTestCluster.N3;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.effect.Effects;
+import io.synod.api.effect.Links;
 import io.synod.api.event.ConsensusEvent.EarlierBallotsSettled;
 import io.synod.api.event.RegisterEvent;
 import io.synod.api.event.RegisterEvent.BallotStored;
 import io.synod.api.event.RegisterEvent.NextBallotNeeded;
 import io.synod.api.message.Message;
 import io.synod.api.message.RegisterMessage.Accept;
-import io.synod.api.message.RegisterMessage.Request;
+import io.synod.api.message.RegisterMessage.Prepare;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.register.RoundBasedRegister;
 import io.synod.api.storage.DurableRecord;
 import io.synod.testkit.contracts.Altered.Change;
+import io.synod.testkit.oracle.Aspect;
+import io.synod.testkit.simulator.FaultKind;
+import io.synod.testkit.simulator.Simulation;
+import io.synod.testkit.simulator.SimulationReport;
+import io.synod.testkit.simulator.Variants;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
-/** Correct modules whose traffic and timing differ from the built-in ones pass the contracts. */
+/** Correct modules whose traffic and timing differ from the built-in ones pass our tools. */
 @Tag("slow")
 class OtherHabitsTest {
   /** Answers wait for a timer and then for the disk, and each promise is stored twice. */
@@ -40,11 +50,14 @@ class OtherHabitsTest {
         }));
   }
 
-  /** n3 gets only half of the requests, and no 2a reports a decision. */
+  /** n3 gets a 1a or a 2a only when it is repeated, and no 2a reports a decision. */
   private static Change sparing() {
-    return each(Effects.class, "sendNow", (inner, node) -> (args, proceed) ->
-        args[0].equals(N3) && args[1] instanceof Request && node.random().nextBoolean() ? null
-            : proceed.call())
+    return each(Effects.class, "sendNow", (inner, node) -> {
+      Set<Object> offered = new HashSet<>();
+      return (args, proceed) -> args[0].equals(N3) && !node.self().equals(N3)
+          && (args[1] instanceof Accept m ? offered.add(m.last())
+              : args[1] instanceof Prepare && offered.add(args[1])) ? null : proceed.call();
+    })
         .and(argument(
             Effects.class, "sendNow", Accept.class, m -> with(m, "decided", InstanceId.NONE)));
   }
@@ -78,6 +91,41 @@ class OtherHabitsTest {
       }
       return proceed.call();
     });
+  }
+
+  /** Repeats a value also while it is still on a slow link. */
+  private static Change impatient() {
+    return around(Effects.class, "links", (args, proceed) -> Links.UNKNOWN);
+  }
+
+  private static Simulation simulated(Change register) {
+    return Simulation.of(new Variants().multiPaxos().with(Altered.register(register))
+        .with(Altered.broadcast(firstEntry()))).seconds(3);
+  }
+
+  @Test
+  void theSimulatorFindsNoViolationOfSafetyOrProgress() {
+    Simulation run = simulated(lateAnswers().and(sparing()).and(nextBallots()).and(impatient()));
+    for (int seed = 1; seed <= 4; seed++) {
+      assertThat(run.checkCost(false).seed(seed).run().violations()).as("seed %s", seed).isEmpty();
+    }
+  }
+
+  @Test
+  void wastedBytesViolateOnlyCost() {
+    Simulation run = simulated(impatient()).faults(Set.of(FaultKind.NARROW_LINKS));
+    SimulationReport all = run.run();
+    assertThat(all.violationsOf(Aspect.COST)).isNotEmpty().isEqualTo(all.violations());
+    SimulationReport withoutCost = run.checkCost(false).run();
+    assertThat(withoutCost.violations()).isEmpty();
+    assertThat(withoutCost.checked()).containsExactly(Aspect.SAFETY, Aspect.PROGRESS);
+  }
+
+  @Test
+  void aRegisterThatNeverWritesViolatesProgressWithoutTheChecksOfCost() {
+    Simulation run = simulated(argument(Effects.class, "sendNow", Accept.class, any -> null));
+    assertThat(run.faults(Set.of()).checkCost(false).run().violationsOf(Aspect.PROGRESS))
+        .isNotEmpty();
   }
 
   @Nested

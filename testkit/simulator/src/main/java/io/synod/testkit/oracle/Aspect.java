@@ -21,7 +21,7 @@ public enum Aspect {
     return switch (property) {
       case "AuxiliaryStaysSmall", "BytesPerDecidedByte", "DeadlinesPrompt", "GroupsRest",
           "JournalsBounded", "LargeCommandApplied", "LeaderDecidesInTime", "QuietWhenIdle",
-          "StableWhileHealthy" -> COST;
+          "StableWhileHealthy", "SteadyService" -> COST;
       case "AcceptedChangeWorks", "BoundedTraffic", "ChangeEnds", "EventuallyOneLeader", "Liveness",
           "ManualWorks", "ProgressWithQuorum", "ProgressWithinTolerance", "ReadyServes",
           "StallIsReported", "StopsOnlyForCause", "StrangerSaysSo", "StrangerStopsNobody",

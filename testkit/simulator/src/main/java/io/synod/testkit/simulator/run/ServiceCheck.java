@@ -31,6 +31,8 @@ final class ServiceCheck {
   private final EventSimulator simulator;
   private final Era firstEra;
   private long submitAt;
+  /** A service that answers in each part of the minute makes progress, however slowly. */
+  private long longestSilence;
   private boolean rivals;
 
   ServiceCheck(RunParts run) {
@@ -89,6 +91,9 @@ final class ServiceCheck {
       run.reporter().exempted(Exemption.DUEL_OVER_DISKS);
     } else if (lacksMark()) {
       run.reporter().exempted(Exemption.WITNESS_WITHOUT_MARK);
+    } else if (longestSilence < MAX / STEADY_SECONDS && !eras.isPending()) {
+      run.reporter().violated("SteadyService", faults, "commands are answered only slowly, with"
+          + " pauses of up to " + longestSilence / EventSimulator.SECOND + " s; " + problems());
     } else {
       run.reporter().violated(property, faults,
           "the service has not continued within " + MAX / EventSimulator.SECOND + " s: active is "
@@ -101,12 +106,16 @@ final class ServiceCheck {
     long end = simulator.now() + MAX;
     int needed = VariantTraits.of(run.variant()).hasWitnesses() ? FILL_A_WITNESS : 0;
     int steady = 0;
+    long answeredAt = simulator.now();
+    longestSilence = 0;
     long first = run.workload().acknowledged();
     while (simulator.now() < end && simulator.violations().isEmpty()) {
       long before = run.workload().acknowledged();
       runUntil(EventSimulator.SECOND, () -> false, before - first < needed ? BURST : 1);
       long now = run.workload().acknowledged();
       steady = now > before ? steady + 1 : 0;
+      answeredAt = now > before ? simulator.now() : answeredAt;
+      longestSilence = Math.max(longestSilence, simulator.now() - answeredAt);
       if (steady >= STEADY_SECONDS && now - first >= needed && !run.eras().isPending()) {
         return true;
       }
