@@ -77,10 +77,29 @@ class DeveloperPagesTest extends PageTest {
     assertThat(shell.run(Section.DISK_RESTORE.commands())).contains("10 free");
   }
 
-  @Test
-  void aServerUsesThePluginsOfAnotherProject() {
+  private void copyThePlugins() {
     shell.run("mkdir examples/third-party && cp -r " + ShellWords.root()
         + "/examples/third-party/{pom.xml,src} examples/third-party/");
+  }
+
+  @Test
+  void theToolsAcceptTheLayersOfAnotherProjectAndFindAPlantedBug() {
+    copyThePlugins();
+    shell.run(Section.LAYER_CONTRACTS.commands());
+    assertThat(shell.run(Section.LAYER_SIMULATE.commands("--seeds 1-\\d+", "--seeds 1-1")))
+        .containsPattern("violations of progress +0");
+    assertThat(shell.run(Section.LAYER_COSTS.commands())).doesNotContain("Synod sends each")
+        .containsIgnoringWhitespaces(Section.LAYER_COSTS.code("text").toArray(String[]::new));
+    assertThat(shell.run(Section.LAYER_CLUSTER.commands())).contains("hello");
+    shell.run("kill $(jobs -p); wait");
+    assertThat(shell.run(Section.LAYER_BUG.commands(
+        "^(.*) sim (.*)", "! $1 sim $2 --shrink-runs 0", "^(.* test .*)", "! $1")))
+        .contains("agreementNoTwoProcessesDecideDifferently", "P1cInv", "this concerns safety");
+  }
+
+  @Test
+  void aServerUsesThePluginsOfAnotherProject() {
+    copyThePlugins();
     assertThat(shell.run(Section.PLUGINS.commands())).contains("plain-files", "highest");
   }
 

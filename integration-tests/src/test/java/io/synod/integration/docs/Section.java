@@ -73,6 +73,11 @@ enum Section {
   OWN_CLUSTER("docs/own-variant.md", "## Run it"),
   OWN_MODULE("docs/own-variant.md", "## Add a module of your own"),
   OWN_CHANGE("docs/own-variant.md", "## Move the cluster to your module"),
+  LAYER_CONTRACTS("docs/own-layer.md", "## Run the contracts"),
+  LAYER_SIMULATE("docs/own-layer.md", "## Simulate them"),
+  LAYER_COSTS("docs/own-layer.md", "## Measure their costs"),
+  LAYER_CLUSTER("docs/own-layer.md", "## Run them"),
+  LAYER_BUG("docs/own-layer.md", "## Plant a bug"),
   WITNESS("docs/witness.md", "## Set it up"),
   LOST_WITNESS("docs/witness.md", "## What happens when something fails");
 

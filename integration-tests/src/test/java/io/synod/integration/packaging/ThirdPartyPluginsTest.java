@@ -69,6 +69,25 @@ class ThirdPartyPluginsTest {
   }
 
   @Test
+  void aClusterWithItsOwnRegisterAndConsensusSurvivesTheLossOfEachNode() throws IOException {
+    Map<String, String> chosen = Map.of("synod.register", "thrifty", "synod.consensus", "figure6");
+    try (Cluster cluster = new Cluster(directory, chosen, List.of(plugins()))) {
+      for (int node = 0; node < 3; node++) {
+        cluster.startMissing();
+        write(cluster, node, "with " + node);
+        for (int each : List.of(0, 1, 2)) {
+          await().atMost(ChildProcess.TIMEOUT)
+              .until(() -> cluster.status(each).path("speaking").asBoolean());
+        }
+        cluster.kill(node);
+        write(cluster, (node + 1) % 3, "without " + node);
+      }
+      cluster.startMissing();
+      assertThat(cluster.awaitAgreement()).containsKeys("with 0", "without 0", "without 2");
+    }
+  }
+
+  @Test
   void anElectionSendsItsOwnMessagesAndStoresItsOwnRecords() throws IOException {
     Map<String, String> chosen = Map.of("synod.election", "zones", "example.zones.own", "east");
     try (Cluster cluster = new Cluster(directory, chosen, List.of(plugins()))) {
