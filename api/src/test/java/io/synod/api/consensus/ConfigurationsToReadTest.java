@@ -9,11 +9,9 @@ import io.synod.api.model.Era;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Member;
 import io.synod.api.model.Reconfigure;
-import io.synod.api.model.Value;
 import io.synod.api.model.Vote;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.register.Phase1Outcome;
-import io.synod.reconfig.AbstractConfigurationSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,12 +31,7 @@ class ConfigurationsToReadTest {
         new Vote(InstanceId.FIRST, Ballot.BOTTOM, new Reconfigure(Era.ZERO, inVotes).encode());
     SafeValues safe = new SafeValues(new Phase1Outcome.Committed(Ballot.BOTTOM, InstanceId.FIRST,
         Optional.empty(), InstanceId.FIRST, Era.ZERO, Era.ZERO, Map.of(), List.of(vote)));
-    ConfigurationSource eraZero = new AbstractConfigurationSource(only("n1")) {
-      @Override
-      public boolean decided(Value value) {
-        return false;
-      }
-    };
+    ConfigurationSource eraZero = KnownEras.startingWith(only("n1"));
     return ConfigurationsToRead.firstUnread(
         Era.ZERO, List.of(READ), eraZero, safe, InstanceId.FIRST);
   }

@@ -10,9 +10,7 @@ import io.synod.api.model.Incarnation;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
-import io.synod.api.model.Value;
 import io.synod.api.reconfig.ConfigurationSource;
-import io.synod.reconfig.AbstractConfigurationSource;
 import java.net.URI;
 import java.util.HashSet;
 import java.util.List;
@@ -29,12 +27,7 @@ class BallotGeneratorTest {
   private static final Incarnation SECOND = new Incarnation(2);
   private static final Incarnation THIRD = new Incarnation(3);
 
-  private final ConfigurationSource configurations = new AbstractConfigurationSource(INITIAL) {
-    @Override
-    public boolean decided(Value value) {
-      return false;
-    }
-  };
+  private final ConfigurationSource configurations = KnownEras.startingWith(INITIAL);
 
   private static Ballot of(long n, NodeId proposer) {
     return new Ballot(n, proposer, 0);
