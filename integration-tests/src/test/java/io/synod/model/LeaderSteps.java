@@ -56,6 +56,9 @@ final class LeaderSteps implements Observer {
           ? open(run, start.phase1c()) : step("StartNextBallot", start.phase1c()));
     } else if (message instanceof RegisterMessage.Accept accept) {
       write("Phase2a", accept.ballot(), accept.first(), accept.values());
+    } else if (message instanceof RegisterMessage.RelayedAccept relayed
+        && run.node().equals(relayed.ballot().proposer())) {
+      queued(run, to, relayed.accept());
     }
   }
 

@@ -19,6 +19,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +57,16 @@ class TraceValidationTest {
     }
   }
 
+  @Test
+  void theModelAllowsARunWithAChain() throws Exception {
+    Variant chain = new Variants().named("multi-paxos").with("synod.phase2", "chain");
+    Trace trace = traces(chain, run -> run.reconfigure(true))
+        .filter(each -> each.steps().size() <= STEPS && each.report().features().contains("chain"))
+        .filter(TraceValidationTest::anAcceptorIsBack).findFirst().orElseThrow();
+
+    assertThat(Tlc.validate(trace, directory)).isEmpty();
+  }
+
   /** The oracles only end a run, so that TLC gets short ones in which the mutant has acted. */
   @ParameterizedTest
   @CsvSource({
@@ -87,7 +98,10 @@ class TraceValidationTest {
   }
 
   private static Stream<Trace> traces(String name, UnaryOperator<Simulation> options) {
-    Variant variant = new Variants().named(name);
+    return traces(new Variants().named(name), options);
+  }
+
+  private static Stream<Trace> traces(Variant variant, UnaryOperator<Simulation> options) {
     Simulation simulation =
         options.apply(Simulation.of(variant).nodes(3).faults(FAULTS).seconds(8).load(2, 500));
     return LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS)

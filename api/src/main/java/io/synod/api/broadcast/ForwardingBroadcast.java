@@ -130,6 +130,11 @@ public abstract class ForwardingBroadcast implements TotalOrderBroadcast {
   }
 
   @Override
+  public void onValuesRelayed() {
+    inner.onValuesRelayed();
+  }
+
+  @Override
   public Optional<InstanceId> leadingSince() {
     return inner.leadingSince();
   }

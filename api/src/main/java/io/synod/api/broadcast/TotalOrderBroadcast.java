@@ -185,6 +185,12 @@ public interface TotalOrderBroadcast {
    */
   default void onRoundTrip(long nanos) {}
 
+  /**
+   * A chain of acceptors has just brought values, and this node lacks none before them. Later
+   * values that peers have decided are probably on the same way, and need not be fetched yet.
+   */
+  default void onValuesRelayed() {}
+
   /** Ends a turn of the loop: proposes the queued messages and sends the messages that are due. */
   void endOfTurn();
 

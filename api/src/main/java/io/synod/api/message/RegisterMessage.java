@@ -6,6 +6,7 @@ import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
+import io.synod.api.model.NodeId;
 import io.synod.api.model.Phase1c;
 import io.synod.api.model.Value;
 import io.synod.api.model.Vote;
@@ -126,6 +127,27 @@ public sealed interface RegisterMessage extends Message {
     @Override
     public long payloadBytes() {
       return Payloads.of(values);
+    }
+  }
+
+  /**
+   * A 2a on its way along a chain of acceptors. The receiving node passes it on to the first of
+   * {@code onward}, and gives its acceptor the 2a as a request of the proposer.
+   */
+  record RelayedAccept(Accept accept, List<NodeId> onward) implements RegisterMessage {
+    /** Copies the list, which is empty for the last acceptor. */
+    public RelayedAccept {
+      onward = List.copyOf(onward);
+    }
+
+    @Override
+    public Ballot ballot() {
+      return accept.ballot();
+    }
+
+    @Override
+    public long payloadBytes() {
+      return accept.payloadBytes();
     }
   }
 

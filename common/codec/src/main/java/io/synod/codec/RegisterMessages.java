@@ -9,6 +9,7 @@ import io.synod.api.message.RegisterMessage.Nack;
 import io.synod.api.message.RegisterMessage.Prepare;
 import io.synod.api.message.RegisterMessage.Promise;
 import io.synod.api.message.RegisterMessage.ReadLeaseGranted;
+import io.synod.api.message.RegisterMessage.RelayedAccept;
 import io.synod.api.message.RegisterMessage.RequestReadLease;
 import io.synod.api.message.RegisterMessage.StartBallot;
 
@@ -63,13 +64,13 @@ final class RegisterMessages {
 
   private static void writing(TypeRegistry registry) {
     registry.add(WireIds.ACCEPT, Accept.class,
+        RegisterMessages::writeAccept, RegisterMessages::readAccept);
+    registry.add(WireIds.RELAYED_ACCEPT, RelayedAccept.class,
         (out, m) -> {
-          out.ballot(m.ballot());
-          out.instance(m.first());
-          out.values(m.values());
-          out.instance(m.decided());
+          writeAccept(out, m.accept());
+          out.nodes(m.onward());
         },
-        in -> new Accept(in.ballot(), in.instance(), in.values(), in.instance()));
+        in -> new RelayedAccept(readAccept(in), in.nodes()));
     registry.add(WireIds.ACCEPTED, Accepted.class,
         (out, m) -> {
           out.ballot(m.ballot());
@@ -77,6 +78,17 @@ final class RegisterMessages {
           out.instance(m.upTo());
         },
         in -> new Accepted(in.ballot(), in.incarnation(), in.instance()));
+  }
+
+  private static void writeAccept(WireOutput out, Accept accept) {
+    out.ballot(accept.ballot());
+    out.instance(accept.first());
+    out.values(accept.values());
+    out.instance(accept.decided());
+  }
+
+  private static Accept readAccept(WireInput in) {
+    return new Accept(in.ballot(), in.instance(), in.values(), in.instance());
   }
 
   private static void confirming(TypeRegistry registry) {

@@ -141,6 +141,8 @@ final class WireIds {
   static final int REQUEST_STATE_HASH = 180;
   static final int STATE_HASH = 181;
 
+  static final int RELAYED_ACCEPT = 185;
+
   // Hosts: 190 to 199.
   static final int HOST_HEARTBEAT = 190;
   static final int ENVELOPE = 191;

@@ -53,6 +53,7 @@ import io.synod.api.message.RegisterMessage.Nack;
 import io.synod.api.message.RegisterMessage.Prepare;
 import io.synod.api.message.RegisterMessage.Promise;
 import io.synod.api.message.RegisterMessage.ReadLeaseGranted;
+import io.synod.api.message.RegisterMessage.RelayedAccept;
 import io.synod.api.message.RegisterMessage.RequestReadLease;
 import io.synod.api.message.RegisterMessage.StartBallot;
 import io.synod.api.message.ReplicationMessage.AwaitForwarded;
@@ -184,6 +185,8 @@ final class Samples {
         new BallotStarted(BALLOT, STORE, InstanceId.NONE),
         new Accept(BALLOT, AT, List.of(value(100)), InstanceId.NONE),
         new Accept(BALLOT, AT, List.of(value(1), Value.SKIP, value(5000)), AT),
+        new RelayedAccept(
+            new Accept(BALLOT, AT, List.of(value(100)), AT), List.of(NodeId.of("n3"))),
         new Accepted(BALLOT, STORE, AT), new ConfirmLeadership(BALLOT, -1),
         new LeadershipConfirmed(BALLOT, STORE, Long.MAX_VALUE), new Nack(BALLOT, STORE, HIGHEST),
         new RequestReadLease(BALLOT, 3, 500_000_000), new ReadLeaseGranted(BALLOT, STORE, 3),

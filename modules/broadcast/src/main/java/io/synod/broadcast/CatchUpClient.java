@@ -58,6 +58,7 @@ final class CatchUpClient {
   private Optional<InstanceId> stuckAt = Optional.empty();
   private Receiving receiving;
   private int triesAtSource;
+  private long relayedUntil;
   /** Doubles with each copy that it ends, because the links to all peers may be slow. */
   private long chunkTimeoutNanos = CHUNK_TIMEOUT_NANOS;
   /** The last snapshot of each peer for which the disk had no space. */
@@ -95,6 +96,7 @@ final class CatchUpClient {
     this.maxBytes = maxBytes;
     this.decided = decided;
     this.install = install;
+    this.relayedUntil = context.clock().nanos();
     this.resend = new Retransmission(
         context.timers(), context.clock(), RESEND_NANOS, RESEND_MAX_NANOS, this::silent)
         .unless(sent -> asked.filter(peer -> links().isUnderWay(peer, sent)).isPresent());
@@ -127,9 +129,16 @@ final class CatchUpClient {
   void tick() {
     boolean stuck = stuckAt.equals(Optional.of(decided.get()));
     stuckAt = Optional.of(decided.get()).filter(upTo -> isBehind());
-    if (stuck && asked.isEmpty() && peers.keySet().stream().noneMatch(this::isSending)) {
+    if (stuck && asked.isEmpty() && context.clock().nanos() - relayedUntil >= 0
+        && peers.keySet().stream().noneMatch(this::isSending)) {
       ask(earlierSource().or(this::nextPeer));
     }
+  }
+
+  /** The end of a busy chain is always behind, so it would never stop fetching. */
+  void onValuesRelayed() {
+    relayedUntil = context.clock().nanos() + SENDING_NANOS;
+    stop();
   }
 
   /** Replicas have different files, so only that peer can continue a copy. */
@@ -198,7 +207,7 @@ final class CatchUpClient {
     return Math.max(chunkTimeoutNanos, Math.min(invested, CHUNK_TIMEOUT_MAX_NANOS));
   }
 
-  /** This node needs no log any more. A chunk that is being written is finished first. */
+  /** This node need not fetch any more. A chunk that is being written is finished first. */
   void stop() {
     if (asked.isPresent() && (receiving == null || receiving.next != Chunk.WRITING)) {
       done();

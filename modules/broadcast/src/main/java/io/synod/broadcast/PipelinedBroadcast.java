@@ -446,6 +446,11 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
   }
 
   @Override
+  public void onValuesRelayed() {
+    catchUp.onValuesRelayed();
+  }
+
+  @Override
   public void proposeLogTime() {
     proposer.proposeLogTime();
   }

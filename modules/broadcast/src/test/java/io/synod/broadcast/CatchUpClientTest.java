@@ -88,6 +88,20 @@ class CatchUpClientTest {
   }
 
   @Test
+  void aNodeStopsFetchingWhileAChainBringsTheValues() {
+    catchUp.behind(at(4), Optional.of(N3));
+    harness.takeSent();
+    catchUp.onValuesRelayed();
+    catchUp.tick();
+    harness.advance(400);
+    catchUp.tick();
+    assertThat(harness.takeSent()).isEmpty();
+    harness.advance(100);
+    catchUp.tick();
+    assertThat(harness.takeSent()).containsExactly(asks(N3, 1));
+  }
+
+  @Test
   void aNodeThatIsNotBehindSendsNoRequest() {
     decided = at(4);
     catchUp.behind(at(4), Optional.of(N3));

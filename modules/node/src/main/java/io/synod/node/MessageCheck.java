@@ -13,6 +13,7 @@ import io.synod.api.message.RegisterMessage;
 import io.synod.api.message.RegisterMessage.Accept;
 import io.synod.api.message.RegisterMessage.Nack;
 import io.synod.api.message.RegisterMessage.Promise;
+import io.synod.api.message.RegisterMessage.RelayedAccept;
 import io.synod.api.message.RegisterMessage.StartBallot;
 import io.synod.api.message.ReplicationMessage.Forward;
 import io.synod.api.model.Ballot;
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.IntSupplier;
 
 /**
@@ -92,6 +94,8 @@ final class MessageCheck {
     } else if (message instanceof Accept m) {
       return ballot(m.ballot()).or(() -> areWellFormed(m.values()) ? changes(m.values())
           : Optional.of("it proposes a malformed batch"));
+    } else if (message instanceof RelayedAccept m) {
+      return route(m).or(() -> validationError(m.accept()));
     } else if (message instanceof StartBallot m) {
       return ballot(m.ballot()).or(() -> instance(m.phase1c().firstUndecided()))
           .or(() -> otherFounders(m.phase1c()))
@@ -117,6 +121,14 @@ final class MessageCheck {
       return m.wanted().validationError();
     }
     return Optional.empty();
+  }
+
+  private Optional<String> route(RelayedAccept relayed) {
+    List<NodeId> all = new ArrayList<>(relayed.onward());
+    all.add(context.self());
+    all.add(relayed.ballot().proposer());
+    return new TreeSet<>(all).size() == all.size() ? Optional.empty()
+        : Optional.of("its chain passes a node twice");
   }
 
   private Optional<String> ballot(Ballot ballot) {

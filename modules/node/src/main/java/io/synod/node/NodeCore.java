@@ -18,6 +18,7 @@ import io.synod.api.message.LinkMessage;
 import io.synod.api.message.Message;
 import io.synod.api.message.PluginMessage;
 import io.synod.api.message.ReconfigMessage;
+import io.synod.api.message.RegisterMessage.RelayedAccept;
 import io.synod.api.message.RegisterMessage.Reply;
 import io.synod.api.message.RegisterMessage.Request;
 import io.synod.api.message.ReplicationMessage;
@@ -137,6 +138,7 @@ public final class NodeCore implements MessageHandler {
         peer -> replication.formats().peerReads(peer, PluginHost.SINCE_FORMAT),
         state.snapshots()::applied);
     links.start(layers.context(), settings::readsLinkMessages);
+    links.relaysThrough(peer -> replication.formats().peerReads(peer, ChainMember.SINCE_FORMAT));
     replication.replica().awaitsReceiptsOf(settings::readsLinkMessages);
     InstanceId snapshot = state.replayed();
     long epoch = state.nextEpoch();
@@ -214,6 +216,10 @@ public final class NodeCore implements MessageHandler {
     } else if (message instanceof Reply m) {
       register.onReply(from, m);
       health.onReply(from, m);
+    } else if (message instanceof RelayedAccept m) {
+      register.onRelayed(from, m);
+    } else if (message instanceof BroadcastMessage.Decided m) {
+      register.onDecided(from, m);
     } else if (message instanceof NodeProgress m) {
       onProgress(from, m);
     } else if (message instanceof BroadcastMessage m) {

@@ -1,7 +1,9 @@
 package io.synod.node;
 
+import io.synod.api.message.BroadcastMessage.Decided;
 import io.synod.api.message.RegisterMessage.Accept;
 import io.synod.api.message.RegisterMessage.Accepted;
+import io.synod.api.message.RegisterMessage.RelayedAccept;
 import io.synod.api.message.RegisterMessage.Reply;
 import io.synod.api.message.RegisterMessage.Request;
 import io.synod.api.model.NodeId;
@@ -16,6 +18,7 @@ final class RegisterMessages {
   private final StoreChecks store;
   private final FollowerVoteCounter votes;
   private final DurablePrefix durablePrefix;
+  private final ChainMember chain;
 
   RegisterMessages(ProtocolStack layers, StoreChecks store, Peers peers,
       PassiveAcceptors passives) {
@@ -24,14 +27,33 @@ final class RegisterMessages {
     this.votes = new FollowerVoteCounter(layers.context().self(),
         layers.acceptor()::currentBallot, layers.broadcast(), layers.quorums());
     this.durablePrefix = new DurablePrefix(layers, peers, passives);
+    this.chain = new ChainMember(layers);
     layers.broadcast().limitUndecided(() -> Math.min(layers.register().room(), passives.room()));
   }
 
   /** A 1a, 1c or 2a. A store that may have lost promises or votes does not answer. */
   void onRequest(NodeId from, Request request) {
-    if (!store.mayAnswer()) {
-      return;
+    if (request instanceof Accept) {
+      chain.leave();
     }
+    if (store.mayAnswer()) {
+      answer(from, request);
+    }
+  }
+
+  /** A 2a counts only if it would also count when its proposer had sent it directly. */
+  void onRelayed(NodeId from, RelayedAccept relayed) {
+    NodeId proposer = relayed.ballot().proposer();
+    if (store.mayAnswer() && store.accepts(proposer, relayed.accept())) {
+      chain.pass(from, relayed, accept -> answer(proposer, accept));
+    }
+  }
+
+  void onDecided(NodeId from, Decided decided) {
+    layers.broadcast().onMessage(from, chain.arrived(from, decided));
+  }
+
+  private void answer(NodeId from, Request request) {
     if (request instanceof Accept accept) {
       durablePrefix.beforeVotes(from, accept.ballot(), accept.first(), accept.decided());
     }

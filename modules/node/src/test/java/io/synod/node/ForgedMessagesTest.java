@@ -15,6 +15,7 @@ import io.synod.api.message.BroadcastMessage.SnapshotOffer;
 import io.synod.api.message.ElectionMessage.Alive;
 import io.synod.api.message.ElectionMessage.Recovered;
 import io.synod.api.message.ElectionMessage.RequestLease;
+import io.synod.api.message.Labeled;
 import io.synod.api.message.Message;
 import io.synod.api.message.ReconfigMessage.ChangeSignal;
 import io.synod.api.message.ReconfigMessage.ConfigurationActive;
@@ -30,6 +31,7 @@ import io.synod.api.message.RegisterMessage.Nack;
 import io.synod.api.message.RegisterMessage.Prepare;
 import io.synod.api.message.RegisterMessage.Promise;
 import io.synod.api.message.RegisterMessage.ReadLeaseGranted;
+import io.synod.api.message.RegisterMessage.RelayedAccept;
 import io.synod.api.message.RegisterMessage.RequestReadLease;
 import io.synod.api.message.RegisterMessage.StartBallot;
 import io.synod.api.message.ReplicationMessage.Forward;
@@ -65,6 +67,7 @@ import io.synod.api.model.StoreMark;
 import io.synod.api.model.StoreStart;
 import io.synod.api.model.Value;
 import io.synod.api.model.Vote;
+import io.synod.api.node.NodeStatus;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Outcome;
@@ -165,6 +168,30 @@ class ForgedMessagesTest {
             .hasSize(6).allMatch(Outcome.Applied.class::isInstance);
       }
     }
+  }
+
+  @Test
+  void aRelayedProposalCountsOnlyBetweenTheAcceptorsOfItsBallot() {
+    random = new Random(1);
+    start();
+    NodeId n2 = LayerHarness.N2;
+    NodeId n3 = LayerHarness.N3;
+    NodeStatus status = cores.get(n2).report().status();
+    Accept accept = new Accept(
+        status.promised(), status.decided().next(), List.of(Value.SKIP), InstanceId.NONE);
+
+    assertThat(votesFor(NodeId.of("x"), accept)).as("from no member").isFalse();
+    assertThat(votesFor(n3, accept, NodeId.of("x"))).as("on to no member").isFalse();
+    assertThat(votesFor(n3, accept, n3, n2)).as("in a circle").isFalse();
+    assertThat(votesFor(n3, accept)).as("although n2 lacks the key").isTrue();
+  }
+
+  private boolean votesFor(NodeId from, Accept accept, NodeId... onward) {
+    NodeCore n2 = cores.get(LayerHarness.N2);
+    n2.onMessage(
+        from, new Labeled(n2.report().cluster(), new RelayedAccept(accept, List.of(onward))));
+    return kits.get(LayerHarness.N2).takePersisted().stream()
+        .anyMatch(DurableRecord.Voted.class::isInstance);
   }
 
   private void submitEverywhere(List<Outcome> outcomes) {

@@ -40,6 +40,7 @@ public final class LinkWatch implements Links {
   /** Null before the start. */
   private NodeContext context;
   private Predicate<NodeId> takesPart = peer -> false;
+  private Predicate<NodeId> relays = peer -> false;
 
   /** When something has happened last, if it has. */
   private static final class Moment {
@@ -75,6 +76,16 @@ public final class LinkWatch implements Links {
   public void start(NodeContext node, Predicate<NodeId> reads) {
     context = node;
     takesPart = reads;
+  }
+
+  /** {@code reads} says whether a peer is known to read a {@link RelayedAccept}. */
+  public void relaysThrough(Predicate<NodeId> reads) {
+    relays = reads;
+  }
+
+  /** Whether that peer can be part of a chain. If that is not known, it may be asked. */
+  public boolean canRelay(NodeId peer) {
+    return relays.test(peer);
   }
 
   private Link link(NodeId peer) {

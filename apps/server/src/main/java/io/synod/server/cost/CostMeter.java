@@ -68,6 +68,11 @@ final class CostMeter {
         traffic.messages(), traffic.accesses(), median(decided, Steps::forces));
   }
 
+  /** How often the leader has sent each value of {@link #command} to another member. */
+  int copies() {
+    return Math.round((float) leader.copies() / REQUESTS);
+  }
+
   /** Describes the cost of a read that asks for its index in this way. */
   String read(BiConsumer<TotalOrderBroadcast, LongConsumer> ask) {
     List<Steps> answered = new ArrayList<>();

@@ -5,6 +5,7 @@ import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.consensus.RoundBasedConsensus;
 import io.synod.api.effect.Effects;
 import io.synod.api.effect.EventLog;
+import io.synod.api.effect.Links;
 import io.synod.api.effect.PluginServices;
 import io.synod.api.effect.Snapshots;
 import io.synod.api.effect.Timers;
@@ -15,6 +16,7 @@ import io.synod.api.message.Message;
 import io.synod.api.message.PluginMessage;
 import io.synod.api.message.RegisterMessage.Accept;
 import io.synod.api.message.RegisterMessage.Accepted;
+import io.synod.api.message.RegisterMessage.RelayedAccept;
 import io.synod.api.message.RegisterMessage.Reply;
 import io.synod.api.message.RegisterMessage.Request;
 import io.synod.api.message.RegisterMessage.RequestReadLease;
@@ -35,9 +37,11 @@ import io.synod.api.register.LocalAcceptor;
 import io.synod.api.register.RoundBasedRegister;
 import io.synod.api.register.ShippedAcceptor;
 import io.synod.api.storage.DurableRecord;
+import io.synod.node.ChainMember;
 import io.synod.node.FollowerVoteCounter;
 import io.synod.node.LayerPlugins;
 import io.synod.node.plugin.PluginHost;
+import io.synod.retransmission.LinkWatch;
 import io.synod.runtime.config.NodeConfig;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,11 +66,17 @@ final class MeteredNode implements Effects {
   private final ProtocolStack layers;
   private final LocalAcceptor acceptor;
   private final FollowerVoteCounter votes;
+  private final LinkWatch links = new LinkWatch();
+  private final ChainMember chain;
   private final List<Steps> deliveries = new ArrayList<>();
   private Steps steps = Steps.NONE;
+  /** Until the last value has come along a chain. */
+  private Steps relayed = Steps.NONE;
   private long forcedAt;
   private int messages;
   private int accesses;
+  /** Of values, to other members. */
+  private int copies;
 
   MeteredNode(
       Member self, NodeConfig config, LayerPlugins given, VirtualTime time,
@@ -92,6 +102,8 @@ final class MeteredNode implements Effects {
     layers = new ProtocolStack(context, given.register().stable(), durable, given.quorums(), eras,
         acceptor, register, consensus, null, broadcast, null, snapshots);
     votes = new FollowerVoteCounter(self.id(), acceptor::currentBallot, broadcast, given.quorums());
+    chain = new ChainMember(layers);
+    links.relaysThrough(peer -> true);
   }
 
   void start() {
@@ -127,7 +139,9 @@ final class MeteredNode implements Effects {
   private void handle(BroadcastEvent event) {
     if (event instanceof BroadcastEvent.Delivered e && e.value().kind() == Value.Kind.BATCH
         && Batch.count(e.value()) > 0) {
-      deliveries.add(steps);
+      boolean valueIsLater =
+          relayed.request() == steps.request() && relayed.delays() > steps.delays();
+      deliveries.add(valueIsLater ? relayed : steps);
     } else if (event instanceof BroadcastEvent.ReadIndexAnswered e) {
       e.receiver().accept(e.index());
     }
@@ -147,6 +161,11 @@ final class MeteredNode implements Effects {
       if (reply instanceof Accepted accepted) {
         votes.onAccepted(from, accepted);
       }
+    } else if (message instanceof RelayedAccept m) {
+      relayed = steps;
+      chain.pass(from, m, accept -> onMessage(m.ballot().proposer(), accept));
+    } else if (message instanceof BroadcastMessage.Decided m) {
+      broadcast().onMessage(from, chain.arrived(from, m));
     } else if (message instanceof BroadcastMessage m) {
       broadcast().onMessage(from, m);
     } else if (message instanceof PluginMessage m) {
@@ -167,6 +186,7 @@ final class MeteredNode implements Effects {
     MeteredNode peer = nodes.get(to);
     int hops = to.equals(self.id()) ? 0 : 1;
     messages += self.isProcess() && peer.self.isProcess() ? hops : 0;
+    copies += message.payloadBytes() > 0 ? hops : 0;
     peer.later(hops * LINK_NANOS, steps.plus(hops, 0), () -> peer.onMessage(self.id(), message));
   }
 
@@ -192,6 +212,15 @@ final class MeteredNode implements Effects {
   @Override
   public PluginServices plugins() {
     return plugins;
+  }
+
+  @Override
+  public Links links() {
+    return links;
+  }
+
+  int copies() {
+    return copies;
   }
 
   TotalOrderBroadcast broadcast() {

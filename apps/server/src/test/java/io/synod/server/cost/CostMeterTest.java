@@ -43,6 +43,18 @@ class CostMeterTest {
     assertThat(new CostMeter(config).command()).isEqualTo(CommandCosts.of(config));
   }
 
+  @ParameterizedTest
+  @CsvSource({"multi-paxos, 3, 4, 1", "vertical-paxos, 5, 6, 1", "cheap-paxos, 3, 4, 1",
+      "'multi-paxos+flexible:read=4,write=2', 2, 4, 1", "paxos, 4, 5, 4"})
+  void aChainTakesADelayForEachAcceptorThatTheQuorumNeeds(
+      String variant, int decided, int learned, int copies) throws Exception {
+    Costs costs = Costs.of(config(variant, "synod.phase2=chain"));
+    CommandCosts direct = CommandCosts.of(config(variant, null));
+    assertThat(costs.command())
+        .contains(new CommandCosts(decided, learned, direct.messages(), 0, direct.forcedLogs()));
+    assertThat(costs.note().orElseThrow()).endsWith("the leader sends: " + copies);
+  }
+
   @Test
   void onlyAReadUnderALeaseNeedsNoMessage() throws Exception {
     CostMeter meter = new CostMeter(config("multi-paxos", null));

@@ -1,15 +1,19 @@
 package io.synod.tools.mix;
 
 import static io.synod.tools.mix.Feature.ABD;
+import static io.synod.tools.mix.Feature.CHAIN;
 import static io.synod.tools.mix.Feature.CHEAP_PAXOS;
 import static io.synod.tools.mix.Feature.CRASH_STOP;
 import static io.synod.tools.mix.Feature.DISKLESS;
+import static io.synod.tools.mix.Feature.DISK_PAXOS;
 import static io.synod.tools.mix.Feature.EXPLICIT;
 import static io.synod.tools.mix.Feature.FIXED;
 import static io.synod.tools.mix.Feature.HOSTS;
 import static io.synod.tools.mix.Feature.LEASE;
+import static io.synod.tools.mix.Feature.SHARED_STORAGE;
 import static io.synod.tools.mix.Feature.SIZE_1;
 import static io.synod.tools.mix.Feature.SIZE_2;
+import static io.synod.tools.mix.Feature.SQL;
 import static io.synod.tools.mix.Feature.STATE_ON_DISK;
 import static io.synod.tools.mix.Feature.STRANGERS;
 import static io.synod.tools.mix.Feature.UPGRADE;
@@ -54,6 +58,9 @@ final class Conflicts {
                 "these variants keep nothing on disk"),
             new Conflict(EnumSet.of(DISKLESS, CHEAP_PAXOS), EnumSet.of(SIZE_1, SIZE_2),
                 "their quorums need three nodes"),
+            new Conflict(EnumSet.of(CHAIN),
+                EnumSet.of(SIZE_1, SIZE_2, DISK_PAXOS, SQL, SHARED_STORAGE),
+                "a chain needs two acceptors that are processes, besides the leader"),
             new Conflict(EnumSet.of(WITNESS), EnumSet.of(SIZE_1), "a witness is for two nodes"),
             new Conflict(EnumSet.of(HOSTS), EnumSet.of(WEIGHTED, EXPLICIT, FIXED),
                 "they name members, and the master names the replicas of a group"),

@@ -2,6 +2,7 @@ package io.synod.tools.mix;
 
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Slot;
+import io.synod.register.proposer.RegisterSettings;
 import io.synod.testkit.simulator.Alteration;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.HostSimulations;
@@ -54,6 +55,7 @@ public final class Mixture {
         .forEach(use -> draw(use, has(Feature.TYPED) && random.nextBoolean()));
     EnumSet.range(Feature.SMALL_LIMITS, Feature.STRANGERS)
         .forEach(feature -> draw(feature, random.chance(0.8)));
+    draw(Feature.CHAIN, stream("chain").chance(0.4));
   }
 
   private SeededRandom stream(String purpose) {
@@ -124,7 +126,9 @@ public final class Mixture {
     Optional<String> election = of(Dimension.ELECTION).map(Feature::label);
     Variant voting =
         quorums.map(spec -> variants.with(named, Slot.QUORUM.key(), spec)).orElse(named);
-    Variant all = election.map(name -> variants.electing(voting, name)).orElse(voting);
+    Variant electing = election.map(name -> variants.electing(voting, name)).orElse(voting);
+    Variant all = has(Feature.CHAIN)
+        ? electing.with(RegisterSettings.PHASE2, RegisterSettings.CHAIN) : electing;
     String name = Stream.of(Optional.of(named.name()), election, quorums).flatMap(Optional::stream)
         .collect(Collectors.joining("+"));
     return new Variant(name, all.passive(), all.register(), all.consensus(), all.election(),
@@ -147,7 +151,7 @@ public final class Mixture {
       case SMALL_LIMITS, OPERATOR, STRANGERS -> FaultGroups.ofOperator().stream()
           .anyMatch(kind -> featureOf(kind) == feature && report.counts().containsKey(kind));
       case MEMBER_CHANGES -> report.reconfigurations() > 0;
-      case STATE_ON_DISK, CONSUMER, TYPED, TRANSACTIONS, CACHES, WATCHES, UPGRADE ->
+      case STATE_ON_DISK, CONSUMER, TYPED, TRANSACTIONS, CACHES, WATCHES, UPGRADE, CHAIN ->
           report.features().contains(feature.label());
       default -> report.commands() > 0 && (report.elections() > 0 || has(Feature.ABD));
     });

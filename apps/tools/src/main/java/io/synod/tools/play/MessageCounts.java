@@ -14,7 +14,7 @@ final class MessageCounts {
   private static final Map<Class<?>, String> PHASES = Map.of(
       RegisterMessage.Prepare.class, "1a", RegisterMessage.Promise.class, "1b",
       RegisterMessage.StartBallot.class, "1c", RegisterMessage.Accept.class, "2a",
-      RegisterMessage.Accepted.class, "2b");
+      RegisterMessage.RelayedAccept.class, "2a", RegisterMessage.Accepted.class, "2b");
 
   private final Map<Arrow, Integer> counts = new ConcurrentHashMap<>();
 

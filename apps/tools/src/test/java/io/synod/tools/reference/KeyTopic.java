@@ -14,7 +14,7 @@ enum KeyTopic {
   LIMITS("Commands and limits", "", "replication loop verify"),
   STORAGE("Storage and snapshots", "", "storage snapshot log kv"),
   CONSENSUS("Consensus and reads", "",
-      "consensus register votes broadcast retransmission lease clock"),
+      "consensus register phase2 votes broadcast retransmission lease clock"),
   ELECTION("Elections", "See [elections.md](elections.md).", "election"),
   QUORUMS("Quorums", "See [variants.md](variants.md).", "quorum cheap diskless"),
   MEMBERS("Changes of members", "", "reconfig membership master"),

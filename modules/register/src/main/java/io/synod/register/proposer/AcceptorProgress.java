@@ -102,6 +102,17 @@ final class AcceptorProgress {
     return unanswered >= SILENT;
   }
 
+  /** Whether it has stored the 1c, and has voted since the last repetition. */
+  boolean answers() {
+    return stored && !probing;
+  }
+
+  /** Its unacknowledged values were lost at another acceptor, so it does not count as late. */
+  void sendAgain() {
+    sent = acked;
+    retransmission.answered();
+  }
+
   /** Whether it answers, and has voted for almost everything up to that instance. */
   boolean keepsUp(InstanceId decided) {
     return stored && unanswered == 0 && decided.minus(acked) <= NEAR;

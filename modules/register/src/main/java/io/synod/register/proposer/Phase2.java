@@ -68,6 +68,7 @@ final class Phase2 {
   /** In the order of the quorum system; null for acceptors in reserve. */
   private final AcceptorProgress[] byIndex;
   private final long[] acked;
+  private final Chain chain;
   /** The values that may have to be sent (again). Those before index {@code head} are removed. */
   private final ArrayList<Value> values = new ArrayList<>();
   private int head;
@@ -110,7 +111,7 @@ final class Phase2 {
   Phase2(
       BallotStart ballotStart, NodeContext context, QuorumSystem quorums,
       Consumer<RegisterEvent> events,
-      Function<Runnable, Retransmission> retransmissions, long streamBytes) {
+      Function<Runnable, Retransmission> retransmissions, ChainOrder order) {
     this.phase1c = ballotStart.startBallot().phase1c();
     this.opens = ballotStart.opens();
     this.runCount = RUN_COUNT.in(context.settings());
@@ -121,7 +122,8 @@ final class Phase2 {
     this.quorums = quorums;
     this.events = events;
     this.confirmedByWriteQuorum = ballotStart.confirmedByWriteQuorum();
-    this.streamBytes = streamBytes;
+    this.streamBytes = context.settings().get(RegisterSettings.STREAM_BYTES);
+    this.chain = new Chain(context, order, acceptors);
     this.firstInstance = phase1c.firstUndecided().number();
     this.decided = phase1c.firstUndecided().plus(-1);
     this.chosenUpTo = decided;
@@ -135,7 +137,8 @@ final class Phase2 {
         byIndex[i] = new AcceptorProgress(id, effects, ballotStart.startBallot(), needsPrefix,
             MAX_AHEAD.in(context.settings()),
             retransmissions.apply(() -> resendTo(id))
-                .unless(sent -> mayWait(id, sent) || effects.links().isUnderWay(id, sent)));
+                .unless(sent -> mayWait(id, sent) || chain.isOnItsWayTo(id)
+                    || effects.links().isUnderWay(id, sent)));
         acceptors.put(id, byIndex[i]);
       }
     }
@@ -186,6 +189,7 @@ final class Phase2 {
   /** Without these, an acceptor may be needed whose 1c could wait so far. */
   void onSuspected(Set<NodeId> peers) {
     suspected = peers;
+    peers.forEach(chain::breakAt);
   }
 
   /** Whether the next copy of the 1c can wait. The acceptor may need its link to catch up. */
@@ -201,6 +205,7 @@ final class Phase2 {
   }
 
   private void resendTo(NodeId acceptor) {
+    chain.breakAt(acceptor);
     if (acceptors.get(acceptor).resend()) {
       callSparedIfNeeded();
       onSilent();
@@ -310,6 +315,9 @@ final class Phase2 {
    */
   boolean flush() {
     boolean grown = flushed.before(next());
+    if (grown && (!opens || activated)) { // before, acceptors may not know each other's addresses
+      sendAlongChain();
+    }
     flushed = next();
     Accept last = null;
     for (AcceptorProgress stream : acceptors.values()) {
@@ -333,6 +341,20 @@ final class Phase2 {
       askConfirm();
     }
     return grown;
+  }
+
+  /** Only new values take the chain, and only to acceptors that were sent all earlier ones. */
+  private void sendAlongChain() {
+    while (flushed.before(next())) {
+      List<NodeId> route = chain.route(stream -> stream.answers() && sendable(stream)
+          && stream.sent().next().equals(flushed) && !suspected.contains(stream.acceptor()));
+      if (route.isEmpty()) {
+        return;
+      }
+      Accept accept = new Accept(ballot(), flushed, valuesFrom(flushed), decided);
+      chain.send(accept, route);
+      flushed = accept.last().next();
+    }
   }
 
   /** As many values as one message should contain. */
@@ -386,6 +408,7 @@ final class Phase2 {
       return; // it knows decisions beyond this ballot, so a higher ballot exists
     }
     stream.onAccepted(accepted.upTo());
+    chain.advance();
     reportChosen();
     if (hasGap(stream)) {
       skipGapsIfNeeded();

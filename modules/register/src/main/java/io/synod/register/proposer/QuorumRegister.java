@@ -58,6 +58,7 @@ public final class QuorumRegister implements RoundBasedRegister {
   private final Function<Configuration, QuorumSystem> quorums;
   private final Retransmission reminder;
   private final LeaderLease lease;
+  private final ChainOrder chain;
   private final RecoveredProcesses lost = new RecoveredProcesses();
   private final NonVoters nonVoters = new NonVoters();
   private final PrefixHolders holders = new PrefixHolders();
@@ -84,6 +85,7 @@ public final class QuorumRegister implements RoundBasedRegister {
     this.quorums = quorums;
     this.reminder = retransmission(this::remind);
     this.lease = new LeaderLease(context);
+    this.chain = new ChainOrder(context);
   }
 
   private Retransmission retransmission(Runnable resend) {
@@ -177,12 +179,12 @@ public final class QuorumRegister implements RoundBasedRegister {
     QuorumSystem system =
         quorums.apply(phase1c.configuration()).excluding(lost.in(phase1c.configuration()));
     lease.begin(phase1c, acceptors, system);
+    chain.members(phase1c.configuration());
     writing = new Phase2(
         new Phase2.BallotStart(
             new StartBallot(phase1c, VoteDelivery.byAll(context.settings())), opens,
             confirmedByWriteQuorum, reserve, withoutVote),
-        context, system, events, this::retransmission,
-        context.settings().get(RegisterSettings.STREAM_BYTES));
+        context, system, events, this::retransmission, chain);
     holders.begin(phase1c.era());
     writing.onSuspected(suspected);
     writing.open();

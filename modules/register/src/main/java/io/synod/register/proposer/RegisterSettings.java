@@ -1,6 +1,7 @@
 package io.synod.register.proposer;
 
 import io.synod.api.plugin.Setting;
+import io.synod.api.plugin.Settings;
 import io.synod.retransmission.RetransmissionSettings;
 import io.synod.retransmission.VoteDelivery;
 import java.time.Duration;
@@ -20,10 +21,24 @@ public final class RegisterSettings {
       "unacknowledged bytes to one acceptor; above it the acceptor gets no more proposals until"
           + " it has caught up");
 
+  /** The value of {@link #PHASE2} with which acceptors pass the values on. */
+  public static final String CHAIN = "chain";
+
+  /** The way of a 2a to the acceptors. */
+  public static final Setting<String> PHASE2 = Setting.choice(
+      "synod.phase2", "direct", List.of("direct", CHAIN),
+      "how values reach the acceptors: the leader sends them to each, or once along a chain, which"
+          + " saves its bandwidth and takes more message delays; only the leader's setting counts");
+
   private RegisterSettings() {}
+
+  /** Whether a leader with these settings sends values along a chain. */
+  public static boolean usesChain(Settings settings) {
+    return settings.get(PHASE2).equals(CHAIN);
+  }
 
   /** All these settings. */
   public static List<Setting<?>> all() {
-    return List.of(RESEND, RESEND_MAX, STREAM_BYTES, VoteDelivery.LEARN);
+    return List.of(RESEND, RESEND_MAX, STREAM_BYTES, VoteDelivery.LEARN, PHASE2);
   }
 }

@@ -23,7 +23,7 @@ import java.util.Optional;
  */
 public record CommandCosts(
     int messageDelays, int learnDelays, int messages, int accesses, int forcedLogs) {
-  /** The costs of the built-in layers, under a configuration that was checked before. */
+  /** The costs of the built-in layers without a chain, under a checked configuration. */
   public static CommandCosts of(NodeConfig config) {
     Configuration initial = config.initialConfiguration();
     boolean stable = config.module(Slot.REGISTER, Plugins.Register.class).stable()

@@ -64,6 +64,8 @@ public final class DecidedIsChosen extends Oracle {
   private static InstanceId claimed(Message message) {
     if (message instanceof RegisterMessage.Accept accept) {
       return accept.decided();
+    } else if (message instanceof RegisterMessage.RelayedAccept relayed) {
+      return relayed.accept().decided();
     } else if (message instanceof BroadcastMessage.Decided decided) {
       return decided.upTo();
     } else if (message instanceof BroadcastMessage.NodeProgress progress) {

@@ -160,6 +160,9 @@ public final class BallotHistory implements Observer {
       lastMessage = message;
       if (message instanceof RegisterMessage.Accept accept) {
         proposed(accept.ballot(), accept.first().number(), accept.values());
+      } else if (message instanceof RegisterMessage.RelayedAccept relayed
+          && from.node().equals(relayed.ballot().proposer())) {
+        sentInBallot(from, to, relayed.accept());
       } else if (message instanceof RegisterMessage.StartBallot startBallot) {
         safe(startBallot.phase1c());
       }

@@ -28,6 +28,7 @@ import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.VariantTraits;
 import io.synod.testkit.simulator.fault.ClocksSetWhileRunning;
 import io.synod.testkit.simulator.machine.CheckedStateMachine;
+import io.synod.testkit.simulator.node.ChainUsed;
 import io.synod.testkit.simulator.node.DiskParts;
 import io.synod.testkit.simulator.node.FilesUsed;
 import io.synod.testkit.simulator.passive.SimulatedPassiveAcceptors;
@@ -108,6 +109,7 @@ final class SimulatedGroup implements ViolationReporter {
         ? Optional.empty() : Optional.of(new LogConsumer(world.simulator, newEndpoints(), this));
     consumer.ifPresent(all::add);
     onDisk().ifPresent(any -> all.add(new FilesUsed(this)));
+    all.add(new ChainUsed(this));
     this.observer = new Observers(all);
     world.simulator.whenClocksBreakBound(observer::clocksBreakBound);
     this.passives =

@@ -3,6 +3,7 @@ package io.synod.testkit.simulator.run;
 import io.synod.abd.AbdSettings;
 import io.synod.api.model.KnownConfigurations;
 import io.synod.api.plugin.Settings;
+import io.synod.register.proposer.RegisterSettings;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.retransmission.LinkWatch;
 import io.synod.testkit.oracle.ViolationReporter;
@@ -57,26 +58,29 @@ final class LargeCommandPhase {
     settle(run.passives().timeLimit());
     List<SimulatedNode> members = run.reconfigurer().members();
     SimulatedNode through = members.get(random.nextInt(members.size()));
+    // In a chain, the hop to the acceptors is one for each of them except the leader.
+    int hops = HOPS + (RegisterSettings.usesChain(run.variant().settings())
+        ? Math.max(0, members.size() - 2) : 0);
     int size = VariantTraits.of(run.variant()).hasWitnesses() ? SimulatedObjects.LARGEST_COMMAND
-        : drawSize(largestCommand(run.variant().settings()));
+        : drawSize(largestCommand(run.variant().settings(), hops));
     LocalSubmitter program = run.workload().submitter(through.index());
     long acknowledged = program.acknowledged();
     long applied = through.replica().count();
     // Three hops of the largest command take longer than a caller waits.
     KnownConfigurations eras = through.process().eras();
-    boolean hasThreeHops = !through.votes()
+    boolean hasThreeHops = hops > HOPS || !through.votes()
         || !eras.configurations().get(eras.active()).acceptors().contains(through.id());
     long timeout =
         simulator.now() + run.variant().settings().nanos(ReplicationSettings.REQUEST_TIMEOUT);
     program.submitLarge(size);
-    await(through, size, () -> (program.acknowledged() > acknowledged
+    await(through, size, hops, () -> (program.acknowledged() > acknowledged
         || hasThreeHops && simulator.now() > timeout)
         && members.stream().allMatch(node -> node.up() && node.replica().count() > applied));
   }
 
   /** A command that is under way for longer than its session lasts must be sent again. */
-  private static long largestCommand(Settings settings) {
-    long millis = settings.get(ReplicationSettings.SESSION_TIMEOUT).toMillis() / (2 * HOPS);
+  private static long largestCommand(Settings settings, int hops) {
+    long millis = settings.get(ReplicationSettings.SESSION_TIMEOUT).toMillis() / (2L * hops);
     return Math.min(
         settings.get(ReplicationSettings.MAX_COMMAND), millis * BYTES_PER_SECOND / 1_000);
   }
@@ -88,7 +92,7 @@ final class LargeCommandPhase {
     AtomicBoolean written = new AtomicBoolean();
     through.event(() -> through.process().registers()
         .write("large", new byte[size], () -> written.set(true)));
-    await(through, size, written::get);
+    await(through, size, HOPS, written::get);
   }
 
   private void settle(long more) {
@@ -104,9 +108,9 @@ final class LargeCommandPhase {
     return Math.toIntExact(random.nextBoolean() ? largest : largest / 8);
   }
 
-  private void await(SimulatedNode through, int size, BooleanSupplier isApplied) {
+  private void await(SimulatedNode through, int size, int hops, BooleanSupplier isApplied) {
     long deadline =
-        simulator.now() + SETTLING + HOPS * (size * EventSimulator.SECOND / BYTES_PER_SECOND);
+        simulator.now() + SETTLING + hops * (size * EventSimulator.SECOND / BYTES_PER_SECOND);
     boolean applied = false;
     while (!applied && simulator.now() < deadline && simulator.violations().isEmpty()) {
       simulator.runUntil(simulator.now() + LOOK);

@@ -48,6 +48,7 @@ import io.synod.testkit.simulator.machine.CheckedStateMachine;
 import io.synod.testkit.simulator.network.MessageChanges;
 import io.synod.testkit.simulator.network.NetworkFaults;
 import io.synod.testkit.simulator.network.SimulatedNetwork;
+import io.synod.testkit.simulator.node.ChainUsed;
 import io.synod.testkit.simulator.node.ClusterSpec;
 import io.synod.testkit.simulator.node.FilesUsed;
 import io.synod.testkit.simulator.node.Findings;
@@ -249,6 +250,7 @@ public final class NodeCluster implements Subject {
     all.addAll(Oracles.all(findings, ledger, initialQuorums));
     all.add(deadlines);
     options.onDisk().ifPresent(any -> all.add(new FilesUsed(findings)));
+    all.add(new ChainUsed(findings));
     if (options.hasConsumer()) {
       all.add(new LogConsumer(simulator, nodes, findings));
     }
