@@ -40,6 +40,7 @@ enum Section {
   BENCH_REDIS("docs/performance.md", "## The Redis port"),
   BENCH_FAILURES("docs/performance.md", "## Failures"),
   BENCH_VARIANTS("docs/performance.md", "## Variants"),
+  BENCH_CHAIN("docs/performance.md", "## A chain"),
   BENCH_WITNESS("docs/performance.md", "## Two machines and a witness"),
   BENCH_SCALING("docs/performance.md", "## Scaling"),
   BENCH_DISK("docs/performance.md", "## State on disk"),

@@ -67,6 +67,7 @@ import picocli.CommandLine.Spec;
       "         synod bench --outstanding 1,64,1024 --parts latency.png",
       "         synod bench --via client --tls --baseline",
       "         synod bench --delay 40 --think 80 --outstanding 1,20",
+      "         synod bench --nodes 5 --bandwidth 100 --payload 65536 --outstanding 64 --chain",
       "         synod bench --failover --variant cheap-paxos",
       "         synod bench --move --seconds 10 --rounds 5",
       "         synod bench --peers --rounds 5",
@@ -81,6 +82,7 @@ public final class BenchCommand implements Tool {
   private static final int MAX_SECONDS = 3_600;
   private static final int MAX_ROUNDS = 100;
   private static final int MAX_MILLIS = 1_000;
+  private static final int MAX_MEGABITS = 10_000;
   private static final int MOVE_OUTSTANDING = 64;
   private static final int REDIS_CLIENTS = 50;
   private static final int PAYLOAD = 128;
@@ -129,13 +131,20 @@ public final class BenchCommand implements Tool {
   private boolean tls;
 
   @Option(names = "--baseline",
-      description = "each round also measures at the leader's node without TLS; with --via redis,"
-          + " one redis-server")
+      description = "each round also measures at the leader's node without TLS and without a"
+          + " chain; with --via redis, one redis-server")
   private boolean baseline;
 
   @Option(names = "--delay", paramLabel = "MS", defaultValue = "0",
       description = "adds this round trip between two members, in milliseconds")
   private int delay;
+
+  @Option(names = "--bandwidth", paramLabel = "MBIT",
+      description = "limits what each node sends to all other nodes together, in Mbit/s")
+  private Integer bandwidth;
+
+  @Option(names = "--chain", description = "acceptors pass the values on: synod.phase2 = chain")
+  private boolean chain;
 
   @Option(names = "--think", paramLabel = "MS", defaultValue = "0",
       description = "each caller pauses before its next command, for so many milliseconds on"
@@ -211,7 +220,8 @@ public final class BenchCommand implements Tool {
     Path directory = Directories.temporary("--directory", parent, "synod-bench-");
     BenchPlan plan = new BenchPlan(
         variant, nodes, outstanding, payload, seconds, rounds, durable,
-        new Deployment(via == BenchPlan.Via.client, tls, delay, think), reads, directory);
+        new Deployment(via == BenchPlan.Via.client, tls, delay, think), reads, chain,
+        bandwidth == null ? 0 : bandwidth, directory);
     StolenTime start = StolenTime.now();
     try (Progress progress = Progress.onTerminal(false)) {
       boolean measured = move ? move(plan, progress) : failover ? failover(plan, progress)
@@ -364,6 +374,10 @@ public final class BenchCommand implements Tool {
         "--failover", failover, "--reads", reads, "--recovery", recovery, "--parts", parts != null,
         "--move", move, "--peers", hasPeers())
         .forEach((option, set) -> given.addAll(set ? Set.of(option) : Set.of()));
+    if (bandwidth != null) {
+      range("--bandwidth", bandwidth, MAX_MEGABITS);
+      given.add("--bandwidth");
+    }
     Combinations.check(given);
     if (outstanding.size() > 1 && (move || failover || via == BenchPlan.Via.redis)) {
       throw CommandFailedException.usage(
@@ -375,8 +389,9 @@ public final class BenchCommand implements Tool {
     if (recovery && (nodes < 3 || !durable)) {
       throw CommandFailedException.usage("--recovery needs --durable true and at least --nodes 3");
     }
-    if (baseline && !tls && via == BenchPlan.Via.node) {
-      throw CommandFailedException.usage("--baseline needs --tls, --via client or --via redis");
+    if (baseline && !tls && !chain && via == BenchPlan.Via.node) {
+      throw CommandFailedException.usage(
+          "--baseline needs --tls, --chain, --via client or --via redis");
     }
   }
 

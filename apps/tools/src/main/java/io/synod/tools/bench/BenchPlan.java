@@ -1,6 +1,7 @@
 package io.synod.tools.bench;
 
 import io.synod.api.plugin.VariantNames;
+import io.synod.register.proposer.RegisterSettings;
 import io.synod.runtime.config.Variant;
 import io.synod.tools.load.Deployment;
 import java.nio.file.Path;
@@ -8,10 +9,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The options of a measurement. */
+/**
+ * The options of a measurement.
+ *
+ * @param megabits what each node may send to the others in a second; 0 for no limit
+ */
 public record BenchPlan(
     String variant, int nodes, List<Integer> outstanding, int payload, int seconds, int rounds,
-    boolean durable, Deployment deployment, boolean reads, Path directory) {
+    boolean durable, Deployment deployment, boolean reads, boolean chain, int megabits,
+    Path directory) {
   public static final String CLUSTER = "bench";
 
   /** How commands are submitted. */
@@ -26,14 +32,15 @@ public record BenchPlan(
 
   public String system() {
     return "synod-" + VariantNames.wellKnown(variant == null ? Variant.DEFAULT : variant)
+        + (chain ? "-chain" : "")
         + (deployment.remote() ? "-client" : "") + (deployment.tls() ? "-tls" : "");
   }
 
-  /** The same at the leader's node and without TLS. */
+  /** The same at the leader's node, without TLS and without a chain. */
   BenchPlan baseline() {
     return new BenchPlan(variant, nodes, outstanding, payload, seconds, rounds, durable,
         new Deployment(false, false, deployment.delayMillis(), deployment.thinkMillis()), reads,
-        directory.resolve("baseline"));
+        false, megabits, directory.resolve("baseline"));
   }
 
   /** How long the JVM may compile before the first round. A quick run does not wait for all. */
@@ -50,6 +57,9 @@ public record BenchPlan(
     Map<String, String> keys = new LinkedHashMap<>();
     if (variant != null) {
       keys.put("synod.variant", variant);
+    }
+    if (chain) {
+      keys.put(RegisterSettings.PHASE2.key(), RegisterSettings.CHAIN);
     }
     if (!durable) {
       keys.put("synod.storage", "memory");

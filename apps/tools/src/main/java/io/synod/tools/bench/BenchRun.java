@@ -150,10 +150,10 @@ final class BenchRun {
 
   /**
    * The median latency at 1 outstanding, divided by the time of one force and one round trip; empty
-   * if one was not measured, or with a delay.
+   * if one was not measured, or with a delay or a limited bandwidth.
    */
   Optional<Double> ratio() {
-    return plan.durable() && plan.deployment().delayMillis() == 0
+    return plan.durable() && plan.deployment().delayMillis() == 0 && plan.megabits() == 0
         && results.containsKey(1) && results.get(1).measured()
         ? Optional.of(Numbers.hundredths(results.get(1).micros(50) / limits.sum()))
         : Optional.empty();

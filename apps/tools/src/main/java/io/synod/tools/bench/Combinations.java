@@ -15,6 +15,8 @@ final class Combinations {
       "--move", List.of("--tls", "--delay", "--think", "--reads", "--recovery", "--parts",
           "--baseline", "--via client"),
       "--peers", List.of("--reads", "--recovery", "--parts", "--baseline"),
+      // Its proxies tell the senders apart by the handshake, which TLS hides.
+      "--bandwidth", List.of("--tls", "--delay", "--peers", "--move", "--failover", "--via redis"),
       "--parts", List.of("--reads", "--baseline"),
       "--reads", List.of("--via client"));
 

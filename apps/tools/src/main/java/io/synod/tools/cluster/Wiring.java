@@ -29,14 +29,19 @@ public final class Wiring implements AutoCloseable {
   private final Optional<Path> authority;
   private final List<DelayProxy> proxies = new ArrayList<>();
 
-  private Wiring(int nodes, Optional<Path> authority) {
-    this.addresses = new ArrayList<>(NodeAddresses.free(nodes));
+  private Wiring(List<NodeAddresses> addresses, Optional<Path> authority) {
+    this.addresses = new ArrayList<>(addresses);
     this.authority = authority;
   }
 
   /** Free ports of the loopback interface, without TLS and without a delay. */
   public static Wiring direct(int nodes) {
-    return new Wiring(nodes, Optional.empty());
+    return at(NodeAddresses.free(nodes));
+  }
+
+  /** These addresses, without TLS. */
+  public static Wiring at(List<NodeAddresses> addresses) {
+    return new Wiring(addresses, Optional.empty());
   }
 
   /**
@@ -47,8 +52,8 @@ public final class Wiring implements AutoCloseable {
    */
   public static Wiring of(int nodes, Path directory, boolean tls, Duration roundTrip)
       throws IOException {
-    Wiring wiring =
-        new Wiring(nodes, tls ? Optional.of(certify(nodes, directory)) : Optional.empty());
+    Wiring wiring = new Wiring(
+        NodeAddresses.free(nodes), tls ? Optional.of(certify(nodes, directory)) : Optional.empty());
     for (int i = 0; i < nodes && !roundTrip.isZero(); i++) {
       NodeAddresses own = wiring.addresses.get(i);
       DelayProxy proxy = new DelayProxy(own.listen().port(), roundTrip.dividedBy(2));

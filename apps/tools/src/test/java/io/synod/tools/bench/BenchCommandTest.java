@@ -81,6 +81,14 @@ class BenchCommandTest {
     assertThat(json().get("ratioToBaseline").get("4").asDouble()).isPositive();
   }
 
+  /** 8 Mbit/s carry 244 copies of 4 KiB in a second, and a leader without a chain needs four. */
+  @Test
+  void aChainSavesTheLimitedBandwidthOfTheLeader() throws IOException {
+    assertThat(bench("--seconds", "1", "--nodes", "5", "--outstanding", "8", "--payload", "4096",
+        "--bandwidth", "8", "--chain", "--baseline", "--json")).as(err.toString()).isZero();
+    assertThat(json().get("ratioToBaseline").get("8").asDouble()).isGreaterThan(1.3);
+  }
+
   @Test
   void measuresThePauseAfterEachKindOfFailure() throws IOException {
     assertThat(bench("--failover", "--variant", "cheap-paxos", "--seconds", "1", "--json",

@@ -7,6 +7,11 @@ import java.util.concurrent.TimeUnit;
 final class Links {
   static final long UNLIMITED = Long.MAX_VALUE;
 
+  /** A wait takes a millisecond at least, which is too long for a small message. */
+  private static final long BURST_NANOS = TimeUnit.MICROSECONDS.toNanos(200);
+  /** Bytes that have only waited for the proxy's thread make up for that, up to this time. */
+  private static final long LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
   private final boolean[][] cut;
   private final long[] delayMillis;
   private final long[] bytesPerSecond;
@@ -37,9 +42,11 @@ final class Links {
   }
 
   /** Blocks until these bytes of {@code from} may reach {@code to}. */
-  synchronized void pass(int from, int to, int bytes) throws InterruptedException {
+  synchronized void pass(int from, int to, int bytes, boolean wereWaiting)
+      throws InterruptedException {
     long now = System.nanoTime();
-    busyUntil[from] = now + Math.max(0, busyUntil[from] - now)
+    long credit = wereWaiting ? LATE_NANOS : BURST_NANOS;
+    busyUntil[from] = now + Math.max(-credit, busyUntil[from] - now)
         + TimeUnit.SECONDS.toNanos(bytes) / bytesPerSecond[from];
     long until = busyUntil[from] + TimeUnit.MILLISECONDS.toNanos(delayMillis[from]);
     while (cut[from][to] || until - System.nanoTime() > 0) {

@@ -73,7 +73,7 @@ final class NodeProxy implements AutoCloseable {
       }
       byte[] hello = in.readNBytes(length);
       int from = sender(ByteBuffer.wrap(hello));
-      links.pass(from, node, length);
+      links.pass(from, node, length, false);
       own.getOutputStream().write(ByteBuffer.allocate(Integer.BYTES + length)
           .putInt(length).put(hello).array());
       start(() -> copy(own, caller, node, from));
@@ -96,11 +96,14 @@ final class NodeProxy implements AutoCloseable {
       InputStream in = source.getInputStream();
       OutputStream out = target.getOutputStream();
       byte[] buffer = new byte[BUFFER];
+      boolean wereWaiting = false;
       for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-        links.pass(from, to, read);
+        boolean moreWait = in.available() > 0;
+        links.pass(from, to, read, wereWaiting);
+        wereWaiting = moreWait;
         out.write(buffer, 0, read);
       }
-      links.pass(from, to, 0);
+      links.pass(from, to, 0, false);
     }
   }
 
