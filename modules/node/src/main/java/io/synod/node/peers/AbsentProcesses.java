@@ -68,12 +68,9 @@ public final class AbsentProcesses {
   }
 
   /** By its last report, which may be a little older than its disk. */
-  public boolean isLeftBehind(NodeId peer) {
-    return isAbsent(peer) && lacksDeletedVotes(peer);
-  }
-
-  private boolean lacksDeletedVotes(NodeId id) {
-    return eras.decided(id).before(deleted());
+  public boolean isLeftBehind(NodeId id) {
+    return (id.equals(self) ? eras.hasPassive() && active().mayLead(self) : isAbsent(id))
+        && eras.decided(id).before(deleted());
   }
 
   /** Auxiliaries do not count, because nobody expects the log from them. */
@@ -89,7 +86,7 @@ public final class AbsentProcesses {
 
   private Optional<String> warning() {
     List<NodeId> behind = goals.keySet().stream().filter(this::isLeftBehind).toList();
-    if (behind.isEmpty() || active().mayLead(self) && lacksDeletedVotes(self)) {
+    if (behind.isEmpty() || isLeftBehind(self)) {
       return Optional.empty();
     }
     List<NodeId> holders =
@@ -104,7 +101,7 @@ public final class AbsentProcesses {
   }
 
   private Optional<String> problem() {
-    if (!eras.hasPassive() || !active().mayLead(self) || !lacksDeletedVotes(self)) {
+    if (!isLeftBehind(self)) {
       return Optional.empty();
     }
     List<NodeId> peers = active().learners().stream().filter(id -> !id.equals(self)).toList();

@@ -45,6 +45,8 @@ class AbsentProcessTest {
       story.decides(2, 15, 19, false);
       story.at(19.1, () -> {
         assertThat(status(story, 2).problem().orElse("")).contains("have deleted", "Start n1");
+        assertThat(story.node(2).process().membershipStatus().tolerance().orElseThrow().tolerates())
+            .isNegative();
         story.node(1).start();
       });
       story.at(24, () -> {
