@@ -3,7 +3,7 @@ package io.synod.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.synod.tools.torture.network.Programs;
+import io.synod.tools.network.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

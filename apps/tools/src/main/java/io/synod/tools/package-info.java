@@ -3,8 +3,8 @@
  * <ul>
  * <li>A package for each command: {@code demo}, {@code play}, {@code sim}, {@code history},
  *     {@code torture}, {@code bench}, {@code compare} and {@code figures}.
- * <li>What they share: {@code cluster} starts real nodes, {@code load} keeps them busy, and
- *     {@code report} presents the results.
+ * <li>What they share: {@code cluster} starts real nodes, {@code load} keeps them busy,
+ *     {@code network} cuts and slows their links, and {@code report} presents the results.
  * </ul>
  *
  * <p>May use all other modules, also the testkit. The server finds the commands as services, and

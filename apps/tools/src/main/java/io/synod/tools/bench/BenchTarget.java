@@ -9,7 +9,7 @@ import io.synod.tools.cluster.SynodStarter;
 import io.synod.tools.cluster.Wiring;
 import io.synod.tools.load.ClosedLoop;
 import io.synod.tools.load.ClusterStateMachines;
-import io.synod.tools.torture.network.ProxyNetwork;
+import io.synod.tools.network.ProxyNetwork;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;

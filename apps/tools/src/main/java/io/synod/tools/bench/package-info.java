@@ -4,7 +4,7 @@
  * {@code failover}, {@code redis}, {@code scaling}, {@code witness}, {@code disk} and
  * {@code groups}.
  *
- * <p>May use its sub-packages, {@code cluster}, {@code load} and {@code report}, the libraries and
- * the server. Never another command of the tools.
+ * <p>May use its sub-packages, {@code cluster}, {@code load}, {@code network} and {@code report},
+ * the libraries and the server. Never another command of the tools.
  */
 package io.synod.tools.bench;

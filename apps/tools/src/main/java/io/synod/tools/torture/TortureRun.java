@@ -1,10 +1,10 @@
 package io.synod.tools.torture;
 
+import io.synod.tools.network.Network;
 import io.synod.tools.torture.cluster.TortureCluster;
 import io.synod.tools.torture.cluster.TorturePlan;
 import io.synod.tools.torture.fault.FaultChoice;
 import io.synod.tools.torture.fault.Scene;
-import io.synod.tools.torture.network.Network;
 import io.synod.tools.torture.report.NodeWatch;
 import io.synod.tools.torture.report.Timeline;
 import io.synod.tools.torture.workload.CheckResult;

@@ -2,8 +2,7 @@
  * Fault tests with real server processes: {@code synod torture}. This package has the command and
  * the course of a run. Its parts, from the lowest:
  * <ul>
- * <li>{@code network} connects the servers, and {@code machine} is the server for a user's state
- *     machine.
+ * <li>{@code machine} is the server for a user's state machine.
  * <li>{@code cluster} starts and kills them.
  * <li>{@code workload} sends requests and checks the answers.
  * <li>{@code report} records what happens.

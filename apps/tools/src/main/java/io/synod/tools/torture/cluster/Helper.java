@@ -6,7 +6,7 @@ import io.synod.reconfig.master.MasterSettings;
 import io.synod.storage.disk.DiskServer;
 import io.synod.testkit.servers.S3Server;
 import io.synod.tools.cluster.MasterGroup;
-import io.synod.tools.torture.network.Relay;
+import io.synod.tools.network.Relay;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.synod.tools.torture.cluster;
 
 import io.synod.tools.cluster.Directories;
-import io.synod.tools.torture.network.Programs;
+import io.synod.tools.network.Programs;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

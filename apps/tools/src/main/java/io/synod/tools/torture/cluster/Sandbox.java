@@ -1,7 +1,7 @@
 package io.synod.tools.torture.cluster;
 
 import io.synod.tools.cluster.ServerProcess;
-import io.synod.tools.torture.network.Programs;
+import io.synod.tools.network.Programs;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

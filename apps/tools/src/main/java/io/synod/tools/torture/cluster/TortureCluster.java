@@ -10,7 +10,7 @@ import io.synod.server.command.ClusterLayout;
 import io.synod.tools.cluster.MasterGroup;
 import io.synod.tools.cluster.ProcessCluster;
 import io.synod.tools.cluster.SynodStarter;
-import io.synod.tools.torture.network.Network;
+import io.synod.tools.network.Network;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

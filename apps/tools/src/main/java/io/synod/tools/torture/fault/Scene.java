@@ -1,10 +1,10 @@
 package io.synod.tools.torture.fault;
 
 import io.synod.testkit.cluster.Wait;
+import io.synod.tools.network.Network;
 import io.synod.tools.torture.cluster.RecoveryTimeout;
 import io.synod.tools.torture.cluster.TortureCluster;
 import io.synod.tools.torture.cluster.TorturePlan;
-import io.synod.tools.torture.network.Network;
 import io.synod.tools.torture.report.NodeWatch;
 import io.synod.tools.torture.report.Timeline;
 import io.synod.tools.torture.workload.RedisSession;

@@ -1,9 +1,9 @@
 package io.synod.tools.torture.fault;
 
+import io.synod.tools.network.Programs;
 import io.synod.tools.torture.cluster.TortureCluster;
 import io.synod.tools.torture.fault.Fault.Loses;
 import io.synod.tools.torture.fault.Fault.Need;
-import io.synod.tools.torture.network.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

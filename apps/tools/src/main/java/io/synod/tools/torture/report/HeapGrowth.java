@@ -1,6 +1,6 @@
 package io.synod.tools.torture.report;
 
-import io.synod.tools.torture.network.Programs;
+import io.synod.tools.network.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package io.synod.tools.torture.network;
+package io.synod.tools.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

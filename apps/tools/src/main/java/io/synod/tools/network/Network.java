@@ -1,4 +1,4 @@
-package io.synod.tools.torture.network;
+package io.synod.tools.network;
 
 import io.synod.testkit.cluster.NodeAddresses;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.synod.tools.torture.network;
+package io.synod.tools.network;
 
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;

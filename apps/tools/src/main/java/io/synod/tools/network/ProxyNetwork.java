@@ -1,4 +1,4 @@
-package io.synod.tools.torture.network;
+package io.synod.tools.network;
 
 import io.synod.testkit.cluster.FreePorts;
 import io.synod.testkit.cluster.NodeAddresses;
