@@ -2,10 +2,12 @@ package io.synod.api.host;
 
 import io.synod.api.MayGrow;
 import io.synod.api.model.NodeId;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 
 /**
  * How a group is, according to the hosts that have answered.
@@ -27,13 +29,13 @@ public record GroupStatus(
   /** Copies the collections. */
   public GroupStatus {
     problems = List.copyOf(problems);
-    keys = Map.copyOf(keys);
+    keys = Collections.unmodifiableMap(new TreeMap<>(keys));
   }
 
   /** Without keys, and with an unknown tolerance. */
   public GroupStatus(GroupInfo info, Health health, Optional<NodeId> leader, boolean resting,
       List<String> problems) {
-    this(info, health, leader, resting, problems, Map.of(), OptionalInt.empty());
+    this(info, health, leader, resting, problems, new TreeMap<>(), OptionalInt.empty());
   }
 
   /** Later releases may add kinds. */

@@ -14,7 +14,6 @@ import io.synod.host.replica.ReplicaReport;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +27,6 @@ final class Overviews {
   private final Entries entries;
   private final Map<NodeId, Map<Long, ReplicaReport>> reports = new TreeMap<>();
   private final GroupJudge judge;
-  private final Map<ResolvedVariant, Map<String, String>> keys = new LinkedHashMap<>();
   private int awaited;
 
   Overviews(Entries entries, GroupJudge judge) {
@@ -74,8 +72,7 @@ final class Overviews {
         : judge.mayWork(group, this::works)
             ? GroupStatus.Health.DEGRADED : GroupStatus.Health.UNAVAILABLE;
     return new GroupStatus(group.info(), health, leader, resting, problems,
-        group.shape().resolved().map(its -> keys.computeIfAbsent(its, ResolvedVariant::keys))
-            .orElseGet(TreeMap::new),
+        group.shape().resolved().map(ResolvedVariant::keys).orElseGet(TreeMap::new),
         hasUnknownVoters(group) ? OptionalInt.empty() : judge.tolerates(group, this::works));
   }
 

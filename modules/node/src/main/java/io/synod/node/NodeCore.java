@@ -408,4 +408,9 @@ public final class NodeCore implements MessageHandler {
       return members.coordinator().doing().isPresent() || links.isAnyBusy();
     }
   }
+
+  /** Its layers, with the election that counts also while the members have different ones. */
+  public ProtocolStack layers() {
+    return layers;
+  }
 }

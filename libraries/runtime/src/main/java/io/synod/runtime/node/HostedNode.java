@@ -165,7 +165,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
         measurements, threads, parts.certificate(), parts.commons());
     shutdown = new Shutdown(toString(), threads, node.resources());
     NodeStarter.boot(config, node, replay -> {});
-    replica.started(node.core(), node.layers(), plan.group(), composition.running());
+    replica.started(node.core(), plan.group(), composition.running());
     turn = node.turn(replica);
     Node handle = node.handle(shutdown, () -> GroupBackup.fits(config) ? replica.variant() : "");
     started.complete(new Started(plan.group().id(), handle, node.clients()));

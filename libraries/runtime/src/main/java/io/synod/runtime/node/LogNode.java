@@ -182,10 +182,6 @@ final class LogNode implements NodeKind<Node> {
     return core;
   }
 
-  ProtocolStack layers() {
-    return assembled.layers();
-  }
-
   @Override
   public void prepare() throws StorageException {
     environment.snapshots().stored().start();

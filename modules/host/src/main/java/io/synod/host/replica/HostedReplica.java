@@ -101,14 +101,14 @@ public final class HostedReplica implements MessageHandler {
    *
    * @param running what the node runs in an era with that configuration
    */
-  public void started(NodeCore node, ProtocolStack itsLayers, GroupEntry entry,
-      Function<Configuration, ResolvedVariant> running) {
+  public void started(
+      NodeCore node, GroupEntry entry, Function<Configuration, ResolvedVariant> running) {
     core = node;
     node.runsInHost();
-    layers = itsLayers;
+    layers = node.layers();
     activity = node.activity();
-    keeper = new GroupKeeper(node, itsLayers, host, entry);
-    variant = new VariantKeeper(node, itsLayers, host, entry, running);
+    keeper = new GroupKeeper(node, layers, host, entry);
+    variant = new VariantKeeper(node, layers, host, entry, running);
     hurry();
   }
 

@@ -50,7 +50,7 @@ record HostConsole(HostWorld world, Patience time) {
     Workload clients = group.workload().orElseThrow();
     long before = clients.acknowledged();
     time.require(property, fact, () -> {
-      IntStream.range(0, group.entry().orElseThrow().shape().roles().size())
+      IntStream.range(0, group.entry().orElseThrow().founding().roles().size())
           .forEach(clients::submitThrough);
       return time.await(ANSWERED, () -> clients.acknowledged() > before) || !still.getAsBoolean();
     }, () -> "the group " + group.id() + " applies no command; it runs " + group.variant().name());

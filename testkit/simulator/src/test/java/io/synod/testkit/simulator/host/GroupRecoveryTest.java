@@ -136,4 +136,13 @@ class GroupRecoveryTest {
       }
     };
   }
+
+  @Test
+  void aChangeOfTheElectionEndsAlthoughTheFirstReplicaHasTheNewOneAlone() {
+    ScriptedHosts changing = new ScriptedHosts("multi-paxos,multi-paxos+lease", Alteration.NONE);
+    changing.create();
+    changing.changeVariant();
+    assertThat(changing.finish()).isEmpty();
+    assertThat(changing.replica(0).plan().shape().label()).isEqualTo("multi-paxos+lease");
+  }
 }

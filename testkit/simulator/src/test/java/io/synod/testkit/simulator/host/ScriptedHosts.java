@@ -40,9 +40,10 @@ final class ScriptedHosts implements NodeWatcher {
   /** After so many seconds. */
   ScriptedHosts(String variant, Alteration alteration, int founders, int seconds) {
     HostOptions options = new HostOptions(
-        HOSTS, 1, HostSimulations.variants(List.of(variant)), alteration, Optional.of(log::add));
-    world = new HostWorld(OptionsAccess.of(HostSimulations.of(options).seed(1)), options,
-        Settings.DEFAULTS, founders,
+        HOSTS, 1, HostSimulations.variants(List.of(variant.split(","))), alteration,
+        Optional.of(log::add));
+    world = new HostWorld(OptionsAccess.of(HostSimulations.of(options).seed(1)
+        .changeVariant(options.variants().size() > 1)), options, Settings.DEFAULTS, founders,
         Optional.of(new Workload.Load(6, 200 * EventSimulator.MILLI, true, true, alteration)));
     operator = new HostOperator(world);
     recovery = new HostRecovery(world, operator);
@@ -84,6 +85,13 @@ final class ScriptedHosts implements NodeWatcher {
   /** The host is down until the test starts it. */
   void stop(SimulatedHost host) {
     host.crash();
+  }
+
+  /** To the second of the variants, which a comma separates. */
+  void changeVariant() {
+    operator.reshape(
+        group().entry().orElseThrow(), GroupVariants.shape(world.options.variants().get(1)));
+    run(3);
   }
 
   void restart(SimulatedHost host) {
