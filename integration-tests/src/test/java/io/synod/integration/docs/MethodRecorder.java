@@ -81,7 +81,7 @@ public final class MethodRecorder implements AutoCloseable {
   }
 
   private static boolean isOurs(String name) {
-    return name.startsWith("io.synod.")
+    return name.startsWith("io.synod.api.consensus.") || name.startsWith("io.synod.")
         && !name.matches(
             "io\\.synod\\.(integration|tools|testkit|api|codec|storage|transport|runtime\\.jctools)"
                 + "\\..*");

@@ -7,6 +7,7 @@ import io.synod.api.effect.PluginServices;
 import io.synod.api.effect.Timers;
 import io.synod.api.message.Message;
 import io.synod.api.message.PluginMessage;
+import io.synod.api.message.RegisterMessage.RelayedAccept;
 import io.synod.api.message.RegisterMessage.Reply;
 import io.synod.api.message.RegisterMessage.Request;
 import io.synod.api.model.Incarnation;
@@ -128,6 +129,13 @@ class LayerNode implements Effects, Timers, Clock {
     if (message instanceof Request request) {
       acceptor.onRequest(from, request);
       answered(from, request);
+    } else if (message instanceof RelayedAccept relayed) {
+      List<NodeId> onward = relayed.onward();
+      if (!onward.isEmpty()) {
+        sendNow(
+            onward.get(0), new RelayedAccept(relayed.accept(), onward.subList(1, onward.size())));
+      }
+      dispatch(relayed.ballot().proposer(), relayed.accept());
     } else if (message instanceof Reply reply) {
       register.onReply(from, reply);
     } else if (message instanceof PluginMessage own) {

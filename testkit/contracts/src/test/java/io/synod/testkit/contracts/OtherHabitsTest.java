@@ -18,6 +18,7 @@ import io.synod.api.event.RegisterEvent.NextBallotNeeded;
 import io.synod.api.message.Message;
 import io.synod.api.message.RegisterMessage.Accept;
 import io.synod.api.message.RegisterMessage.Prepare;
+import io.synod.api.message.RegisterMessage.RelayedAccept;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Plugins;
@@ -25,12 +26,18 @@ import io.synod.api.register.RoundBasedRegister;
 import io.synod.api.storage.DurableRecord;
 import io.synod.testkit.contracts.Altered.Change;
 import io.synod.testkit.oracle.Aspect;
+import io.synod.testkit.simulator.Alteration;
 import io.synod.testkit.simulator.FaultKind;
+import io.synod.testkit.simulator.HostSimulations;
 import io.synod.testkit.simulator.Simulation;
 import io.synod.testkit.simulator.SimulationReport;
 import io.synod.testkit.simulator.Variants;
+import io.synod.testkit.simulator.host.HostOptions;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -71,6 +78,12 @@ class OtherHabitsTest {
           ? new NextBallotNeeded(e.ballot()) : event));
       return null;
     });
+  }
+
+  /** Each 2a travels as a chain with one member. */
+  private static Change relayed() {
+    return argument(Effects.class, "sendNow", Message.class,
+        sent -> sent instanceof Accept accept ? new RelayedAccept(accept, List.of()) : sent);
   }
 
   /** Proposals at a full second, which is when the tests make them, wait for a timer. */
@@ -122,6 +135,25 @@ class OtherHabitsTest {
   }
 
   @Test
+  void aGroupThatNeverRestsViolatesOnlyCost() {
+    Change restless = each(TotalOrderBroadcast.class, "endOfTurn", (inner, node) -> {
+      AtomicLong due = new AtomicLong(node.clock().nanos());
+      return (args, proceed) -> {
+        if (node.clock().nanos() - due.get() > 0) {
+          due.set(node.clock().nanos() + 300 * MS);
+          inner.proposeLogTime();
+        }
+        return proceed.call();
+      };
+    });
+    Simulation run = HostSimulations.of(new HostOptions(3, 1,
+        List.of(new Variants().multiPaxos().with(Altered.broadcast(restless))), Alteration.NONE,
+        Optional.empty())).faults(Set.of()).seconds(5);
+    assertThat(run.run().property()).isEqualTo("GroupsRest");
+    assertThat(run.checkCost(false).run().violations()).isEmpty();
+  }
+
+  @Test
   void aRegisterThatNeverWritesViolatesProgressWithoutTheChecksOfCost() {
     Simulation run = simulated(argument(Effects.class, "sendNow", Accept.class, any -> null));
     assertThat(run.faults(Set.of()).checkCost(false).run().violationsOf(Aspect.PROGRESS))
@@ -140,7 +172,7 @@ class OtherHabitsTest {
   class OfRegisters extends RegisterContract {
     @Override
     protected Plugins.Register plugin() {
-      return Altered.register(lateAnswers().and(sparing()).and(nextBallots()));
+      return Altered.register(relayed().and(lateAnswers()).and(sparing()).and(nextBallots()));
     }
   }
 
