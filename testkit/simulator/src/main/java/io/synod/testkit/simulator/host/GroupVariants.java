@@ -101,7 +101,8 @@ final class GroupVariants {
     for (Setting<?> key : OF_REPLICAS) {
       mixed = mixed.with(key, other.settings().get(key));
     }
-    return mixed.with(other.election()).with(other.broadcast()).with(other.consensus());
+    return mixed.with(other.election()).with(other.broadcast()).with(other.consensus())
+        .with(HostedVariant.paced(other.election(), mixed.settings()));
   }
 
   /** Era 0 of a group. */
