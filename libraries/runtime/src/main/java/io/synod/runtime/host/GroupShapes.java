@@ -76,9 +76,9 @@ final class GroupShapes {
     int least = Math.max(1, spec.copies());
     List<Shape> sizes = IntStream.rangeClosed(least, most)
         .mapToObj(copies -> hosted.shape(copies, spec.passives())).toList();
-    List<Supplier<Shape>> stored =
-        sizes.stream().map(shape -> outcome(() -> resolved(shape, variant, chosen))).toList();
-    stored.get(most - least).get();
+    Shape full = resolved(sizes.get(most - least), variant, chosen); // a refusal is not kept
+    List<Supplier<Shape>> stored = sizes.stream().map(shape -> outcome(
+        () -> shape.roles().size() == most ? full : resolved(shape, variant, chosen))).toList();
     List<Supplier<Shape>> named =
         sizes.stream().map(shape -> outcome(() -> byName(shape, variant))).toList();
     return (hosts, resolved) ->
