@@ -46,7 +46,7 @@ public sealed interface HostChange {
    * replicas of a group restart one after the other: each old {@code Node} stops, as after a move.
    * The change is complete when {@link GroupInfo#moving} is false.
    *
-   * @param variant as in {@link GroupSpec}; it is resolved anew, so a changed file takes effect
+   * @param variant as in {@link GroupSpec}; it is read again, so a changed file takes effect
    * @param quorum such as {@code flexible:read=2}, in the place of the quorums of the variant
    * @param copies 0 keeps the number, unless a new variant usually has more than the old one
    * @param passives all passive acceptors afterwards, for a single group. By default they stay,

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Describes what each kind of failure does to a configuration with auxiliaries, where
@@ -74,7 +75,7 @@ public final class FailureCases {
     boolean shouldHelp = !tolerance.silent().containsAll(judged.auxiliaries())
         && judged.acceptors().size() - judged.auxiliaries().size() > 1;
     return shouldHelp && tolerance.tolerates() < 1 ? List.of()
-        : of(judged, Set.copyOf(tolerance.silent()), tolerance.confirming());
+        : of(judged, new TreeSet<>(tolerance.silent()), tolerance.confirming());
   }
 
   private List<FailureCase> all() {

@@ -28,7 +28,7 @@ public record ConfigurationRules(Function<Configuration, QuorumSystem> quorums, 
     return judge(Optional.empty(), first, id -> true);
   }
 
-  /** For a change, whoever answers now. */
+  /** For a change, assuming that all members answer. */
   public Verdict judge(Configuration before, Configuration wanted) {
     return judge(before, wanted, id -> true);
   }

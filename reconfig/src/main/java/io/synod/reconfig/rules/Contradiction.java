@@ -8,9 +8,9 @@ import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.api.plugin.Quorums;
 import io.synod.api.plugin.Slot;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** The ways in which a configuration with sound quorums may not fit the nodes that run it. */
 enum Contradiction {
@@ -67,7 +67,8 @@ enum Contradiction {
     List<NodeId> mains = whole.members().stream().filter(member -> member.role() == Role.ACCEPTOR)
         .map(Member::id).toList();
     return !whole.auxiliaries().isEmpty() && mains.size() > 1
-        && QuorumTraits.fitWithout(rules.quorums(), whole, Set.of()) && mains.stream()
-        .noneMatch(main -> QuorumTraits.fitWithout(rules.quorums(), whole, Set.of(main)));
+        && QuorumTraits.fitWithout(rules.quorums(), whole, Collections.emptySet())
+        && mains.stream().map(Collections::singleton)
+            .noneMatch(failed -> QuorumTraits.fitWithout(rules.quorums(), whole, failed));
   }
 }

@@ -28,7 +28,7 @@ public final class QuorumTraits {
 
   /** Whether any one acceptor is a read quorum, so that a write needs them all. */
   public static boolean readsOne(QuorumSystem system) {
-    return system.acceptors().stream().allMatch(id -> system.isReadQuorum(Set.of(id)));
+    return system.acceptors().stream().map(Collections::singleton).allMatch(system::isReadQuorum);
   }
 
   /** Whether the quorums with that text are made for auxiliaries, before any roles are chosen. */

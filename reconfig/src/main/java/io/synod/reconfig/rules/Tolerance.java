@@ -88,7 +88,7 @@ public final class Tolerance {
 
   /** A smallest set of members whose failure stops the service. */
   public List<NodeId> smallestLoss() {
-    return smallestLoss(Set.of());
+    return smallestLoss(Collections.emptySet());
   }
 
   /** The same if those have failed already; empty if that has stopped the service. */

@@ -3,7 +3,7 @@
  * judges it, whether it comes from a file, a request or automation. The rules look at properties
  * of plugins, never at their names.
  *
- * <p>Only functions of their arguments belong here.
+ * <p>May use the API and the settings of changes.
  */
 @Internal
 package io.synod.reconfig.rules;

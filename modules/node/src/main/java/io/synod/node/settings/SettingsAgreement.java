@@ -77,7 +77,8 @@ public final class SettingsAgreement {
         settings.map(NodeSettings::values).orElse(Collections.emptySortedMap()), this::message);
     this.ignored = new IgnoredKeys(context);
     this.rules = new ConfigurationRules(layers.quorums(), settings.map(NodeSettings::traits)
-        .orElseGet(() -> NodeTraits.of(Map.of(), context.settings())).running(layers));
+        .orElseGet(() -> NodeTraits.of(Collections.emptyMap(), context.settings()))
+        .running(layers));
     settings.ifPresent(given -> election.prepare(
         common -> given.commonElection().create(common, this::support),
         peer -> formats.peerReads(peer, PeerSettings.FORMAT)));

@@ -50,7 +50,7 @@ final class Altered {
     }
   }
 
-  /** Changes the methods of {@code layer} whose names match, anew for each object. */
+  /** Changes the methods of {@code layer} whose names match, separately for each object. */
   static <L> Change each(Class<L> layer, String methods, BiFunction<L, NodeContext, Around> make) {
     return new Change() {
       @Override
