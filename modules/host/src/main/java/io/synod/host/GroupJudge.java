@@ -14,6 +14,7 @@ import io.synod.host.directory.Placer;
 import io.synod.host.directory.Shape;
 import io.synod.reconfig.rules.Verdict;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,8 +51,14 @@ public final class GroupJudge implements Placer.Health {
     for (; spare > 0 && running.contains(false); spare--) {
       running.set(running.indexOf(false), true);
     }
-    return !running.contains(false)
-        || running.contains(true) && tolerates(group, running).orElse(0) >= 0;
+    return !running.contains(false) || running.contains(true)
+        && tolerates(group, running).orElse(usuallySuffice(group.shape(), running) ? 0 : -1) >= 0;
+  }
+
+  /** For a host that lacks the plugins of the group. */
+  private static boolean usuallySuffice(Shape shape, List<Boolean> running) {
+    return shape.mastered() || !shape.passives().isEmpty()
+        || 2 * Collections.frequency(running, true) > running.size();
   }
 
   private static List<Boolean> running(GroupEntry group, Predicate<Copy> runs) {

@@ -92,7 +92,8 @@ public final class HostChoice {
       hosts.add(next.orElseThrow(() -> serving.size() < copies
           ? new IllegalArgumentException(copies + " copies need as many hosts that are up and not"
               + " drained, but there are " + serving.stream().map(HostEntry::name).toList()
-              + ". Add a host, or ask for fewer copies")
+              // Sessions store a refusal, so all releases that read the order need the same text.
+              + (shape.resolved().isEmpty() ? "" : ". Add a host, or ask for fewer copies"))
           : full("the hosts have")));
     }
     return hosts;

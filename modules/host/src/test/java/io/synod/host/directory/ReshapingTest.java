@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.api.host.GroupId;
+import io.synod.host.GroupJudge;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -69,6 +70,12 @@ class ReshapingTest {
   }
 
   @Test
+  void anOrderThatAnEarlierReleaseReadsIsRefusedInItsWords() {
+    assertThatThrownBy(() -> cluster.create("g", Cluster.shape(5, false))).hasMessage(
+        "5 copies need as many hosts that are up and not drained, but there are [h1, h2, h3, h4]");
+  }
+
+  @Test
   void copiesGetTheNewKeysOneByOneAfterTheMembersHaveChanged() {
     GroupEntry group = reshape(created(), shape(3, "new"));
     assertThat(labels(group)).containsOnly("old");
@@ -108,6 +115,15 @@ class ReshapingTest {
     assertThat(group.layout().hosts()).doesNotContain(Cluster.host(1));
     assertThatThrownBy(() -> reshape(group, shape(4, "own")))
         .hasMessageContaining("h1 has no plugin for synod.election = own");
+  }
+
+  @Test
+  void aHostWithoutThePluginsDoesNotTakeAMinorityForAWorkingGroup() {
+    GroupEntry group = created();
+    Copy one = group.layout().preferred();
+    GroupJudge judge = new GroupJudge(shape -> Optional.empty());
+    assertThat(judge.mayWork(group, one::equals)).isFalse();
+    assertThat(judge.mayWork(group, copy -> !copy.equals(one))).isTrue();
   }
 
   @Test
