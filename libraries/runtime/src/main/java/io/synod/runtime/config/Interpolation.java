@@ -53,7 +53,7 @@ public final class Interpolation {
   }
 
   /** The text that {@link #fill} turns into this one. */
-  static String escaped(String text) {
+  public static String escaped(String text) {
     return text.replace("${", "$${");
   }
 

@@ -149,10 +149,12 @@ final class GroupConfigs {
     if (!templates.containsKey(shape)) {
       Map<String, String> given = shape.resolved().<Map<String, String>>map(ResolvedVariant::keys)
           .orElse(Map.of(RuntimeSettings.VARIANT.key(), shape.variant()));
-      NodeAssembly assembly = resolve(shape, given);
+      NodeAssembly assembly = resolve(
+          shape, given, shape.resolved().map(its -> its.ofReplicas().keySet()).orElse(Set.of()));
       NodeConfig config = assembly.config();
       ResolvedVariant variant = shape.resolved().isPresent() ? shape.resolved().get()
-          : keys.of(shape.variant(), host.variant(shape.variant()), host.named(given), config);
+          : keys.of(shape.variant(), host.variant(shape.variant()), host.named(given), config,
+              Set.of());
       templates.put(shape, new Template(assembly, variant, new ShapeRules(
           new ConfigurationRules(new Quorums(config::quorum)::unchecked,
               NodeTraits.of(config.modules(), config.settings())),
@@ -162,7 +164,7 @@ final class GroupConfigs {
   }
 
   /** Checks these keys of a variant with the copies of that shape, as those of a file would be. */
-  NodeAssembly resolve(Shape shape, Map<String, String> given)
+  NodeAssembly resolve(Shape shape, Map<String, String> given, Set<String> written)
       throws InvalidConfigurationException {
     List<Plugin> plugins = new ArrayList<>(host.config().modules().values());
     plugins.addAll(host.named(given).values());
@@ -174,7 +176,7 @@ final class GroupConfigs {
     all.put(RuntimeSettings.MEMBERS.key(),
         shape.seats(HostedVariant.placeholders(shape.roles().size())).stream().map(Seat::toString)
             .collect(Collectors.joining(",")));
-    return host.resolve(all);
+    return host.resolve(all, written);
   }
 
   private static Map<String, String> fixed(Shape shape) {

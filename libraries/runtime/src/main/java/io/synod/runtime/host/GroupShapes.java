@@ -35,8 +35,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -110,8 +112,12 @@ final class GroupShapes {
     }
     Map<String, String> given = new HashMap<>(chosen);
     given.put(RuntimeSettings.VARIANT.key(), variant.base());
-    return checked(shape.with(refusing(cannotHave(shape), () -> keys.of(
-        shape.variant(), variant, host.named(given), configs.resolve(shape, given).config()))));
+    Set<String> written = variant.choices().entrySet().stream()
+        .filter(key -> key.getValue().written()
+            && key.getValue().value().equals(chosen.get(key.getKey()))) // a request may replace it
+        .map(Map.Entry::getKey).collect(Collectors.toSet());
+    return checked(shape.with(refusing(cannotHave(shape), () -> keys.of(shape.variant(), variant,
+        host.named(given), configs.resolve(shape, given, written).config(), written))));
   }
 
   /** Copies get other names whenever they move, so nothing may depend on those of the stand-ins. */
@@ -151,8 +157,14 @@ final class GroupShapes {
     List<String> passives = change.passives().orElseGet(() -> before.passives().stream()
         .filter(seat -> Seat.parse(seat).role() == Role.AUXILIARY ? hosted.auxiliaries()
             : variant.map(other -> other.passive().isPresent()).orElse(true)).toList());
-    passives.stream().filter(seat -> !before.passives().contains(seat))
-        .forEach(this::refuseUnlessAllowed);
+    passives.stream().filter(seat -> !before.passives().contains(seat)).forEach(seat -> {
+      refuseUnlessAllowed(seat);
+      requireNewName(Seat.parse(seat).id(), before);
+    });
+    if (variant.isEmpty() && passives.isEmpty() && before.roles().contains(Role.PROPOSER)) {
+      throw new IllegalArgumentException("without passive acceptors it would run another variant"
+          + " than " + before.label() + ". Name that with --variant, such as multi-paxos");
+    }
     Shape shape = hosted.shape(
         change.copies() > 0 ? change.copies() : hosted.copiesAfter(before, passives), passives);
     Shape after = variant.isPresent() ? resolved(shape, variant.get(), chosen)
@@ -161,6 +173,14 @@ final class GroupShapes {
             .orElse(old)));
     requireSameStores(before, after);
     return after;
+  }
+
+  /** The group compares its members by name, so it would go on using the former acceptor. */
+  private static void requireNewName(NodeId passive, Shape before) {
+    if (before.passives().stream().anyMatch(seat -> Seat.parse(seat).id().equals(passive))) {
+      throw new IllegalArgumentException("the passive acceptor " + passive + " cannot change its"
+          + " address or role. Replace it by an empty one with another name");
+    }
   }
 
   private String spec(String written) {

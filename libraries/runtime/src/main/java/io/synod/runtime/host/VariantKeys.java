@@ -11,7 +11,9 @@ import io.synod.node.variant.ComposedVariant;
 import io.synod.node.variant.QuorumKeys;
 import io.synod.node.variant.VariantText;
 import io.synod.runtime.config.Catalog;
+import io.synod.runtime.config.Interpolation;
 import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.config.Origin;
 import io.synod.runtime.config.Variant;
 import io.synod.runtime.config.VariantLookup;
 import io.synod.runtime.config.VariantTarget;
@@ -61,11 +63,12 @@ final class VariantKeys {
    * What a replica of that variant runs with this configuration.
    *
    * @param named the plugins that its keys name; those of the application wrap or replace them
+   * @param written the keys of its files that were put above those of the host
    */
-  ResolvedVariant of(
-      String name, ComposedVariant variant, Map<Slot, Plugin> named, NodeConfig config) {
+  ResolvedVariant of(String name, ComposedVariant variant, Map<Slot, Plugin> named,
+      NodeConfig config, Set<String> written) {
     Configuration era = config.initialConfiguration();
-    Set<String> chosen = chosenBy(variant).keySet();
+    Map<String, String> chosen = chosenBy(variant);
     Set<String> ofQuorum = new TreeSet<>();
     Stream.of(named, config.modules()).forEach(plugins ->
         plugins.get(Slot.QUORUM).settings().forEach(setting -> ofQuorum.add(setting.key())));
@@ -75,8 +78,11 @@ final class VariantKeys {
       String key = value.setting().key();
       if (ofQuorum.contains(key)) {
         ofEra.put(key, value.text());
-      } else if (chosen.contains(key)) {
-        ofReplicas.put(key, value.text());
+      } else if (chosen.containsKey(key)) {
+        // A reference may stand for a secret or a path of this host, so each host fills it itself.
+        boolean refers = chosen.get(key).contains("${") && variant.choices().get(key).written()
+            && (written.contains(key) || value.origin().kind() == Origin.Kind.VARIANT);
+        ofReplicas.put(key, refers ? chosen.get(key) : Interpolation.escaped(value.text()));
       }
     }
     if (isDurable(config.modules().get(Slot.STORAGE))) {

@@ -6,6 +6,7 @@ import io.synod.node.variant.ComposedVariant;
 import io.synod.node.variant.UnknownVariantException;
 import io.synod.runtime.config.Catalog;
 import io.synod.runtime.config.ConfigurationInputs;
+import io.synod.runtime.config.Interpolation;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.ReplacedPlugins;
@@ -77,10 +78,14 @@ public final class HostAssembly {
         .filter(plugin -> plugin.slot() == slot).findFirst().orElse(named.get(slot));
   }
 
-  /** The configuration of the host with other values for some keys. */
-  public synchronized NodeAssembly resolve(Map<String, String> others)
+  /**
+   * The configuration of the host with other values for some keys.
+   *
+   * @param written the keys whose values are from a file; only their references are filled
+   */
+  public synchronized NodeAssembly resolve(Map<String, String> others, Set<String> written)
       throws InvalidConfigurationException {
-    NodeAssembly group = Overrides.resolve(catalog, with(others), injector::of);
+    NodeAssembly group = Overrides.resolve(catalog, with(others, written), injector::of);
     for (Plugin plugin : group.plugins().replacements()) {
       Slot slot = plugin.slot();
       if (host.plugins().replacements().contains(plugin) && injector.isDecorator(plugin)
@@ -94,7 +99,7 @@ public final class HostAssembly {
 
   /** The plugins that it would name, before the application replaces any, and despite errors. */
   public Map<Slot, Plugin> named(Map<String, String> others) throws InvalidConfigurationException {
-    Map<Slot, Plugin> named = ReplacedPlugins.configured(withOwn, with(others));
+    Map<Slot, Plugin> named = ReplacedPlugins.configured(withOwn, with(others, Set.of()));
     named.replaceAll((slot, plugin) -> catalog.options(slot).getOrDefault(plugin.name(), plugin));
     return named;
   }
@@ -124,9 +129,10 @@ public final class HostAssembly {
     }
   }
 
-  private ConfigurationInputs with(Map<String, String> others) {
+  private ConfigurationInputs with(Map<String, String> others, Set<String> written) {
     Map<String, String> all = new LinkedHashMap<>(inputs.overrides());
-    others.forEach((key, text) -> all.put(key, text.replace("${", "$${"))); // they are final
+    others.forEach(
+        (key, text) -> all.put(key, written.contains(key) ? text : Interpolation.escaped(text)));
     return new ConfigurationInputs(inputs.file(), all, inputs.environment());
   }
 }
