@@ -8,7 +8,6 @@ import io.synod.testkit.simulator.SimulationReport;
 import io.synod.testkit.simulator.Variants;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -28,8 +27,6 @@ class SimulationTest {
   private static final long LONG_RUNS = 10;
   /** Shorter runs rarely change their members. */
   private static final double LONG_SECONDS = 30;
-  /** The long runs with changes that show an open fault, which docs/simulation.md lists. */
-  private static final Map<String, String> STILL_FAILING = Map.of("sql 2", "DeadlinesKept");
 
   private static Stream<String> all() {
     return Stream.concat(changing(), Stream.of("abd"));
@@ -89,9 +86,7 @@ class SimulationTest {
         (only == null ? LongStream.rangeClosed(1, seeds) : LongStream.of(only)).parallel()
             .mapToObj(seed -> simulation.seed(seed).run()).toList();
     assertThat(reports).allSatisfy(report -> {
-      assertThat(report.property()).as("-Dseed=%s: %s", report.seed(), report).isEqualTo(
-          reconfigure && seconds == LONG_SECONDS
-              ? STILL_FAILING.getOrDefault(name + " " + report.seed(), "") : "");
+      assertThat(report.property()).as("-Dseed=%s: %s", report.seed(), report).isEmpty();
       assertThat(report.commands()).as("commands of seed %s", report.seed()).isPositive();
     });
     if (only == null) {

@@ -75,7 +75,6 @@ public final class LogTime implements TotalOrderBroadcast.TimeSource {
   public void start() {
     readNewestEntry(now());
     offset.start();
-    afterRestart.start();
     tick();
   }
 

@@ -26,7 +26,6 @@ final class TimeAfterRestart {
   private final StoredOffset offset;
   private final PeerClocks peers;
   private final Predicate<Member> hasLostStore;
-  private long startNanos;
 
   TimeAfterRestart(NodeContext context, Replicas replicas, LogClock clock, StoredOffset offset,
       PeerClocks peers, Predicate<Member> hasLostStore) {
@@ -36,10 +35,6 @@ final class TimeAfterRestart {
     this.offset = offset;
     this.peers = peers;
     this.hasLostStore = hasLostStore;
-  }
-
-  void start() {
-    startNanos = context.clock().nanos();
   }
 
   /**
@@ -77,7 +72,7 @@ final class TimeAfterRestart {
           + "; the shortest time counts, so keys and leases"
           + " may last longer. Set the clocks right");
     }
-    boolean unknown = certain.isEmpty() && writerMayBeAbsent(answered, shortest, now);
+    boolean unknown = certain.isEmpty() && writerMayBeAbsent(answered);
     clock.resume(unknown ? clock.entryMillis() : shortest, now);
     peers.announce();
     return true;
@@ -86,17 +81,12 @@ final class TimeAfterRestart {
   /**
    * Whether a node that does not answer may have written entries that this node has missed. It may
    * have lost time, which no other clock shows. A node that has lost its store has forgotten that.
-   * Beside passive acceptors, processes have no votes and find newer entries after each restart;
-   * there an entry counts only if it seems younger than this start.
    */
-  private boolean writerMayBeAbsent(Set<NodeId> answered, long shownMillis, long now) {
+  private boolean writerMayBeAbsent(Set<NodeId> answered) {
     boolean absent = !answered.containsAll(replicas.presentAndFormer())
         || replicas.active().members()
-        .stream().filter(member -> member.role() == Role.ACCEPTOR).anyMatch(hasLostStore);
-    return clock.entryMillis() != 0 && absent
-        && (replicas.active().passive().stream().allMatch(member ->
-        replicas.active().isAuxiliary(member.id()))
-            || shownMillis - clock.entryMillis() <= (now - startNanos) / MILLI);
+            .stream().filter(member -> member.role() == Role.ACCEPTOR).anyMatch(hasLostStore);
+    return clock.entryMillis() != 0 && absent;
   }
 
   /** The log time that the clocks of these nodes show, or of the certain ones among them. */

@@ -12,6 +12,7 @@ import io.synod.api.message.ReplicationMessage.TimeReply;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.ConsensusMode;
 import io.synod.api.model.Era;
+import io.synod.api.model.Incarnation;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
@@ -25,6 +26,7 @@ import io.synod.testkit.fake.FakeBroadcast;
 import io.synod.testkit.fake.FakeSnapshots;
 import io.synod.testkit.fake.LayerHarness;
 import io.synod.testkit.fake.ListMachine;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -165,6 +167,19 @@ class LogTimeTest {
     leads();
     applied++;
     reply(N2, now(), UNCERTAIN, now());
+    harness.advance(500);
+    assertThat(time.write(true)).isEqualTo(LAST + 1);
+  }
+
+  @Test
+  void aProcessThatLeadsAloneBesideDisksAddsNoTimeToEntriesThatItHasMissed() {
+    List<Member> members = new ArrayList<>(LayerHarness.THREE.members());
+    members.replaceAll(m -> new Member(m.id(), m.incarnation(), m.acceptor(), Role.PROPOSER));
+    members.add(new Member(
+        NodeId.of("d1"), Incarnation.FIRST_STORE, URI.create("disk:///1"), Role.PASSIVE));
+    time = of(LayerHarness.THREE.members(members));
+    leads();
+    applied++;
     harness.advance(500);
     assertThat(time.write(true)).isEqualTo(LAST + 1);
   }
