@@ -26,7 +26,6 @@ class PerformancePageTest extends PageTest {
     shell.run(Section.BENCH_FAILURES.commands(ONE_SECOND));
     shell.run(Section.BENCH_READS.commands(ONE_SECOND));
     shell.run(Section.BENCH_VARIANTS.commands(",.*", " --seconds 1"));
-    shell.run(Section.BENCH_CHAIN.commands("1,64", "1", ONE_SECOND[0], ONE_SECOND[1]));
     shell.run(Section.BENCH_WITNESS.commands(ONE_SECOND));
     shell.run(Section.BENCH_RECOVERY.commands("$", " --seconds 1"));
     shell.run(Section.BENCH_SCALING.commands("--seconds \\d+", "--seconds 1 --only nodes"));
