@@ -17,7 +17,7 @@ public final class ChangeSettings {
   /** After which time without an answer a main acceptor counts as failed. */
   public static final Setting<Duration> CHEAP_FAILURE_TIMEOUT = Setting.duration(
       "synod.cheap.failure-timeout", Duration.ofSeconds(1), Duration.ZERO, Duration.ofHours(1),
-      "quorums cheap: a main acceptor that does not answer for this time becomes a learner until"
+      "with auxiliaries: a main acceptor that does not answer for this time becomes a learner until"
           + " it has caught up; unless this key is set, sooner if writes wait for it; 0s: only by"
           + " command");
 
@@ -34,9 +34,9 @@ public final class ChangeSettings {
    */
   public static final Setting<Duration> MASTER_FAILURE_TIMEOUT = Setting.duration(
       "synod.master.failure-timeout", Duration.ofSeconds(1), Duration.ZERO, Duration.ofHours(1),
-      "synod.reconfig = master with quorums all: an acceptor that does not answer for this time"
-          + " becomes a learner until it has caught up; unless this key is set, sooner if writes"
-          + " wait for it; 0s: only by command");
+      "synod.reconfig = master with read quorums of one acceptor: an acceptor that does not answer"
+          + " for this time becomes a learner until it has caught up; unless this key is set,"
+          + " sooner if writes wait for it; 0s: only by command");
 
   /**
    * Whether the leader changes the configuration by itself so that recovered members vote again.

@@ -58,7 +58,10 @@ class FailuresTest {
   @Test
   void statusAndPlansSayThatWritesAreOnOneDiskAfterAFailure() throws IOException {
     FakeNode node = new FakeNode();
-    node.members(Member.initial("n1", "127.0.0.1:7371"), Member.initial("n4", "127.0.0.1:7374"),
+    FakeMembership membership = new FakeMembership();
+    node.membership(membership);
+    membership.tolerateOneOf(
+        Member.initial("n1", "127.0.0.1:7371"), Member.initial("n4", "127.0.0.1:7374"),
         new Member(NodeId.of("witness"), Incarnation.FIRST_STORE, URI.create(WITNESS),
             Role.AUXILIARY));
     try (AdminServer admin = new AdminServer(

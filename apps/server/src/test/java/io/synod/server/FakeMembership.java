@@ -40,6 +40,7 @@ public final class FakeMembership implements Membership {
   private final CompletableFuture<ChangeOutcome> outcome = new CompletableFuture<>();
   private volatile Optional<String> doing = Optional.empty();
   private volatile List<String> refusals = List.of();
+  private volatile Optional<ChangePlan.FaultTolerance> tolerance = Optional.empty();
   private volatile Cancellation cancellation = new Cancellation(List.of(), List.of());
 
   /** Sets the outcome of all changes. */
@@ -57,6 +58,13 @@ public final class FakeMembership implements Membership {
     doing = Optional.of(what);
   }
 
+  /** The status says that these members tolerate one failure. */
+  public void tolerateOneOf(Member... members) {
+    Configuration judged = new Configuration(List.of(members), "cheap");
+    tolerance = Optional.of(
+        new ChangePlan.FaultTolerance(judged, 1, List.of(), judged.ids().subList(0, 2)));
+  }
+
   /** Why plans would be refused. */
   public void refuse(String... reasons) {
     refusals = List.of(reasons);
@@ -72,7 +80,7 @@ public final class FakeMembership implements Membership {
     return CompletableFuture.completedFuture(new MembershipStatus(ERA, BEFORE, ERA.next(),
         Optional.of(new Change.Remove(NodeId.of("n1")).applyTo(BEFORE)), doing, List.of(
             standing("n1", 90, Duration.ZERO), standing("n2", 80, Duration.ofMinutes(1)),
-            standing("n4", 30, Duration.ofMillis(20)))));
+            standing("n4", 30, Duration.ofMillis(20))), tolerance));
   }
 
   private static MemberStatus standing(String id, long decided, Duration silence) {

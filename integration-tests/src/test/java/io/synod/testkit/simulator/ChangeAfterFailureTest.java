@@ -54,4 +54,10 @@ class ChangeAfterFailureTest {
       assertThat(drill.status().configuration().learners()).containsExactly(NodeId.of("n1"));
     });
   }
+
+  @Test
+  void anIdleAuxiliaryCountsForAReadQuorumThatNeedsIt() throws Exception {
+    run(NODES + ",n4@n4:1=auxiliary", drill -> assertThat(
+        drill.change(new Change.Quorum("flexible:write=1")::applyTo)).isEmpty());
+  }
 }

@@ -53,7 +53,8 @@ public final class MemberChanges {
     LogFormatUpgrade formats = replication.formats();
     this.inspection = new MemberInspection(context, settings.rules(), peers.eras(),
         id -> formats.peerReads(id, MemberInspection.FORMAT));
-    this.coordinator = new ReconfigurationCoordinator(context, layers, peers.eras(), inspection);
+    this.coordinator = new ReconfigurationCoordinator(
+        context, layers, peers.eras(), inspection, peers.absent()::isLeftBehind);
     this.server = new ReconfigurationServer(context, layers, coordinator);
     this.client =
         new ReconfigurationClient(context, layers, peers.eras(), health.diagnosis()::problem);

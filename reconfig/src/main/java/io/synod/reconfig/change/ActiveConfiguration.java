@@ -58,6 +58,8 @@ public final class ActiveConfiguration {
   private PassiveAcceptors passiveAcceptors;
   /** The members of a change that is being prepared. */
   private Set<NodeId> invited = new TreeSet<>();
+  /** Those of them that had no address before. */
+  private final Set<NodeId> onlyProposed = new TreeSet<>();
   private long changedAt;
   /** Nodes that have left or were never members: this node only answers them. */
   private Set<NodeId> former = new TreeSet<>();
@@ -145,6 +147,7 @@ public final class ActiveConfiguration {
   /** Contacts these new members until the change is made or refused; the list is then empty. */
   void invite(Collection<NodeId> members) {
     invited = new TreeSet<>(members);
+    members.stream().filter(id -> !addresses.containsKey(id)).forEach(onlyProposed::add);
     passiveAcceptors.invited(new TreeSet<>(members));
     changedAt = context.clock().nanos();
   }
@@ -240,6 +243,7 @@ public final class ActiveConfiguration {
     context.effects().persist(new DurableRecord.Activated(era, configuration));
     context.effects().afterSync(() -> recorded = Era.max(recorded, era));
     asked.clear();
+    onlyProposed.removeAll(configuration.ids());
     readInPhase1 = Optional.empty();
     reachable(configuration);
     changedAt = context.clock().nanos();
@@ -357,6 +361,13 @@ public final class ActiveConfiguration {
 
   /** Goes back to the addresses and the passive acceptors of the eras. */
   void forgetProposal() {
+    onlyProposed.removeAll(asked);
+    configurations.eras().configurations().values()
+        .forEach(era -> onlyProposed.removeAll(era.ids()));
+    if (addresses.keySet().removeAll(onlyProposed)) {
+      addressBook.accept(new TreeMap<>(addresses));
+    }
+    onlyProposed.clear();
     reachable(configurations.configuration(configurations.current()));
     readInPhase1.filter(read -> !configurations.eras().configurations().containsValue(read))
         .ifPresent(this::reachable);

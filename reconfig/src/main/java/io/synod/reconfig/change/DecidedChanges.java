@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * The changes whose eras are decided. Each is finished when its era, or a later one that has
@@ -27,6 +28,7 @@ final class DecidedChanges {
   private final NodeContext context;
   private final ProtocolStack layers;
   private final ActiveConfiguration tracker;
+  private final Predicate<NodeId> hasLog;
   private final List<Decided> changes = new ArrayList<>();
   private OptionalLong askedAt = OptionalLong.empty();
 
@@ -37,7 +39,9 @@ final class DecidedChanges {
   /** A change and its outcome. */
   record Finished(Decided change, ChangeOutcome outcome) {}
 
-  DecidedChanges(NodeContext context, ProtocolStack layers, ActiveConfiguration tracker) {
+  DecidedChanges(NodeContext context, ProtocolStack layers, ActiveConfiguration tracker,
+      Predicate<NodeId> hasLog) {
+    this.hasLog = hasLog;
     this.context = context;
     this.layers = layers;
     this.tracker = tracker;
@@ -127,8 +131,8 @@ final class DecidedChanges {
     copies.removeIf(id -> last.member(id)
         .filter(member -> member.role().votes() && !tracker.replaced(member)).isEmpty());
     List<NodeId> replicas = change.target().learners();
-    if (2 * replicas.stream().filter(id -> tracker.isAlive(id, SILENT_NANOS)).count()
-        <= replicas.size()) { // passive acceptors stand for the logs of these processes
+    if (2 * replicas.stream().filter(hasLog).count() <= replicas.size()) {
+      // Passive acceptors stand for the logs of these processes.
       change.target().passive().forEach(member -> copies.remove(member.id()));
     }
     if (!layers.quorums().apply(change.target()).isWriteQuorum(copies)) {

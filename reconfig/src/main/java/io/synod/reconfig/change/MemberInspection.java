@@ -46,6 +46,8 @@ public final class MemberInspection {
     private final Set<NodeId> unanswered;
     private final Map<NodeId, String> troubles = new TreeMap<>();
     private final long begun = context.clock().nanos();
+    /** When all new members had started; the time to answer counts from then. */
+    private long complete = begun;
     private final Consumer<List<String>> then;
 
     Round(InspectConfiguration question, Set<NodeId> asked, Consumer<List<String>> then) {
@@ -68,7 +70,10 @@ public final class MemberInspection {
     }
 
     private boolean finishes() {
-      if (unanswered.stream().anyMatch(this::isAwaited)) {
+      if (unanswered.stream().anyMatch(this::mayStillStart)) {
+        complete = context.clock().nanos();
+        return false;
+      } else if (unanswered.stream().anyMatch(this::isAwaited)) {
         return false;
       }
       unanswered.stream().filter(this::mustAnswer).forEach(id -> troubles.put(id,
@@ -81,14 +86,16 @@ public final class MemberInspection {
     }
 
     /** A new member has as long to start as the change gives it, and fails that if it does not. */
+    private boolean mayStillStart(NodeId id) {
+      return troubles.isEmpty() && question.before().member(id).isEmpty()
+          && question.wanted().member(id).orElseThrow().role() != Role.LEARNER
+          && !tracker.isAlive(id, SILENT_NANOS)
+          && context.clock().nanos() - begun < ReconfigurationCoordinator.UNHEARD_NANOS;
+    }
+
     private boolean isAwaited(NodeId id) {
-      long age = context.clock().nanos() - begun;
-      boolean alive = tracker.isAlive(id, SILENT_NANOS);
-      if (!alive && troubles.isEmpty() && question.before().member(id).isEmpty()) {
-        return age < ReconfigurationCoordinator.UNHEARD_NANOS
-            && question.wanted().member(id).orElseThrow().role() != Role.LEARNER;
-      }
-      return age < MasterInspection.GIVE_UP_NANOS && (alive || mustAnswer(id));
+      return context.clock().nanos() - complete < MasterInspection.GIVE_UP_NANOS
+          && (tracker.isAlive(id, SILENT_NANOS) || mustAnswer(id));
     }
 
     /** Such a member could never come back without the plugin. */
@@ -96,7 +103,8 @@ public final class MemberInspection {
       String plugin = Quorums.name(question.wanted().quorum());
       return !ALWAYS_INSTALLED.contains(plugin)
           && !plugin.equals(Quorums.name(question.before().quorum()))
-          && question.before().member(id).isPresent() && question.wanted().member(id).isPresent();
+          && question.wanted().member(id).isPresent()
+          && (question.before().member(id).isPresent() || tracker.isAlive(id, SILENT_NANOS));
     }
   }
 
@@ -155,6 +163,7 @@ public final class MemberInspection {
     return !ALWAYS_INSTALLED.contains(Quorums.name(wanted.quorum()))
         || !before.passive().stream().map(Member::acceptor).toList().containsAll(places)
         || !places.isEmpty() && !before.learners().containsAll(wanted.learners())
+        || !wanted.mode().equals(before.mode()) || !wanted.authority().equals(before.authority())
         || rules.failover(wanted) != rules.failover(before)
         || rules.countsCrashes(wanted) != rules.countsCrashes(before);
   }

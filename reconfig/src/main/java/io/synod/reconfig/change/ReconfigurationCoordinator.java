@@ -21,11 +21,13 @@ import io.synod.reconfig.rules.ConfigurationRules;
 import io.synod.reconfig.rules.Suspension;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -59,6 +61,7 @@ public final class ReconfigurationCoordinator {
   private final DecidedChanges decided;
   private final MasterInspection inspection;
   private final MemberInspection members;
+  private final Predicate<NodeId> leftBehind;
   private Change running;
   private Timers.Timer timer;
 
@@ -113,14 +116,16 @@ public final class ReconfigurationCoordinator {
     }
   }
 
+  /** {@code leftBehind} names the processes that lack votes which passive acceptors deleted. */
   public ReconfigurationCoordinator(
       NodeContext context, ProtocolStack layers, ActiveConfiguration tracker,
-      MemberInspection members) {
+      MemberInspection members, Predicate<NodeId> leftBehind) {
     this.members = members;
+    this.leftBehind = leftBehind;
     this.context = context;
     this.layers = layers;
     this.tracker = tracker;
-    this.decided = new DecidedChanges(context, layers, tracker);
+    this.decided = new DecidedChanges(context, layers, tracker, this::answers);
     this.inspection = new MasterInspection(context, layers);
   }
 
@@ -289,8 +294,19 @@ public final class ReconfigurationCoordinator {
   private void tick() {
     if (running != null && running.stage instanceof Preparing) {
       running.joiningMembers.tick();
+      askAuxiliariesIfNeeded(running);
     }
     advance();
+  }
+
+  /** They report only on request, and a read quorum may need them. */
+  private void askAuxiliariesIfNeeded(Change change) {
+    Configuration wanted = change.joiningMembers.wanted();
+    Predicate<NodeId> inReserve = change.before::isAuxiliary;
+    if (obstacle(change).isPresent()
+        && rules().obstacle(wanted, inReserve.or(id -> answers(id, change))).isEmpty()) {
+      tracker.askAuxiliaries(Collections.singleton(context.self()));
+    }
   }
 
   private void advance() {
@@ -439,7 +455,7 @@ public final class ReconfigurationCoordinator {
   }
 
   private boolean answers(NodeId id) {
-    return tracker.isAlive(id, SILENT_NANOS);
+    return tracker.isAlive(id, SILENT_NANOS) && !leftBehind.test(id);
   }
 
   /** After the change, those that have not met would take each other for emptied members. */
@@ -464,8 +480,7 @@ public final class ReconfigurationCoordinator {
     List<NodeId> staying = new ArrayList<>(change.before.ids());
     staying.removeIf(id -> !wanted.mayLead(id) || !change.before.mayLead(id)
         || !layers.configurations().activeConfiguration().mayLead(id)
-        || !tracker.isAlive(id, SILENT_NANOS)
-        || tracker.isWithoutVote(change.before.member(id).orElseThrow()));
+        || !answers(id) || tracker.isWithoutVote(change.before.member(id).orElseThrow()));
     return staying.stream().max((a, b) -> tracker.decided(a).compareTo(tracker.decided(b)));
   }
 

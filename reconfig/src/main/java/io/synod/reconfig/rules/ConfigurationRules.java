@@ -61,7 +61,7 @@ public record ConfigurationRules(Function<Configuration, QuorumSystem> quorums, 
 
   private String withAdvice(
       String error, Optional<Configuration> before, Configuration wanted) {
-    if (before.isEmpty() && QuorumTraits.ifTheyFit(quorums, wanted).isPresent()) {
+    if (before.isEmpty() && QuorumTraits.ifTheyFit(quorums, wanted, same -> same).isPresent()) {
       return Slot.QUORUM.key() + ": " + error + ". If the cluster exists already, start with "
           + Slot.QUORUM.key() + " = majority, and run 'synod members quorum'";
     } else if (before.isEmpty()) {
@@ -137,7 +137,7 @@ public record ConfigurationRules(Function<Configuration, QuorumSystem> quorums, 
 
   /** The same before and after members are suspended, so that they get their votes back. */
   public Failover failover(Configuration configuration) {
-    return QuorumTraits.ifTheyFit(quorums, Suspension.lifted(configuration)).map(system -> {
+    return QuorumTraits.ifTheyFit(quorums, Suspension.lifted(configuration), system -> {
       if (!configuration.auxiliaries().isEmpty() || system.expectsAuxiliaries()) {
         return Failover.AUXILIARIES;
       }
@@ -149,7 +149,7 @@ public record ConfigurationRules(Function<Configuration, QuorumSystem> quorums, 
   /** As {@link QuorumSystem#expectsLostVotes}, also if the quorums do not fit these members. */
   public boolean countsCrashes(Configuration configuration) {
     Predicate<QuorumSystem> property = QuorumSystem::expectsLostVotes;
-    return QuorumTraits.ifTheyFit(quorums, configuration).map(property::test)
+    return QuorumTraits.ifTheyFit(quorums, configuration, property::test)
         .orElseGet(() -> QuorumTraits.holds(quorums, configuration.quorum(), property));
   }
 

@@ -8,8 +8,8 @@ import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.plugin.Settings;
 import io.synod.api.plugin.Slot;
-import io.synod.reconfig.ChangeSettings;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,12 +23,12 @@ import java.util.stream.Stream;
  * @param durable whether the storage survives the end of the process
  * @param hasModes whether the proposer follows the mode that an era names
  * @param firstAuthority who decides the next era, unless an era names that
- * @param masterSuspends whether the leader asks a master to suspend failed acceptors
+ * @param automatic the failovers that the leader begins without a command
  * @param names the chosen plugins, only for the text of refusals
  */
 public record NodeTraits(
     Optional<NodeId> fixedLeader, boolean needsLease, boolean stable, boolean durable,
-    boolean hasModes, Authority firstAuthority, boolean masterSuspends, Map<Slot, String> names) {
+    boolean hasModes, Authority firstAuthority, List<Failover> automatic, Map<Slot, String> names) {
 
   /** A slot that is missing counts as if it had the plugin of {@code multi-paxos}. */
   public static NodeTraits of(Map<Slot, ? extends Plugin> chosen, Settings settings) {
@@ -47,7 +47,9 @@ public record NodeTraits(
             .filter(plugin -> plugin.mode().isEmpty()).isEmpty(),
         in(chosen, Slot.RECONFIG, Plugins.Reconfig.class)
             .flatMap(Plugins.Reconfig::authority).orElse(Authority.LOG),
-        !settings.get(ChangeSettings.MASTER_FAILURE_TIMEOUT).isZero(), names);
+        Stream.of(Failover.values())
+            .filter(way -> way.timeout().map(settings::nanos).orElse(0L) > 0).toList(),
+        names);
   }
 
   private static <P> Optional<P> in(Map<Slot, ? extends Plugin> chosen, Slot slot, Class<P> type) {
@@ -58,7 +60,7 @@ public record NodeTraits(
   public NodeTraits running(ProtocolStack layers) {
     boolean byLog = layers.configurations().decidedByLog(layers.context().initialConfiguration());
     return new NodeTraits(fixedLeader, needsLease, layers.stable(), layers.durable(), hasModes,
-        byLog ? Authority.LOG : Authority.MASTER, masterSuspends, names);
+        byLog ? Authority.LOG : Authority.MASTER, automatic, names);
   }
 
   /** Whether a master decides the era after one with that configuration. */

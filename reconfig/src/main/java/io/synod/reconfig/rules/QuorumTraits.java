@@ -9,12 +9,14 @@ import io.synod.api.model.Role;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
@@ -45,14 +47,15 @@ public final class QuorumTraits {
       Predicate<QuorumSystem> property) {
     return Stream.of(3, 5, 7, 9).map(size -> new Configuration(IntStream.rangeClosed(1, size)
             .mapToObj(i -> Member.initial("n" + i, "n" + i + ":1")).toList(), spec))
-        .flatMap(usual -> ifTheyFit(quorums, usual).stream()).findFirst().filter(property)
-        .isPresent();
+        .flatMap(usual -> ifTheyFit(quorums, usual, property::test).stream()).findFirst()
+        .orElse(false);
   }
 
-  static Optional<QuorumSystem> ifTheyFit(
-      Function<Configuration, QuorumSystem> quorums, Configuration configuration) {
+  /** The answer of those quorums; empty if they throw, which {@link #error} reports. */
+  static <T> Optional<T> ifTheyFit(Function<Configuration, QuorumSystem> quorums,
+      Configuration configuration, Function<QuorumSystem, T> question) {
     try {
-      return Optional.of(quorums.apply(configuration));
+      return Optional.of(question.apply(quorums.apply(configuration)));
     } catch (RuntimeException | LinkageError e) {
       return Optional.empty();
     }
@@ -61,8 +64,28 @@ public final class QuorumTraits {
   /** Why no cluster may have the quorums of that configuration; empty if one may. */
   public static Optional<String> error(
       Function<Configuration, QuorumSystem> quorums, Configuration configuration) {
+    return disjoint(quorums, configuration).or(() -> guarded(() -> {
+      // A method that throws must do so now, and not when the cluster has these quorums.
+      QuorumSystem system = quorums.apply(configuration);
+      system.expectsAuxiliaries();
+      system.expectsLostVotes();
+      readsOne(system);
+      fingerprint(system);
+      system.acceptors().forEach(
+          id -> Objects.requireNonNull(system.excluding(Collections.singleton(id)), "excluding"));
+      return Optional.empty();
+    }));
+  }
+
+  private static Optional<String> disjoint(
+      Function<Configuration, QuorumSystem> quorums, Configuration configuration) {
+    return guarded(
+        () -> IntersectionCheck.validationError(quorums.apply(configuration), configuration));
+  }
+
+  private static Optional<String> guarded(Supplier<Optional<String>> check) {
     try {
-      return IntersectionCheck.validationError(quorums.apply(configuration), configuration);
+      return check.get();
     } catch (IllegalArgumentException e) {
       return Optional.of(String.valueOf(e.getMessage()));
     } catch (RuntimeException | LinkageError e) { // a request must not stop the leader
@@ -89,7 +112,7 @@ public final class QuorumTraits {
     Configuration next = configuration.members(members);
     Set<NodeId> left = new TreeSet<>(next.acceptors());
     left.removeAll(failed);
-    return error(quorums, next).isEmpty() && quorums.apply(next).isReadQuorum(left)
+    return disjoint(quorums, next).isEmpty() && quorums.apply(next).isReadQuorum(left)
         && keepTheLog(next, quorums.apply(next), left);
   }
 

@@ -58,11 +58,8 @@ public final class Tolerance {
     if (!hasLeader(failed) || !system.isReadQuorum(left)) {
       return false;
     }
-    boolean suspends = switch (failover) {
-      case NONE -> false;
-      case AUXILIARIES -> system.isWriteQuorum(left);
-      case MASTER -> rules.node().masterSuspends();
-    };
+    boolean suspends = rules.node().automatic().contains(failover)
+        && (failover == Failover.MASTER || system.isWriteQuorum(left));
     return QuorumTraits.keepTheLog(configuration, system, left)
         || suspends && QuorumTraits.fitWithout(rules.quorums(), configuration, failed);
   }

@@ -24,6 +24,7 @@ import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.plugin.Settings;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.register.PassiveAcceptors;
+import io.synod.api.transport.PeerAddress;
 import io.synod.quorum.FlexiblePlugin;
 import io.synod.reconfig.ChangeSettings;
 import io.synod.reconfig.log.LogReconfigPlugin;
@@ -60,6 +61,8 @@ class ReconfigurationCoordinatorTest {
   private final Map<NodeId, Incarnation> seenStores = new TreeMap<>(Map.of(N2, FOUND));
   private final List<ChangeOutcome> outcomes = new ArrayList<>();
   private Ballot ballot = new Ballot(1, N1, 0);
+  private final List<NodeId> leftBehind = new ArrayList<>();
+  private Map<NodeId, PeerAddress> addresses;
   private ActiveConfiguration tracker;
   private ReconfigurationCoordinator reconfiguration;
 
@@ -67,7 +70,7 @@ class ReconfigurationCoordinatorTest {
   void leading() {
     tracker =
         new ActiveConfiguration(context, configurations, broadcast, () -> seenStores, id -> false,
-            book -> {}, PassiveAcceptors.NONE);
+            book -> addresses = book, PassiveAcceptors.NONE);
     tracker.start();
     reconfiguration = reconfiguration(context);
     broadcast.leading(true);
@@ -84,10 +87,11 @@ class ReconfigurationCoordinatorTest {
             withTimeout, true, true,
             configuration -> configuration.quorum().equals(flexible.name())
                 ? flexible.create(configuration.acceptors(), SETTINGS)
-                : Majorities.of(context).apply(configuration),
+                : Majorities.of(context).apply(configuration.quorum().equals("own")
+                    ? configuration.quorum("majority") : configuration),
             configurations, null, null, BallotOnly.of(() -> ballot), election, broadcast, null,
             null),
-        tracker);
+        tracker, leftBehind::contains);
   }
 
   private void change(Configuration wanted) {
@@ -551,5 +555,34 @@ class ReconfigurationCoordinatorTest {
 
     assertThat(refusal()).contains("d1");
     assertThat(tracker.hasPassive()).isFalse();
+  }
+
+  @Test
+  void aRefusedMemberLeavesTheAddressBook() {
+    change(WANTED);
+    assertThat(addresses).containsKey(N4);
+    harness.advance(1000);
+    assertThat(refusal()).contains("n4");
+    assertThat(addresses).containsOnlyKeys(N1, N2, N3);
+  }
+
+  @Test
+  void aChangeDoesNotCountOnAProcessThatIsLeftBehind() {
+    leftBehind.add(N2);
+    change(LayerHarness.members("n1", "n2"));
+    harness.advance(1000);
+    assertThat(refusal()).contains("[n2]");
+  }
+
+  @Test
+  void aNewMemberThatStartsLateMustStillSayThatItHasThePlugin() {
+    reconfiguration = reconfiguration(harness.context(Settings.DEFAULTS));
+    change(LayerHarness.members("n1", "n4").quorum("own"));
+    harness.advance(6000);
+    broadcast.heard(N4, 9, FOURTH, Era.ZERO);
+    harness.advance(1000);
+    assertThat(outcomes).as("it has time to answer").isEmpty();
+    harness.advance(4000);
+    assertThat(refusal()).contains("at n4: no answer whether the quorum plugin own");
   }
 }

@@ -8,6 +8,7 @@ import io.synod.api.model.ConsensusMode;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.QuorumSystem;
 import io.synod.api.model.Role;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Quorums;
@@ -15,6 +16,7 @@ import io.synod.quorum.CheapPlugin;
 import io.synod.quorum.FlexiblePlugin;
 import io.synod.quorum.MajorityPlugin;
 import io.synod.quorum.WriteAllPlugin;
+import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +25,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the rules refuse, and what they promise. */
 class ConfigurationRulesTest {
@@ -32,12 +35,14 @@ class ConfigurationRulesTest {
       "majority", new MajorityPlugin(), "all", new WriteAllPlugin(), "cheap", new CheapPlugin(),
       "flexible", new FlexiblePlugin(), "own", new CheapPlugin());
 
-  /** {@code traits} may have the words master, lease, fixed and modeless. */
+  /** {@code traits} may have the words master, lease, fixed, manual and modeless. */
   private static ConfigurationRules rules(String traits) {
     return new ConfigurationRules(new Quorums(PLUGINS::get)::unchecked, new NodeTraits(
         Optional.of(N1).filter(id -> traits.contains("fixed")), traits.contains("lease"), true,
         true, !traits.contains("modeless"),
-        traits.contains("master") ? Authority.MASTER : Authority.LOG, true, Map.of()));
+        traits.contains("master") ? Authority.MASTER : Authority.LOG,
+        traits.contains("manual") ? List.of() : List.of(Failover.AUXILIARIES, Failover.MASTER),
+        Map.of()));
   }
 
   /** One letter for each member: acceptor, learner, auxiliary (x), proposer or disk. */
@@ -63,7 +68,8 @@ class ConfigurationRulesTest {
     "'', aaaxx, own, 2", "'', aaax, majority, 1", "fixed, aaa, majority, 0",
     "'', pddd, majority, 0", "'', ppddd, majority, 1", "lease, ppddd, majority, 0",
     "'', aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa, majority, 15", "master, aaaaaaaaaa, all, 9",
-    "'', ppddddddddddddddddd, majority, 1"})
+    "'', ppddddddddddddddddd, majority, 1", "manual, aax, cheap, 0",
+      "manual master, aaa, all, 0"})
   void toleranceFollowsFromProperties(String traits, String roles, String quorum, int failures) {
     Verdict verdict = rules(traits).judge(of(roles, quorum));
 
@@ -134,5 +140,24 @@ class ConfigurationRulesTest {
       String traits, String roles, String quorum, String why) {
     assertThat(rules(traits).judge(of("aaa", "majority"), of(roles, quorum), id -> !id.equals(N1))
         .obstacle()).asString().contains(why, "start [n1]");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"acceptors", "isReadQuorum", "isWriteQuorum", "quorumWatermark",
+      "excluding", "expectsAuxiliaries", "expectsLostVotes"})
+  void quorumsWithAMethodThatThrowsAreRefused(String broken) {
+    Configuration before = of("aaa", "majority");
+    QuorumSystem sound = rules("").quorums().apply(before);
+    QuorumSystem throwing = (QuorumSystem) Proxy.newProxyInstance(getClass().getClassLoader(),
+        new Class<?>[] {QuorumSystem.class}, (self, method, arguments) -> {
+          if (method.getName().equals(broken)) {
+            throw new NoClassDefFoundError("Missing");
+          }
+          return method.invoke(sound, arguments);
+        });
+    ConfigurationRules rules = new ConfigurationRules(
+        any -> any.equals(before) ? sound : throwing, rules("lease").node());
+    assertThat(rules.judge(before, before.quorum("own")).refusals()).asString()
+        .contains("NoClassDefFoundError: Missing");
   }
 }
