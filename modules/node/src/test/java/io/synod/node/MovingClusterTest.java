@@ -11,6 +11,7 @@ import io.synod.api.message.BroadcastMessage;
 import io.synod.api.message.ElectionMessage;
 import io.synod.api.message.Message;
 import io.synod.api.message.ReconfigMessage;
+import io.synod.api.message.RegisterMessage;
 import io.synod.api.model.ConsensusMode;
 import io.synod.api.model.Era;
 import io.synod.api.model.Incarnation;
@@ -19,11 +20,13 @@ import io.synod.api.model.Role;
 import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Outcome;
 import io.synod.api.storage.DurableRecord;
+import io.synod.reconfig.ChangeSettings;
 import io.synod.reconfig.change.ReconfigurationClient;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.testkit.fake.FakeSnapshots;
 import io.synod.testkit.fake.LayerHarness;
 import io.synod.testkit.fake.ListMachine;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +71,8 @@ class MovingClusterTest {
     void start(boolean fresh) {
       harness = new LayerHarness(id, store);
       machine = new ListMachine();
-      Settings settings = Settings.DEFAULTS.with(ReplicationSettings.NEW_INCARNATION, true);
+      Settings settings = Settings.DEFAULTS.with(ReplicationSettings.NEW_INCARNATION, true)
+          .with(ChangeSettings.CHEAP_FAILURE_TIMEOUT, Duration.ZERO);
       process = new FakeProcess();
       core = process.core(
           RealLayers.layers(harness.context(settings), true, machine, new FakeSnapshots()));
@@ -311,8 +315,9 @@ class MovingClusterTest {
     List<Seat> seats = new ArrayList<>(
         LayerHarness.members("n1", "n2").members().stream().map(Seat::of).toList());
     seats.add(Seat.of(LayerHarness.members("n3").members().get(0)).as(Role.AUXILIARY));
-    change(Era.ZERO, seats);
+    change(Era.ZERO, new Change.SetWithQuorum(seats, "cheap"));
     run(10_000);
+    assertThat(changes).singleElement().isInstanceOf(ChangeOutcome.Active.class);
   }
 
   @Test
@@ -361,7 +366,7 @@ class MovingClusterTest {
 
     assertThat(leader().core.members().status().latestDecided()).isEqualTo(ONE);
     assertThat(leader().core.members().status().change().orElseThrow())
-        .endsWith("so the new era could not become active");
+        .contains("so the new era could not become active: start");
   }
 
   @Test
@@ -383,8 +388,11 @@ class MovingClusterTest {
     submit(leader(), "before");
     run(200);
     Node leader = leader();
-    stop(leader.id.equals(NodeId.of("n1")) ? "n2" : "n1");
     request(ONE, new Change.Mode(ConsensusMode.CLASSIC));
+    lost = message -> message instanceof RegisterMessage.Accept;
+    run(20); // the member answers, so the change is proposed
+    stop(leader.id.equals(NodeId.of("n1")) ? "n2" : "n1");
+    lost = message -> false;
 
     for (int i = 0; i < 4000; i++) {
       if (busy) {
@@ -394,6 +402,7 @@ class MovingClusterTest {
     }
 
     assertThat(leader.core.report().status().era()).as("the auxiliary has no log").isEqualTo(ONE);
+    assertThat(leader.core.members().status().latestDecided()).isEqualTo(ONE.next());
 
     change(ONE.next(), leader.id.name());
 
@@ -427,5 +436,16 @@ class MovingClusterTest {
     run(1000);
 
     assertThat(outcomes).singleElement().isInstanceOf(Outcome.Applied.class);
+  }
+
+  @Test
+  void aChangeDoesNotAdviseToStartMembersThatRun() {
+    startWithAuxiliary();
+    lost = message -> message instanceof BroadcastMessage.NodeProgress;
+    request(ONE, new Change.Mode(ConsensusMode.CLASSIC));
+    run(20);
+
+    assertThat(leader().core.members().status().change().orElseThrow())
+        .endsWith("waiting for the members to answer");
   }
 }

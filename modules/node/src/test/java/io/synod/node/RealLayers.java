@@ -14,6 +14,7 @@ import io.synod.api.replication.StateMachine;
 import io.synod.broadcast.PipelinedBroadcastPlugin;
 import io.synod.consensus.MultiPaxosPlugin;
 import io.synod.election.omega.OmegaPlugin;
+import io.synod.quorum.CheapPlugin;
 import io.synod.reconfig.log.LogReconfigPlugin;
 import io.synod.register.StableRegisterPlugin;
 import io.synod.testkit.fake.Majorities;
@@ -30,7 +31,8 @@ public final class RealLayers {
 
   public static ProtocolStack layers(
       NodeContext context, boolean stable, StateMachine machine, Snapshots snapshots) {
-    Function<Configuration, QuorumSystem> quorums = Majorities.of(context);
+    Function<Configuration, QuorumSystem> quorums = era -> era.quorum().equals(CheapPlugin.NAME)
+        ? new CheapPlugin().create(era, context.settings()) : Majorities.of(context).apply(era);
     StableRegisterPlugin registers = new StableRegisterPlugin();
     ConfigurationSource configurations = new LogReconfigPlugin().create(context);
     LocalAcceptor acceptor = registers.acceptor(context, configurations);

@@ -437,7 +437,11 @@ public final class ReconfigurationCoordinator {
     if (!change.joiningMembers.ready()) {
       return change.joiningMembers.behind();
     }
-    return obstacle(change).or(() -> missingFounders(change.joiningMembers.resolved()))
+    // Members that were heard a moment ago need time to answer, and no advice to start them.
+    return obstacle(change)
+        .map(any -> rules().obstacle(change.joiningMembers.wanted(), this::answers)
+            .orElse("waiting for the members to answer"))
+        .or(() -> missingFounders(change.joiningMembers.resolved()))
         .orElse(change.question.isEmpty() ? "" : "asking the members whether they can run it");
   }
 
