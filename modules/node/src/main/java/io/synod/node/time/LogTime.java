@@ -75,6 +75,7 @@ public final class LogTime implements TotalOrderBroadcast.TimeSource {
   public void start() {
     readNewestEntry(now());
     offset.start();
+    afterRestart.start();
     tick();
   }
 

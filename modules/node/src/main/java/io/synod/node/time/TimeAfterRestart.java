@@ -3,6 +3,7 @@ package io.synod.node.time;
 import static io.synod.node.time.LogClock.MILLI;
 
 import io.synod.api.message.ReplicationMessage.TimeReply;
+import io.synod.api.model.Era;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
@@ -26,6 +27,7 @@ final class TimeAfterRestart {
   private final StoredOffset offset;
   private final PeerClocks peers;
   private final Predicate<Member> hasLostStore;
+  private Era eraAtStart = Era.ZERO;
 
   TimeAfterRestart(NodeContext context, Replicas replicas, LogClock clock, StoredOffset offset,
       PeerClocks peers, Predicate<Member> hasLostStore) {
@@ -35,6 +37,10 @@ final class TimeAfterRestart {
     this.offset = offset;
     this.peers = peers;
     this.hasLostStore = hasLostStore;
+  }
+
+  void start() {
+    eraAtStart = replicas.eraBefore().map(Era::next).orElse(Era.ZERO);
   }
 
   /**
@@ -81,9 +87,11 @@ final class TimeAfterRestart {
   /**
    * Whether a node that does not answer may have written entries that this node has missed. It may
    * have lost time, which no other clock shows. A node that has lost its store has forgotten that.
+   * Only the replicas of the last two eras are asked, and the writer may have left before.
    */
   private boolean writerMayBeAbsent(Set<NodeId> answered) {
     boolean absent = !answered.containsAll(replicas.presentAndFormer())
+        || replicas.eraBefore().filter(era -> eraAtStart.compareTo(era) < 0).isPresent()
         || replicas.active().members()
             .stream().filter(member -> member.role() == Role.ACCEPTOR).anyMatch(hasLostStore);
     return clock.entryMillis() != 0 && absent;

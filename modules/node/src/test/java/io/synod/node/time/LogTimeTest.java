@@ -194,6 +194,19 @@ class LogTimeTest {
   }
 
   @Test
+  void aWriterThatHasLeftTwoErasAgoCountsAsAbsent() {
+    ProtocolStack layers = RealLayers.layers(
+        harness.context(Settings.DEFAULTS), true, new ListMachine(), new FakeSnapshots());
+    time = new LogTime(layers, () -> applied, member -> false);
+    leads();
+    applied++;
+    layers.configurations().activate(new Era(1), LayerHarness.members("n1"));
+    layers.configurations().activate(new Era(2), LayerHarness.members("n1"));
+    harness.advance(500);
+    assertThat(time.write(true)).isEqualTo(LAST + 1);
+  }
+
+  @Test
   void aWriterThatHasLostItsStoreCountsAsAbsent() {
     lostStores.add(N3);
     leads();

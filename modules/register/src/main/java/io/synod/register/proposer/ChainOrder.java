@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 /**
  * Which acceptors a leader puts into its chain, and in which order. One that has missed a value
  * stays out for a time that grows with each failure. It returns at the end of the chain, where it
- * holds up nobody else, and usually has another link.
+ * delays no other acceptor, and usually gets its values from another one than before.
  */
 final class ChainOrder {
   private static final long FIRST_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
