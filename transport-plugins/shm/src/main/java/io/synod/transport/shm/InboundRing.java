@@ -6,6 +6,7 @@ import io.synod.api.transport.MessageCodec;
 import io.synod.api.transport.Transport.PeerReceiver;
 import io.synod.transport.netty.NettySettings;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.function.Predicate;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.MessageHandler;
@@ -74,6 +75,10 @@ final class InboundRing implements MessageHandler {
       // not used any more.
       close(SharedFileHeader.Verdict.BROKEN);
     }
+  }
+
+  Path path() {
+    return ring.file().path();
   }
 
   boolean isOpen() {

@@ -7,9 +7,7 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -21,8 +19,6 @@ final class RingPoller {
   private final PeerReceiver receiver;
   private final List<InboundRing> reading = new ArrayList<>();
   private volatile boolean listensToAll;
-  /** All files that were checked, so that each is checked only once. */
-  private final Map<Path, Object> seen = new HashMap<>();
 
   RingPoller(ShmContext context, ListenerDirectory directory, MessageCodec codec,
       PeerReceiver receiver) {
@@ -53,10 +49,10 @@ final class RingPoller {
     reading.forEach(inboundRing -> inboundRing.maintain(known));
     reading.removeIf(inboundRing -> !inboundRing.isOpen());
     try {
-      List<Path> rings = directory.rings();
-      seen.keySet().retainAll(rings);
-      for (Path ring : rings) {
-        look(ring, known);
+      for (Path ring : directory.rings()) {
+        if (reading.stream().noneMatch(open -> open.path().equals(ring))) {
+          look(ring, known);
+        }
       }
     } catch (IOException e) {
       context.log().warn("mailbox", "", context.name() + " cannot read its mailbox: "
@@ -64,24 +60,21 @@ final class RingPoller {
     }
   }
 
+  /** Only the header tells whether a ring is new: it may have the inode of a deleted one. */
   private void look(Path path, Predicate<NodeId> known) {
     try {
-      Object key = MappedFile.key(path);
-      if (!key.equals(seen.put(path, key))) {
-        Ring ring = Ring.open(path, key);
-        if (ring.header().readerRun() == context.run().number()) {
-          InboundRing inboundRing = new InboundRing(context, ring, codec, receiver);
-          reading.add(inboundRing);
-          inboundRing.judge(known);
-        } else {
-          // The ring belongs to an earlier run of this node: its messages are outdated, and its
-          // writer will notice the new run.
-          ring.close();
-        }
+      Ring ring = Ring.open(path, MappedFile.key(path));
+      if (ring.header().readerRun() == context.run().number()
+          && ring.header().verdict() == SharedFileHeader.Verdict.NONE) {
+        InboundRing inboundRing = new InboundRing(context, ring, codec, receiver);
+        reading.add(inboundRing);
+        inboundRing.judge(known);
+      } else {
+        // The ring is finished, or belongs to an earlier run of this node. Its writer notices that.
+        ring.close();
       }
     } catch (NoSuchFileException e) {
-      // The writer has removed the file in the meantime.
-      seen.remove(path);
+      return; // the writer has removed the file in the meantime
     } catch (IOException e) {
       context.log().warn("ring", path, context.name() + " does not read from a file: "
           + ListenerDirectory.why(e));
