@@ -138,7 +138,7 @@ public final class AbdReplica implements MessageHandler {
       return;
     }
     highest = Math.max(highest, sequence);
-    links.heard(from);
+    links.heard(from, message);
     if (message instanceof AbdMessage.Request request) {
       if (request instanceof AbdMessage.Read read) {
         settings.beforeSending(from, registerCopies.value(read.name()).length);

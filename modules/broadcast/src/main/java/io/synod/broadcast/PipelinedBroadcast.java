@@ -1,6 +1,7 @@
 package io.synod.broadcast;
 
 import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.broadcast.TotalOrderBroadcast.SubmitResult;
 import io.synod.api.broadcast.TotalOrderBroadcast.TimeSource;
 import io.synod.api.consensus.RoundBasedConsensus;
 import io.synod.api.consensus.RoundBasedConsensus.Status;
@@ -31,6 +32,7 @@ import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.register.LocalAcceptor;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.SnapshotInfo;
+import io.synod.retransmission.PeerRecords;
 import io.synod.retransmission.VoteDelivery;
 import java.time.Duration;
 import java.util.Optional;
@@ -55,6 +57,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
   private final ConfigurationSource configurations;
   private final Snapshots snapshots;
   private final ProgressTracker tracker;
+  private final PeerRecords peers;
   private final JoiningPace pace;
   private final LogDuty duty;
   private final ProposalQueue queue;
@@ -82,6 +85,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
     this.configurations = configurations;
     this.snapshots = snapshots;
     this.awaitedUntil = context.clock().nanos();
+    this.peers = PeerRecords.of(context);
     this.tracker = new ProgressTracker(context, configurations);
     this.pace = new JoiningPace(context.clock());
     this.duty = new LogDuty(context, configurations);
@@ -187,12 +191,12 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
 
   @Override
   public Optional<NodeProgress> progressOf(NodeId peer) {
-    return tracker.progressOf(peer);
+    return peers.lastReport(peer);
   }
 
   @Override
   public OptionalLong sinceLastHeard(NodeId peer) {
-    return tracker.silence(peer);
+    return peers.sinceReport(peer);
   }
 
   @Override
@@ -303,6 +307,7 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
       duty.invited();
       onDecisions(from, m.ballot(), m.upTo());
     } else if (message instanceof NodeProgress m) {
+      peers.reported(from, m);
       tracker.heard(from, m, progress());
       catchUp.onProgress(from, m);
       server.onProgress(from, m.decided());

@@ -8,23 +8,17 @@ import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
  * Sends decisions and progress reports to the members of all eras in use, and to nodes that were
- * invited to catch up before they become members. Keeps the last report of each node.
+ * invited to catch up before they become members.
  */
 final class ProgressTracker {
   private final NodeContext context;
   private final ConfigurationSource configurations;
   private final TreeSet<NodeId> joiningNodes = new TreeSet<>();
-  private final Map<NodeId, LastReport> lastReports = new TreeMap<>();
-  private record LastReport(NodeProgress progress, long atNanos) {}
 
   ProgressTracker(NodeContext context, ConfigurationSource configurations) {
     this.context = context;
@@ -43,18 +37,6 @@ final class ProgressTracker {
 
   boolean isJoining(NodeId node) {
     return joiningNodes.contains(node);
-  }
-
-  Optional<NodeProgress> progressOf(NodeId peer) {
-    return Optional.ofNullable(lastReports.get(peer)).map(LastReport::progress);
-  }
-
-  /** The next report may wait behind a large message, whose bytes count instead. */
-  OptionalLong silence(NodeId peer) {
-    LastReport report = lastReports.get(peer);
-    return report == null ? OptionalLong.empty()
-        : OptionalLong.of(Math.min(context.clock().nanos() - report.atNanos(),
-            context.effects().links().sinceLastBytes(peer).orElse(Long.MAX_VALUE)));
   }
 
   /** Sends to all other nodes at the end of this turn. */
@@ -83,7 +65,6 @@ final class ProgressTracker {
 
   /** Receives a report; tells the sender the active era if it does not know it. */
   void heard(NodeId from, NodeProgress progress, NodeProgress own) {
-    lastReports.put(from, new LastReport(progress, context.clock().nanos()));
     if (progress.active().compareTo(configurations.active()) < 0) {
       tellActiveEra(from);
     }

@@ -10,6 +10,7 @@ import io.synod.api.register.PassiveAcceptors;
 import io.synod.node.peers.AbsentProcesses;
 import io.synod.node.peers.Peers;
 import io.synod.reconfig.change.ActiveConfiguration;
+import io.synod.retransmission.FailureDetector;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -29,6 +30,7 @@ final class DurablePrefix {
   private final ProtocolStack layers;
   private final ActiveConfiguration eras;
   private final AbsentProcesses absent;
+  private final FailureDetector detector;
   private final PassiveAcceptors passiveAcceptors;
   private InstanceId own = InstanceId.NONE;
   private boolean asked;
@@ -41,6 +43,7 @@ final class DurablePrefix {
     this.layers = layers;
     this.eras = peers.eras();
     this.absent = peers.absent();
+    this.detector = peers.detector();
   }
 
   /** A peer has reported its progress. */
@@ -108,7 +111,7 @@ final class DurablePrefix {
         .filter(id -> latest.mayLead(id) && !id.equals(context.self())).toList();
     absent.compare(leaders, own);
     passiveAcceptors.ownPrefix(own);
-    List<NodeId> present = leaders.stream().filter(id -> !absent.isAbsent(id)).toList();
+    List<NodeId> present = leaders.stream().filter(id -> !detector.lags(id)).toList();
     InstanceId atPresent = hereAndAt(present.stream());
     InstanceId atMost = prefixes.get((prefixes.size() - 1) / 2);
     // An era must not wait for failed processes that it tolerates. One that stays needs the log.

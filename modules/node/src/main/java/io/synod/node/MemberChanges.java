@@ -59,7 +59,7 @@ public final class MemberChanges {
     this.client =
         new ReconfigurationClient(context, layers, peers.eras(), health.diagnosis()::problem);
     this.automatic = new AutomaticReconfigurer(
-        context, layers, peers.eras(), coordinator, peers.suspicions()::hasFailed);
+        context, layers, peers.eras(), coordinator, peers.detector());
     coordinator.inspection().formats(() -> formats.logHas(3), id -> formats.peerReads(id, 3));
     replication.replica().joining(coordinator::wantedReplicas);
     client.onEvent(events.to(changed -> peers.notices().tell()));

@@ -89,7 +89,7 @@ public final class NodeCore implements MessageHandler {
     peers = Peers.of(layers, around.network(), around.space(), around.passives(), questions);
     register = new RegisterMessages(layers, store, peers, around.passives());
     settings = new SettingsAgreement(
-        layers, election, replication.formats(), store, peers.connected(), around.settings());
+        layers, election, replication.formats(), store, peers.detector(), around.settings());
     health = new Health(layers, replica, store, peers, settings, around.passives());
     members = new MemberChanges(layers, replication, peers, store, settings, health, events);
     members.coordinator().explainSilenceWith(
@@ -191,20 +191,18 @@ public final class NodeCore implements MessageHandler {
 
   @Override
   public void onDown(NodeId peer) {
-    peers.suspicions().onDown(peer);
+    peers.alarms().onDown(peer);
     events.dispatch();
   }
 
   /** Whether the layers may handle the message. */
   private boolean accepts(NodeId from, Message message) {
-    peers.connected().heard(from);
+    peers.detector().records().heard(from, message);
     if (!from.equals(layers.context().self())) {
       if (!check.accepts(from, message)) {
         return false;
       }
       layers.election().onHeartbeat(from);
-      links.heard(from);
-      peers.suspicions().heard(from, message);
     }
     return message instanceof StoreCheckMessage
         || !settings.blocks(from, message) && store.accepts(from, message);
@@ -309,7 +307,7 @@ public final class NodeCore implements MessageHandler {
 
   @Override
   public void endOfTurn() {
-    peers.suspicions().endOfTurn();
+    peers.alarms().endOfTurn();
     events.dispatch();
     members.automatic().endOfTurn();
     peers.disks().endOfTurn();

@@ -41,7 +41,7 @@ class LinkWatchTest {
 
   @Test
   void aSmallMessageIsLeftToItsTimeout() {
-    links.heard(N2);
+    links.heard(N2, new Receiving());
     links.sent(N2, new Forward(List.of(new byte[100])));
     assertThat(links.isUnderWay(N2, 0)).isFalse();
     assertThat(harness.takeSent()).isEmpty();
@@ -57,7 +57,7 @@ class LinkWatchTest {
 
   @Test
   void onlyAPeerThatIsHeardGetsTimeForTheFirstSign() {
-    links.heard(N2);
+    links.heard(N2, new Receiving());
     links.sent(N2, LARGE);
     harness.advance(100);
     assertThat(links.isUnderWay(N2, 0)).isTrue();

@@ -1,5 +1,6 @@
 package io.synod.retransmission;
 
+import io.synod.api.effect.Clock;
 import io.synod.api.effect.Links;
 import io.synod.api.message.BroadcastMessage.FetchDecisions;
 import io.synod.api.message.BroadcastMessage.FetchSnapshotChunk;
@@ -11,9 +12,8 @@ import io.synod.api.message.LinkMessage.Receiving;
 import io.synod.api.message.Message;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
+import io.synod.retransmission.PeerFacts.Link;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 
@@ -30,42 +30,18 @@ public final class LinkWatch implements Links {
   private static final long BUSY_NANOS = Duration.ofSeconds(1).toNanos();
   /** The first sign of a large message takes a round trip, which may be this long. */
   private static final long FIRST_SIGN_NANOS = Duration.ofMillis(500).toNanos();
-  /** Only a peer that was heard within this time gets that patience. */
-  private static final long HEARD_NANOS = Duration.ofMillis(120).toNanos();
-  /** Others, such as an idle auxiliary, get the time for the first sign over a short link. */
+  /** A peer that is not talking, such as an idle auxiliary, gets the time of a short link. */
   private static final long NEAR_SIGN_NANOS = Duration.ofMillis(60).toNanos();
   private static final long PROBE_NANOS = Duration.ofMillis(50).toNanos();
 
-  private final Map<NodeId, Link> links = new LinkedHashMap<>();
+  /** Null until the first part of the node asks for them. */
+  private PeerRecords records;
+  /** Null before the start. */
+  private FailureDetector detector;
   /** Null before the start. */
   private NodeContext context;
   private Predicate<NodeId> takesPart = peer -> false;
   private Predicate<NodeId> relays = peer -> false;
-
-  /** When something has happened last, if it has. */
-  private static final class Moment {
-    private boolean happened;
-    private long nanos;
-
-    void set(long at) {
-      happened = true;
-      nanos = at;
-    }
-
-    boolean isFrom(long earliest) {
-      return happened && nanos - earliest >= 0;
-    }
-  }
-
-  private static final class Link {
-    private final Moment heard = new Moment();
-    private final Moment arriving = new Moment();
-    private final Moment receiving = new Moment();
-    private final Moment sentLarge = new Moment();
-    private final Moment probed = new Moment();
-    /** When the last probe was sent that has its echo. */
-    private final Moment echoed = new Moment();
-  }
 
   /** The watch in these effects. If they have none, a new one, which no layer asks. */
   public static LinkWatch of(NodeContext context) {
@@ -75,6 +51,8 @@ public final class LinkWatch implements Links {
   /** {@code reads} says whether a peer is known to read a {@link LinkMessage}. */
   public void start(NodeContext node, Predicate<NodeId> reads) {
     context = node;
+    PeerRecords table = records(node.clock());
+    detector = new FailureDetector(node, table, table::sinceReport);
     takesPart = reads;
   }
 
@@ -88,8 +66,15 @@ public final class LinkWatch implements Links {
     return relays.test(peer);
   }
 
+  PeerRecords records(Clock clock) {
+    if (records == null) {
+      records = new PeerRecords(clock);
+    }
+    return records;
+  }
+
   private Link link(NodeId peer) {
-    return links.computeIfAbsent(peer, id -> new Link());
+    return records.about(peer).link();
   }
 
   private long now() {
@@ -101,14 +86,14 @@ public final class LinkWatch implements Links {
     boolean isLarge = message.payloadBytes() >= LARGE_BYTES
         || message instanceof FetchDecisions || message instanceof FetchSnapshotChunk;
     if (isLarge && context != null) {
-      link(to).sentLarge.set(now());
+      link(to).sentLarge().mark();
     }
   }
 
   /** Any message of that peer has arrived. */
-  public void heard(NodeId from) {
+  public void heard(NodeId from, Message message) {
     if (context != null) {
-      link(from).heard.set(now());
+      records.heard(from, message);
     }
   }
 
@@ -116,29 +101,29 @@ public final class LinkWatch implements Links {
   public void onMessage(NodeId from, LinkMessage message) {
     Link link = link(from);
     if (message instanceof Arriving) {
-      link.arriving.set(now());
+      link.arriving().mark();
       if (takesPart.test(from)) {
         context.effects().sendNow(from, new Receiving());
       }
     } else if (message instanceof Receiving) {
-      link.receiving.set(now());
+      link.receiving().mark();
     } else if (message instanceof Probe probe) {
       // Behind the answers that wait for the disk.
       context.effects().sendAfterSync(from, new Echo(probe.nanos()));
-    } else if (message instanceof Echo echo && link.probed.isFrom(echo.nanos())
-        && !link.echoed.isFrom(echo.nanos())) {
-      link.echoed.set(echo.nanos());
+    } else if (message instanceof Echo echo && link.probed().isFrom(echo.nanos())
+        && !link.echoed().isFrom(echo.nanos())) {
+      link.echoed().set(echo.nanos());
     }
   }
 
   @Override
   public boolean isUnderWay(NodeId peer, long sentNanos) {
-    Link link = links.get(peer);
-    if (link == null || link.echoed.isFrom(sentNanos) || !takesPart.test(peer)) {
+    if (context == null || link(peer).echoed().isFrom(sentNanos) || !takesPart.test(peer)) {
       return false;
     }
-    if (!isBusy(peer) && !isSending(link)) {
-      return link.sentLarge.isFrom(sentNanos) && now() - sentNanos < NEAR_SIGN_NANOS;
+    Link link = link(peer);
+    if (!isBusy(link) && !isSending(peer)) {
+      return link.sentLarge().isFrom(sentNanos) && now() - sentNanos < NEAR_SIGN_NANOS;
     }
     probe(peer, link);
     return true;
@@ -149,7 +134,7 @@ public final class LinkWatch implements Links {
    * asked. A peer whose release gives no such answer counts as reached.
    */
   public boolean hasReached(NodeId peer, long sinceNanos) {
-    if (context == null || !takesPart.test(peer) || link(peer).echoed.isFrom(sinceNanos)) {
+    if (context == null || !takesPart.test(peer) || link(peer).echoed().isFrom(sinceNanos)) {
       return true;
     }
     probe(peer, link(peer));
@@ -158,40 +143,40 @@ public final class LinkWatch implements Links {
 
   private void probe(NodeId peer, Link link) {
     long now = now(); // read once: an echo with a later time than the last probe is ignored
-    if (!link.probed.isFrom(now - PROBE_NANOS)) {
-      link.probed.set(now);
+    if (!link.probed().isFrom(now - PROBE_NANOS)) {
+      link.probed().set(now);
       context.effects().sendNow(peer, new Probe(now));
     }
   }
 
   /** Whether parts of a message to or from that peer are arriving. */
   public boolean isBusy(NodeId peer) {
-    Link link = links.get(peer);
-    return link != null
-        && (link.arriving.isFrom(now() - BUSY_NANOS) || link.receiving.isFrom(now() - BUSY_NANOS));
+    return context != null && isBusy(link(peer));
+  }
+
+  private static boolean isBusy(Link link) {
+    return link.arriving().age() <= BUSY_NANOS || link.receiving().age() <= BUSY_NANOS;
   }
 
   /** Whether that is so for any peer. A new leader would send such a message again. */
   public boolean isAnyBusy() {
-    return links.keySet().stream().anyMatch(this::isBusy);
+    return context != null && records.all().stream().anyMatch(facts -> isBusy(facts.link()));
   }
 
   /** Whether a message to that peer would probably have to wait behind a large one. */
   public boolean isSendingTo(NodeId peer) {
-    Link link = links.get(peer);
-    return link != null && isSending(link) && takesPart.test(peer);
+    return context != null && isSending(peer) && takesPart.test(peer);
   }
 
-  private boolean isSending(Link link) {
-    long now = now();
-    return link.receiving.isFrom(now - BUSY_NANOS)
-        || link.sentLarge.isFrom(now - FIRST_SIGN_NANOS) && link.heard.isFrom(now - HEARD_NANOS);
+  private boolean isSending(NodeId peer) {
+    Link link = link(peer);
+    return link.receiving().age() <= BUSY_NANOS
+        || link.sentLarge().age() <= FIRST_SIGN_NANOS && detector.isOnLink(peer);
   }
 
   @Override
   public OptionalLong sinceLastBytes(NodeId peer) {
-    Link link = links.get(peer);
-    return link == null || !link.arriving.happened ? OptionalLong.empty()
-        : OptionalLong.of(now() - link.arriving.nanos);
+    return context == null || !link(peer).arriving().hasHappened() ? OptionalLong.empty()
+        : OptionalLong.of(link(peer).arriving().age());
   }
 }

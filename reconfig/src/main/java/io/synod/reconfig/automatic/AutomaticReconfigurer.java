@@ -2,7 +2,6 @@ package io.synod.reconfig.automatic;
 
 import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.model.Ballot;
-import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
@@ -11,9 +10,9 @@ import io.synod.reconfig.change.ChangeRequest;
 import io.synod.reconfig.change.ChangeRequest.Kind;
 import io.synod.reconfig.change.ReconfigurationCoordinator;
 import io.synod.reconfig.rules.Failover;
+import io.synod.retransmission.FailureDetector;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /**
  * Decides when the leader changes the members without a request. {@link FailedMembers} and {@link
@@ -26,7 +25,8 @@ public final class AutomaticReconfigurer {
   private final NodeContext context;
   private final ProtocolStack layers;
   private final ReconfigurationCoordinator coordinator;
-  private final Attendance attendance;
+  private final FailureDetector detector;
+  private final RollCall rollCall;
   private final LatestEra latest;
   private final FailedMembers failed;
   private final ReturningMembers returning;
@@ -40,17 +40,18 @@ public final class AutomaticReconfigurer {
   /** The change that was started last; the coordinator may have ended it. */
   private Optional<Request> started = Optional.empty();
 
-  /** {@code seemsFailed} knows failures sooner than the reports of members show them. */
   public AutomaticReconfigurer(
       NodeContext context, ProtocolStack layers, ActiveConfiguration tracker,
-      ReconfigurationCoordinator coordinator, Predicate<NodeId> seemsFailed) {
+      ReconfigurationCoordinator coordinator, FailureDetector detector) {
     this.context = context;
     this.layers = layers;
     this.coordinator = coordinator;
-    this.attendance = new Attendance(context, layers, tracker, seemsFailed);
-    this.latest = new LatestEra(context, layers, coordinator.rules());
-    this.returning = new ReturningMembers(latest, attendance, tracker);
-    this.failed = new FailedMembers(layers, latest, attendance, returning);
+    this.detector = detector;
+    this.rollCall = new RollCall(detector, tracker, layers.register());
+    this.latest = new LatestEra(context, layers.configurations(), coordinator.rules());
+    this.returning = new ReturningMembers(latest, detector, tracker);
+    this.failed = new FailedMembers(
+        context.self(), layers.register(), layers.consensus(), latest, detector, returning);
     this.changedAt = context.clock().nanos();
   }
 
@@ -59,7 +60,7 @@ public final class AutomaticReconfigurer {
     if (!checking && (latest.timeout() > 0 || latest.rejoins())
         && layers.configurations().activeConfiguration().mayLead(context.self())) {
       checking = true;
-      context.timers().after(Attendance.CHECK_NANOS, this::tick);
+      context.timers().after(FailureDetector.ROLL_CALL_NANOS, this::tick);
     }
   }
 
@@ -72,12 +73,13 @@ public final class AutomaticReconfigurer {
   private void tick() {
     checking = false;
     isNewLeader = false;
-    pendingNanos = latest.isPending() ? pendingNanos + Attendance.CHECK_NANOS : 0;
-    attendance.check(latest.last(), latest.timeout());
+    pendingNanos = latest.isPending() ? pendingNanos + FailureDetector.ROLL_CALL_NANOS : 0;
+    rollCall.take(latest.last(), latest.timeout());
+    returning.onRollCall(layers.broadcast().decided());
     startIfDue();
     check();
     if (!checking) {
-      attendance.forget();
+      rollCall.forget();
     }
   }
 
@@ -136,7 +138,7 @@ public final class AutomaticReconfigurer {
 
   private Optional<Due> due() {
     if (!layers.broadcast().leading() || !latest.era().equals(layers.configurations().current())
-        || attendance.awaitsFounders(latest.timeout())) {
+        || detector.awaitsFounders(latest.timeout())) {
       return Optional.empty();
     }
     boolean settled = !latest.isPending() && context.clock().nanos() - changedAt >= PAUSE_NANOS;

@@ -1,10 +1,13 @@
 package io.synod.reconfig.automatic;
 
+import io.synod.api.consensus.RoundBasedConsensus;
 import io.synod.api.model.Member;
+import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
-import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.register.RoundBasedRegister;
 import io.synod.reconfig.change.ChangeRequest.Kind;
 import io.synod.reconfig.rules.Suspension;
+import io.synod.retransmission.FailureDetector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +17,8 @@ import java.util.Optional;
  * yet, if that era has a failover.
  */
 record FailedMembers(
-    ProtocolStack layers, LatestEra latest, Attendance attendance, ReturningMembers returning) {
+    NodeId self, RoundBasedRegister register, RoundBasedConsensus consensus, LatestEra latest,
+    FailureDetector detector, ReturningMembers returning) {
   /** {@code pendingNanos} says for how long the last era has not become active. */
   Optional<Due> suspension(long pendingNanos) {
     long timeout = latest.timeout();
@@ -22,29 +26,33 @@ record FailedMembers(
     List<String> reasons = new ArrayList<>();
     List<Member> members = new ArrayList<>(latest.last().members());
     members.replaceAll(member -> {
-      String failure = timeout > 0 && member.role() == Role.ACCEPTOR
-          ? attendance.failure(member, timeout, urgent) : "";
+      Optional<FailureDetector.Failure> failure = member.role() == Role.ACCEPTOR
+          ? detector.failure(member.id(), timeout, urgent) : Optional.empty();
       if (failure.isEmpty()) {
         return member;
       }
-      reasons.add(member.id() + " " + failure);
+      reasons.add(member.id() + switch (failure.get()) {
+        case SILENT -> " does not answer";
+        case STORE_WITHOUT_VOTE -> " has no vote with its store";
+        case DOES_NOT_VOTE -> " does not vote";
+      });
       return Suspension.suspend(latest.last(), member);
     });
     if (!hasAcceptor(members)) {
       members.replaceAll(
           member -> returning.isRestorable(member) ? Suspension.restore(member) : member);
     }
-    if (!reasons.isEmpty() && pendingNanos >= Attendance.MUTE_TIMEOUTS * timeout) {
+    if (!reasons.isEmpty() && pendingNanos >= FailureDetector.MUTE_TIMEOUTS * timeout) {
       keepOnlyHolders(members, reasons);
     }
     // A leader that is leaving must not hand everything to acceptors that may just have failed.
-    return members.stream().anyMatch(m -> m.role() == Role.ACCEPTOR && attendance.isPresent(m))
+    return members.stream().anyMatch(m -> m.role() == Role.ACCEPTOR && detector.isPresent(m.id()))
         ? latest.due(Kind.SUSPEND, members, reasons) : Optional.empty();
   }
 
   /** Whether writes wait for a suspension, which then does not wait for its time-out. */
   boolean isUrgent() {
-    return layers.register().isHeldUp() && latest.hurries();
+    return register.isHeldUp() && latest.hurries();
   }
 
   /**
@@ -54,7 +62,7 @@ record FailedMembers(
   private void keepOnlyHolders(List<Member> members, List<String> reasons) {
     List<Member> kept = new ArrayList<>(members);
     kept.replaceAll(member -> member.role() == Role.ACCEPTOR
-        && !member.id().equals(layers.context().self())
+        && !member.id().equals(self)
         ? Suspension.suspend(latest.last(), member) : member);
     if (!mayReplace(kept)) {
       return;
@@ -71,7 +79,7 @@ record FailedMembers(
 
   private boolean mayReplace(List<Member> members) {
     return hasAcceptor(members)
-        && layers.consensus().mayReplacePendingEra(latest.last().members(members));
+        && consensus.mayReplacePendingEra(latest.last().members(members));
   }
 
   /** A leader that is leaving may find that all acceptors of the next era have failed. */

@@ -4,8 +4,8 @@ import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.Member;
 import io.synod.api.plugin.NodeContext;
-import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.plugin.Settings;
+import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.reconfig.ChangeSettings;
 import io.synod.reconfig.change.ChangeRequest.Kind;
 import io.synod.reconfig.rules.ConfigurationRules;
@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /** The last decided era, and which automatic changes its quorums allow. */
 final class LatestEra {
-  private final ProtocolStack layers;
+  private final ConfigurationSource configurations;
   private final ConfigurationRules rules;
   private final Settings settings;
   /** The rules ask the quorum plugin, which is too slow for every turn of the loop. */
@@ -23,8 +23,8 @@ final class LatestEra {
 
   private record Judged(Configuration configuration, Failover failover, boolean countsCrashes) {}
 
-  LatestEra(NodeContext context, ProtocolStack layers, ConfigurationRules rules) {
-    this.layers = layers;
+  LatestEra(NodeContext context, ConfigurationSource configurations, ConfigurationRules rules) {
+    this.configurations = configurations;
     this.rules = rules;
     this.settings = context.settings();
   }
@@ -43,15 +43,15 @@ final class LatestEra {
 
   /** The last era, which need not be active. */
   Era era() {
-    return Era.max(layers.configurations().active(), layers.configurations().latestDecided());
+    return Era.max(configurations.active(), configurations.latestDecided());
   }
 
   boolean isPending() {
-    return !era().equals(layers.configurations().active());
+    return !era().equals(configurations.active());
   }
 
   Configuration last() {
-    return layers.configurations().configuration(era());
+    return configurations.configuration(era());
   }
 
   /** The time after which an acceptor that has failed is suspended; 0 for never. */

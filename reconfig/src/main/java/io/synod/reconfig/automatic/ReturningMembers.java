@@ -1,9 +1,13 @@
 package io.synod.reconfig.automatic;
 
+import io.synod.api.model.InstanceId;
 import io.synod.api.model.Member;
+import io.synod.api.model.NodeId;
 import io.synod.reconfig.change.ActiveConfiguration;
 import io.synod.reconfig.change.ChangeRequest.Kind;
 import io.synod.reconfig.rules.Suspension;
+import io.synod.retransmission.FailureDetector;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +17,28 @@ import java.util.Optional;
  * Suspension suspended}, or with diskless quorums one that has lost its memory. The next
  * configuration names its store. Other learners are left alone.
  */
-record ReturningMembers(LatestEra latest, Attendance attendance, ActiveConfiguration tracker) {
+final class ReturningMembers {
+  /** A member has caught up if it has what was decided so many roll calls ago. */
+  private static final int CALLS_BEHIND = 10;
+
+  private final LatestEra latest;
+  private final FailureDetector detector;
+  private final ActiveConfiguration tracker;
+  private final ArrayDeque<InstanceId> decided = new ArrayDeque<>();
+
+  ReturningMembers(LatestEra latest, FailureDetector detector, ActiveConfiguration tracker) {
+    this.latest = latest;
+    this.detector = detector;
+    this.tracker = tracker;
+  }
+
+  void onRollCall(InstanceId decidedNow) {
+    decided.add(decidedNow);
+    if (decided.size() > CALLS_BEHIND) {
+      decided.poll();
+    }
+  }
+
   Optional<Due> restoration() {
     List<String> reasons = new ArrayList<>();
     List<Member> members = new ArrayList<>(latest.last().members());
@@ -29,13 +54,16 @@ record ReturningMembers(LatestEra latest, Attendance attendance, ActiveConfigura
 
   boolean isRestorable(Member member) {
     return latest.timeout() > 0 && Suspension.of(latest.last(), member.id())
-        && attendance.isBack(member)
-        && tracker.couldVote(member.id());
+        && isBack(member.id()) && tracker.couldVote(member.id());
   }
 
   /** It may have to say so itself: a leader with a new store need not have met its old one. */
   private boolean hasRejoined(Member member) {
     return latest.rejoins() && member.role().votes() && tracker.isWithoutVote(member)
-        && attendance.isBack(member);
+        && isBack(member.id());
+  }
+
+  private boolean isBack(NodeId id) {
+    return detector.isBack(id, latest.timeout()) && !tracker.decided(id).before(decided.peek());
   }
 }

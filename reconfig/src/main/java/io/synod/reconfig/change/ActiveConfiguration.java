@@ -17,6 +17,7 @@ import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.register.PassiveAcceptors;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.transport.PeerAddress;
+import io.synod.retransmission.FailureDetector;
 import io.synod.retransmission.LinkWatch;
 import java.time.Duration;
 import java.util.Collection;
@@ -48,6 +49,7 @@ public final class ActiveConfiguration {
   private final NodeContext context;
   private final ConfigurationSource configurations;
   private final TotalOrderBroadcast broadcast;
+  private final FailureDetector detector;
   private final Supplier<Map<NodeId, Incarnation>> seenStores;
   private final Predicate<NodeId> saysWithoutVote;
   private final Map<NodeId, PeerAddress> addresses = new TreeMap<>();
@@ -90,6 +92,7 @@ public final class ActiveConfiguration {
     this.context = context;
     this.configurations = configurations;
     this.broadcast = broadcast;
+    this.detector = new FailureDetector(context, broadcast);
     this.seenStores = seenStores;
     this.saysWithoutVote = saysWithoutVote;
   }
@@ -300,7 +303,7 @@ public final class ActiveConfiguration {
   /** The last report of a passive acceptor may be from the store at its former address. */
   private boolean isOfPresentAddress(NodeId id) {
     Long moved = movedAt.get(id);
-    return moved == null || isAlive(id, context.clock().nanos() - moved - 1);
+    return moved == null || detector.hasReportedSince(id, context.clock().nanos() - moved - 1);
   }
 
   /** Whether the store that answers under a member's id is not the one that votes. */
@@ -339,10 +342,18 @@ public final class ActiveConfiguration {
         || LinkWatch.of(context).hasReached(id, context.clock().nanos() - withinNanos);
   }
 
-  /** Whether a node has sent a report within that time. */
+  FailureDetector detector() {
+    return detector;
+  }
+
+  /**
+   * Whether a node has sent a report within that time.
+   *
+   * @deprecated Use {@link TotalOrderBroadcast#sinceLastHeard}.
+   */
+  @Deprecated
   public boolean isAlive(NodeId id, long withinNanos) {
-    return id.equals(context.self())
-        || broadcast.sinceLastHeard(id).orElse(Long.MAX_VALUE) <= withinNanos;
+    return detector.hasReportedSince(id, withinNanos);
   }
 
   /** The last instance of a node's decided prefix, according to its last report. */

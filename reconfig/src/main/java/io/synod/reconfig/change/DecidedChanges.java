@@ -1,7 +1,6 @@
 package io.synod.reconfig.change;
 
 import io.synod.api.membership.ChangeOutcome;
-import io.synod.api.membership.MembershipStatus.MemberStatus;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.NodeId;
@@ -22,7 +21,6 @@ import java.util.function.Predicate;
  * replaced it, is active, and a write quorum has recorded that. Loop thread only.
  */
 final class DecidedChanges {
-  private static final long SILENT_NANOS = MemberStatus.SILENT.toNanos();
   private static final long ASK_NANOS = Duration.ofMillis(5).toNanos();
 
   private final NodeContext context;
@@ -84,7 +82,7 @@ final class DecidedChanges {
         era.equals(change.era()) ? change.target() : layers.configurations().configuration(era);
     Set<NodeId> recorded = recorded(era, inForce);
     boolean mainIsAway = inForce.members().stream()
-        .anyMatch(m -> m.role() == Role.ACCEPTOR && !tracker.isAlive(m.id(), SILENT_NANOS));
+        .anyMatch(m -> m.role() == Role.ACCEPTOR && !tracker.detector().isAlive(m.id()));
     if (!mainIsAway) {
       recorded.removeAll(inForce.auxiliaries()); // they may be faster, but are no copies
     }

@@ -9,7 +9,6 @@ import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.reconfig.rules.Suspension;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,9 +27,6 @@ final class JoiningMembers {
    * then. They cover a second, because the reports of a distant member are old when they arrive.
    */
   private static final int BEHIND = 200;
-
-  /** A new auxiliary reports only on request; it is asked again after this time. */
-  private static final long RECENT_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final TotalOrderBroadcast broadcast;
   private final ActiveConfiguration tracker;
@@ -94,7 +90,8 @@ final class JoiningMembers {
   }
 
   private boolean heardSince(Member member) {
-    return tracker.isAlive(member.id(), sinceNanos.getAsLong()) && !isNotAtNewAddress(member);
+    return tracker.detector().hasReportedSince(member.id(), sinceNanos.getAsLong())
+        && !isNotAtNewAddress(member);
   }
 
   /** A member sends its reports from wherever it is, so they do not prove its new address. */
@@ -120,7 +117,8 @@ final class JoiningMembers {
   /** Called regularly: asks the members that are behind for their progress. */
   void tick() {
     late(decided.peek()).forEach(this::ask);
-    wanted.auxiliaries().stream().filter(id -> isNew(id) && !tracker.isAlive(id, RECENT_NANOS))
+    // A new auxiliary reports only on request.
+    wanted.auxiliaries().stream().filter(id -> isNew(id) && !tracker.detector().isFresh(id))
         .forEach(this::ask);
     decided.add(broadcast.decided());
     if (decided.size() > BEHIND) {
@@ -151,11 +149,11 @@ final class JoiningMembers {
     return late;
   }
 
-  /** Members that have not sent a message within that time. */
-  List<Member> unheard(long withinNanos) {
+  /** Members that are gone, or do not answer at their new address. */
+  List<Member> unheard() {
     return wanted.members().stream()
         .filter(m -> wanted(m) && (takesPresent(m) || isNew(m.id()))
-            && (!tracker.isAlive(m.id(), withinNanos) || isNotAtNewAddress(m)))
+            && (tracker.detector().isGone(m.id(), sinceNanos.getAsLong()) || isNotAtNewAddress(m)))
         .toList();
   }
 

@@ -1,6 +1,5 @@
 package io.synod.reconfig.change;
 
-import io.synod.api.membership.MembershipStatus.MemberStatus;
 import io.synod.api.message.ReconfigMessage.ConfigurationInspected;
 import io.synod.api.message.ReconfigMessage.InspectConfiguration;
 import io.synod.api.model.Configuration;
@@ -11,6 +10,7 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Quorums;
 import io.synod.reconfig.rules.ConfigurationRules;
 import io.synod.reconfig.rules.QuorumTraits;
+import io.synod.retransmission.FailureDetector;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +31,6 @@ public final class MemberInspection {
   /** Every release has the quorum plugins with these names, so no member can lack them. */
   private static final List<String> ALWAYS_INSTALLED = List.of(
       "majority", "all", "flexible", "weighted", "grid", "explicit", "cheap", "diskless");
-  private static final long SILENT_NANOS = MemberStatus.SILENT.toNanos();
   private static final int MAX_TROUBLE_LENGTH = 1000;
 
   private final NodeContext context;
@@ -89,13 +88,13 @@ public final class MemberInspection {
     private boolean mayStillStart(NodeId id) {
       return troubles.isEmpty() && question.before().member(id).isEmpty()
           && question.wanted().member(id).orElseThrow().role() != Role.LEARNER
-          && !tracker.isAlive(id, SILENT_NANOS)
-          && context.clock().nanos() - begun < ReconfigurationCoordinator.UNHEARD_NANOS;
+          && !tracker.detector().isAlive(id)
+          && context.clock().nanos() - begun < FailureDetector.GONE_NANOS;
     }
 
     private boolean isAwaited(NodeId id) {
       return context.clock().nanos() - complete < MasterInspection.GIVE_UP_NANOS
-          && (tracker.isAlive(id, SILENT_NANOS) || mustAnswer(id));
+          && (tracker.detector().isAlive(id) || mustAnswer(id));
     }
 
     /** Such a member could never come back without the plugin. */
@@ -104,7 +103,7 @@ public final class MemberInspection {
       return !ALWAYS_INSTALLED.contains(plugin)
           && !plugin.equals(Quorums.name(question.before().quorum()))
           && question.wanted().member(id).isPresent()
-          && (question.before().member(id).isPresent() || tracker.isAlive(id, SILENT_NANOS));
+          && (question.before().member(id).isPresent() || tracker.detector().isAlive(id));
     }
   }
 

@@ -1,9 +1,10 @@
 package io.synod.reconfig.change;
 
+import static io.synod.retransmission.FailureDetector.GONE_NANOS;
+
 import io.synod.api.broadcast.TotalOrderBroadcast.SubmitResult;
 import io.synod.api.effect.Timers;
 import io.synod.api.membership.ChangeOutcome;
-import io.synod.api.membership.MembershipStatus.MemberStatus;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
@@ -37,10 +38,6 @@ import java.util.stream.Collectors;
  */
 public final class ReconfigurationCoordinator {
   private static final long CHECK_NANOS = Duration.ofMillis(5).toNanos();
-  private static final long SILENT_NANOS = MemberStatus.SILENT.toNanos();
-
-  /** The change does not wait for a new member that has not answered for this time. */
-  static final long UNHEARD_NANOS = Duration.ofSeconds(10).toNanos();
 
   /** A change is refused if its request has waited for an answer for this time. */
   private static final long UNANSWERED_NANOS = Duration.ofSeconds(3).toNanos();
@@ -358,8 +355,8 @@ public final class ReconfigurationCoordinator {
     }
     String lacks = whatLacks(change);
     change.doing = lacks.isEmpty() ? awaited : lacks;
-    List<Member> unheard = change.since() < UNHEARD_NANOS
-        ? List.of() : change.joiningMembers.unheard(UNHEARD_NANOS);
+    List<Member> unheard = change.since() < GONE_NANOS
+        ? List.of() : change.joiningMembers.unheard();
     if (!unheard.isEmpty()) {
       end(change, refusal(unheard));
     } else if (lacks.isEmpty() && changesNothing(change)) {
@@ -367,7 +364,7 @@ public final class ReconfigurationCoordinator {
     } else if (change.doing.isEmpty()) {
       successorIfLeaderLeaves(change).ifPresentOrElse(
           successor -> transferLeadership(change, successor), () -> prepareAuthority(change));
-    } else if (change.overdue() || change.since() >= UNHEARD_NANOS
+    } else if (change.overdue() || change.since() >= GONE_NANOS
         && change.joiningMembers.ready() && obstacle(change).isPresent()) {
       end(change, new ChangeOutcome.Refused("not in time: " + change.doing));
     }
@@ -455,11 +452,11 @@ public final class ReconfigurationCoordinator {
    */
   private boolean answers(NodeId id, Change change) {
     return answers(id) && (change.request.kind() != ChangeRequest.Kind.REQUESTED
-        || tracker.isAlive(id, change.since()));
+        || tracker.detector().hasReportedSince(id, change.since()));
   }
 
   private boolean answers(NodeId id) {
-    return tracker.isAlive(id, SILENT_NANOS) && !leftBehind.test(id);
+    return tracker.detector().isAlive(id) && !leftBehind.test(id);
   }
 
   /** After the change, those that have not met would take each other for emptied members. */
@@ -581,6 +578,6 @@ public final class ReconfigurationCoordinator {
         .findFirst().orElse("a new member, or one with a new store, must be running before the"
             + " change; is it, as a node of this cluster?");
     return new ChangeOutcome.Refused(
-        "no message from " + places + " for " + UNHEARD_NANOS / 1_000_000_000 + " s: " + why);
+        "no message from " + places + " for " + GONE_NANOS / 1_000_000_000 + " s: " + why);
   }
 }

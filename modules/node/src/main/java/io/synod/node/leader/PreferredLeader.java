@@ -1,24 +1,29 @@
 package io.synod.node.leader;
 
+import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.effect.PluginMessages;
 import io.synod.api.election.LeaderSupport;
+import io.synod.api.election.WeakLeaderElection;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.QuorumSystem;
 import io.synod.api.plugin.NodeContext;
-import io.synod.api.plugin.ProtocolStack;
-import io.synod.node.peers.ConnectedPeers;
+import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.node.plugin.PluginHost;
+import io.synod.retransmission.FailureDetector;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /**
  * Moves the leadership to the best member of the {@link LeaderPreference}, above any election. Each
@@ -34,14 +39,16 @@ final class PreferredLeader {
   /** A member has caught up if it has applied what was decided so many ticks ago. */
   private static final int LAG_TICKS = 5;
 
-  private final ProtocolStack layers;
+  private final ConfigurationSource configurations;
+  private final Function<Configuration, QuorumSystem> quorums;
+  private final WeakLeaderElection election;
+  private final TotalOrderBroadcast broadcast;
   private final NodeContext context;
   private final PluginMessages messages;
-  private final ConnectedPeers peers;
-  private final BooleanSupplier healthy;
-  private final BooleanSupplier changing;
+  private final FailureDetector detector;
+  private final Conditions node;
   private final LeaderPreference preference;
-  private final Map<NodeId, Contender> contenders = new TreeMap<>();
+  private final Map<NodeId, Probation> probations = new TreeMap<>();
   private final Deque<InstanceId> decided = new ArrayDeque<>();
   private final Set<NodeId> warned = new TreeSet<>();
   private long ticks;
@@ -57,27 +64,33 @@ final class PreferredLeader {
   private record Support(Configuration configuration, LeaderSupport needed) {}
 
   /**
-   * Does nothing before {@link #start}.
+   * What the other parts of this node allow.
    *
    * @param healthy whether the store and the disk of this node allow it to lead
    * @param changing whether this node is changing the members, or waits for a slow link
    */
-  PreferredLeader(
-      ProtocolStack layers, PluginHost plugins, ConnectedPeers peers, BooleanSupplier healthy,
-      BooleanSupplier changing) {
-    this.layers = layers;
-    this.context = layers.context();
+  record Conditions(BooleanSupplier healthy, BooleanSupplier changing) {}
+
+  /** Does nothing before {@link #start}. */
+  PreferredLeader(NodeContext context, ConfigurationSource configurations,
+      Function<Configuration, QuorumSystem> quorums, WeakLeaderElection election,
+      TotalOrderBroadcast broadcast, PluginHost plugins, FailureDetector detector,
+      Conditions node) {
+    this.configurations = configurations;
+    this.quorums = quorums;
+    this.election = election;
+    this.broadcast = broadcast;
+    this.context = context;
     this.messages = plugins.messages(CHANNEL, this::onReport);
-    this.peers = peers;
-    this.healthy = healthy;
-    this.changing = changing;
+    this.detector = detector;
+    this.node = node;
     this.preference = LeaderPreference.of(context.settings());
     long waitNanos = context.settings().nanos(LeaderPreference.AFTER);
-    preference.order().forEach(id -> contenders.put(id, new Contender(waitNanos)));
+    preference.order().forEach(id -> probations.put(id, new Probation(waitNanos)));
   }
 
   public void start() {
-    if (contenders.isEmpty()) {
+    if (probations.isEmpty()) {
       return;
     }
     preference.order().stream().filter(id -> !active().mayLead(id)).forEach(id -> context.log()
@@ -89,39 +102,37 @@ final class PreferredLeader {
   private void tick() {
     context.timers().after(TICK_NANOS, this::tick);
     ticks++;
-    decided.add(layers.broadcast().decided());
+    decided.add(broadcast.decided());
     if (decided.size() > LAG_TICKS + 1) {
       decided.remove();
     }
     if (leads()) {
-      Set<NodeId> candidates = layers.election().candidates();
-      preference.order().stream().filter(id -> !candidates.contains(id))
-          .forEach(id -> contenders.get(id).reset());
+      detector.records().keepFitnessOf(election.candidates());
       dueSuccessor().ifPresent(this::transferTo);
-    } else if (contenders.containsKey(context.self()) && isFit()) {
-      layers.election().leader().ifPresent(this::report);
+    } else if (probations.containsKey(context.self()) && isFit()) {
+      election.leader().ifPresent(this::report);
     }
   }
 
   private boolean isFit() {
     Configuration active = active();
-    if (!active.mayLead(context.self()) || !healthy.getAsBoolean()) {
+    if (!active.mayLead(context.self()) || !node.healthy().getAsBoolean()) {
       return false;
     }
     if (support == null || !support.configuration().equals(active)) {
       support = new Support(active,
-          LeaderSupport.of(layers.quorums(), layers.configurations().decidedByLog(active))
+          LeaderSupport.of(quorums, configurations.decidedByLog(active))
               .apply(active));
     }
     Set<NodeId> heard = new TreeSet<>(active.ids());
-    heard.removeIf(id -> !active.mayLead(id) || !id.equals(context.self()) && !peers.hears(id));
+    heard.removeIf(id -> !active.mayLead(id) || !id.equals(context.self()) && !detector.hears(id));
     return support.needed().elects(heard);
   }
 
   /** A report has its number, the last delivered instance, and the sender's own rank. */
   private void report(NodeId leader) {
     messages.sendNow(leader, ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES).putLong(ticks)
-        .putLong(layers.broadcast().delivered().number()).putInt(rankAmongMembers(context.self()))
+        .putLong(broadcast.delivered().number()).putInt(rankAmongMembers(context.self()))
         .array());
   }
 
@@ -133,14 +144,14 @@ final class PreferredLeader {
     if (!leads() || !active().mayLead(from)) {
       return;
     }
-    if (!contenders.containsKey(from) || rank != rankAmongMembers(from)) {
+    if (!probations.containsKey(from) || rank != rankAmongMembers(from)) {
       if (warned.add(from)) {
         context.log().warn(from + " has another " + LeaderPreference.PREFER.key() + " than this"
             + " node, which has " + preference.order() + "; so the leadership does not move to "
             + from + ". Give all nodes the same list");
       }
     } else if (delivered >= decided.element().number()) {
-      contenders.get(from).reported(number, context.clock().nanos());
+      detector.records().reportedFit(from, number);
     }
   }
 
@@ -152,33 +163,33 @@ final class PreferredLeader {
 
   /** Waits for the best member that is steady, so that the leadership moves only once. */
   private Optional<NodeId> dueSuccessor() {
-    long now = context.clock().nanos();
     return preference.order().stream()
         .filter(id -> preference.prefers(id, context.self()))
-        .filter(id -> contenders.get(id).isSteady(now)).findFirst()
-        .filter(id -> contenders.get(id).isDue(now) && !changing.getAsBoolean());
+        .filter(id -> detector.hasBeenFit(id, probations.get(id).steadyNanos())).findFirst()
+        .filter(id -> detector.hasBeenFit(id, probations.get(id).nanos()))
+        .filter(id -> !node.changing().getAsBoolean());
   }
 
   private void transferTo(NodeId successor) {
     if (successor.equals(asked)) {
-      contenders.get(successor).lost(0);
+      probations.get(successor).lost(0);
     }
     asked = successor;
-    contenders.values().forEach(Contender::reset);
+    detector.records().keepFitnessOf(List.of());
     context.log().info("handing leadership to " + successor + ", because "
         + LeaderPreference.PREFER.key() + " ranks it higher, and it is healthy and has caught up");
-    layers.election().transferTo(successor);
+    election.transferTo(successor);
   }
 
   /** This node follows that leader now, perhaps again. */
   public void onLeader(NodeId leader) {
     long now = context.clock().nanos();
-    contenders.values().forEach(Contender::reset);
+    detector.records().keepFitnessOf(List.of());
     if (term != null && term.leader().equals(leader)) {
       return;
     }
     if (term != null && preference.prefers(term.leader(), leader)) {
-      contenders.get(term.leader()).lost(now - term.since());
+      probations.get(term.leader()).lost(now - term.since());
     }
     term = new Term(leader, now);
     asked = null;
@@ -187,14 +198,14 @@ final class PreferredLeader {
   /** The best listed one of these members that is fit now, for a leader that stops. */
   Optional<NodeId> bestOf(Set<NodeId> candidates) {
     return preference.order().stream().filter(candidates::contains)
-        .filter(id -> contenders.get(id).isFit(context.clock().nanos())).findFirst();
+        .filter(id -> detector.hasBeenFit(id, 0)).findFirst();
   }
 
   private boolean leads() {
-    return layers.election().leader().equals(Optional.of(context.self()));
+    return election.leader().equals(Optional.of(context.self()));
   }
 
   private Configuration active() {
-    return layers.configurations().activeConfiguration();
+    return configurations.activeConfiguration();
   }
 }

@@ -32,8 +32,10 @@ public final class Succession {
     this.self = layers.context().self();
     this.election = layers.election();
     this.tracker = peers.eras();
-    this.preferred = new PreferredLeader(layers, plugins, peers.connected(),
+    PreferredLeader.Conditions conditions = new PreferredLeader.Conditions(
         () -> mayLead.getAsBoolean() && peers.disks().of(self) == DiskState.GOOD, busy);
+    this.preferred = new PreferredLeader(layers.context(), layers.configurations(),
+        layers.quorums(), election, layers.broadcast(), plugins, peers.detector(), conditions);
   }
 
   public void start() {

@@ -1,20 +1,19 @@
 package io.synod.node.peers;
 
-import io.synod.api.membership.MembershipStatus.MemberStatus;
+import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.message.BroadcastMessage.NodeProgress;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
-import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.node.finding.Concerns;
 import io.synod.node.finding.MemberText;
 import io.synod.reconfig.change.ActiveConfiguration;
-import java.time.Duration;
+import io.synod.retransmission.FailureDetector;
+import io.synod.retransmission.PeerRecords;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * The processes that may lead, but do not keep up with the log. Passive acceptors keep only a
@@ -22,22 +21,19 @@ import java.util.TreeMap;
  * cannot go on with the passive acceptors alone. Loop thread only.
  */
 public final class AbsentProcesses {
-  private static final long SILENT_NANOS = MemberStatus.SILENT.toNanos();
-  /** A busy replica in a host reports news only every three seconds. */
-  private static final long SLOW_NANOS = Duration.ofSeconds(6).toNanos();
-
-  private final ProtocolStack layers;
+  private final ConfigurationSource configurations;
+  private final TotalOrderBroadcast broadcast;
   private final ActiveConfiguration eras;
   private final NodeId self;
-  private final Map<NodeId, Goal> goals = new TreeMap<>();
+  private final FailureDetector detector;
 
-  /** What this node had on disk at that time, and a peer had not reported. */
-  private record Goal(InstanceId upTo, long sinceNanos) {}
-
-  AbsentProcesses(ProtocolStack layers, ActiveConfiguration eras) {
-    this.layers = layers;
+  AbsentProcesses(NodeId self, ConfigurationSource configurations, TotalOrderBroadcast broadcast,
+      ActiveConfiguration eras, FailureDetector detector) {
+    this.configurations = configurations;
+    this.broadcast = broadcast;
     this.eras = eras;
-    this.self = layers.context().self();
+    this.self = self;
+    this.detector = detector;
   }
 
   public void reportTo(Concerns concerns) {
@@ -47,45 +43,39 @@ public final class AbsentProcesses {
 
   /** Compares the reports of these peers with the prefix on this node's disk. */
   public void compare(List<NodeId> peers, InstanceId own) {
-    goals.keySet().retainAll(peers);
+    PeerRecords records = detector.records();
+    records.keepDebtsOf(peers);
     for (NodeId peer : peers) {
       InstanceId reported = eras.decided(peer);
-      if (goals.containsKey(peer) && !reported.before(goals.get(peer).upTo())
-          && !isLeftBehind(peer)) {
-        goals.remove(peer);
+      if (!isLeftBehind(peer)) {
+        records.holds(peer, reported);
       }
       if (reported.before(own)) {
-        goals.putIfAbsent(peer, new Goal(own, layers.context().clock().nanos()));
+        records.owes(peer, own);
       }
     }
   }
 
-  /** Also if it runs: its disk may be full, or it may be copying a snapshot. */
-  public boolean isAbsent(NodeId peer) {
-    Goal goal = goals.get(peer);
-    return goal != null && layers.context().clock().nanos() - goal.sinceNanos()
-        >= (eras.isAlive(peer, SILENT_NANOS) ? SLOW_NANOS : SILENT_NANOS);
-  }
-
   /** By its last report, which may be a little older than its disk. */
   public boolean isLeftBehind(NodeId id) {
-    return (id.equals(self) ? eras.hasPassive() && active().mayLead(self) : isAbsent(id))
+    return (id.equals(self) ? eras.hasPassive() && active().mayLead(self) : detector.lags(id))
         && eras.decided(id).before(deleted());
   }
 
   /** Auxiliaries do not count, because nobody expects the log from them. */
   private InstanceId deleted() {
     return active().passive().stream().filter(member -> member.role() != Role.AUXILIARY)
-        .flatMap(member -> layers.broadcast().progressOf(member.id()).stream())
+        .flatMap(member -> broadcast.progressOf(member.id()).stream())
         .map(NodeProgress::retained).reduce(InstanceId.FIRST, InstanceId::max).plus(-1);
   }
 
   private Configuration active() {
-    return layers.configurations().activeConfiguration();
+    return configurations.activeConfiguration();
   }
 
   private Optional<String> warning() {
-    List<NodeId> behind = goals.keySet().stream().filter(this::isLeftBehind).toList();
+    List<NodeId> behind =
+        configurations.learners().stream().sorted().filter(this::isLeftBehind).toList();
     if (behind.isEmpty() || isLeftBehind(self)) {
       return Optional.empty();
     }
@@ -105,7 +95,7 @@ public final class AbsentProcesses {
       return Optional.empty();
     }
     List<NodeId> peers = active().learners().stream().filter(id -> !id.equals(self)).toList();
-    List<NodeId> silent = peers.stream().filter(id -> !eras.isAlive(id, SILENT_NANOS)).toList();
+    List<NodeId> silent = peers.stream().filter(id -> !detector.isAlive(id)).toList();
     if (silent.isEmpty() || peers.stream()
         .anyMatch(id -> !silent.contains(id) && eras.decided(self).before(eras.decided(id)))) {
       return Optional.empty();

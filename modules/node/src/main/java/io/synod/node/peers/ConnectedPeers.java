@@ -1,16 +1,15 @@
 package io.synod.node.peers;
 
+import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.election.WeakLeaderElection;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.NodeObserver.LeaderChange;
 import io.synod.api.plugin.NodeContext;
-import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.reconfig.change.ActiveConfiguration;
-import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import io.synod.retransmission.FailureDetector;
 import java.util.Optional;
 import java.util.TreeSet;
 
@@ -20,37 +19,26 @@ import java.util.TreeSet;
  * thread only.
  */
 public final class ConnectedPeers {
-  /** Shorter than the interval of reports, so that two nodes do not answer each other forever. */
-  private static final long ANSWER_NANOS = Duration.ofMillis(50).toNanos();
-  /** Longer than the time between two heartbeats, and shorter than the time-out of elections. */
-  private static final long LEADER_NANOS = Duration.ofMillis(150).toNanos();
-  private static final long SILENT_NANOS = Duration.ofSeconds(2).toNanos();
-
-  /** An auxiliary process is asked when it has sent no report for this time. */
-  private static final long AUXILIARY_NANOS = Duration.ofMinutes(1).toNanos();
-
-  /** It is then asked every second, and counts as failed after this time. */
-  private static final long AUXILIARY_ANSWER_NANOS = Duration.ofSeconds(4).toNanos();
-
   private final NodeContext context;
-  private final long startedAt;
-  private final ProtocolStack layers;
+  private final ConfigurationSource configurations;
+  private final WeakLeaderElection election;
+  private final TotalOrderBroadcast broadcast;
   private final ActiveConfiguration eras;
-  /** The time of each node's last message; in an array, so that a message allocates nothing. */
-  private final Map<NodeId, long[]> heardAt = new LinkedHashMap<>();
   private final PeerNetwork network;
-  private final Suspicions suspicions;
+  private final FailureDetector detector;
   private final Peers.Questions node;
   private Optional<NodeId> lastLeader = Optional.empty();
 
-  ConnectedPeers(ProtocolStack layers, ActiveConfiguration eras, PeerNetwork network,
-      Suspicions suspicions, Peers.Questions node) {
-    this.suspicions = suspicions;
-    this.context = layers.context();
+  ConnectedPeers(NodeContext context, ConfigurationSource configurations,
+      WeakLeaderElection election, TotalOrderBroadcast broadcast, ActiveConfiguration eras,
+      PeerNetwork network, FailureDetector detector, Peers.Questions node) {
+    this.detector = detector;
+    this.context = context;
     this.network = network;
     this.node = node;
-    this.startedAt = context.clock().nanos();
-    this.layers = layers;
+    this.configurations = configurations;
+    this.election = election;
+    this.broadcast = broadcast;
     this.eras = eras;
   }
 
@@ -70,28 +58,13 @@ public final class ConnectedPeers {
     if (active().member(former).filter(member -> member.role().leads()).isEmpty()) {
       return LeaderChange.REMOVED;
     }
-    boolean answers = former.equals(context.self())
-        || heardWithin(former, LEADER_NANOS) && !suspicions.isDown(former);
+    boolean answers = former.equals(context.self()) || detector.isTalking(former);
     return answers ? LeaderChange.REPLACED : LeaderChange.SILENT;
-  }
-
-  public void heard(NodeId from) {
-    heardAt.computeIfAbsent(from, id -> new long[1])[0] = context.clock().nanos();
-  }
-
-  /** Whether that node has sent a message in the last seconds. */
-  public boolean hears(NodeId id) {
-    return heardWithin(id, SILENT_NANOS);
-  }
-
-  private boolean heardWithin(NodeId id, long nanos) {
-    long[] heard = heardAt.get(id);
-    return heard != null && context.clock().nanos() - heard[0] <= nanos;
   }
 
   /** Whether that node may need messages of this one; otherwise none is sent to it. */
   public boolean sendsTo(NodeId id) {
-    return (isMember() || becomesMember()) && eras.contacts(id) || heardWithin(id, ANSWER_NANOS)
+    return (isMember() || becomesMember()) && eras.contacts(id) || detector.hasJustSpoken(id)
         || node.awaits(id);
   }
 
@@ -100,9 +73,9 @@ public final class ConnectedPeers {
    * does speak, this node waits: the others would refuse it until the era is active.
    */
   private boolean becomesMember() {
-    ConfigurationSource known = layers.configurations();
+    ConfigurationSource known = configurations;
     return known.known(known.latestDecided()).flatMap(era -> era.member(context.self()))
-        .isPresent() && active().learners().stream().noneMatch(this::hears);
+        .isPresent() && active().learners().stream().noneMatch(detector::hears);
   }
 
   private boolean isMember() {
@@ -115,12 +88,12 @@ public final class ConnectedPeers {
   }
 
   private Configuration active() {
-    return layers.configurations().activeConfiguration();
+    return configurations.activeConfiguration();
   }
 
   /** Whether this node knows no leader although it should. Auxiliaries hear no heartbeats. */
   public boolean lacksLeader() {
-    return layers.election().leader().isEmpty() && !isAuxiliary();
+    return election.leader().isEmpty() && !isAuxiliary();
   }
 
   /**
@@ -134,30 +107,19 @@ public final class ConnectedPeers {
     TreeSet<NodeId> others = new TreeSet<>(active().learners());
     others.remove(context.self());
     TreeSet<NodeId> silent = new TreeSet<>(others);
-    silent.removeIf(this::hears);
-    boolean twoFounders = others.size() == 1 && layers.configurations().active().equals(Era.ZERO);
+    silent.removeIf(detector::hears);
+    boolean twoFounders = others.size() == 1 && configurations.active().equals(Era.ZERO);
     network.listenToAll(founding || twoFounders || silent.equals(others));
     // Just after a start nobody is heard yet, and no log is compared.
-    boolean hasListened = context.clock().nanos() - startedAt >= SILENT_NANOS;
-    if (hasListened && isMember() && (layers.broadcast().leading() || lacksLeader())) {
-      silent.forEach(eras::remind);
+    if (isMember() && (broadcast.leading() || lacksLeader())) {
+      silent.stream().filter(detector::isSilent).forEach(eras::remind);
     }
-    if (layers.broadcast().leading() && silent.stream().anyMatch(active().acceptors()::contains)) {
+    if (broadcast.leading() && silent.stream().anyMatch(active().acceptors()::contains)) {
       eras.askAuxiliaries(new TreeSet<>());
     } else if (active().mayLead(context.self())) {
       TreeSet<NodeId> recent = new TreeSet<>(active().auxiliaries());
-      recent.removeIf(id -> silence(id) >= AUXILIARY_NANOS);
+      recent.removeIf(detector::isCheckDue);
       eras.askAuxiliaries(recent);
     }
-  }
-
-  /** Whether that auxiliary process has not answered the check of each minute. */
-  public boolean hasMissedCheck(NodeId auxiliary) {
-    return active().mayLead(context.self())
-        && silence(auxiliary) >= AUXILIARY_NANOS + AUXILIARY_ANSWER_NANOS;
-  }
-
-  private long silence(NodeId id) {
-    return layers.broadcast().sinceLastHeard(id).orElse(context.clock().nanos() - startedAt);
   }
 }

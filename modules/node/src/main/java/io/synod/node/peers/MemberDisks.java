@@ -1,18 +1,23 @@
 package io.synod.node.peers;
 
+import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.election.WeakLeaderElection;
 import io.synod.api.membership.DiskState;
 import io.synod.api.message.BroadcastMessage.NodeProgress;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.QuorumSystem;
 import io.synod.api.plugin.NodeContext;
-import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.node.finding.Finding;
+import io.synod.retransmission.FailureDetector;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * Knows the state of the members' disks, and which have no space for more commands. Commands need
@@ -24,20 +29,28 @@ public final class MemberDisks {
   private static final long HANGS_NANOS = Duration.ofSeconds(5).toNanos();
 
   private final NodeContext context;
-  private final ProtocolStack layers;
+  private final ConfigurationSource configurations;
+  private final Function<Configuration, QuorumSystem> quorums;
+  private final WeakLeaderElection election;
+  private final TotalOrderBroadcast broadcast;
   private final Notices notices;
-  private final ConnectedPeers peers;
+  private final FailureDetector detector;
   private final OwnSpace space;
   private Optional<String> clusterFull = Optional.empty();
   private DiskState state = DiskState.GOOD;
   private long changedAt;
 
-  MemberDisks(ProtocolStack layers, Notices notices, ConnectedPeers peers, OwnSpace space) {
-    this.context = layers.context();
+  MemberDisks(NodeContext context, ConfigurationSource configurations,
+      Function<Configuration, QuorumSystem> quorums, WeakLeaderElection election,
+      TotalOrderBroadcast broadcast, Notices notices, FailureDetector detector, OwnSpace space) {
+    this.context = context;
     this.space = space;
-    this.layers = layers;
+    this.configurations = configurations;
+    this.quorums = quorums;
+    this.election = election;
+    this.broadcast = broadcast;
     this.notices = notices;
-    this.peers = peers;
+    this.detector = detector;
   }
 
   /** Why this node rejects commands for lack of space. */
@@ -75,7 +88,7 @@ public final class MemberDisks {
 
   /** Called every second, and after each change. */
   public void check() {
-    Configuration active = layers.configurations().activeConfiguration();
+    Configuration active = configurations.activeConfiguration();
     if (state == DiskState.SLOW && context.clock().nanos() - changedAt >= HANGS_NANOS) {
       leave(active);
     }
@@ -87,11 +100,11 @@ public final class MemberDisks {
     }
     TreeSet<NodeId> others = new TreeSet<>(active.acceptors());
     others.removeAll(without);
-    boolean enough = layers.quorums().apply(active).isWriteQuorum(others);
+    boolean enough = quorums.apply(active).isWriteQuorum(others);
     if (isFull() && enough) {
       transferToOneOf(others, active);
     }
-    boolean refuses = !enough || layers.election().leader().filter(without::contains).isPresent();
+    boolean refuses = !enough || election.leader().filter(without::contains).isPresent();
     refuse(refuses ? Optional.of("the disks of these members are almost full: " + without
         + "; free some space there") : Optional.empty());
   }
@@ -113,14 +126,14 @@ public final class MemberDisks {
 
   /** Also if this node is only elected: without its disk it cannot end phase 1. */
   private void transferToOneOf(Set<NodeId> others, Configuration active) {
-    if (layers.election().leader().equals(Optional.of(context.self()))) {
-      others.stream().filter(id -> active.mayLead(id) && peers.hears(id))
-          .max(Comparator.comparing(id -> layers.broadcast().progressOf(id)
+    if (election.leader().equals(Optional.of(context.self()))) {
+      others.stream().filter(id -> active.mayLead(id) && detector.hears(id))
+          .max(Comparator.comparing(id -> broadcast.progressOf(id)
               .map(NodeProgress::decided).orElse(InstanceId.NONE)))
           .ifPresent(successor -> {
             context.log().info("passing the leadership to " + successor + ", because the disk of"
                 + " this node is " + (isFull() ? "almost full" : "slow"));
-            layers.election().transferTo(successor);
+            election.transferTo(successor);
           });
     }
   }

@@ -3,9 +3,12 @@ package io.synod.node.peers;
 import io.synod.api.message.ReconfigMessage;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
+import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.register.PassiveAcceptors;
 import io.synod.reconfig.change.ActiveConfiguration;
+import io.synod.retransmission.FailureDetector;
 import java.util.Map;
 import java.util.Optional;
 
@@ -15,13 +18,14 @@ import java.util.Optional;
  * @param eras which era is active, and who knows it
  * @param notices what members report about themselves
  * @param connected whom this node talks to
- * @param suspicions who seems to have failed
+ * @param detector who is alive
+ * @param alarms connects the transport, the election and the register to the detector
  * @param disks who has space for commands
  * @param absent for whom passive acceptors keep no more votes
  */
 public record Peers(
-    ActiveConfiguration eras, Notices notices, ConnectedPeers connected, Suspicions suspicions,
-    MemberDisks disks, AbsentProcesses absent) {
+    ActiveConfiguration eras, Notices notices, ConnectedPeers connected, FailureDetector detector,
+    AlarmRelay alarms, MemberDisks disks, AbsentProcesses absent) {
   /** What the parts of the node above its peers know. The answers change nothing. */
   public interface Questions {
     /** The first store that this node has met under each id. */
@@ -43,10 +47,17 @@ public record Peers(
         layers.context(), node::notice, layers.configurations()::activeConfiguration);
     ActiveConfiguration eras = new ActiveConfiguration(layers.context(), layers.configurations(),
         layers.broadcast(), node::seenStores, notices::withoutVote, network::reach, passives);
-    Suspicions suspicions = new Suspicions(layers);
-    ConnectedPeers connected = new ConnectedPeers(layers, eras, network, suspicions, node);
-    return new Peers(
-        eras, notices, connected, suspicions, new MemberDisks(layers, notices, connected, space),
-        new AbsentProcesses(layers, eras));
+    NodeContext context = layers.context();
+    ConfigurationSource configurations = layers.configurations();
+    FailureDetector detector = new FailureDetector(context, layers.broadcast());
+    ConnectedPeers connected = new ConnectedPeers(context, configurations, layers.election(),
+        layers.broadcast(), eras, network, detector, node);
+    AlarmRelay alarms =
+        new AlarmRelay(context, detector, configurations, layers.election(), layers.register());
+    MemberDisks disks = new MemberDisks(context, configurations, layers.quorums(),
+        layers.election(), layers.broadcast(), notices, detector, space);
+    AbsentProcesses absent =
+        new AbsentProcesses(context.self(), configurations, layers.broadcast(), eras, detector);
+    return new Peers(eras, notices, connected, detector, alarms, disks, absent);
   }
 }

@@ -17,13 +17,13 @@ import io.synod.api.storage.DurableRecord;
 import io.synod.node.finding.Concerns;
 import io.synod.node.finding.MemberText;
 import io.synod.node.leader.CommonElection;
-import io.synod.node.peers.ConnectedPeers;
 import io.synod.node.settings.PeerSettings.Difference;
 import io.synod.node.store.StoreChecks;
 import io.synod.node.store.StoreRefusedException;
 import io.synod.reconfig.rules.ConfigurationRules;
 import io.synod.reconfig.rules.NodeTraits;
 import io.synod.replication.log.LogFormatUpgrade;
+import io.synod.retransmission.FailureDetector;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -64,7 +64,7 @@ public final class SettingsAgreement {
 
   public SettingsAgreement(
       ProtocolStack layers, CommonElection election, LogFormatUpgrade formats, StoreChecks store,
-      ConnectedPeers connected, Optional<NodeSettings> settings) {
+      FailureDetector detector, Optional<NodeSettings> settings) {
     this.own = settings.orElse(null);
     this.layers = layers;
     this.context = layers.context();
@@ -73,7 +73,7 @@ public final class SettingsAgreement {
     this.store = store;
     this.stored = new StoredSettings(layers);
     this.formerLease = new FormerReadLease(layers);
-    this.peers = new PeerSettings(layers, formats, connected::hears,
+    this.peers = new PeerSettings(layers, formats, detector::hears,
         settings.map(NodeSettings::values).orElse(Collections.emptySortedMap()), this::message);
     this.ignored = new IgnoredKeys(context);
     this.rules = new ConfigurationRules(layers.quorums(), settings.map(NodeSettings::traits)

@@ -12,12 +12,12 @@ import io.synod.node.finding.Finding;
 import io.synod.node.finding.Finding.Kind;
 import io.synod.node.finding.FindingLog;
 import io.synod.node.finding.MemberText;
-import io.synod.node.peers.ConnectedPeers;
 import io.synod.node.peers.MemberDisks;
 import io.synod.node.store.StoreChecks;
 import io.synod.reconfig.rules.Suspension;
 import io.synod.replication.Replica;
 import io.synod.replication.limits.ReplicationSettings;
+import io.synod.retransmission.FailureDetector;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,7 @@ public final class Diagnosis {
   private final ProtocolStack layers;
   private final Replica replica;
   private final StoreChecks store;
-  private final ConnectedPeers peers;
+  private final FailureDetector detector;
   private final MemberView members;
   private final MemberDisks disks;
   private final StallCauses causes;
@@ -54,18 +54,18 @@ public final class Diagnosis {
   private boolean hosted;
 
   Diagnosis(
-      ProtocolStack layers, Replica replica, StoreChecks store, ConnectedPeers peers,
+      ProtocolStack layers, Replica replica, StoreChecks store, FailureDetector detector,
       MemberView members, MemberDisks disks, StallCauses causes) {
     this.context = layers.context();
     this.layers = layers;
     this.replica = replica;
     this.store = store;
-    this.peers = peers;
+    this.detector = detector;
     this.members = members;
     this.disks = disks;
     this.causes = causes;
     this.risks = new Risks(members, () -> !layers.configurations().decidedByLog());
-    this.backlog = new Backlog(layers, peers::hears);
+    this.backlog = new Backlog(layers, detector::hears);
     this.log = new FindingLog(context);
     this.workedAt = context.clock().nanos();
   }
@@ -269,7 +269,7 @@ public final class Diagnosis {
       return members.hasQuorum(active) ? Optional.empty() : Optional.of(new Finding(Kind.NO_QUORUM,
           "the leader is this node, but no quorum answers: " + members.missing(active)));
     }
-    return peers.hears(leader.get()) ? Optional.empty() : Optional.of(new Finding(
+    return detector.hears(leader.get()) ? Optional.empty() : Optional.of(new Finding(
         Kind.NO_LEADER, "the leader " + leader.get() + " does not answer. "
             + members.advice(List.of(leader.get()))));
   }

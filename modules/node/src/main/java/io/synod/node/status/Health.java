@@ -19,11 +19,10 @@ public final class Health {
 
   public Health(ProtocolStack layers, Replica replica, StoreChecks store, Peers peers,
       SettingsAgreement settings, PassiveAcceptors passives) {
-    this.members = new MemberView(
-        layers, peers.eras(), store, peers.connected(), peers.disks(), settings, peers.absent());
+    this.members = new MemberView(layers, peers, store, settings);
     this.stallCauses = new StallCauses(layers, members, replica::applied, passives);
     this.diagnosis = new Diagnosis(
-        layers, replica, store, peers.connected(), members, peers.disks(), stallCauses);
+        layers, replica, store, peers.detector(), members, peers.disks(), stallCauses);
     this.master = new MasterWatch(layers, store, members);
   }
 

@@ -13,12 +13,13 @@ import io.synod.api.model.QuorumSystem;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.node.finding.MemberText;
-import io.synod.node.peers.AbsentProcesses;
 import io.synod.node.peers.ConnectedPeers;
 import io.synod.node.peers.MemberDisks;
+import io.synod.node.peers.Peers;
 import io.synod.node.settings.SettingsAgreement;
 import io.synod.node.store.StoreChecks;
 import io.synod.reconfig.change.ActiveConfiguration;
+import io.synod.retransmission.FailureDetector;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -38,21 +39,21 @@ public final class MemberView {
   private final ActiveConfiguration eras;
   private final StoreChecks store;
   private final ConnectedPeers peers;
+  private final FailureDetector detector;
   private final MemberDisks disks;
   private final SettingsAgreement settings;
   private final PresentTolerance tolerance;
 
-  MemberView(
-      ProtocolStack layers, ActiveConfiguration eras, StoreChecks store, ConnectedPeers peers,
-      MemberDisks disks, SettingsAgreement settings, AbsentProcesses absent) {
+  MemberView(ProtocolStack layers, Peers peers, StoreChecks store, SettingsAgreement settings) {
     this.context = layers.context();
     this.layers = layers;
-    this.eras = eras;
+    this.eras = peers.eras();
     this.store = store;
-    this.peers = peers;
-    this.disks = disks;
+    this.peers = peers.connected();
+    this.detector = peers.detector();
+    this.disks = peers.disks();
     this.settings = settings;
-    this.tolerance = new PresentTolerance(settings.rules(), absent);
+    this.tolerance = new PresentTolerance(settings.rules(), peers.absent());
   }
 
   /** Whether the active configuration names this node as an acceptor, but its store cannot vote. */
@@ -131,8 +132,7 @@ public final class MemberView {
           false, settings.setupOf(id));
     }
     Optional<NodeProgress> report = layers.broadcast().progressOf(id);
-    Optional<Duration> silence = layers.broadcast().sinceLastHeard(id).stream()
-        .mapToObj(Duration::ofNanos).findFirst();
+    Optional<Duration> silence = detector.silence(id);
     return new MemberStatus(id, report.map(NodeProgress::incarnation),
         report.map(NodeProgress::decided), report.map(NodeProgress::active), silence, votes,
         isInReserve(id), disks.of(id), votes && store.isConfirmedBy(id), settings.setupOf(id));
@@ -150,9 +150,9 @@ public final class MemberView {
     Configuration active = active();
     boolean process = active.member(id).filter(Member::isProcess).isPresent();
     return active.isAuxiliary(context.self()) || process && active.isAuxiliary(id)
-        && !peers.hasMissedCheck(id)
+        && !(active.mayLead(context.self()) && detector.hasMissedCheck(id))
         && active.acceptors().stream().filter(main -> !active.isAuxiliary(main))
-            .allMatch(main -> statusOf(main).isHeard());
+            .allMatch(detector::isAlive);
   }
 
   /** The state of all members, of the pending change and of the nodes in {@code concerned}. */

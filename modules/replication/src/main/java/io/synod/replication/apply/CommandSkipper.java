@@ -13,6 +13,7 @@ import io.synod.replication.log.EntryCheck;
 import io.synod.replication.log.LeaderForwarder;
 import io.synod.replication.log.LogEntry;
 import io.synod.replication.log.LogPosition;
+import io.synod.retransmission.FailureDetector;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -51,8 +52,6 @@ import java.util.function.Supplier;
  */
 public final class CommandSkipper {
   private static final long ASK_NANOS = Duration.ofMillis(250).toNanos();
-  /** The leader does not wait for a member that has not answered for this time. */
-  private static final long SILENCE_NANOS = Duration.ofSeconds(10).toNanos();
   /**
    * A node that has been running for longer did not stop at the command, so it does not wait when
    * others ask.
@@ -69,6 +68,7 @@ public final class CommandSkipper {
 
   private final NodeContext context;
   private final TotalOrderBroadcast broadcast;
+  private final FailureDetector detector;
   private final Applier applier;
   private final LeaderForwarder forwarder;
   private final Supplier<Collection<NodeId>> members;
@@ -98,6 +98,7 @@ public final class CommandSkipper {
       LeaderForwarder forwarder, Supplier<Collection<NodeId>> members) {
     this.context = context;
     this.broadcast = broadcast;
+    this.detector = new FailureDetector(context, broadcast);
     this.applier = applier;
     this.forwarder = forwarder;
     this.members = members;
@@ -251,8 +252,7 @@ public final class CommandSkipper {
       for (NodeId member : members.get()) {
         if (!member.equals(context.self()) && !request.wait.contains(member)) {
           tell(member, position, SkipStatus.WANTED);
-          all &= nanos >= SILENCE_NANOS
-              && broadcast.sinceLastHeard(member).orElse(SILENCE_NANOS) >= SILENCE_NANOS;
+          all &= detector.isGone(member, nanos);
         }
       }
       if (reached && all && !request.inLog && broadcast.leading()) {

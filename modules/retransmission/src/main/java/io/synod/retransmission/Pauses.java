@@ -1,4 +1,4 @@
-package io.synod.node.peers;
+package io.synod.retransmission;
 
 import java.time.Duration;
 

@@ -1,0 +1,235 @@
+package io.synod.retransmission;
+
+import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.effect.Clock;
+import io.synod.api.membership.MembershipStatus.MemberStatus;
+import io.synod.api.model.NodeId;
+import io.synod.api.plugin.NodeContext;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+
+/**
+ * Is this peer alive? Each form of that question is here, with its threshold. The answers follow
+ * from the {@link PeerFacts} alone, so this class has no state. They may be wrong, and decide only
+ * how long a node waits and what it reports. Loop thread only.
+ *
+ * <p>Any <em>message</em> shows that a process runs. A <em>report</em> of progress waits for the
+ * sender's disk, so it shows that the replica works. Passive acceptors report through their proxy.
+ */
+public final class FailureDetector {
+  /** The period in which a node that may suspend members looks at each of them. */
+  public static final long ROLL_CALL_NANOS = Duration.ofMillis(100).toNanos();
+  /** Nothing waits for a peer that has not reported for this time. */
+  public static final long GONE_NANOS = Duration.ofSeconds(10).toNanos();
+  /** A member that reports but does not vote may only be slow, so it has this many time-outs. */
+  public static final int MUTE_TIMEOUTS = 5;
+  static final long TURN_NANOS = Duration.ofMillis(50).toNanos();
+
+  /** Shorter than the interval of reports, so that two nodes do not answer each other forever. */
+  private static final long ANSWER_NANOS = Duration.ofMillis(50).toNanos();
+  private static final long LINK_NANOS = Duration.ofMillis(120).toNanos();
+  /** Longer than the time between two heartbeats, and shorter than the time-out of elections. */
+  private static final long TALKING_NANOS = Duration.ofMillis(150).toNanos();
+  /** A member that has not reported for this time is asked: its interval may be longer. */
+  private static final long ASK_NANOS = 3 * ROLL_CALL_NANOS;
+  /** Several reports, so that a busy machine or a slow link does not count as a failure. */
+  private static final long FRESH_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final long SILENT_NANOS = MemberStatus.SILENT.toNanos();
+  /** A busy replica in a host reports news only every three seconds. */
+  private static final long SLOW_NANOS = 3 * SILENT_NANOS;
+  /** An auxiliary process reports only on request, and is left alone for this time. */
+  private static final long AUXILIARY_NANOS = Duration.ofMinutes(1).toNanos();
+  /** An alarm that was false is not believed for this time. */
+  private static final long DOUBT_NANOS = Duration.ofMinutes(5).toNanos();
+  /** Initial members that answer have this many time-outs to meet each other. */
+  private static final int FOUNDING_TIMEOUTS = 10;
+  /** Nothing shows that a member would vote again. It gets another try after this many. */
+  private static final int RETRY_TIMEOUTS = 30;
+
+  private final NodeId self;
+  private final Clock clock;
+  private final PeerRecords records;
+  private final Function<NodeId, OptionalLong> sinceReport;
+
+  /** Why a member is to be suspended. */
+  public enum Failure { SILENT, STORE_WITHOUT_VOTE, DOES_NOT_VOTE }
+
+  /** The broadcast is asked for the age of reports, because a plugin may have its own kind. */
+  public FailureDetector(NodeContext context, TotalOrderBroadcast broadcast) {
+    this(context, PeerRecords.of(context), peer -> broadcast.sinceLastHeard(peer));
+  }
+
+  FailureDetector(
+      NodeContext context, PeerRecords records, Function<NodeId, OptionalLong> sinceReport) {
+    this.self = context.self();
+    this.clock = context.clock();
+    this.records = records;
+    this.sinceReport = sinceReport;
+  }
+
+  /** Where to write what this detector should know. */
+  public PeerRecords records() {
+    return records;
+  }
+
+  // Does its process run?
+
+  /** Whether that node has sent any message in the last seconds. */
+  public boolean hears(NodeId peer) {
+    return heardWithin(peer, SILENT_NANOS);
+  }
+
+  /** Whether it is not heard, although this node has run for long enough to hear it. */
+  public boolean isSilent(NodeId peer) {
+    return !hears(peer) && records.uptime() >= SILENT_NANOS;
+  }
+
+  /** Whether its heartbeats arrive right now. */
+  public boolean isTalking(NodeId peer) {
+    return heardWithin(peer, TALKING_NANOS) && !isDown(peer);
+  }
+
+  boolean isOnLink(NodeId peer) {
+    return heardWithin(peer, LINK_NANOS);
+  }
+
+  /** Whether a message to it now would be an answer. */
+  public boolean hasJustSpoken(NodeId peer) {
+    return records.about(peer).message().age() <= ANSWER_NANOS;
+  }
+
+  /** Whether its port refuses connections, and that has not been a false alarm lately. */
+  public boolean isDown(NodeId peer) {
+    PeerFacts.Alarms alarms = records.about(peer).alarms();
+    return alarms.refused().hasHappened() && alarms.wronglyRefused().age() >= DOUBT_NANOS;
+  }
+
+  private boolean heardWithin(NodeId peer, long nanos) {
+    return records.about(peer).message().age() <= nanos || records.isVouchedFor(peer);
+  }
+
+  // Does its replica work?
+
+  /** Whether it has reported in the last seconds. The status shows this as "heard". */
+  public boolean isAlive(NodeId peer) {
+    return reportAge(peer) <= SILENT_NANOS;
+  }
+
+  /** Whether its last report is new enough to give it a vote. */
+  public boolean isFresh(NodeId peer) {
+    return reportAge(peer) <= FRESH_NANOS;
+  }
+
+  /** Whether it has reported since an event, such as a request, that was so long ago. */
+  public boolean hasReportedSince(NodeId peer, long nanosAgo) {
+    return reportAge(peer) <= nanosAgo;
+  }
+
+  /** Whether to give up on it, after having waited for that time. */
+  public boolean isGone(NodeId peer, long waitedNanos) {
+    return Math.min(reportAge(peer), waitedNanos) >= GONE_NANOS;
+  }
+
+  /** Whether it does not keep up with the log. It may run, with a full disk or a long copy. */
+  public boolean lags(NodeId peer) {
+    Moment owed = records.about(peer).owed();
+    return owed.hasHappened() && owed.age() >= (isAlive(peer) ? SLOW_NANOS : SILENT_NANOS);
+  }
+
+  /** Whether it is fit to lead, and has said so without a gap for that time. */
+  public boolean hasBeenFit(NodeId member, long nanos) {
+    return ifFresh(records.about(member).fitness())
+        .filter(streak -> streak.nanos() >= nanos).isPresent();
+  }
+
+  /** Whether it is time to ask that auxiliary process for a report. */
+  public boolean isCheckDue(NodeId auxiliary) {
+    return Math.min(reportAge(auxiliary), records.uptime()) >= AUXILIARY_NANOS;
+  }
+
+  /** Whether it has then been asked several times in vain. */
+  public boolean hasMissedCheck(NodeId auxiliary) {
+    return Math.min(reportAge(auxiliary), records.uptime()) >= AUXILIARY_NANOS + 2 * SILENT_NANOS;
+  }
+
+  /** The time since its last report, for people to read; empty if there was none. */
+  public Optional<Duration> silence(NodeId peer) {
+    long age = reportAge(peer);
+    return age == Moment.NEVER ? Optional.empty() : Optional.of(Duration.ofNanos(age));
+  }
+
+  private long reportAge(NodeId peer) {
+    if (peer.equals(self)) {
+      return 0;
+    }
+    OptionalLong age = sinceReport.apply(peer);
+    return age.isPresent() && records.isVouchedFor(peer) ? 0 : age.orElse(Moment.NEVER);
+  }
+
+  static <T> Optional<T> ifFresh(Moment.With<T> report) {
+    return report.age() <= FRESH_NANOS ? report.value() : Optional.empty();
+  }
+
+  // Should it lose its vote, or get it back?
+
+  /**
+   * Why another member is to be suspended; empty if it is not.
+   *
+   * @param urgent whether writes wait for a suspension, and the time-out is the default
+   */
+  public Optional<Failure> failure(NodeId member, long timeout, boolean urgent) {
+    PeerFacts.Attendance attendance = records.about(member).attendance();
+    if (timeout == 0 || member.equals(self)) {
+      return Optional.empty();
+    } else if (urgent && seemsFailed(member)) {
+      return Optional.of(Failure.SILENT);
+    } else if (attendance.away().hasLasted(timeout)) {
+      return Optional.of(
+          reportAge(member) <= timeout ? Failure.STORE_WITHOUT_VOTE : Failure.SILENT);
+    }
+    return attendance.mute().hasLasted(MUTE_TIMEOUTS * timeout)
+        ? Optional.of(Failure.DOES_NOT_VOTE) : Optional.empty();
+  }
+
+  /** A change of members costs more than an election, so the alarm must last a moment. */
+  private boolean seemsFailed(NodeId member) {
+    PeerFacts.Alarms alarms = records.about(member).alarms();
+    return alarms.suspected().hasLasted(ROLL_CALL_NANOS) && !alarms.heardByFollower().holds()
+        && alarms.wronglyRefused().age() >= DOUBT_NANOS
+        && (isDown(member)
+            || alarms.pauses().value().filter(seen -> seen.isUnusual(clock.nanos())).isPresent());
+  }
+
+  /** Whether it has answered the last roll call with its voting store, and raises no alarm. */
+  public boolean isPresent(NodeId member) {
+    PeerFacts.Attendance attendance = records.about(member).attendance();
+    return attendance.called().hasHappened() && !attendance.away().holds() && !seemsFailed(member);
+  }
+
+  /** Whether it has missed so many roll calls that it must be asked for a report. */
+  public boolean isOverdue(NodeId member) {
+    return records.about(member).attendance().away().hasLasted(ASK_NANOS);
+  }
+
+  public boolean answersRollCalls(NodeId member) {
+    return reportAge(member) <= 2 * ASK_NANOS;
+  }
+
+  /** Whether it may have its vote back, once it has caught up. */
+  public boolean isBack(NodeId member, long timeout) {
+    PeerFacts.Attendance attendance = records.about(member).attendance();
+    return attendance.called().hasHappened() && answersRollCalls(member) && !seemsFailed(member)
+        && attendance.failedToVote().age() >= RETRY_TIMEOUTS * timeout;
+  }
+
+  /**
+   * Whether the initial members get more time to meet. After a change, those that have not met
+   * would take each other for members that have lost their disks.
+   */
+  public boolean awaitsFounders(long timeout) {
+    return records.all().stream().map(facts -> facts.attendance().founding())
+        .anyMatch(founding -> founding.holds() && !founding.hasLasted(FOUNDING_TIMEOUTS * timeout));
+  }
+}

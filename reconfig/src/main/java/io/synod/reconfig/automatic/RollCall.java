@@ -1,0 +1,45 @@
+package io.synod.reconfig.automatic;
+
+import io.synod.api.model.Configuration;
+import io.synod.api.model.Member;
+import io.synod.api.model.NodeId;
+import io.synod.api.register.RoundBasedRegister;
+import io.synod.reconfig.change.ActiveConfiguration;
+import io.synod.retransmission.FailureDetector;
+import io.synod.retransmission.PeerRecords;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Looks at each member, and writes what it finds into the {@link PeerRecords}. Every node that may
+ * lead does so, also while it does not lead: leaders that depose each other must not start to wait
+ * again each time.
+ */
+record RollCall(
+    FailureDetector detector, ActiveConfiguration tracker, RoundBasedRegister register) {
+  void take(Configuration configuration, long timeout) {
+    PeerRecords records = detector.records();
+    long passed = records.beginRollCall(configuration.ids());
+    Set<NodeId> unanswered = register.silentAcceptors();
+    for (Member member : configuration.members()) {
+      NodeId id = member.id();
+      boolean away = !detector.hasReportedSince(id, passed)
+          || member.role().votes() && tracker.isWithoutVote(member);
+      boolean founding = tracker.isFounding(id) && detector.answersRollCalls(id);
+      records.called(id, passed, away, unanswered.contains(id), founding);
+      if (detector.failure(id, timeout, false)
+          .equals(Optional.of(FailureDetector.Failure.DOES_NOT_VOTE))) {
+        records.failedToVote(id);
+      }
+      if (detector.isOverdue(id) && member.role().learns()) {
+        tracker.ask(id);
+      }
+    }
+  }
+
+  /** This node stops to call, so its findings would be outdated when it leads again. */
+  void forget() {
+    detector.records().keepAttendanceOf(List.of());
+  }
+}
