@@ -93,7 +93,7 @@ final class LayerRules {
     layers.put("legacy", List.of());
     layers.put("host.journal", List.of());
     layers.put("register", List.of("quorum", "retransmission"));
-    layers.put("passive", List.of("register"));
+    layers.put("passive", List.of("retransmission", "register"));
     layers.put("consensus", List.of("quorum", "retransmission", "register"));
     layers.put("broadcast", List.of("quorum", "retransmission", "register", "consensus"));
     layers.put("replication", List.of("retransmission", "legacy"));
@@ -105,7 +105,7 @@ final class LayerRules {
     layers.put("reconfig", List.of("quorum", "retransmission"));
     // Above them: it connects the layers of one node.
     layers.put("node", List.of("retransmission", "replication", "reconfig"));
-    layers.put("host", List.of("reconfig", "node"));
+    layers.put("host", List.of("retransmission", "reconfig", "node"));
     return Collections.unmodifiableMap(layers);
   }
 }

@@ -8,9 +8,9 @@ import io.synod.api.model.ClusterId;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
+import io.synod.retransmission.Durations;
 import io.synod.retransmission.LinkWatch;
 import io.synod.retransmission.Retransmission;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,9 +26,8 @@ import java.util.stream.Collectors;
  * starts tells its values to each peer until that one has the same. Loop thread only.
  */
 final class AbdSettingsCheck {
-  private static final long RESEND_NANOS = Duration.ofMillis(500).toNanos();
-  private static final long RESEND_MAX_NANOS = Duration.ofSeconds(10).toNanos();
-  private static final long INTRODUCE_NANOS = Duration.ofMillis(100).toNanos();
+  private static final long RESEND_NANOS = 5 * Durations.RESEND;
+  private static final long RESEND_MAX_NANOS = Durations.PATIENCE;
   private static final int MAX_SHOWN_LENGTH = 200;
   private static final String MEMBERS = "synod.members";
   private static final String QUORUM = "synod.quorum";
@@ -140,7 +139,7 @@ final class AbdSettingsCheck {
     }
     long now = context.clock().nanos();
     Long last = introducedNanos.get(peer);
-    if (last == null || now - last >= INTRODUCE_NANOS) {
+    if (last == null || now - last >= Durations.RESEND) {
       introducedNanos.put(peer, now);
       tell(peer);
     }

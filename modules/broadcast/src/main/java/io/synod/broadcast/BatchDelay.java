@@ -1,7 +1,8 @@
 package io.synod.broadcast;
 
 import io.synod.api.plugin.NodeContext;
-import java.time.Duration;
+import io.synod.retransmission.Durations;
+import io.synod.retransmission.TimerKind;
 
 /**
  * Decides whether the next batch waits a little. Callers that have just received an answer often
@@ -13,7 +14,7 @@ import java.time.Duration;
 final class BatchDelay {
   private static final int PART = 8;
   /** Limits the delay after an instance that took long. */
-  private static final long MAX_NANOS = Duration.ofMillis(10).toNanos();
+  private static final long MAX_NANOS = 2 * Durations.ROUND_TRIP;
 
   private final NodeContext context;
   private long proposedNanos;
@@ -39,7 +40,7 @@ final class BatchDelay {
       long max = Math.min(MAX_NANOS, (now - proposedNanos) / PART);
       untilNanos = now + max;
       expected = proposed + waiting;
-      context.timers().after(max, () -> {});
+      TimerKind.DEADLINE.after(context.timers(), max, () -> {});
     }
     proposed = 0;
   }

@@ -13,8 +13,9 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.storage.SnapshotInfo;
+import io.synod.retransmission.Durations;
 import io.synod.retransmission.Retransmission;
-import java.time.Duration;
+import io.synod.retransmission.TimerKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,12 +32,10 @@ import java.util.function.Supplier;
  * answer.
  */
 final class CatchUpClient {
-  private static final long RESEND_NANOS = Duration.ofMillis(100).toNanos();
-  private static final long RESEND_MAX_NANOS = Duration.ofSeconds(1).toNanos();
-  private static final long SENDING_NANOS = Duration.ofMillis(500).toNanos();
+  private static final long SENDING_NANOS = 5 * Durations.REPORT;
   /** With another peer the copy of a snapshot starts again, so a short delay must not end it. */
-  private static final long CHUNK_TIMEOUT_NANOS = Duration.ofSeconds(2).toNanos();
-  private static final long CHUNK_TIMEOUT_MAX_NANOS = Duration.ofMinutes(1).toNanos();
+  private static final long CHUNK_TIMEOUT_NANOS = 2 * Durations.RESEND_MAX;
+  private static final long CHUNK_TIMEOUT_MAX_NANOS = SnapshotCopies.SILENT_NANOS;
 
   /** The source of an interrupted copy is asked more often the more it has sent. */
   private static final long BYTES_PER_TRY = 50L << 20;
@@ -97,8 +96,7 @@ final class CatchUpClient {
     this.decided = decided;
     this.install = install;
     this.relayedUntil = context.clock().nanos();
-    this.resend = new Retransmission(
-        context.timers(), context.clock(), RESEND_NANOS, RESEND_MAX_NANOS, this::silent)
+    this.resend = new Retransmission(context.timers(), context.clock(), this::silent)
         .unless(sent -> asked.filter(peer -> links().isUnderWay(peer, sent)).isPresent());
   }
 
@@ -334,7 +332,8 @@ final class CatchUpClient {
     snapshots.receiveChunk(bytes, reached -> {
       long pause = now.flow.pause(bytes.length, context.clock().nanos());
       if (pause > 0) {
-        context.timers().after(pause, () -> onWritten(now, bytes.length, reached));
+        TimerKind.DEADLINE.after(
+            context.timers(), pause, () -> onWritten(now, bytes.length, reached));
       } else {
         onWritten(now, bytes.length, reached);
       }

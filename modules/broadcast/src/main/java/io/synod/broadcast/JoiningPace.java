@@ -3,7 +3,7 @@ package io.synod.broadcast;
 import io.synod.api.effect.Clock;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
-import java.time.Duration;
+import io.synod.retransmission.Durations;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -14,9 +14,9 @@ import java.util.TreeMap;
  */
 final class JoiningPace {
   /** Commands wait no longer, however slow the node is. */
-  private static final long LONGEST_REST_NANOS = Duration.ofMillis(200).toNanos();
+  private static final long LONGEST_REST_NANOS = 2 * Durations.REPORT;
   /** A node that has not advanced for this time copies a snapshot, or has failed. */
-  private static final long STANDS_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final long STANDS_NANOS = 10 * Durations.REPORT;
   private static final long NEAR = 8;
 
   /** Where a node is, since when, and how far the leader may decide. */

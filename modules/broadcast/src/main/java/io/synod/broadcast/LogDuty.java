@@ -4,7 +4,7 @@ import io.synod.api.model.Configuration;
 import io.synod.api.model.InstanceId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
-import java.time.Duration;
+import io.synod.retransmission.Durations;
 
 /**
  * Whether this node learns decisions. An auxiliary does not, because it may be too small for the
@@ -13,7 +13,7 @@ import java.time.Duration;
  */
 final class LogDuty {
   /** The leader repeats the invitation much more often, until the node has caught up. */
-  private static final long INVITED_NANOS = Duration.ofSeconds(5).toNanos();
+  private static final long INVITED_NANOS = 5 * Durations.RESEND_MAX;
 
   private final NodeContext context;
   private final ConfigurationSource configurations;

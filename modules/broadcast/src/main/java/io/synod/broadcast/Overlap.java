@@ -2,6 +2,7 @@ package io.synod.broadcast;
 
 import io.synod.api.model.InstanceId;
 import io.synod.api.plugin.NodeContext;
+import io.synod.retransmission.TimerKind;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -103,7 +104,7 @@ final class Overlap {
     long left = proposedNanos + spacing - context.clock().nanos();
     if (left > 0 && !wakes) {
       wakes = true;
-      context.timers().after(left, () -> wakes = false);
+      TimerKind.DEADLINE.after(context.timers(), left, () -> wakes = false);
     }
     return left <= 0;
   }

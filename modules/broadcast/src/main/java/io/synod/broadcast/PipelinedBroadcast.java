@@ -33,6 +33,7 @@ import io.synod.api.register.LocalAcceptor;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.SnapshotInfo;
 import io.synod.retransmission.PeerRecords;
+import io.synod.retransmission.Schedule;
 import io.synod.retransmission.VoteDelivery;
 import java.time.Duration;
 import java.util.Optional;
@@ -129,6 +130,8 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
   public void start(InstanceId snapshot) {
     learner.start(snapshot);
     tick();
+    Schedule.REPORT_PROGRESS.repeat(
+        context.timers(), context.settings().nanos(BroadcastSettings.PROGRESS), this::tick);
   }
 
   /** Reports the progress of this node, and fetches decisions if it is behind. */
@@ -138,7 +141,6 @@ final class PipelinedBroadcast implements TotalOrderBroadcast {
       catchUp.tick();
     }
     server.tick();
-    context.timers().after(context.settings().nanos(BroadcastSettings.PROGRESS), this::tick);
   }
 
   /** A reported active era must be on disk, because other nodes may stop after the report. */

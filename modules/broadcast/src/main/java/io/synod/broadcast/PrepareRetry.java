@@ -5,6 +5,8 @@ import io.synod.api.consensus.RoundBasedConsensus.Status;
 import io.synod.api.effect.Timers;
 import io.synod.api.model.InstanceId;
 import io.synod.api.plugin.NodeContext;
+import io.synod.retransmission.Durations;
+import io.synod.retransmission.TimerKind;
 import java.time.Duration;
 import java.util.function.Supplier;
 
@@ -14,7 +16,8 @@ import java.util.function.Supplier;
  * progress forever.
  */
 final class PrepareRetry {
-  private static final long PAUSE_NANOS = Duration.ofMillis(10).toNanos();
+  private static final long PAUSE_NANOS = 2 * Durations.ROUND_TRIP;
+  private static final int PROMPT_RETRIES = 2;
   private static final int MAX_DOUBLINGS = 5;
   /** A shorter leadership is part of a duel: the rival needs a longer pause to end it. */
   private static final long LASTING_NANOS = Duration.ofSeconds(1).toNanos();
@@ -66,7 +69,9 @@ final class PrepareRetry {
     long bound = PAUSE_NANOS << Math.min(refusals, MAX_DOUBLINGS);
     boolean atOnce = refusals == 1 && !wasReady;
     long nanos = atOnce ? 0 : context.random().nextLong(bound / 2, bound);
-    pause = context.timers().after(nanos, this::begin);
+    // A duel that goes on must not add to the load of a host.
+    TimerKind kind = refusals <= PROMPT_RETRIES ? TimerKind.DEADLINE : TimerKind.RETRANSMISSION;
+    pause = kind.after(context.timers(), nanos, this::begin);
   }
 
   private void begin() {

@@ -18,7 +18,7 @@ import java.util.TreeSet;
  */
 final class SnapshotCopies {
   /** Long enough for a chunk on a slow link, and for the peer to restore the snapshot. */
-  private static final long SILENT_NANOS = Duration.ofMinutes(1).toNanos();
+  static final long SILENT_NANOS = Duration.ofMinutes(1).toNanos();
 
   /** The peer needs the log after {@code upTo}, and first the snapshot if that is present. */
   private record Copy(InstanceId upTo, Optional<SnapshotInfo> snapshot, long askedNanos) {}

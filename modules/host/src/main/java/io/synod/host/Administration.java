@@ -19,8 +19,8 @@ import io.synod.host.directory.Placer;
 import io.synod.host.directory.Shape;
 import io.synod.host.directory.Wire;
 import io.synod.node.SuccessorTokens;
+import io.synod.retransmission.Durations;
 import java.io.DataInputStream;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,9 +37,9 @@ import java.util.stream.Stream;
 /** Carries out what applications and operators ask for, with orders to the master. */
 public final class Administration {
   /** Of each request, from when its turn has come. */
-  private static final long TIMEOUT_NANOS = Duration.ofSeconds(30).toNanos();
+  static final long TIMEOUT_NANOS = 3 * Durations.PATIENCE;
   /** Hosts that start together find each other within this time. */
-  private static final long GATHER_NANOS = Duration.ofSeconds(10).toNanos();
+  private static final long GATHER_NANOS = Durations.PATIENCE;
   private static final int MAX_WAITING = 100_000;
 
   private final HostContext context;

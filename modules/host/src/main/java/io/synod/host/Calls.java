@@ -5,8 +5,9 @@ import io.synod.api.model.NodeId;
 import io.synod.host.directory.Entries;
 import io.synod.host.directory.Order;
 import io.synod.host.directory.Wire;
+import io.synod.retransmission.Durations;
+import io.synod.retransmission.TimerKind;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +20,7 @@ import java.util.function.Predicate;
 /** Asks other hosts, or this one. Each call gets exactly one answer, if only that none has come. */
 final class Calls {
   /** A replica of the master that takes longer has no leader; another one may have. */
-  private static final long ANSWER_NANOS = Duration.ofSeconds(3).toNanos();
-  private static final long RETRY_NANOS = Duration.ofMillis(100).toNanos();
+  private static final long ANSWER_NANOS = Durations.ELECTION;
 
   private final HostContext context;
   private final HostPeers peers;
@@ -98,7 +98,8 @@ final class Calls {
       Consumer<HostMessage.Answer> then) {
     call.accept(answer -> {
       if (answer.status() == HostMessage.Answer.Status.UNKNOWN && goesOn.getAsBoolean()) {
-        context.timers().after(RETRY_NANOS, () -> repeat(call, goesOn, then));
+        TimerKind.RETRANSMISSION.after(
+            context.timers(), Durations.RESEND, () -> repeat(call, goesOn, then));
       } else {
         then.accept(answer);
       }

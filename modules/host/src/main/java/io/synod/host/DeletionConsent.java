@@ -11,7 +11,6 @@ import io.synod.host.directory.Entries;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Wire;
 import io.synod.host.replica.HostedReplica;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,7 +23,7 @@ import java.util.function.Supplier;
  */
 final class DeletionConsent {
   /** Enough for a new leader, and leaves half of the request's time to the master. */
-  private static final long TIMEOUT_NANOS = Duration.ofSeconds(15).toNanos();
+  private static final long TIMEOUT_NANOS = Administration.TIMEOUT_NANOS / 2;
   private static final String FORCE = "The option force (--force) deletes it without asking";
 
   private final GroupId id;

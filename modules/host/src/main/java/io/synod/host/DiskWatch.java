@@ -1,6 +1,6 @@
 package io.synod.host;
 
-import java.time.Duration;
+import io.synod.retransmission.Durations;
 import java.util.Optional;
 
 /**
@@ -8,9 +8,8 @@ import java.util.Optional;
  * silent: the others treat it as down, go on without it, and move no copies to it.
  */
 final class DiskWatch {
-  private static final long ASK_NANOS = Duration.ofSeconds(1).toNanos();
   /** A disk can be slow for a moment. */
-  private static final long HANGS_NANOS = Duration.ofSeconds(4).toNanos();
+  private static final long HANGS_NANOS = 4 * Durations.WATCH;
 
   private final HostContext context;
   private final HostRecords records;
@@ -33,7 +32,7 @@ final class DiskWatch {
     if (!hung) {
       problem().ifPresent(context.log()::warn);
     }
-    if (!asking && waited >= ASK_NANOS) {
+    if (!asking && waited >= Durations.WATCH) {
       asking = true;
       waited = 0;
       records.afterSync(this::answered);

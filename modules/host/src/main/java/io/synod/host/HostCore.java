@@ -14,6 +14,7 @@ import io.synod.host.directory.Order;
 import io.synod.host.replica.HostLink;
 import io.synod.host.replica.ReplicaReport;
 import io.synod.node.store.StoreRefusedException;
+import io.synod.retransmission.Schedule;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -102,7 +103,7 @@ public final class HostCore {
 
   private void tick() {
     long interval = context.settings().nanos(HostSettings.TIMEOUT) / HostPeers.BEATS_PER_TIMEOUT;
-    context.timers().after(interval, this::tick);
+    Schedule.WATCH_HOST.next(context.timers(), interval, this::tick);
     disk.tick(interval);
     announceMaster();
     peers.tick();

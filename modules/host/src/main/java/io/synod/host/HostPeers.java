@@ -9,7 +9,7 @@ import io.synod.api.transport.PeerAddress;
 import io.synod.host.directory.Entries;
 import io.synod.host.directory.HostEntry;
 import io.synod.host.replica.Liveness;
-import java.time.Duration;
+import io.synod.retransmission.Durations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +27,7 @@ final class HostPeers {
   static final long NO_MASTER = -1;
 
   /** A host that has failed gets no leaders back for this time. */
-  private static final long STEADY_NANOS = Duration.ofSeconds(10).toNanos();
+  private static final long STEADY_NANOS = Durations.PATIENCE;
   /** Hosts that are not in the directory yet, and so must be answered to get there. */
   private static final int MAX_STRANGERS = 256;
 

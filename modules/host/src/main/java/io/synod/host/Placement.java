@@ -5,6 +5,7 @@ import io.synod.api.message.HostMessage;
 import io.synod.host.directory.Entries;
 import io.synod.host.directory.Order;
 import io.synod.host.directory.Placer;
+import io.synod.retransmission.Durations;
 import java.io.DataInputStream;
 import java.time.Duration;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.Optional;
 /** Runs the {@link Placer} while the master leads at this host, and sends its orders. */
 final class Placement {
   /** Longer than a restart, which should not cost every busy group a new copy. */
-  private static final long AWAY_NANOS = Duration.ofSeconds(10).toNanos();
+  private static final long AWAY_NANOS = Durations.PATIENCE;
   /** A round looks at all groups, so rounds that find nothing must not follow closely. */
   private static final long PAUSE_PER_GROUP_NANOS = Duration.ofMillis(1).toNanos() / 2;
 

@@ -4,8 +4,10 @@ import io.synod.api.message.HostMessage;
 import io.synod.host.directory.HostEntry;
 import io.synod.host.directory.Order;
 import io.synod.host.directory.Wire;
+import io.synod.retransmission.Durations;
+import io.synod.retransmission.Schedule;
+import io.synod.retransmission.TimerKind;
 import java.io.DataInputStream;
-import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -18,9 +20,6 @@ import java.util.function.Consumer;
  * wait for the first answer, because only the master can tell them that their store is an old copy.
  */
 final class Registration {
-  private static final long MARK_NANOS = Duration.ofSeconds(10).toNanos();
-  private static final long WAIT_NANOS = Duration.ofSeconds(10).toNanos();
-
   private final HostContext context;
   private final HostRecords records;
   private final Calls calls;
@@ -66,7 +65,7 @@ final class Registration {
     }
     records.mark(new HostRecords.Mark(records.mark().number() + 1, 0), () -> {
       confirmed = OptionalLong.of(Wire.number(answer.bytes()));
-      context.timers().after(MARK_NANOS, this::raise);
+      Schedule.MARK_HOST.next(context.timers(), this::raise);
       onConfirmed.run();
       List<Runnable> due = List.copyOf(waiting);
       waiting.clear();
@@ -77,7 +76,7 @@ final class Registration {
   /** Runs {@code then} once: when the master has confirmed this start, or has had time to. */
   void afterConfirmation(Runnable then) {
     waiting.add(then);
-    context.timers().after(WAIT_NANOS, () -> {
+    TimerKind.DEADLINE.after(context.timers(), Durations.PATIENCE, () -> {
       if (waiting.remove(then)) {
         then.run();
       }
@@ -100,7 +99,7 @@ final class Registration {
 
   private void raise() {
     if (!hasVoted) {
-      context.timers().after(MARK_NANOS, this::raise);
+      Schedule.MARK_HOST.next(context.timers(), this::raise);
       return;
     }
     hasVoted = false;
@@ -108,7 +107,7 @@ final class Registration {
     records.mark(new HostRecords.Mark(next, 0), () -> calls.master(HostMessage.Call.Kind.COMMAND,
         new Order.Mark(context.profile().store(), next), answer -> {
           hasVoted |= answer.status() != HostMessage.Answer.Status.DONE;
-          context.timers().after(MARK_NANOS, this::raise);
+          Schedule.MARK_HOST.next(context.timers(), this::raise);
         }));
   }
 

@@ -8,7 +8,7 @@ import io.synod.api.model.Role;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.reconfig.change.ActiveConfiguration;
 import io.synod.replication.SnapshotPolicy;
-import java.time.Duration;
+import io.synod.retransmission.Schedule;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -17,8 +17,6 @@ import java.util.TreeMap;
  * logs are, and deletes the votes that all main acceptors have there. Loop thread only.
  */
 final class AuxiliaryVotes {
-  private static final long ASK_NANOS = Duration.ofMillis(200).toNanos();
-
   private final ProtocolStack layers;
   private final ActiveConfiguration eras;
   private final SnapshotPolicy policy;
@@ -38,7 +36,7 @@ final class AuxiliaryVotes {
         eras.ask(keeper.id());
         layers.broadcast().reportTo(keeper.id()); // it answers with the active era, if that is new
       }
-      layers.context().timers().after(ASK_NANOS, this::forget);
+      Schedule.FORGET_VOTES.next(layers.context().timers(), this::forget);
     }
   }
 

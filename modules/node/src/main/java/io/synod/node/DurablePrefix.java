@@ -10,8 +10,9 @@ import io.synod.api.register.PassiveAcceptors;
 import io.synod.node.peers.AbsentProcesses;
 import io.synod.node.peers.Peers;
 import io.synod.reconfig.change.ActiveConfiguration;
+import io.synod.retransmission.Durations;
 import io.synod.retransmission.FailureDetector;
-import java.time.Duration;
+import io.synod.retransmission.TimerKind;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.BinaryOperator;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
  */
 final class DurablePrefix {
   /** How long a decision waits for the next vote, before it is recorded with a force of its own. */
-  private static final long RECORD_NANOS = Duration.ofMillis(20).toNanos();
+  private static final long RECORD_NANOS = 4 * Durations.ROUND_TRIP;
 
   private final NodeContext context;
   private final ProtocolStack layers;
@@ -74,7 +75,7 @@ final class DurablePrefix {
     }
     if (!waiting && own.before(layers.broadcast().decided())) {
       waiting = true;
-      context.timers().after(RECORD_NANOS, () -> {
+      TimerKind.DEADLINE.after(context.timers(), RECORD_NANOS, () -> {
         waiting = false;
         record();
       });

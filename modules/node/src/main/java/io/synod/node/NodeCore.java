@@ -48,7 +48,7 @@ import io.synod.node.status.StatusReport;
 import io.synod.node.store.StoreChecks;
 import io.synod.replication.Replica;
 import io.synod.retransmission.LinkWatch;
-import java.time.Duration;
+import io.synod.retransmission.Schedule;
 import java.util.Map;
 import java.util.Optional;
 
@@ -57,8 +57,6 @@ import java.util.Optional;
  * event goes. The runtime or the simulator calls it, always on the loop.
  */
 public final class NodeCore implements MessageHandler {
-  private static final long WATCH_NANOS = Duration.ofSeconds(1).toNanos();
-
   private final LayerEventQueue events = new LayerEventQueue();
   /** Acceptor, register, consensus, election and broadcast, as the variant has chosen them. */
   private final ProtocolStack layers;
@@ -152,6 +150,7 @@ public final class NodeCore implements MessageHandler {
     succession.start();
     health.start();
     everySecond();
+    Schedule.WATCH_NODE.repeat(layers.context().timers(), this::everySecond);
     events.dispatch();
   }
 
@@ -292,7 +291,6 @@ public final class NodeCore implements MessageHandler {
   }
 
   private void everySecond() {
-    layers.context().timers().after(WATCH_NANOS, this::everySecond);
     store.cluster().check();
     settings.check();
     health.diagnosis().check();

@@ -9,7 +9,8 @@ import io.synod.api.model.StoreMark;
 import io.synod.api.passive.ProcessNote;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.storage.StorageException;
-import java.time.Duration;
+import io.synod.retransmission.Durations;
+import io.synod.retransmission.Schedule;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -24,9 +25,7 @@ import java.util.function.Consumer;
  * not show that it could vote. Not thread-safe; the thread of the proxy uses it.
  */
 public final class MarkKeeper {
-  private static final long PROBE_NANOS = Duration.ofMinutes(2).toNanos();
-  private static final long FIRST_PAUSE = Duration.ofMillis(250).toNanos();
-  private static final long MAX_PAUSE = Duration.ofMinutes(1).toNanos();
+  private static final long PROBE_NANOS = 2 * Schedule.RENEW_MARKS.nanos();
 
   private final NodeContext node;
   private final NodeId passive;
@@ -101,7 +100,8 @@ public final class MarkKeeper {
         use(note.get(), now);
       } catch (StorageException | RuntimeException e) {
         failure = Optional.of(new Failure(
-            now, failure.map(last -> Math.min(2 * last.pause(), MAX_PAUSE)).orElse(FIRST_PAUSE)));
+            now, failure.map(last -> Math.min(2 * last.pause(), Durations.SELDOM))
+                .orElse(Durations.COSTLY_RESEND)));
         throw e;
       }
     } else if (needsProbe(now)) {

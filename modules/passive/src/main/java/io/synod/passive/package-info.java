@@ -5,8 +5,8 @@
  * <p>{@code ConditionalAcceptor} itself is in {@code api.passive}, and its test in
  * testkit/contracts.
  *
- * <p>May use the API and {@code register}, whose acceptor it runs. The stores are plugins; never
- * one of them.
+ * <p>May use the API, {@code retransmission}, and {@code register}, whose acceptor it runs. The
+ * stores are plugins; never one of them.
  */
 @Internal
 package io.synod.passive;

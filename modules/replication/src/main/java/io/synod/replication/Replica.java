@@ -57,12 +57,14 @@ import io.synod.replication.session.PendingSessions;
 import io.synod.replication.session.SessionTable;
 import io.synod.replication.verify.OwnHashes;
 import io.synod.replication.verify.StateVerifier;
+import io.synod.retransmission.Durations;
 import io.synod.retransmission.Retransmission;
+import io.synod.retransmission.Schedule;
+import io.synod.retransmission.TimerKind;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -83,11 +85,6 @@ import java.util.function.Supplier;
  * own: {@link ClientSessions}.
  */
 public final class Replica implements ReplicatedStateMachine {
-  private static final long RESEND_NANOS = Duration.ofMillis(250).toNanos();
-  private static final long RESEND_MAX_NANOS = Duration.ofSeconds(2).toNanos();
-  private static final long TICK_NANOS = Duration.ofMillis(50).toNanos();
-  private static final long RETRY_NANOS = Duration.ofMillis(20).toNanos();
-
   private final NodeContext context;
   private final TotalOrderBroadcast broadcast;
   private final Applier applier;
@@ -148,8 +145,8 @@ public final class Replica implements ReplicatedStateMachine {
   }
 
   private Retransmission retransmission(Runnable resend) {
-    return new Retransmission(
-        context.timers(), context.clock(), RESEND_NANOS, RESEND_MAX_NANOS, resend);
+    return new Retransmission(context.timers(), context.clock(),
+        Durations.COSTLY_RESEND, Durations.COSTLY_RESEND_MAX, resend);
   }
 
   /** Then no snapshot is possible, and peers may need the whole log to decide the skip. */
@@ -181,7 +178,7 @@ public final class Replica implements ReplicatedStateMachine {
   public void start() {
     skips.start();
     readService.onApplied();
-    context.timers().after(TICK_NANOS, this::tick);
+    Schedule.EXPIRE_REQUESTS.repeat(context.timers(), this::tick);
   }
 
   private void tick() {
@@ -193,7 +190,6 @@ public final class Replica implements ReplicatedStateMachine {
     openings.expireDeadlines(now);
     readService.expireDeadlines(now);
     limits.check(now);
-    context.timers().after(TICK_NANOS, this::tick);
   }
 
   /** A node that applies no log would never see that its entries have had their effect. */
@@ -374,7 +370,7 @@ public final class Replica implements ReplicatedStateMachine {
   }
 
   private void retryWhenLost(long nanos) {
-    context.timers().after(RETRY_NANOS, () -> {
+    TimerKind.POLL.after(context.timers(), Durations.POLL, () -> {
       if (!refusedNanos.equals(OptionalLong.of(nanos))) {
         return;
       }

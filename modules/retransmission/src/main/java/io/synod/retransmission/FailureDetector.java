@@ -20,7 +20,7 @@ import java.util.function.Function;
  */
 public final class FailureDetector {
   /** The period in which a node that may suspend members looks at each of them. */
-  public static final long ROLL_CALL_NANOS = Duration.ofMillis(100).toNanos();
+  public static final long ROLL_CALL_NANOS = Schedule.CHECK_MEMBERS.nanos();
   /** Nothing waits for a peer that has not reported for this time. */
   public static final long GONE_NANOS = Duration.ofSeconds(10).toNanos();
   /** A member that reports but does not vote may only be slow, so it has this many time-outs. */

@@ -2,7 +2,6 @@ package io.synod.retransmission;
 
 import io.synod.api.effect.Clock;
 import io.synod.api.effect.Timers;
-import java.time.Duration;
 import java.util.function.LongPredicate;
 
 /**
@@ -13,9 +12,6 @@ import java.util.function.LongPredicate;
  * <p>Uses one timer; an answer only costs one reading of the clock.
  */
 public final class Retransmission {
-  /** How often a late request is checked while it is under way. */
-  private static final long CHECK_NANOS = Duration.ofMillis(20).toNanos();
-
   private final Timers timers;
   private final Clock clock;
   private final long firstNanos;
@@ -26,6 +22,11 @@ public final class Retransmission {
   private long heardNanos;
   private long sentNanos;
   private LongPredicate isUnderWay = sent -> false;
+
+  /** With the usual delays, for a small question. */
+  public Retransmission(Timers timers, Clock clock, Runnable resend) {
+    this(timers, clock, Durations.RESEND, Durations.RESEND_MAX, resend);
+  }
 
   /**
    * Calls {@code resend} when there was no answer for {@code firstNanos}, then with growing delays.
@@ -54,7 +55,7 @@ public final class Retransmission {
       delayNanos = firstNanos;
       heardNanos = clock.nanos();
       sentNanos = heardNanos;
-      timer = timers.after(delayNanos, this::due);
+      timer = TimerKind.RETRANSMISSION.after(timers, delayNanos, this::due);
     }
   }
 
@@ -88,12 +89,12 @@ public final class Retransmission {
   private void due() {
     long silent = clock.nanos() - heardNanos;
     if (silent < delayNanos) {
-      timer = timers.after(delayNanos - silent, this::due);
+      timer = TimerKind.RETRANSMISSION.after(timers, delayNanos - silent, this::due);
     } else if (isUnderWay.test(sentNanos)) {
-      timer = timers.after(CHECK_NANOS, this::due);
+      timer = TimerKind.POLL.after(timers, Durations.POLL, this::due);
     } else {
       delayNanos = Math.min(delayNanos * 2, maxNanos);
-      timer = timers.after(delayNanos, this::due);
+      timer = TimerKind.RETRANSMISSION.after(timers, delayNanos, this::due);
       sentNanos = clock.nanos();
       resend.run();
     }

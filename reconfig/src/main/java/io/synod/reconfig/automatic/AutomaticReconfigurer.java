@@ -11,6 +11,7 @@ import io.synod.reconfig.change.ChangeRequest.Kind;
 import io.synod.reconfig.change.ReconfigurationCoordinator;
 import io.synod.reconfig.rules.Failover;
 import io.synod.retransmission.FailureDetector;
+import io.synod.retransmission.Schedule;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -60,7 +61,7 @@ public final class AutomaticReconfigurer {
     if (!checking && (latest.timeout() > 0 || latest.rejoins())
         && layers.configurations().activeConfiguration().mayLead(context.self())) {
       checking = true;
-      context.timers().after(FailureDetector.ROLL_CALL_NANOS, this::tick);
+      Schedule.CHECK_MEMBERS.next(context.timers(), this::tick);
     }
   }
 

@@ -19,7 +19,7 @@ import io.synod.api.storage.DurableRecord;
 import io.synod.api.transport.PeerAddress;
 import io.synod.retransmission.FailureDetector;
 import io.synod.retransmission.LinkWatch;
-import java.time.Duration;
+import io.synod.retransmission.Schedule;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +44,7 @@ import java.util.stream.Collectors;
  */
 public final class ActiveConfiguration {
   /** For this time, a former member is still told that it is no longer a member. */
-  private static final long NOTIFY_REMOVED_NANOS = Duration.ofSeconds(5).toNanos();
+  private static final long NOTIFY_REMOVED_NANOS = 5 * Schedule.WATCH_NODE.nanos();
 
   private final NodeContext context;
   private final ConfigurationSource configurations;

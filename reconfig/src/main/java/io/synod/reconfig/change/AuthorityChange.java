@@ -5,6 +5,8 @@ import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
+import io.synod.retransmission.Durations;
+import io.synod.retransmission.TimerKind;
 import java.util.Optional;
 
 /**
@@ -111,7 +113,7 @@ final class AuthorityChange {
       step = new Impossible("the configuration master does not accept a write of the leader");
       return;
     }
-    context.timers().after(MasterInspection.ASK_NANOS, this::register);
+    TimerKind.RETRANSMISSION.after(context.timers(), Durations.RESEND, this::register);
     layers.configurations().prepareMaster(ballot, reply -> {
       if (!reply.highest().sameLeader(ballot)) {
         layers.consensus().onBallotSeen(reply.highest()); // of a node that once tried to lead

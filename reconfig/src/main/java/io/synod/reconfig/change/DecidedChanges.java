@@ -7,7 +7,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
-import java.time.Duration;
+import io.synod.retransmission.Schedule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +21,7 @@ import java.util.function.Predicate;
  * replaced it, is active, and a write quorum has recorded that. Loop thread only.
  */
 final class DecidedChanges {
-  private static final long ASK_NANOS = Duration.ofMillis(5).toNanos();
+  private static final long ASK_NANOS = Schedule.ADVANCE_CHANGE.nanos();
 
   private final NodeContext context;
   private final ProtocolStack layers;

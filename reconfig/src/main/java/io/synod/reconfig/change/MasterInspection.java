@@ -9,7 +9,9 @@ import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.reconfig.ConfigurationSource;
-import java.time.Duration;
+import io.synod.retransmission.Durations;
+import io.synod.retransmission.Schedule;
+import io.synod.retransmission.TimerKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,9 +26,8 @@ import java.util.function.Predicate;
  * one, and those that will need the master must reach it. Changes nothing. Loop thread only.
  */
 public final class MasterInspection {
-  static final long ASK_NANOS = Duration.ofMillis(100).toNanos();
   /** Longer than an election at the master, and than a new cluster needs to raise its format. */
-  static final long GIVE_UP_NANOS = Duration.ofSeconds(4).toNanos();
+  static final long GIVE_UP_NANOS = Durations.ELECTION + Schedule.RAISE_FORMAT.nanos();
 
   private static final int MAX_TROUBLE_LENGTH = 1000;
 
@@ -86,7 +87,7 @@ public final class MasterInspection {
     }
     round.troubles().keySet().stream().filter(peerHasFormat).forEach(
         id -> context.effects().sendNow(id, new InspectMaster(number, round.registered())));
-    context.timers().after(ASK_NANOS, () -> ask(number));
+    TimerKind.RETRANSMISSION.after(context.timers(), Durations.RESEND, () -> ask(number));
   }
 
   private boolean finishes(long number, Round round) {

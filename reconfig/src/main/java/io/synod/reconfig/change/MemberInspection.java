@@ -10,7 +10,9 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Quorums;
 import io.synod.reconfig.rules.ConfigurationRules;
 import io.synod.reconfig.rules.QuorumTraits;
+import io.synod.retransmission.Durations;
 import io.synod.retransmission.FailureDetector;
+import io.synod.retransmission.TimerKind;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -64,7 +66,7 @@ public final class MemberInspection {
       if (rounds.containsKey(question.number()) && !finishes()) {
         unanswered.stream().filter(readsQuestion)
             .forEach(id -> context.effects().sendNow(id, question));
-        context.timers().after(MasterInspection.ASK_NANOS, this::ask);
+        TimerKind.RETRANSMISSION.after(context.timers(), Durations.RESEND, this::ask);
       }
     }
 
@@ -153,7 +155,7 @@ public final class MemberInspection {
     long number = context.random().nextLong();
     Round round = new Round(new InspectConfiguration(number, before, wanted), asked, then);
     rounds.put(number, round);
-    context.timers().after(0, round::ask);
+    TimerKind.DEADLINE.after(context.timers(), 0, round::ask);
     return Optional.of(round);
   }
 

@@ -1,6 +1,5 @@
 package io.synod.reconfig.change;
 
-import io.synod.api.effect.Timers;
 import io.synod.api.membership.Cancellation;
 import io.synod.api.membership.Change;
 import io.synod.api.membership.ChangeOutcome;
@@ -17,7 +16,9 @@ import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.reconfig.ChangeSettings;
-import java.time.Duration;
+import io.synod.retransmission.Durations;
+import io.synod.retransmission.PeriodicTask;
+import io.synod.retransmission.Schedule;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,18 +38,17 @@ import java.util.function.UnaryOperator;
  */
 public final class ReconfigurationClient {
   /** The leader decides within its own time-out, and its answer arrives within this time. */
-  private static final long ANSWERED_WITHIN_NANOS = Duration.ofSeconds(10).toNanos();
-  private static final long ASK_NANOS = Duration.ofMillis(100).toNanos();
+  private static final long ANSWERED_WITHIN_NANOS = Durations.PATIENCE;
   /** Before a change may be proposed, a leader must answer within this time. */
-  private static final long NO_LEADER_NANOS = Duration.ofSeconds(5).toNanos();
+  private static final long NO_LEADER_NANOS = Durations.ELECTION + 2 * Durations.RESEND_MAX;
   /**
    * After that the node waits longer, because the next leader will know whether the change was
    * made.
    */
-  private static final long UNKNOWN_NANOS = Duration.ofSeconds(15).toNanos();
+  private static final long UNKNOWN_NANOS = NO_LEADER_NANOS + ANSWERED_WITHIN_NANOS;
   /** A leader that does not answer for this time may be at the address that the change names. */
-  private static final long MOVED_NANOS = Duration.ofSeconds(1).toNanos();
-  private static final long CANCEL_NANOS = Duration.ofSeconds(3).toNanos();
+  private static final long MOVED_NANOS = 10 * Schedule.FOLLOW_CHANGES.nanos();
+  private static final long CANCEL_NANOS = Durations.ELECTION;
 
   private final NodeContext context;
   private final ProtocolStack layers;
@@ -57,7 +57,7 @@ public final class ReconfigurationClient {
   private final Map<Long, Ask> asks = new LinkedHashMap<>();
   private final Map<Long, Cancel> cancels = new LinkedHashMap<>();
   private Consumer<PendingChanged> events = event -> {};
-  private Timers.Timer timer;
+  private final PeriodicTask following;
 
   /** The event that {@link #pending} has gained or lost a change. */
   public record PendingChanged() {}
@@ -121,6 +121,8 @@ public final class ReconfigurationClient {
       NodeContext context, ProtocolStack layers, ActiveConfiguration tracker,
       Supplier<Optional<String>> problem) {
     this.context = context;
+    this.following = Schedule.FOLLOW_CHANGES.asLongAs(
+        () -> !asks.isEmpty() || !cancels.isEmpty(), context.timers(), this::tick);
     this.tracker = tracker;
     this.layers = layers;
     this.problem = problem;
@@ -170,7 +172,7 @@ public final class ReconfigurationClient {
     long timeout =
         context.settings().nanos(ChangeSettings.MEMBERSHIP_TIMEOUT) + ANSWERED_WITHIN_NANOS;
     begin(new Ask(expected, what, change, listener, context.clock().nanos(), timeout));
-    schedule();
+    following.start();
   }
 
   /**
@@ -196,12 +198,6 @@ public final class ReconfigurationClient {
     events.accept(new PendingChanged());
   }
 
-  private void schedule() {
-    if (timer == null && !(asks.isEmpty() && cancels.isEmpty())) {
-      timer = context.timers().after(ASK_NANOS, this::tick);
-    }
-  }
-
   /**
    * Sends a message to the leader. An auxiliary does not know who leads while all others answer, so
    * it asks all members that may lead; only the leader acts on the message.
@@ -224,7 +220,6 @@ public final class ReconfigurationClient {
   }
 
   private void tick() {
-    timer = null;
     long now = context.clock().nanos();
     for (Ask ask : List.copyOf(asks.values())) {
       long timeout = ask.released() ? UNKNOWN_NANOS : NO_LEADER_NANOS;
@@ -244,7 +239,6 @@ public final class ReconfigurationClient {
         send(entry.getKey(), entry.getValue());
       }
     }
-    schedule();
   }
 
   /**
@@ -407,7 +401,7 @@ public final class ReconfigurationClient {
     if (elsewhere.isEmpty()) {
       then.accept(new Cancellation(cancelled, failures));
     }
-    schedule();
+    following.start();
   }
 
   private static String tooLate(String what) {

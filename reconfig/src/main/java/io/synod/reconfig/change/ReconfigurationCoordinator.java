@@ -20,6 +20,8 @@ import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.reconfig.ChangeSettings;
 import io.synod.reconfig.rules.ConfigurationRules;
 import io.synod.reconfig.rules.Suspension;
+import io.synod.retransmission.Durations;
+import io.synod.retransmission.Schedule;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,10 +39,8 @@ import java.util.stream.Collectors;
  * active and recorded. Loop thread only; the outcome is reported on the loop too.
  */
 public final class ReconfigurationCoordinator {
-  private static final long CHECK_NANOS = Duration.ofMillis(5).toNanos();
-
   /** A change is refused if its request has waited for an answer for this time. */
-  private static final long UNANSWERED_NANOS = Duration.ofSeconds(3).toNanos();
+  private static final long UNANSWERED_NANOS = 3 * Durations.RESEND_MAX;
 
   /**
    * For this time, a member that still answers with the store that votes may be about to get
@@ -317,7 +317,7 @@ public final class ReconfigurationCoordinator {
     decided.finished().forEach(
         done -> report(done.change().request(), done.change().era(), done.outcome()));
     if (timer == null && (running != null || !decided.isEmpty())) {
-      timer = context.timers().after(CHECK_NANOS, this::tick);
+      timer = Schedule.ADVANCE_CHANGE.next(context.timers(), this::tick);
     }
   }
 

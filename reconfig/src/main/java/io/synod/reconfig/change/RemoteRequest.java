@@ -7,7 +7,8 @@ import io.synod.api.message.ReconfigMessage.Signal;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
-import java.time.Duration;
+import io.synod.retransmission.Durations;
+import io.synod.retransmission.TimerKind;
 import java.util.Optional;
 
 /**
@@ -16,10 +17,9 @@ import java.util.Optional;
  */
 final class RemoteRequest implements ChangeRequest {
   /** The time between two requests to a quorum, or to the node that received the request. */
-  private static final long CONFIRM_NANOS = Duration.ofSeconds(1).toNanos();
-  private static final long ASK_NANOS = Duration.ofMillis(100).toNanos();
+  private static final long CONFIRM_NANOS = Durations.RESEND_MAX;
   /** After this time without an answer, the quorum or that node counts as not answering. */
-  private static final long SILENT_NANOS = Duration.ofSeconds(2).toNanos();
+  private static final long SILENT_NANOS = 2 * CONFIRM_NANOS;
 
   private final NodeContext context;
   private final ProtocolStack layers;
@@ -45,7 +45,7 @@ final class RemoteRequest implements ChangeRequest {
     this.number = number;
     this.begunAt = context.clock().nanos();
     this.askedAt = begunAt;
-    this.readyAt = askedAt - ASK_NANOS;
+    this.readyAt = askedAt - Durations.RESEND;
   }
 
   @Override
@@ -80,7 +80,7 @@ final class RemoteRequest implements ChangeRequest {
   @Override
   public boolean isWanted() {
     long now = context.clock().nanos();
-    if (!wanted && now - readyAt >= ASK_NANOS) {
+    if (!wanted && now - readyAt >= Durations.RESEND) {
       readyAt = now;
       context.effects().sendNow(requester, new ChangeSignal(number, Signal.READY));
     }
@@ -95,7 +95,7 @@ final class RemoteRequest implements ChangeRequest {
 
   /** In a later step, so that the coordinator is never called while it is running. */
   private void continueChange() {
-    context.timers().after(0, coordinator::onProgress);
+    TimerKind.DEADLINE.after(context.timers(), 0, coordinator::onProgress);
   }
 
   @Override

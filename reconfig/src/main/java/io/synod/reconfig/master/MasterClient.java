@@ -9,8 +9,9 @@ import io.synod.reconfig.master.KeyCheck.Refused;
 import io.synod.reconfig.master.KeyCheck.Usable;
 import io.synod.reconfig.master.KeyCheck.Verdict;
 import io.synod.reconfig.master.MasterCommand.Complete;
+import io.synod.retransmission.Durations;
 import io.synod.retransmission.Retransmission;
-import java.time.Duration;
+import io.synod.retransmission.Schedule;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -23,12 +24,9 @@ import java.util.function.Supplier;
  * is known before the master is needed.
  */
 final class MasterClient {
-  private static final long RESEND_NANOS = Duration.ofMillis(200).toNanos();
-  private static final long RESEND_MAX_NANOS = Duration.ofSeconds(2).toNanos();
-  private static final long PROBE_NANOS = Duration.ofSeconds(5).toNanos();
-  private static final long FIRST_PROBE_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final long RESEND_NANOS = 2 * Durations.RESEND;
   /** An election in the master's cluster is shorter than this. */
-  private static final long GRACE_NANOS = Duration.ofSeconds(3).toNanos();
+  private static final long GRACE_NANOS = Durations.ELECTION;
 
   private static final String THE_MASTER = "the configuration master ";
 
@@ -57,13 +55,13 @@ final class MasterClient {
     this.master = master;
     this.known = known;
     this.reminder = new Retransmission(
-        context.timers(), context.clock(), RESEND_NANOS, RESEND_MAX_NANOS, this::step);
+        context.timers(), context.clock(), RESEND_NANOS, Durations.COSTLY_RESEND_MAX, this::step);
   }
 
   /** Begins to probe the master. */
   void watch(Supplier<StoreHistory> store) {
     history = store;
-    context.timers().after(FIRST_PROBE_NANOS, this::probe);
+    Schedule.AWAIT_MASTER.next(context.timers(), this::probe);
   }
 
   /** A store without a vote needs no master, and may be unable to show that the key is its own. */
@@ -144,11 +142,12 @@ final class MasterClient {
 
   private void probe() {
     boolean participates = isNeeded() && history.get().participates();
-    if (!isNeeded() && context.clock().nanos() - waitingSince >= PROBE_NANOS) {
+    if (!isNeeded() && context.clock().nanos() - waitingSince >= Schedule.PROBE_MASTER.nanos()) {
       complete = null;
       request = isEntering() ? null : request;
     }
-    context.timers().after(participates ? PROBE_NANOS : FIRST_PROBE_NANOS, this::probe);
+    Schedule task = participates ? Schedule.PROBE_MASTER : Schedule.AWAIT_MASTER;
+    task.next(context.timers(), this::probe);
     if (participates && !reminder.waiting()) {
       begin();
     } else if (!participates && !hasCommand()) {

@@ -11,6 +11,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.election.omega.OmegaPlugin;
 import io.synod.retransmission.ClockDrift;
+import io.synod.retransmission.Schedule;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -74,6 +75,8 @@ final class LeaseElection implements WeakLeaderElection {
     grant.waitLongest();
     candidates.start(epoch);
     tick();
+    Schedule.RENEW_LEASE.repeat(
+        context.timers(), context.settings().nanos(OmegaPlugin.HEARTBEAT), this::tick);
   }
 
   private void tick() {
@@ -82,7 +85,6 @@ final class LeaseElection implements WeakLeaderElection {
       ask();
       check();
     }
-    context.timers().after(context.settings().nanos(OmegaPlugin.HEARTBEAT), this::tick);
   }
 
   @Override

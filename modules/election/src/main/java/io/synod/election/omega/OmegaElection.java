@@ -8,6 +8,8 @@ import io.synod.api.message.ElectionMessage.Recovered;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
+import io.synod.retransmission.Schedule;
+import io.synod.retransmission.TimerKind;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,9 +90,9 @@ final class OmegaElection implements WeakLeaderElection {
     update(true);
     if (!options.slowStart()) {
       // after the current step, in which the caller may still say that this process may not lead
-      context.timers().after(0, this::settle);
+      TimerKind.DEADLINE.after(context.timers(), 0, this::settle);
     }
-    scheduleTick();
+    Schedule.ELECT.repeat(context.timers(), timeouts.tick(), this::tick);
   }
 
   private void settle() {
@@ -277,10 +279,6 @@ final class OmegaElection implements WeakLeaderElection {
     update(true);
   }
 
-  private void scheduleTick() {
-    context.timers().after(timeouts.tick(), this::tick);
-  }
-
   private void tick() {
     long now = context.clock().nanos();
     long elapsed = Math.max(0, now - lastTick);
@@ -299,7 +297,6 @@ final class OmegaElection implements WeakLeaderElection {
     }
     ticks++;
     update(now - announcedNanos >= timeouts.heartbeat() - timeouts.tick() / 2);
-    scheduleTick();
   }
 
   /** A rival that is heard again keeps the leadership by its rank. */

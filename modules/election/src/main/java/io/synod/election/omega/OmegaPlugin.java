@@ -7,6 +7,7 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
+import io.synod.retransmission.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,12 +58,12 @@ import java.util.function.Function;
 public final class OmegaPlugin implements Plugins.Election {
   /** The time between two heartbeats. */
   public static final Setting<Duration> HEARTBEAT = Setting.duration("synod.election.heartbeat",
-      Duration.ofMillis(50), Duration.ofMillis(1), Duration.ofSeconds(10),
+      Duration.ofNanos(Durations.HEARTBEAT), Duration.ofMillis(1), Duration.ofSeconds(10),
       "time between two heartbeats of a node");
 
   /** The first timeout. */
   public static final Setting<Duration> TIMEOUT = Setting.duration("synod.election.timeout",
-      Duration.ofMillis(300), Duration.ofMillis(3), Duration.ofMinutes(1),
+      Duration.ofNanos(6 * Durations.HEARTBEAT), Duration.ofMillis(3), Duration.ofMinutes(1),
       "time without a message after which a node is suspected; it grows each time that this was"
           + " wrong; 2s by default if the state is on disk");
 

@@ -2,6 +2,8 @@ package io.synod.election.omega;
 
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
+import io.synod.retransmission.Durations;
+import io.synod.retransmission.Schedule;
 import java.time.Duration;
 import java.util.List;
 
@@ -18,7 +20,7 @@ record OmegaTimeouts(long heartbeat, long timeout, long max, long decay, OmegaOp
   /**
    * How often per heartbeat the silence of peers is checked; this limits how late it is noticed.
    */
-  static final int TICKS_PER_HEARTBEAT = 4;
+  static final int TICKS_PER_HEARTBEAT = (int) (Durations.HEARTBEAT / Schedule.ELECT.nanos());
 
   private static final int HEARTBEATS_PER_TIMEOUT = 3;
 

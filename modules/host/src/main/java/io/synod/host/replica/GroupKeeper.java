@@ -16,7 +16,8 @@ import io.synod.host.directory.Order;
 import io.synod.node.NodeCore;
 import io.synod.reconfig.change.ReconfigurationClient;
 import io.synod.reconfig.rules.Suspension;
-import java.time.Duration;
+import io.synod.retransmission.Durations;
+import io.synod.retransmission.Schedule;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,13 +35,12 @@ import java.util.function.UnaryOperator;
  * already retired.
  */
 final class GroupKeeper {
-  private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
   /** If the preferred replica cannot lead, the group must still serve most of the time. */
-  private static final long TRANSFER_AGAIN_NANOS = Duration.ofSeconds(10).toNanos();
+  private static final long TRANSFER_AGAIN_NANOS = Durations.PATIENCE;
   /** The master hears of a complete era a moment after the group. */
-  private static final long SETTLE_AGAIN_NANOS = Duration.ofMillis(200).toNanos();
+  private static final long SETTLE_AGAIN_NANOS = 2 * Schedule.QUICK_ROUND_NANOS;
   /** A founder gets its vote by itself, so thousands of new groups need no change for that. */
-  private static final long FOUNDING_NANOS = Duration.ofSeconds(3).toNanos();
+  private static final long FOUNDING_NANOS = 3 * Durations.RESEND_MAX;
   /** A change is refused while that of an earlier leader or target ends. */
   private static final int USUAL_REFUSALS = 4;
   /** Under load no report is quite up to date. */
@@ -167,7 +167,7 @@ final class GroupKeeper {
             change(era, target,
                 last -> target.wantedAfter(last, layers.configurations().decidedByLog(last)));
           } else {
-            done(RETRY_NANOS);
+            done(Durations.RESEND_MAX);
           }
         });
   }
@@ -186,7 +186,7 @@ final class GroupKeeper {
     @Override
     public void done(ChangeOutcome outcome) {
       changingTo = Optional.empty();
-      GroupKeeper.this.done(outcome instanceof ChangeOutcome.Active ? 0 : RETRY_NANOS);
+      GroupKeeper.this.done(outcome instanceof ChangeOutcome.Active ? 0 : Durations.RESEND_MAX);
       refusals = outcome instanceof ChangeOutcome.Refused ? refusals + 1 : 0;
       lastRefusal = outcome instanceof ChangeOutcome.Refused last
           ? "the change is refused, and tried again: " + last.reason() : "";
@@ -218,7 +218,7 @@ final class GroupKeeper {
       layers.broadcast().markDecided();
       layers.context().effects().afterSync(() -> host.ask(HostMessage.Call.Kind.COMMAND, settle,
           answer -> done(answer.status() == HostMessage.Answer.Status.DONE
-              ? RETRY_NANOS : SETTLE_AGAIN_NANOS)));
+              ? Durations.RESEND_MAX : SETTLE_AGAIN_NANOS)));
     }
   }
 

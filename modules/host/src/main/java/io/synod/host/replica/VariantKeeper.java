@@ -9,6 +9,7 @@ import io.synod.host.directory.Order;
 import io.synod.host.directory.ResolvedVariant;
 import io.synod.node.NodeCore;
 import io.synod.reconfig.rules.Suspension;
+import io.synod.retransmission.Durations;
 import java.time.Duration;
 import java.util.function.Function;
 
@@ -17,7 +18,6 @@ import java.util.function.Function;
  * variant that is not resolved yet, and takes its turn when the replicas restart with other keys.
  */
 final class VariantKeeper {
-  private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
   /** In this time clients learn of the restart, and turn to another host. */
   private static final long LEAST_DRAIN_NANOS = Duration.ofMillis(300).toNanos();
   /** Clients that stay, or a successor that does not lead, must not hold up the change. */
@@ -113,7 +113,8 @@ final class VariantKeeper {
 
   private void ask(Order order) {
     stage = new Waiting();
-    host.ask(HostMessage.Call.Kind.COMMAND, order, answer -> stage = new Idle(now() + RETRY_NANOS));
+    host.ask(HostMessage.Call.Kind.COMMAND, order,
+        answer -> stage = new Idle(now() + Durations.RESEND_MAX));
   }
 
   private long now() {

@@ -1,6 +1,7 @@
 package io.synod.node.finding;
 
-import java.time.Duration;
+import io.synod.retransmission.Durations;
+import io.synod.retransmission.Schedule;
 import java.util.List;
 
 /**
@@ -11,7 +12,7 @@ import java.util.List;
  */
 public record Finding(Kind kind, String text, String over, long graceNanos) {
   /** Elections and restarts are shorter than this. */
-  public static final long GRACE_NANOS = Duration.ofSeconds(4).toNanos();
+  public static final long GRACE_NANOS = Durations.ELECTION + Schedule.WATCH_NODE.nanos();
 
   /** The kinds of findings. */
   public enum Kind {

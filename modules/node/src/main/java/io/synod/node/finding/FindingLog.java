@@ -1,7 +1,7 @@
 package io.synod.node.finding;
 
 import io.synod.api.plugin.NodeContext;
-import java.time.Duration;
+import io.synod.retransmission.Durations;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,8 +10,6 @@ import java.util.TreeMap;
 
 /** Logs the findings that last, from time to time again, and their end. Loop thread only. */
 public final class FindingLog {
-  private static final long REMIND_NANOS = Duration.ofMinutes(10).toNanos();
-
   private final NodeContext context;
   /** When each of the current findings began, by key. */
   private final Map<String, Long> since = new TreeMap<>();
@@ -52,7 +50,8 @@ public final class FindingLog {
     long now = context.clock().nanos();
     long began = since.computeIfAbsent(finding.key(), key -> now);
     Logged last = logged.get(finding.key());
-    if (now - began < finding.graceNanos() || last != null && now - last.atNanos() < REMIND_NANOS) {
+    if (now - began < finding.graceNanos()
+        || last != null && now - last.atNanos() < Durations.REMINDER) {
       return;
     }
     logged.put(finding.key(), new Logged(finding, now));

@@ -1,7 +1,6 @@
 package io.synod.node.leader;
 
 import io.synod.api.effect.Effects;
-import io.synod.api.effect.Timers;
 import io.synod.api.election.WeakLeaderElection;
 import io.synod.api.message.ElectionMessage;
 import io.synod.api.message.ElectionMessage.Alive;
@@ -13,8 +12,10 @@ import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.storage.DurableRecord;
+import io.synod.retransmission.Durations;
 import io.synod.retransmission.LinkWatch;
-import java.time.Duration;
+import io.synod.retransmission.Schedule;
+import io.synod.retransmission.TimerKind;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -34,14 +35,14 @@ import java.util.function.Predicate;
  */
 public final class CommonElection implements WeakLeaderElection {
   /** For this time only the current leader is a candidate, so that it usually stays. */
-  private static final long HEAD_START_NANOS = Duration.ofMillis(200).toNanos();
+  private static final long HEAD_START_NANOS = 4 * Durations.HEARTBEAT;
   /** How long a member's word that elections differ counts, unless it is withdrawn. */
-  private static final long WORD_NANOS = Duration.ofSeconds(3).toNanos();
+  private static final long WORD_NANOS = 3 * Schedule.WATCH_NODE.nanos();
   /**
    * After the leader has left the common election, no word counts for this time. Each entry asks
    * all members, so words and withdrawals that alternate would multiply the messages.
    */
-  private static final long QUIET_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final long QUIET_NANOS = Schedule.WATCH_NODE.nanos();
   private static final Alive WITHDRAWN = new Alive(new TreeMap<>(), Optional.empty());
 
   private final NodeContext context;
@@ -231,10 +232,10 @@ public final class CommonElection implements WeakLeaderElection {
   }
 
   /** One use of the common election. An election cannot be stopped, so its timers end here. */
-  private final class Run implements Effects {
+  private final class Run implements Effects, TimerKind.Aware {
     private final WeakLeaderElection election = factory.apply(new NodeContext(
         context.self(), context.incarnation(), context.initialConfiguration(), this,
-        context.clock(), this::after, context.random(),
+        context.clock(), this, context.random(),
         line -> context.log().info("while the elections differ: " + line), context.settings()));
     private boolean waits = !own.leader().equals(Optional.of(context.self()));
 
@@ -243,7 +244,7 @@ public final class CommonElection implements WeakLeaderElection {
       election.members(members);
       stand();
       election.start(1);
-      after(HEAD_START_NANOS, () -> {
+      after(TimerKind.DEADLINE, HEAD_START_NANOS, () -> {
         waits = false;
         stand();
       });
@@ -253,8 +254,14 @@ public final class CommonElection implements WeakLeaderElection {
       election.eligible(eligible && !waits);
     }
 
-    private Timers.Timer after(long nanos, Runnable task) {
-      return context.timers().after(nanos, () -> {
+    @Override
+    public Timer after(long nanos, Runnable task) {
+      return after(TimerKind.DEADLINE, nanos, task);
+    }
+
+    @Override
+    public Timer after(TimerKind kind, long nanos, Runnable task) {
+      return kind.after(context.timers(), nanos, () -> {
         if (common == this) {
           task.run();
         }

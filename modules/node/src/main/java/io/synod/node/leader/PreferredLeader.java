@@ -12,8 +12,8 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.node.plugin.PluginHost;
 import io.synod.retransmission.FailureDetector;
+import io.synod.retransmission.Schedule;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -35,7 +35,6 @@ import java.util.function.Function;
  */
 final class PreferredLeader {
   private static final String CHANNEL = "synod.prefer";
-  private static final long TICK_NANOS = Duration.ofMillis(200).toNanos();
   /** A member has caught up if it has applied what was decided so many ticks ago. */
   private static final int LAG_TICKS = 5;
 
@@ -97,10 +96,10 @@ final class PreferredLeader {
         .warn(LeaderPreference.PREFER.key() + " names " + id + ", which is no member that may lead"
             + " as far as this node knows; it is skipped until it is one"));
     tick();
+    Schedule.PREFER_LEADER.repeat(context.timers(), this::tick);
   }
 
   private void tick() {
-    context.timers().after(TICK_NANOS, this::tick);
     ticks++;
     decided.add(broadcast.decided());
     if (decided.size() > LAG_TICKS + 1) {

@@ -7,7 +7,7 @@ import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.reconfig.change.ReconfigurationClient.Elsewhere;
-import java.time.Duration;
+import io.synod.retransmission.Schedule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +20,8 @@ import java.util.function.Supplier;
  * report sends none. Loop thread only.
  */
 public final class Notices {
-  /** Short enough that two notices may be lost. */
-  private static final long INTERVAL_NANOS = Duration.ofMillis(500).toNanos();
-  private static final long VALID_NANOS = Duration.ofSeconds(2).toNanos();
+  /** Long enough that two notices may be lost. */
+  private static final long VALID_NANOS = 4 * Schedule.SEND_NOTICE.nanos();
 
   private final NodeContext context;
   private final Supplier<Notice> own;
@@ -41,7 +40,7 @@ public final class Notices {
   /** Starts to send notices regularly. */
   public void start() {
     tell();
-    context.timers().after(INTERVAL_NANOS, this::start);
+    Schedule.SEND_NOTICE.repeat(context.timers(), this::tell);
   }
 
   /** Sends a notice at once, because something has changed. */

@@ -7,7 +7,7 @@ import io.synod.api.model.Invariant;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.replication.apply.UserCode;
-import java.time.Duration;
+import io.synod.retransmission.Durations;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
@@ -25,7 +25,7 @@ import java.util.function.Predicate;
  */
 final class PluginMailbox {
   /** Enough for a lost question and a slow answer. */
-  private static final long HOLD_NANOS = Duration.ofSeconds(3).toNanos();
+  private static final long HOLD_NANOS = 3 * Durations.RESEND_MAX;
   private static final int MAX_HELD = 1024;
   private static final int MAX_HELD_BYTES = 4 * PluginMessages.MAX_BYTES;
   /** Peers choose the names, and must fill neither the log nor the heap. */

@@ -5,6 +5,7 @@ import io.synod.api.message.RegisterMessage.Prepare;
 import io.synod.api.message.RegisterMessage.StartBallot;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.ProtocolStack;
+import io.synod.retransmission.TimerKind;
 import java.time.Duration;
 
 /**
@@ -29,7 +30,7 @@ final class FormerReadLease {
       stored.put(NodeSettings.READ_LEASE, now.toString());
     };
     if (mayLast) {
-      layers.context().timers().after(former.toNanos(), over);
+      TimerKind.DEADLINE.after(layers.context().timers(), former.toNanos(), over);
     } else {
       over.run();
     }

@@ -23,8 +23,8 @@ import io.synod.node.store.StoreRefusedException;
 import io.synod.reconfig.rules.ConfigurationRules;
 import io.synod.reconfig.rules.NodeTraits;
 import io.synod.replication.log.LogFormatUpgrade;
+import io.synod.retransmission.Durations;
 import io.synod.retransmission.FailureDetector;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -43,8 +43,6 @@ import java.util.stream.Collectors;
  */
 public final class SettingsAgreement {
   private static final String OVER = "the members have the same settings again";
-  /** The log has each difference at once, and again if it lasts this long. */
-  private static final long REMIND_NANOS = Duration.ofMinutes(10).toNanos();
   private static final int MAX_SHOWN_LENGTH = 200;
 
   private final ProtocolStack layers;
@@ -91,7 +89,7 @@ public final class SettingsAgreement {
 
   public void reportTo(Concerns concerns) {
     if (own != null) {
-      concerns.warning(this::warning, OVER, REMIND_NANOS);
+      concerns.warning(this::warning, OVER, Durations.REMINDER);
       concerns.warning(new ActiveQuorums(layers, rules, !own.listsMembers())::warning,
           "the quorums are as they should be");
       concerns.cause(this::warning);

@@ -13,6 +13,7 @@ import io.synod.api.register.PassiveAcceptors;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.DurableRecord.StoredSetting;
 import io.synod.node.peers.PeerNetwork;
+import io.synod.retransmission.TimerKind;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -152,7 +153,7 @@ public final class ClusterCheck {
       layers.configurations().activeConfiguration().members().stream()
           .filter(member -> member.isProcess() && !member.id().equals(context.self()))
           .forEach(member -> announce(member.id(), decided));
-      context.timers().after(0, () -> adopt(decided));
+      TimerKind.DEADLINE.after(context.timers(), 0, () -> adopt(decided));
     }
   }
 

@@ -6,6 +6,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.node.peers.PeerNetwork;
 import io.synod.reconfig.ChangeSettings;
+import io.synod.retransmission.TimerKind;
 import java.util.Optional;
 
 /**
@@ -41,7 +42,7 @@ final class Founding {
     } else if (wait == 0) {
       reach(Stage.INITIAL_MEMBERS);
     } else {
-      context.timers().after(wait, () -> reach(Stage.INITIAL_MEMBERS));
+      TimerKind.DEADLINE.after(context.timers(), wait, () -> reach(Stage.INITIAL_MEMBERS));
     }
   }
 

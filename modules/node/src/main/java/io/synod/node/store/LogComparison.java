@@ -16,7 +16,7 @@ import io.synod.api.plugin.ProtocolStack;
 import io.synod.node.store.StoreEvent.LogDiverged;
 import io.synod.node.store.StoreEvent.LogWaitChanged;
 import io.synod.replication.log.LogDigests;
-import java.time.Duration;
+import io.synod.retransmission.Schedule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,9 +35,8 @@ import java.util.function.Consumer;
  * compares itself.
  */
 final class LogComparison {
-  private static final long PERIOD_NANOS = Duration.ofMillis(200).toNanos();
   /** After this time without a message, a peer may have continued with other nodes. */
-  private static final long VALID_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final long VALID_NANOS = 5 * Schedule.COMPARE_LOGS.nanos();
 
   private final ProtocolStack layers;
   private final NodeContext context;
@@ -90,6 +89,7 @@ final class LogComparison {
   void start() {
     running = true;
     tick();
+    Schedule.COMPARE_LOGS.repeat(context.timers(), this::tick);
   }
 
   /** The members have changed. */
@@ -99,7 +99,6 @@ final class LogComparison {
   }
 
   private void tick() {
-    context.timers().after(PERIOD_NANOS, this::tick);
     if (replicas.contains(context.self())) { // an auxiliary sends nothing until it is asked
       for (NodeId id : layers.configurations().learners()) {
         if (!id.equals(context.self())) {

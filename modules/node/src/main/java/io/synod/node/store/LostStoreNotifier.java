@@ -6,7 +6,7 @@ import io.synod.api.model.Incarnation;
 import io.synod.api.model.Member;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
-import java.time.Duration;
+import io.synod.retransmission.Schedule;
 import java.util.Optional;
 
 /**
@@ -16,8 +16,6 @@ import java.util.Optional;
  * existed when it was made, so the current store is newer. Loop thread only.
  */
 final class LostStoreNotifier {
-  private static final long INTERVAL_NANOS = Duration.ofMillis(200).toNanos();
-
   private final NodeContext context;
   private final ConfigurationSource configurations;
   private boolean firstStoreLost;
@@ -29,7 +27,11 @@ final class LostStoreNotifier {
 
   /** Checks regularly whether there is a lost store to report. */
   void start() {
-    context.timers().after(INTERVAL_NANOS, this::start);
+    check();
+    Schedule.REPORT_LOST_STORE.repeat(context.timers(), this::check);
+  }
+
+  private void check() {
     for (Configuration configuration : configurations.eras().configurations().values()) {
       configuration.member(context.self()).flatMap(this::lost)
           .ifPresent(lost -> tell(configuration, lost));

@@ -21,8 +21,9 @@ import io.synod.api.storage.DurableRecord.OldCopy;
 import io.synod.api.storage.DurableRecord.RecentStarts;
 import io.synod.node.store.StoreEvent.OldCopyFound;
 import io.synod.node.store.StoreEvent.RestartChecked;
+import io.synod.retransmission.Durations;
 import io.synod.retransmission.Retransmission;
-import java.time.Duration;
+import io.synod.retransmission.TimerKind;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -43,15 +44,13 @@ import java.util.function.Predicate;
  * <p>A witness counts like a peer if it had a mark of this store ({@link WitnessMarks}).
  */
 final class RestartCheck {
-  private static final long RESEND_NANOS = Duration.ofMillis(100).toNanos();
-  private static final long RESEND_MAX_NANOS = Duration.ofSeconds(1).toNanos();
   /**
    * Peers that have not answered after this time count as unreachable; it is longer than they need
    * to connect.
    */
-  private static final long TIMEOUT_NANOS = Duration.ofSeconds(2).toNanos();
+  private static final long TIMEOUT_NANOS = 2 * Durations.RESEND_MAX;
   /** A witness that has neither answered nor failed after this time counts as unreachable. */
-  private static final long WITNESS_TIMEOUT_NANOS = Duration.ofSeconds(10).toNanos();
+  private static final long WITNESS_TIMEOUT_NANOS = Durations.PATIENCE;
 
   private final ProtocolStack layers;
   private final NodeContext context;
@@ -99,8 +98,7 @@ final class RestartCheck {
     this.peers = peers;
     this.logs = logs;
     this.events = events;
-    this.resend = new Retransmission(
-        context.timers(), context.clock(), RESEND_NANOS, RESEND_MAX_NANOS, this::askAgain);
+    this.resend = new Retransmission(context.timers(), context.clock(), this::askAgain);
     this.witnesses = new WitnessMarks(context, passives, this::ownMark);
   }
 
@@ -146,7 +144,7 @@ final class RestartCheck {
       pass();
     } else {
       resend.start();
-      context.timers().after(TIMEOUT_NANOS, this::settle);
+      TimerKind.DEADLINE.after(context.timers(), TIMEOUT_NANOS, this::settle);
     }
     ask();
     witnesses.start(question);

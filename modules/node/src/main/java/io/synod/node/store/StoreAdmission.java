@@ -21,7 +21,6 @@ import io.synod.node.store.StoreEvent.Admitted;
 import io.synod.node.store.StoreEvent.Refused;
 import io.synod.node.store.StoreEvent.Replaced;
 import io.synod.retransmission.Retransmission;
-import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -45,8 +44,6 @@ import java.util.function.Consumer;
  * store: any peer that never crashes knows which store was first.
  */
 public final class StoreAdmission {
-  private static final long RESEND_NANOS = Duration.ofMillis(100).toNanos();
-  private static final long RESEND_MAX_NANOS = Duration.ofSeconds(1).toNanos();
   /** More peers than this must not be missing, so that {@link #isEnough} is quick. */
   private static final int MAX_UNMET = 4;
 
@@ -79,8 +76,7 @@ public final class StoreAdmission {
     this.remembered = remembered;
     this.events = events;
     this.founding = new Founding(context, network, this::proceed);
-    this.resend = new Retransmission(
-        context.timers(), context.clock(), RESEND_NANOS, RESEND_MAX_NANOS, this::introduce);
+    this.resend = new Retransmission(context.timers(), context.clock(), this::introduce);
   }
 
   void recover(DurableRecord record) {

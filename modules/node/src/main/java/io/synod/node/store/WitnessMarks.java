@@ -10,8 +10,9 @@ import io.synod.api.model.StoreStart;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.register.PassiveAcceptors;
 import io.synod.reconfig.ChangeSettings;
+import io.synod.retransmission.PeriodicTask;
 import io.synod.retransmission.Retransmission;
-import java.time.Duration;
+import io.synod.retransmission.Schedule;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
@@ -43,10 +44,6 @@ import java.util.function.Supplier;
  * </ol>
  */
 final class WitnessMarks {
-  private static final long RENEW_NANOS = Duration.ofMinutes(1).toNanos();
-  private static final long RESEND_NANOS = Duration.ofMillis(100).toNanos();
-  private static final long RESEND_MAX_NANOS = Duration.ofSeconds(1).toNanos();
-
   private final NodeContext context;
   private final Supplier<StoreMark> own;
   private final Retransmission resend;
@@ -56,7 +53,7 @@ final class WitnessMarks {
   private final PassiveAcceptors stores;
   private long question;
   private boolean started;
-  private boolean renews;
+  private final PeriodicTask renewal;
 
   /** How far the current round is at one witness. */
   private enum Stage {
@@ -73,9 +70,10 @@ final class WitnessMarks {
   WitnessMarks(NodeContext context, PassiveAcceptors stores, Supplier<StoreMark> own) {
     this.stores = stores;
     this.context = context;
+    this.renewal = Schedule.RENEW_MARKS.asLongAs(
+        () -> !witnesses.isEmpty(), context.timers(), this::beginRound);
     this.own = own;
-    this.resend = new Retransmission(
-        context.timers(), context.clock(), RESEND_NANOS, RESEND_MAX_NANOS, this::ask);
+    this.resend = new Retransmission(context.timers(), context.clock(), this::ask);
   }
 
   /** The start is persisted; answers will repeat {@code asked}. */
@@ -102,13 +100,7 @@ final class WitnessMarks {
     witnesses.replaceAll((id, stage) -> Stage.ASKED);
     resend.start();
     ask();
-    if (!renews) {
-      renews = true;
-      context.timers().after(RENEW_NANOS, () -> {
-        renews = false;
-        beginRound();
-      });
-    }
+    renewal.start();
   }
 
   private void ask() {

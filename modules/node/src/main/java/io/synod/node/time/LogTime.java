@@ -12,7 +12,8 @@ import io.synod.api.model.Value;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.storage.DurableRecord;
-import java.time.Duration;
+import io.synod.retransmission.Durations;
+import io.synod.retransmission.Schedule;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -22,10 +23,10 @@ import java.util.function.Predicate;
  * passed, and when an entry is needed. Called on the loop only.
  */
 public final class LogTime implements TotalOrderBroadcast.TimeSource {
-  private static final long TICK_NANOS = Duration.ofMillis(50).toNanos();
-  private static final int TICKS_PER_COMPARISON = 20;
+  private static final long TICKS_PER_COMPARISON =
+      Schedule.COMPARE_CLOCKS.nanos() / Schedule.ADVANCE_LOG_TIME.nanos();
   /** How long a new leader waits for answers about the newest entry; they take one round trip. */
-  private static final long ANSWERS_NANOS = Duration.ofMillis(50).toNanos();
+  private static final long ANSWERS_NANOS = 10 * Durations.ROUND_TRIP;
   /** How far an entry that follows undecided ones may be ahead of the decided time. */
   private static final long UNDECIDED_MILLIS = 500;
   /** A new leader that has lost more time than this is behind. */
@@ -77,6 +78,7 @@ public final class LogTime implements TotalOrderBroadcast.TimeSource {
     offset.start();
     afterRestart.start();
     tick();
+    Schedule.ADVANCE_LOG_TIME.repeat(context.timers(), this::tick);
   }
 
   /** The current log time, as this node estimates it. */
@@ -204,7 +206,6 @@ public final class LogTime implements TotalOrderBroadcast.TimeSource {
     if (clock.running() || hasAllEntries() && knowsTime(true, now)) {
       deadlines.proposeIfDue(now);
     }
-    context.timers().after(TICK_NANOS, this::tick);
   }
 
   /**

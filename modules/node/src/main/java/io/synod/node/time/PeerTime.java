@@ -1,6 +1,7 @@
 package io.synod.node.time;
 
 import io.synod.api.message.ReplicationMessage.TimeReply;
+import io.synod.retransmission.Schedule;
 import java.time.Duration;
 
 /** The last answer of a peer about its time, and when it arrived. */
@@ -9,7 +10,7 @@ record PeerTime(TimeReply time, long atNanos) {
   static final long RESTARTED = -1;
   static final long UNCERTAIN = -2;
   /** An older answer says nothing about a clock any more. */
-  static final long FRESH_NANOS = Duration.ofSeconds(5).toNanos();
+  static final long FRESH_NANOS = 5 * Schedule.COMPARE_CLOCKS.nanos();
   /** An answer that took longer would understate the time that has passed. */
   private static final long QUICK_NANOS = Duration.ofMillis(250).toNanos();
 

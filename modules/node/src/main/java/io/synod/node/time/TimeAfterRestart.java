@@ -8,7 +8,7 @@ import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.api.plugin.NodeContext;
-import java.time.Duration;
+import io.synod.retransmission.Schedule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 /** Finds out from the wall clocks how much time has passed while a quorum was stopped. */
 final class TimeAfterRestart {
   /** How long a new leader waits for more clocks after a restart, while no majority agrees. */
-  private static final long CLOCK_WAIT_NANOS = Duration.ofMillis(500).toNanos();
+  private static final long CLOCK_WAIT_NANOS = 10 * Schedule.ADVANCE_LOG_TIME.nanos();
 
   private final NodeContext context;
   private final Replicas replicas;

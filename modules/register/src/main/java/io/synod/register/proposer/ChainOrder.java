@@ -5,8 +5,8 @@ import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.api.plugin.NodeContext;
+import io.synod.retransmission.Durations;
 import io.synod.retransmission.LinkWatch;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +19,7 @@ import java.util.function.Predicate;
  * delays no other acceptor, and usually gets its values from another one than before.
  */
 final class ChainOrder {
-  private static final long FIRST_PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
-  private static final long MAX_PAUSE_NANOS = Duration.ofMinutes(1).toNanos();
+  private static final long FIRST_PAUSE_NANOS = Durations.RESEND_MAX;
 
   private final NodeContext context;
   private final LinkWatch links;
@@ -64,9 +63,9 @@ final class ChainOrder {
   void failed(NodeId id) {
     long now = context.clock().nanos();
     Failure last = failures.get(id);
-    boolean isNew = last == null || now - last.atNanos() > 2 * MAX_PAUSE_NANOS;
+    boolean isNew = last == null || now - last.atNanos() > 2 * Durations.SELDOM;
     failures.put(id, new Failure(
-        now, isNew ? FIRST_PAUSE_NANOS : Math.min(2 * last.pauseNanos(), MAX_PAUSE_NANOS)));
+        now, isNew ? FIRST_PAUSE_NANOS : Math.min(2 * last.pauseNanos(), Durations.SELDOM)));
     order.remove(id);
     order.add(id);
     if (isNew) {

@@ -23,6 +23,7 @@ import io.synod.register.readlease.LeaderLease;
 import io.synod.register.readlease.LeaseSettings;
 import io.synod.retransmission.LinkWatch;
 import io.synod.retransmission.Retransmission;
+import io.synod.retransmission.TimerKind;
 import io.synod.retransmission.VoteDelivery;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -122,7 +123,7 @@ public final class QuorumRegister implements RoundBasedRegister {
   private void askAgainAfterLeases(Ballot ballot) {
     long nanos = context.settings().nanos(LeaseSettings.DURATION);
     if (nanos > 0) {
-      context.timers().after(nanos + nanos / LEASE_MARGIN, () -> {
+      TimerKind.RETRANSMISSION.after(context.timers(), nanos + nanos / LEASE_MARGIN, () -> {
         if (reading != null && reading.ballot().sameLeader(ballot)) {
           reading.ask();
         }
@@ -192,7 +193,7 @@ public final class QuorumRegister implements RoundBasedRegister {
         + phase1c.safeValues().stream().mapToLong(QuorumRegister::voteBytes).sum();
     if (callsReserve && !phase1c.configuration().auxiliaries().isEmpty()) {
       Phase2 phase = writing;
-      context.timers().after(RESERVE_NANOS, () -> {
+      TimerKind.DEADLINE.after(context.timers(), RESERVE_NANOS, () -> {
         if (reserveBytes > LIGHT_BYTES) { // writes may wait, so that no more answers come
           leaveReserve(phase);
         }

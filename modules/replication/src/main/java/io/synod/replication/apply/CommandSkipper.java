@@ -13,7 +13,10 @@ import io.synod.replication.log.EntryCheck;
 import io.synod.replication.log.LeaderForwarder;
 import io.synod.replication.log.LogEntry;
 import io.synod.replication.log.LogPosition;
+import io.synod.retransmission.Durations;
 import io.synod.retransmission.FailureDetector;
+import io.synod.retransmission.PeriodicTask;
+import io.synod.retransmission.Schedule;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -51,7 +54,6 @@ import java.util.function.Supplier;
  * different states.
  */
 public final class CommandSkipper {
-  private static final long ASK_NANOS = Duration.ofMillis(250).toNanos();
   /**
    * A node that has been running for longer did not stop at the command, so it does not wait when
    * others ask.
@@ -64,7 +66,7 @@ public final class CommandSkipper {
    * The time counts only while there is a leader and this node has applied all decisions, because
    * after a start some commands that acceptors have voted for are not decided yet.
    */
-  private static final long ABSENCE_NANOS = Duration.ofSeconds(10).toNanos();
+  private static final long ABSENCE_NANOS = Durations.PATIENCE;
 
   private final NodeContext context;
   private final TotalOrderBroadcast broadcast;
@@ -75,7 +77,7 @@ public final class CommandSkipper {
   private final ArrayDeque<Decision> waiting = new ArrayDeque<>();
   private final TreeMap<LogPosition, SkipRequest> requests = new TreeMap<>();
   private boolean reading = true;
-  private boolean asking;
+  private final PeriodicTask asking;
   private long startedNanos;
   private long waitingMillis;
   private long waitingBytes;
@@ -97,6 +99,8 @@ public final class CommandSkipper {
       NodeContext context, TotalOrderBroadcast broadcast, Applier applier,
       LeaderForwarder forwarder, Supplier<Collection<NodeId>> members) {
     this.context = context;
+    this.asking = Schedule.AGREE_ON_SKIP.asLongAs(
+        () -> !requests.isEmpty(), context.timers(), this::ask);
     this.broadcast = broadcast;
     this.detector = new FailureDetector(context, broadcast);
     this.applier = applier;
@@ -211,10 +215,7 @@ public final class CommandSkipper {
       requests.put(position, request);
       context.log().info("this node applies nothing from instance " + position.instance()
           + " on until all replicas agree to skip command " + position);
-      if (!asking) {
-        asking = true;
-        context.timers().after(ASK_NANOS, this::ask);
-      }
+      asking.start();
     }
   }
 
@@ -226,10 +227,6 @@ public final class CommandSkipper {
   private void ask() {
     for (LogPosition position : List.copyOf(requests.keySet())) {
       ask(position, requests.get(position));
-    }
-    asking = !requests.isEmpty();
-    if (asking) {
-      context.timers().after(ASK_NANOS, this::ask);
     }
   }
 

@@ -7,6 +7,7 @@ import io.synod.api.replication.Limits;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.LeaderForwarder;
 import io.synod.replication.log.LogEntry;
+import io.synod.retransmission.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,6 @@ import java.util.function.UnaryOperator;
 public final class LimitsUpdate {
   /** A node that restarts needs some time to learn which limits the log has. */
   private static final long START_NANOS = Duration.ofMinutes(1).toNanos();
-  private static final long RESEND_NANOS = Duration.ofMillis(250).toNanos();
 
   private final NodeContext context;
   private final TotalOrderBroadcast broadcast;
@@ -118,7 +118,7 @@ public final class LimitsUpdate {
         changes.remove(change);
         change.failed.accept(new IllegalStateException("no quorum answered in time; 'synod limits"
             + " show' tells whether the limits have changed"));
-      } else if (now - change.sentNanos >= RESEND_NANOS) {
+      } else if (now - change.sentNanos >= Durations.COSTLY_RESEND) {
         send(change, now);
       }
     }

@@ -7,6 +7,7 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.model.LogPoint;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.replication.ReplicatedStateMachine.LogReader;
+import io.synod.retransmission.TimerKind;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.function.BooleanSupplier;
@@ -104,7 +105,7 @@ public final class LogFeed {
       }
     }
     if (budget <= 0 && !waiting.isEmpty()) {
-      context.timers().after(PAUSE_NANOS, () -> {}); // causes a turn
+      TimerKind.DEADLINE.after(context.timers(), PAUSE_NANOS, () -> {}); // causes a turn
     }
   }
 

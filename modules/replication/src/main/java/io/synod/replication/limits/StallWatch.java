@@ -1,7 +1,7 @@
 package io.synod.replication.limits;
 
 import io.synod.api.effect.Clock;
-import java.time.Duration;
+import io.synod.retransmission.Durations;
 
 /**
  * Measures for how long one kind of request has had no answer. A time-out is no answer, so the
@@ -9,8 +9,6 @@ import java.time.Duration;
  * probes take their place. Loop thread only.
  */
 public final class StallWatch {
-  private static final long PROBE_NANOS = Duration.ofSeconds(1).toNanos();
-
   private final Clock clock;
   private final Runnable probe;
   private boolean unanswered;
@@ -41,7 +39,7 @@ public final class StallWatch {
   public void check(boolean waiting) {
     if (waiting) {
       requested();
-    } else if (unanswered && clock.nanos() - triedAt >= PROBE_NANOS) {
+    } else if (unanswered && clock.nanos() - triedAt >= Durations.RESEND_MAX) {
       requested();
       probe.run();
     }

@@ -6,7 +6,7 @@ import io.synod.api.message.ReplicationMessage.ForwardedDecided;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
-import java.time.Duration;
+import io.synod.retransmission.Durations;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -20,8 +20,6 @@ import java.util.function.Predicate;
  * log up to there and still no answer. Loop thread only.
  */
 public final class ForwardReceipts {
-  private static final long ASK_NANOS = Duration.ofMillis(20).toNanos();
-
   private final NodeContext context;
   private final TotalOrderBroadcast broadcast;
   private final LeaderForwarder forwarder;
@@ -58,7 +56,7 @@ public final class ForwardReceipts {
       return false;
     }
     long now = context.clock().nanos();
-    if (ahead.isEmpty() && !isFrom(askedNanos, now - ASK_NANOS + 1)) {
+    if (ahead.isEmpty() && !isFrom(askedNanos, now - Durations.POLL + 1)) {
       askedNanos = OptionalLong.of(now);
       forwarder.flush();
       context.effects().sendNow(leader.get(), new AwaitForwarded(now));

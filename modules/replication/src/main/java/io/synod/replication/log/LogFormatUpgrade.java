@@ -7,7 +7,7 @@ import io.synod.api.model.KnownConfigurations;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
-import java.time.Duration;
+import io.synod.retransmission.Schedule;
 import java.util.TreeMap;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -34,7 +34,6 @@ public final class LogFormatUpgrade {
 
   /** The versions up to this one add entries only, so an auxiliary need not support them. */
   private static final int ENTRIES_ONLY = 2;
-  private static final long CHECK_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final NodeContext context;
   private final Supplier<KnownConfigurations> eras;
@@ -87,12 +86,7 @@ public final class LogFormatUpgrade {
   }
 
   public void start() {
-    context.timers().after(CHECK_NANOS, this::check);
-  }
-
-  private void check() {
-    tryToRaise();
-    start();
+    Schedule.RAISE_FORMAT.repeat(context.timers(), this::tryToRaise);
   }
 
   /** A new leader does not wait for the timer, so that a new cluster begins with today's rules. */

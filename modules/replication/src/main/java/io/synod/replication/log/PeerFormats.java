@@ -3,7 +3,7 @@ package io.synod.replication.log;
 import io.synod.api.message.ReplicationMessage.LogFormat;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
-import java.time.Duration;
+import io.synod.retransmission.Durations;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -13,8 +13,8 @@ import java.util.TreeMap;
  * an earlier release. Loop thread only.
  */
 final class PeerFormats {
-  private static final long ASK_NANOS = Duration.ofSeconds(1).toNanos();
-  private static final long VALID_NANOS = Duration.ofSeconds(3).toNanos();
+  private static final long ASK_NANOS = Durations.RESEND_MAX;
+  private static final long VALID_NANOS = 3 * ASK_NANOS;
 
   private record Answer(int version, long at) {}
 

@@ -1,7 +1,8 @@
 package io.synod.replication.read;
 
 import io.synod.api.effect.Timers;
-import java.time.Duration;
+import io.synod.retransmission.Durations;
+import io.synod.retransmission.TimerKind;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -9,7 +10,7 @@ import java.util.List;
 /** Reads whose index is known. Answers each one when the log is applied up to its index. */
 final class IndexedReads {
   /** How often a blocked read is tried again. More often would take time from other requests. */
-  private static final long RETRY_NANOS = Duration.ofMillis(10).toNanos();
+  private static final long RETRY_NANOS = 2 * Durations.ROUND_TRIP;
 
   private final Timers timers;
   private final QueryExecutor queryExecutor;
@@ -40,7 +41,7 @@ final class IndexedReads {
       read.then().accept(queryExecutor.ask(read.query()));
     } else {
       if (blocked.isEmpty()) {
-        timers.after(RETRY_NANOS, this::answerBlocked);
+        TimerKind.POLL.after(timers, RETRY_NANOS, this::answerBlocked);
       }
       blocked.add(read);
     }

@@ -12,7 +12,9 @@ import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.EntryCheck;
 import io.synod.replication.log.LeaderForwarder;
 import io.synod.replication.log.LogEntry;
-import java.time.Duration;
+import io.synod.retransmission.Durations;
+import io.synod.retransmission.PeriodicTask;
+import io.synod.retransmission.Schedule;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -27,9 +29,8 @@ import java.util.function.Supplier;
  * difference. Nothing stops, because a hash does not tell which state is right. Loop thread only.
  */
 public final class StateVerifier {
-  private static final long TICK_NANOS = Duration.ofMillis(200).toNanos();
   /** A duplicate in the log costs another hash. */
-  private static final long RESEND_NANOS = Duration.ofSeconds(2).toNanos();
+  private static final long RESEND_NANOS = Durations.COSTLY_RESEND_MAX;
 
   private final NodeContext context;
   private final Applier applier;
@@ -43,7 +44,7 @@ public final class StateVerifier {
   private final TreeMap<InstanceId, Check> checks = new TreeMap<>();
   private Optional<StateComparison> difference = Optional.empty();
   private long lastNanos;
-  private boolean ticking;
+  private final PeriodicTask collecting;
 
   private static final class Request {
     private final long deadline;
@@ -65,6 +66,8 @@ public final class StateVerifier {
   public StateVerifier(NodeContext context, Applier applier, LeaderForwarder forwarder,
       Supplier<Collection<NodeId>> members, OwnHashes own) {
     this.context = context;
+    this.collecting = Schedule.COLLECT_HASHES.asLongAs(
+        this::isBusy, context.timers(), this::tick);
     this.applier = applier;
     this.forwarder = forwarder;
     this.members = members;
@@ -78,7 +81,7 @@ public final class StateVerifier {
     applier.onVerify(this::onEntry);
     lastNanos = context.clock().nanos();
     if (everyNanos > 0) {
-      context.timers().after(everyNanos, this::regularly);
+      Schedule.VERIFY_STATES.next(context.timers(), everyNanos, this::regularly);
     }
   }
 
@@ -91,7 +94,7 @@ public final class StateVerifier {
         verify(this::logIfIncomplete, failure -> context.log().warn(failure.getMessage()));
       }
     }
-    context.timers().after(lastNanos + everyNanos - now, this::regularly);
+    Schedule.VERIFY_STATES.next(context.timers(), lastNanos + everyNanos - now, this::regularly);
   }
 
   private void logIfIncomplete(StateComparison result) {
@@ -110,7 +113,7 @@ public final class StateVerifier {
     long number = context.random().nextLong();
     requests.put(number, new Request(now, now + timeoutNanos, then, failed));
     pursue(number, now);
-    tickSoon();
+    collecting.start();
   }
 
   private static RuntimeException notCompared(String why) {
@@ -136,26 +139,17 @@ public final class StateVerifier {
     Check check = checks.computeIfAbsent(applier.instance(), at -> new Check(
         new HashCollection(at, members.get(), lastNanos, timeoutNanos), new ArrayList<>()));
     Optional.ofNullable(requests.remove(number)).ifPresent(asked -> check.callers.add(asked.then));
-    tickSoon();
+    collecting.start();
   }
 
   private boolean isBusy() {
     return !requests.isEmpty() || !checks.isEmpty();
   }
 
-  private void tickSoon() {
-    if (!ticking && isBusy()) {
-      ticking = true;
-      context.timers().after(TICK_NANOS, this::tick);
-    }
-  }
-
   private void tick() {
     long now = context.clock().nanos();
     List.copyOf(requests.keySet()).forEach(number -> pursue(number, now));
     List.copyOf(checks.keySet()).forEach(instance -> collect(instance, now));
-    ticking = false;
-    tickSoon();
   }
 
   private void collect(InstanceId instance, long now) {
