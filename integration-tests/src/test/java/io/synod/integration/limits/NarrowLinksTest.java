@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.synod.api.membership.Seat;
 import io.synod.api.model.NodeId;
 import io.synod.integration.harness.ChildProcess;
-import io.synod.integration.harness.InterruptibleProxy;
 import io.synod.integration.harness.ServersInProcess;
+import io.synod.testkit.cluster.TcpProxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,11 +26,11 @@ class NarrowLinksTest {
   private static final int BYTES_PER_SECOND = 250_000;
   private static final String LARGE = "x".repeat(500_000);
 
-  private final List<InterruptibleProxy> links = new ArrayList<>();
+  private final List<TcpProxy> links = new ArrayList<>();
 
   @AfterEach
   void closeLinks() throws Exception {
-    for (InterruptibleProxy link : links) {
+    for (TcpProxy link : links) {
       link.close();
     }
   }
@@ -39,7 +39,7 @@ class NarrowLinksTest {
     List<Seat> seats = Stream.generate(servers::newMachine).limit(3).toList();
     List<String> members = new ArrayList<>();
     for (Seat seat : seats) {
-      InterruptibleProxy link = new InterruptibleProxy(seat.acceptor().getPort());
+      TcpProxy link = new TcpProxy(seat.acceptor().getPort());
       links.add(link);
       members.add(seat.id() + "@127.0.0.1:" + link.port());
     }
@@ -74,7 +74,7 @@ class NarrowLinksTest {
         assertThat(redis.set("large", LARGE)).isEqualTo("OK");
         assertThat(redis.set("small", "1")).isEqualTo("OK");
       }
-      assertThat(links.stream().map(InterruptibleProxy::takeCarried).toList())
+      assertThat(links.stream().map(TcpProxy::takeCarried).toList())
           .allMatch(bytes -> bytes < LARGE.length() * 3L / 2);
     }
   }

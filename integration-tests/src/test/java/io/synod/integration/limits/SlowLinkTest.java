@@ -17,11 +17,11 @@ import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.PeerAddress;
 import io.synod.codec.KryoCodec;
-import io.synod.integration.harness.InterruptibleProxy;
 import io.synod.runtime.Synod;
 import io.synod.runtime.config.ConfigurationInputs;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.storage.disk.DiskServer;
+import io.synod.testkit.cluster.TcpProxy;
 import io.synod.testkit.servers.EtcdServer;
 import io.synod.testkit.servers.PostgresServer;
 import io.synod.testkit.servers.S3Server;
@@ -54,7 +54,7 @@ class SlowLinkTest {
   void aBucket() throws Exception {
     S3Server.login();
     try (S3Server server = new S3Server(0);
-        InterruptibleProxy link = new InterruptibleProxy(URI.create(server.endpoint()).getPort())) {
+        TcpProxy link = new TcpProxy(URI.create(server.endpoint()).getPort())) {
       writeAndRead("s3://orders/slow", link, true,
           Map.of("synod.s3.endpoint", url(link), "synod.s3.region", "us-east-1"));
     }
@@ -64,7 +64,7 @@ class SlowLinkTest {
   void etcd() throws Exception {
     assumeTrue(EtcdServer.installed("etcd"), "there is no etcd on the PATH");
     try (EtcdServer server = EtcdServer.start();
-        InterruptibleProxy link = new InterruptibleProxy(URI.create(server.endpoint()).getPort())) {
+        TcpProxy link = new TcpProxy(URI.create(server.endpoint()).getPort())) {
       writeAndRead("etcd://slow", link, true, Map.of("synod.etcd.endpoints", url(link)));
     }
   }
@@ -73,7 +73,7 @@ class SlowLinkTest {
   void aDiskServer() throws Exception {
     try (DiskServer server =
             DiskServer.start(directory, new PeerAddress("127.0.0.1", 0), Optional.empty());
-        InterruptibleProxy link = new InterruptibleProxy(server.port())) {
+        TcpProxy link = new TcpProxy(server.port())) {
       writeAndRead("disk://127.0.0.1:" + link.port() + "/slow", link, true, Map.of());
     }
   }
@@ -83,7 +83,7 @@ class SlowLinkTest {
     assumeTrue(PostgresServer.installed(), "PostgreSQL is not installed");
     try (PostgresServer server = PostgresServer.start()) {
       int port = URI.create(server.url().substring("jdbc:".length())).getPort();
-      try (InterruptibleProxy link = new InterruptibleProxy(port)) {
+      try (TcpProxy link = new TcpProxy(port)) {
         writeAndRead(server.url().replace(":" + port, ":" + link.port()), link, false, Map.of());
       }
     }
@@ -94,7 +94,7 @@ class SlowLinkTest {
   void aServerOfH2UntilItsLinkStandsStill() throws Exception {
     Server server = Server.createTcpServer(
         "-tcpPort", "0", "-tcpDaemon", "-ifNotExists", "-baseDir", directory.toString()).start();
-    try (InterruptibleProxy link = new InterruptibleProxy(server.getPort())) {
+    try (TcpProxy link = new TcpProxy(server.getPort())) {
       URI address = URI.create("jdbc:h2:tcp://127.0.0.1:" + link.port() + "/slow");
       writeAndRead(address.toString(), link, true, Map.of());
       link.throttle(0);
@@ -108,11 +108,11 @@ class SlowLinkTest {
     }
   }
 
-  private static String url(InterruptibleProxy link) {
+  private static String url(TcpProxy link) {
     return "http://127.0.0.1:" + link.port();
   }
 
-  private void writeAndRead(String place, InterruptibleProxy link, boolean readsSlowly,
+  private void writeAndRead(String place, TcpProxy link, boolean readsSlowly,
       Map<String, String> keys) throws Exception {
     URI address = URI.create(place);
     open(address, "n1", "1m", keys).close(); // loads the classes

@@ -12,9 +12,9 @@ import io.synod.api.storage.SnapshotContent;
 import io.synod.client.ClientSettings;
 import io.synod.client.SynodClient;
 import io.synod.integration.harness.ChildProcess;
-import io.synod.integration.harness.InterruptibleProxy;
 import io.synod.runtime.Synod;
 import io.synod.testkit.cluster.FreePorts;
+import io.synod.testkit.cluster.TcpProxy;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +35,7 @@ class SlowRequestsTest {
 
   private final AtomicInteger queries = new AtomicInteger();
   private Node node;
-  private InterruptibleProxy link;
+  private TcpProxy link;
   private SynodClient client;
 
   /** Has results as large as its commands, and needs long for a query. */
@@ -66,7 +66,7 @@ class SlowRequestsTest {
     int port = FreePorts.one();
     node = Synod.node().set("synod.node", "n1").set("synod.members", "n1@127.0.0.1:" + port)
         .set("synod.storage", "memory").stateMachine(new Echo()).start();
-    link = new InterruptibleProxy(port);
+    link = new TcpProxy(port);
     client = SynodClient.builder("synod").node("127.0.0.1:" + link.port())
         .settings(Settings.DEFAULTS.with(ClientSettings.REQUEST_TIMEOUT, ChildProcess.TIMEOUT))
         .build();

@@ -14,11 +14,11 @@ import io.synod.api.node.Node;
 import io.synod.api.node.NodeStatus;
 import io.synod.api.replication.Outcome;
 import io.synod.integration.harness.Cluster;
-import io.synod.integration.harness.InterruptibleProxy;
 import io.synod.integration.harness.ReplicaLog;
 import io.synod.metrics.NodeMetrics;
 import io.synod.runtime.Synod;
 import io.synod.testkit.cluster.FreePorts;
+import io.synod.testkit.cluster.TcpProxy;
 import io.synod.testkit.servers.S3Server;
 import java.net.URI;
 import java.nio.file.Path;
@@ -48,9 +48,9 @@ class WitnessFailuresTest {
   @TempDir
   private Path directory;
   private final List<Integer> ports = FreePorts.find(2);
-  private final List<InterruptibleProxy> toNodes = new ArrayList<>();
+  private final List<TcpProxy> toNodes = new ArrayList<>();
   private final List<Node> nodes = new ArrayList<>();
-  private InterruptibleProxy toBucket;
+  private TcpProxy toBucket;
   private String witness;
   private boolean witnessConfirms = true;
 
@@ -68,9 +68,9 @@ class WitnessFailuresTest {
   @BeforeEach
   void start(TestInfo test) throws Exception {
     witness = "s3://orders/" + test.getTestMethod().orElseThrow().getName();
-    toBucket = new InterruptibleProxy(URI.create(bucket.endpoint()).getPort());
+    toBucket = new TcpProxy(URI.create(bucket.endpoint()).getPort());
     for (int port : ports) {
-      toNodes.add(new InterruptibleProxy(port));
+      toNodes.add(new TcpProxy(port));
     }
     startNodes();
   }
@@ -99,7 +99,7 @@ class WitnessFailuresTest {
   @AfterEach
   void stop() throws Exception {
     nodes.forEach(Node::close);
-    for (InterruptibleProxy proxy : toNodes) {
+    for (TcpProxy proxy : toNodes) {
       proxy.close();
     }
     toBucket.close();
@@ -141,12 +141,12 @@ class WitnessFailuresTest {
 
   @Test
   void ifTheNodesAreSeparatedOneContinuesAndTheOtherSaysWhyNot() {
-    toNodes.forEach(InterruptibleProxy::interrupt);
+    toNodes.forEach(proxy -> proxy.set(TcpProxy.State.DOWN));
     await().atMost(TIMEOUT).until(() -> nodes.stream().anyMatch(WitnessFailuresTest::leadsAlone));
     int serving = leadsAlone(nodes.get(0)) ? 0 : 1;
     awaitService(nodes.get(serving));
     awaitText(nodes.get(1 - serving), true, Cluster.id(serving) + " (no message for");
-    toNodes.forEach(InterruptibleProxy::restore);
+    toNodes.forEach(proxy -> proxy.set(TcpProxy.State.WORKS));
     awaitLearner(nodes.get(serving), false);
     nodes.forEach(WitnessFailuresTest::awaitService);
   }
@@ -155,7 +155,7 @@ class WitnessFailuresTest {
   void withoutTheBucketTheyStartAndContinueWithAWarning() throws Exception {
     nodes.forEach(Node::close);
     nodes.clear();
-    toBucket.interrupt();
+    toBucket.set(TcpProxy.State.DOWN);
     startNodes();
     for (Node node : nodes) {
       awaitText(node, false, "witness does not answer. The service continues");
@@ -176,7 +176,7 @@ class WitnessFailuresTest {
     awaitLearner(nodes.get(1), false);
     nodes.get(0).kill();
     awaitLearner(nodes.get(1), true);
-    toBucket.interrupt();
+    toBucket.set(TcpProxy.State.DOWN);
     awaitService(nodes.get(1));
   }
 
@@ -184,13 +184,13 @@ class WitnessFailuresTest {
   void ifANodeFailsAfterTheBucketTheOtherOneRejectsWrites()
       throws Exception {
     awaitLearner(nodes.get(1), false);
-    toBucket.interrupt();
+    toBucket.set(TcpProxy.State.DOWN);
     nodes.get(0).kill();
     awaitText(nodes.get(1), true, "n1 (no message for", "witness (no message for");
     await().atMost(TIMEOUT).untilAsserted(() -> assertThat(submit(nodes.get(1)))
         .isInstanceOfSatisfying(Outcome.Rejected.class, rejected -> assertThat(rejected.detail())
             .contains("n1 (no message for", "witness (no message for")));
-    toBucket.restore();
+    toBucket.set(TcpProxy.State.WORKS);
     awaitService(nodes.get(1));
     awaitText(nodes.get(1), false, "new writes are on one disk only, that of n2");
   }

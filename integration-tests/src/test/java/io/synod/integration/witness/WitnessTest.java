@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.synod.integration.harness.ChildProcess;
 import io.synod.integration.harness.Cluster;
 import io.synod.integration.harness.Incrementers;
-import io.synod.integration.harness.InterruptibleProxy;
+import io.synod.testkit.cluster.TcpProxy;
 import io.synod.testkit.servers.S3Server;
 import java.io.IOException;
 import java.net.URI;
@@ -34,13 +34,13 @@ class WitnessTest {
   @TempDir
   private Path directory;
   private S3Server bucket;
-  private InterruptibleProxy toBucket;
+  private TcpProxy toBucket;
   private Cluster cluster;
 
   @BeforeEach
   void start() throws Exception {
     bucket = new S3Server(0);
-    toBucket = new InterruptibleProxy(URI.create(bucket.endpoint()).getPort());
+    toBucket = new TcpProxy(URI.create(bucket.endpoint()).getPort());
     cluster = new Cluster(directory, Map.of(
         "synod.variant", "cheap-paxos", "synod.s3.endpoint", "http://127.0.0.1:" + toBucket.port(),
         "synod.s3.timeout", "1m"));
@@ -76,8 +76,8 @@ class WitnessTest {
       int before = bucket.writes();
       await().atMost(ChildProcess.TIMEOUT).pollInterval(Duration.ofMillis(1))
           .until(() -> bucket.writes() > before);
-      toBucket.interrupt();
-      toBucket.restore();
+      toBucket.set(TcpProxy.State.DOWN);
+      toBucket.set(TcpProxy.State.WORKS);
     }
   }
 

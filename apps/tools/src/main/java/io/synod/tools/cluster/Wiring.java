@@ -9,6 +9,7 @@ import io.synod.server.cli.ExitCodes;
 import io.synod.server.keys.KeysCommand;
 import io.synod.testkit.cluster.NodeAddresses;
 import io.synod.testkit.cluster.RealCluster;
+import io.synod.testkit.cluster.TcpProxy;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -27,7 +28,7 @@ public final class Wiring implements AutoCloseable {
 
   private final List<NodeAddresses> addresses;
   private final Optional<Path> authority;
-  private final List<DelayProxy> proxies = new ArrayList<>();
+  private final List<TcpProxy> proxies = new ArrayList<>();
 
   private Wiring(List<NodeAddresses> addresses, Optional<Path> authority) {
     this.addresses = new ArrayList<>(addresses);
@@ -56,7 +57,8 @@ public final class Wiring implements AutoCloseable {
         NodeAddresses.free(nodes), tls ? Optional.of(certify(nodes, directory)) : Optional.empty());
     for (int i = 0; i < nodes && !roundTrip.isZero(); i++) {
       NodeAddresses own = wiring.addresses.get(i);
-      DelayProxy proxy = new DelayProxy(own.listen().port(), roundTrip.dividedBy(2));
+      TcpProxy proxy = new TcpProxy(own.listen().port());
+      proxy.delay(roundTrip.dividedBy(2));
       wiring.proxies.add(proxy);
       wiring.addresses.set(i, own.behind(proxy.port()));
     }
@@ -107,9 +109,7 @@ public final class Wiring implements AutoCloseable {
   }
 
   @Override
-  public void close() throws IOException {
-    for (DelayProxy proxy : proxies) {
-      proxy.close();
-    }
+  public void close() {
+    proxies.forEach(TcpProxy::close);
   }
 }

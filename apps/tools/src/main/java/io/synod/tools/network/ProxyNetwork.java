@@ -2,6 +2,7 @@ package io.synod.tools.network;
 
 import io.synod.testkit.cluster.FreePorts;
 import io.synod.testkit.cluster.NodeAddresses;
+import io.synod.testkit.cluster.TcpProxy;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,14 +15,15 @@ public final class ProxyNetwork implements Network {
   private static final long DELAY_MILLIS = 100;
 
   private final List<Integer> ports;
-  private final List<NodeProxy> proxies = new ArrayList<>();
+  private final List<TcpProxy> proxies = new ArrayList<>();
   private final Links links;
 
   public ProxyNetwork(int nodes) {
     ports = FreePorts.find(PORTS * nodes);
     links = new Links(nodes);
     for (int i = 0; i < nodes; i++) {
-      proxies.add(new NodeProxy(i, port(i, 1), port(i, 0), links));
+      NodeAddresses own = addresses(i);
+      proxies.add(new TcpProxy(own.member(), own.listen(), new NodeHandshake(i, links)));
     }
   }
 
@@ -73,6 +75,6 @@ public final class ProxyNetwork implements Network {
 
   @Override
   public void close() {
-    proxies.forEach(NodeProxy::close);
+    proxies.forEach(TcpProxy::close);
   }
 }

@@ -89,8 +89,8 @@ class ProxyNetworkTest {
     String id = TortureCluster.id(from);
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(bytes);
-    out.writeInt(NodeProxy.FIXED + 2 * Short.BYTES + id.length());
-    out.write(new byte[NodeProxy.FIXED]);
+    out.writeInt(NodeHandshake.FIXED + 2 * Short.BYTES + id.length());
+    out.write(new byte[NodeHandshake.FIXED]);
     out.writeUTF("");
     out.writeUTF(id);
     return bytes.toByteArray();

@@ -4,9 +4,9 @@ import io.synod.api.membership.Seat;
 import io.synod.api.transport.PeerAddress;
 import io.synod.reconfig.master.MasterSettings;
 import io.synod.storage.disk.DiskServer;
+import io.synod.testkit.cluster.TcpProxy;
 import io.synod.testkit.servers.S3Server;
 import io.synod.tools.cluster.MasterGroup;
-import io.synod.tools.network.Relay;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -19,13 +19,13 @@ import java.util.stream.Collectors;
 
 /**
  * A witness or a configuration master. It runs in this process, and the nodes reach it through
- * relays.
+ * proxies.
  *
  * @param seats the members that it adds to the cluster
  * @param keys the configuration keys with which nodes reach it
  * @param environment the variables that they need for it
  */
-public record Helper(List<Relay> relays, List<Seat> seats, Map<String, String> keys,
+public record Helper(List<TcpProxy> proxies, List<Seat> seats, Map<String, String> keys,
     Map<String, String> environment, AutoCloseable server) implements AutoCloseable {
   public static final String S3 = "s3";
   public static final String DISK = "disk";
@@ -34,14 +34,14 @@ public record Helper(List<Relay> relays, List<Seat> seats, Map<String, String> k
 
   /** Takes over a master; {@code host} is where the nodes reach this machine. */
   static Helper master(MasterGroup group, String host) throws IOException {
-    List<Relay> relays = new ArrayList<>();
+    List<TcpProxy> proxies = new ArrayList<>();
     for (PeerAddress server : MasterSettings.servers(group.servers())) {
-      relays.add(new Relay(host, server));
+      proxies.add(new TcpProxy(host, server));
     }
-    String servers = relays.stream().map(relay -> relay.address().toString())
+    String servers = proxies.stream().map(proxy -> proxy.address().toString())
         .collect(Collectors.joining(","));
     return new Helper(
-        relays, List.of(), Map.of(MasterSettings.SERVERS.key(), servers), Map.of(), group);
+        proxies, List.of(), Map.of(MasterSettings.SERVERS.key(), servers), Map.of(), group);
   }
 
   /** Starts a bucket, or a disk server with this directory. */
@@ -56,9 +56,10 @@ public record Helper(List<Relay> relays, List<Seat> seats, Map<String, String> k
     } catch (Exception e) { // the server of buckets does not say which ones it throws
       throw new IOException("the bucket cannot be started: " + e.getMessage(), e);
     }
-    Relay relay = new Relay(host, PeerAddress.parse(URI.create(server.endpoint()).getAuthority()));
-    return new Helper(List.of(relay), seat("s3://" + S3Server.BUCKET + "/torture"),
-        Map.of("synod.s3.endpoint", "http://" + relay.address(), "synod.s3.region", "us-east-1"),
+    TcpProxy proxy =
+        new TcpProxy(host, PeerAddress.parse(URI.create(server.endpoint()).getAuthority()));
+    return new Helper(List.of(proxy), seat("s3://" + S3Server.BUCKET + "/torture"),
+        Map.of("synod.s3.endpoint", "http://" + proxy.address(), "synod.s3.region", "us-east-1"),
         // The nodes must neither use the credentials of the user nor ask a cloud machine for some.
         Map.of("AWS_ACCESS_KEY_ID", S3Server.KEY, "AWS_SECRET_ACCESS_KEY", S3Server.SECRET,
             "AWS_SESSION_TOKEN", "", "AWS_EC2_METADATA_DISABLED", "true"), server);
@@ -67,9 +68,9 @@ public record Helper(List<Relay> relays, List<Seat> seats, Map<String, String> k
   private static Helper disk(Path directory, String host) throws IOException {
     DiskServer server = DiskServer.start(
         Files.createDirectories(directory), new PeerAddress(LOOPBACK, 0), Optional.empty());
-    Relay relay = new Relay(host, new PeerAddress(LOOPBACK, server.port()));
+    TcpProxy proxy = new TcpProxy(host, new PeerAddress(LOOPBACK, server.port()));
     return new Helper(
-        List.of(relay), seat("disk://" + relay.address() + "/torture"), Map.of(), Map.of(), server);
+        List.of(proxy), seat("disk://" + proxy.address() + "/torture"), Map.of(), Map.of(), server);
   }
 
   private static List<Seat> seat(String address) {
@@ -77,15 +78,13 @@ public record Helper(List<Relay> relays, List<Seat> seats, Map<String, String> k
   }
 
   /** Begins or ends a fault. */
-  public void set(Relay.State state) throws IOException {
-    for (Relay relay : relays) {
-      relay.set(state);
-    }
+  public void set(TcpProxy.State state) {
+    proxies.forEach(proxy -> proxy.set(state));
   }
 
   @Override
   public void close() {
-    relays.forEach(Relay::close);
+    proxies.forEach(TcpProxy::close);
     try {
       server.close();
     } catch (Exception e) {

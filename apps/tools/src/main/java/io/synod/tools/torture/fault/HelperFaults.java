@@ -1,9 +1,9 @@
 package io.synod.tools.torture.fault;
 
 import io.synod.api.membership.Seat;
+import io.synod.testkit.cluster.TcpProxy.State;
 import io.synod.testkit.cluster.Wait;
 import io.synod.tools.cluster.MasterGroup;
-import io.synod.tools.network.Relay.State;
 import io.synod.tools.torture.cluster.AcceptorPlaces;
 import io.synod.tools.torture.cluster.TortureCluster;
 import io.synod.tools.torture.fault.Fault.Loses;
