@@ -15,39 +15,44 @@ import io.synod.api.replication.StateMachine;
 import io.synod.examples.embedding.Counter;
 import io.synod.runtime.HostBuilder;
 import io.synod.runtime.Synod;
-import io.synod.testkit.cluster.NodeAddresses;
+import io.synod.testkit.cluster.HostCluster;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Hosts h1, h2, … in this process, with sockets and files. The first ones are the founders. */
+/** Five hosts with counters, and assertions about them. Hosts are numbered from 1. */
 final class CounterHosts implements AutoCloseable {
   static final Duration PATIENCE = Duration.ofSeconds(60);
 
   final Map<String, String> keys = new TreeMap<>(Map.of("synod.storage.file.segment", "256K"));
   volatile Function<GroupId, StateMachine> machines = group -> new Counter();
-  int founders = 3;
-  private final Path directory;
-  private final List<NodeAddresses> addresses = NodeAddresses.free(5);
-  private final SortedMap<NodeId, Host> running = new TreeMap<>();
+  private final HostCluster cluster;
 
   CounterHosts(Path directory) {
-    this.directory = directory;
+    this(directory, 3);
+  }
+
+  CounterHosts(Path directory, int founders) {
+    cluster = new HostCluster(directory, 5, founders, own -> {
+      HostBuilder builder = Synod.host().machines(group -> machines.apply(group));
+      own.forEach(builder::set);
+      keys.forEach(builder::set);
+      return builder.start();
+    });
   }
 
   static NodeId name(int host) {
-    return NodeId.of("h" + host);
+    return HostCluster.name(host - 1);
   }
 
   static <T> T join(CompletionStage<T> stage) {
@@ -55,32 +60,25 @@ final class CounterHosts implements AutoCloseable {
   }
 
   Path data(int host) {
-    return directory.resolve(name(host).name());
+    return cluster.data(host - 1);
   }
 
   void start(int... hosts) throws Exception {
     for (int host : hosts) {
-      HostBuilder builder = Synod.host().set("synod.node", name(host).name())
-          .set("synod.members", IntStream.rangeClosed(1, founders)
-              .mapToObj(i -> name(i) + "@" + addresses.get(i - 1).listen())
-              .collect(Collectors.joining(",")))
-          .set("synod.listen", addresses.get(host - 1).listen().toString())
-          .set("synod.data", data(host).toString()).machines(group -> machines.apply(group));
-      keys.forEach(builder::set);
-      running.put(name(host), builder.start());
+      cluster.start(host - 1);
     }
   }
 
   void stop(int... hosts) {
-    IntStream.of(hosts).forEach(host -> running.remove(name(host)).close());
+    IntStream.of(hosts).forEach(host -> cluster.stop(host - 1));
   }
 
   Host host(int host) {
-    return running.get(name(host));
+    return cluster.node(host - 1);
   }
 
   Host any() {
-    return running.get(running.firstKey());
+    return cluster.contact();
   }
 
   /** The groups g0, g1, … with these variants. */
@@ -93,8 +91,8 @@ final class CounterHosts implements AutoCloseable {
   /** At the first running host that should have a copy with state. */
   Node replica(String group) {
     return await().atMost(PATIENCE).pollDelay(Duration.ZERO).until(() -> any().group(group).stream()
-        .flatMap(info -> info.hosts().stream()).filter(running::containsKey)
-        .map(host -> join(running.get(host).replica(group)))
+        .flatMap(info -> info.hosts().stream()).map(cluster::host).filter(Objects::nonNull)
+        .map(host -> join(host.replica(group)))
         .filter(found -> found.filter(CounterHosts::isAuxiliary).isEmpty()).findFirst()
         .flatMap(found -> found), Optional::isPresent).orElseThrow();
   }
@@ -130,6 +128,6 @@ final class CounterHosts implements AutoCloseable {
 
   @Override
   public void close() {
-    running.values().forEach(Host::close);
+    cluster.close();
   }
 }

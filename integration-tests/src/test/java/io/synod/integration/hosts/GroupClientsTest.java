@@ -88,7 +88,7 @@ class GroupClientsTest {
 
   @Test
   void aNameLeadsToTheGroupThatHasItNow() throws Exception {
-    hosts.start(1, 2, 3, 4); // h4 has no replica of the master, so it hears of changes late
+    hosts.start(1, 2, 3, 4); // n4 has no replica of the master, so it hears of changes late
     SynodClient client = open(at(4));
     SynodClient group = client.group("g");
     assertRejected(group.submit(NOTHING), "no group is named g");
@@ -149,7 +149,7 @@ class GroupClientsTest {
         .asString().contains("max-frame");
     assertThat(join(writer.readLog(Position.START, 1_000))).isInstanceOf(LogOutcome.Refused.class)
         .asString().contains("may not read the log");
-    SynodClient member = open(at(1).keys(directory.resolve("keys/h3"))).group("g0");
+    SynodClient member = open(at(1).keys(directory.resolve("keys/n3"))).group("g0");
     assertThat(count(join(member.submit(NOTHING)))).isEqualTo(2);
   }
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** All deletions are requested at h1, which has no copy. */
+/** All deletions are requested at n1, which has no copy. */
 @Tag("realtime")
 class GroupDeletionTest {
   private static final List<String> VARIANTS =

@@ -26,8 +26,7 @@ class OtherClusterOfHostsTest {
 
   @BeforeEach
   void prepare() {
-    hosts = new CounterHosts(directory);
-    hosts.founders = 1;
+    hosts = new CounterHosts(directory, 1);
   }
 
   @AfterEach
