@@ -1,5 +1,5 @@
 ----------------------------- MODULE Admission -----------------------------
-(* StoreAdmission with majorities of three or five. One member loses its store, and starts with an empty one. The two must not
+(* NewStoreCheck with majorities of three or five. One member loses its store, and starts with an empty one. The two must not
    both be admitted as its first store. See "Stores that have lost data" in protocol.md. *)
 EXTENDS Integers, FiniteSets
 CONSTANT Broken

@@ -15,6 +15,7 @@ import io.synod.node.settings.SettingsAgreement;
 import io.synod.node.status.Health;
 import io.synod.node.status.MemberView;
 import io.synod.node.store.StoreChecks;
+import io.synod.node.store.StoreStatus;
 import io.synod.reconfig.automatic.AutomaticReconfigurer;
 import io.synod.reconfig.change.MemberInspection;
 import io.synod.reconfig.change.ReconfigurationClient;
@@ -121,7 +122,8 @@ public final class MemberChanges {
   /** What this node tells the others about itself. */
   ReconfigMessage.Notice notice() {
     // A suspended member must not get its vote back while the check after its restart lasts.
-    boolean unchecked = !store.mayAnswer() && Suspension.of(members.active(), context.self());
+    boolean unchecked = store.status() instanceof StoreStatus.Barred
+        && Suspension.of(members.active(), context.self());
     return new ReconfigMessage.Notice(members.isWithoutVote() || unchecked,
         peers.disks().of(context.self()), client.pending());
   }

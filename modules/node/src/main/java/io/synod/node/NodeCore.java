@@ -46,6 +46,7 @@ import io.synod.node.status.Health;
 import io.synod.node.status.PassiveFailures;
 import io.synod.node.status.StatusReport;
 import io.synod.node.store.StoreChecks;
+import io.synod.node.store.StoreStatus;
 import io.synod.replication.Replica;
 import io.synod.retransmission.LinkWatch;
 import io.synod.retransmission.Schedule;
@@ -94,7 +95,8 @@ public final class NodeCore implements MessageHandler {
         id -> around.passives().failure(id).or(() -> peers.connected().incompatibility(id)));
     plugins = PluginHost.of(context);
     links = LinkWatch.of(context);
-    succession = new Succession(layers, plugins, peers, store::mayLead, questions::isBusy);
+    succession = new Succession(layers, plugins, peers,
+        () -> store.status() instanceof StoreStatus.Voting, questions::isBusy);
     state = new NodeState(layers, replication, store, peers.eras(), plugins, settings);
     report = new StatusReport(
         layers, replica, state.snapshots(), health.diagnosis(), store, state::epoch);
@@ -105,7 +107,7 @@ public final class NodeCore implements MessageHandler {
 
   /** Each layer reports to the one above it; the node handles what concerns all of them. */
   private void connect() {
-    layers.acceptor().onEvent(events.to(named -> store.mayVote())); // a 1c names this store
+    layers.acceptor().onEvent(events.to(named -> store.onNamed())); // a 1c names this store
     layers.register().onEvent(events.to(layers.consensus()::handle));
     layers.consensus().onEvent(events.to(layers.broadcast()::handle));
     layers.broadcast().onEvent(events.to(this::onBroadcastEvent));
@@ -294,7 +296,7 @@ public final class NodeCore implements MessageHandler {
     store.cluster().check();
     settings.check();
     health.diagnosis().check();
-    peers.connected().check(store.admission().isWaiting());
+    peers.connected().check(store.isFounding());
     if (peers.connected().lacksLeader()) {
       peers.eras().askMaster(events.to(members::onActivated));
     }
@@ -378,7 +380,7 @@ public final class NodeCore implements MessageHandler {
   private final class Questions implements Peers.Questions {
     @Override
     public Map<NodeId, Incarnation> seenStores() {
-      return store.admission().seenStores();
+      return store.seenStores();
     }
 
     @Override

@@ -171,7 +171,7 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
     layers.broadcast().markDecided();
     time.checkpoint();
     return layers.acceptor().checkpoint(new LocalAcceptor.CheckpointContext(
-        epoch, store.admission().isAdmitted(), store.admission().seenStores(),
+        epoch, store.isFirstStore(), store.seenStores(),
         layers.configurations().eras(),
         layers.broadcast().highestDecidedBallot(), replica.applied()));
   }

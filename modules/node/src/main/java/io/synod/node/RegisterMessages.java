@@ -11,6 +11,7 @@ import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.register.PassiveAcceptors;
 import io.synod.node.peers.Peers;
 import io.synod.node.store.StoreChecks;
+import io.synod.node.store.StoreStatus;
 
 /** Passes the messages of phases 1 and 2 to the acceptor and to the proposer's register. */
 final class RegisterMessages {
@@ -36,7 +37,7 @@ final class RegisterMessages {
     if (request instanceof Accept) {
       chain.leave();
     }
-    if (store.mayAnswer()) {
+    if (!isBarred()) {
       answer(from, request);
     }
   }
@@ -44,9 +45,13 @@ final class RegisterMessages {
   /** A 2a counts only if it would also count when its proposer had sent it directly. */
   void onRelayed(NodeId from, RelayedAccept relayed) {
     NodeId proposer = relayed.ballot().proposer();
-    if (store.mayAnswer() && store.accepts(proposer, relayed.accept())) {
+    if (!isBarred() && store.accepts(proposer, relayed.accept())) {
       chain.pass(from, relayed, accept -> answer(proposer, accept));
     }
+  }
+
+  private boolean isBarred() {
+    return store.status() instanceof StoreStatus.Barred;
   }
 
   void onDecided(NodeId from, Decided decided) {

@@ -153,7 +153,7 @@ public final class SettingsAgreement {
    */
   public void endOfTurn() {
     if (own != null && !stored.isRecorded()
-        && (stored.wasUsed() ? layers.broadcast().leading() : store.admission().isAdmitted())) {
+        && (stored.wasUsed() ? layers.broadcast().leading() : store.isFirstStore())) {
       record();
     }
   }

@@ -1,20 +1,16 @@
 package io.synod.node.status;
 
+import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.election.WeakLeaderElection;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.InstanceId;
-import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
-import io.synod.api.model.Role;
 import io.synod.api.plugin.NodeContext;
-import io.synod.api.plugin.ProtocolStack;
 import io.synod.node.finding.Concerns;
 import io.synod.node.finding.Finding;
 import io.synod.node.finding.Finding.Kind;
 import io.synod.node.finding.FindingLog;
-import io.synod.node.finding.MemberText;
 import io.synod.node.peers.MemberDisks;
-import io.synod.node.store.StoreChecks;
-import io.synod.reconfig.rules.Suspension;
 import io.synod.replication.Replica;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.retransmission.FailureDetector;
@@ -22,8 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Determines why this node has no vote or the service makes no progress, as far as this node can
@@ -35,9 +29,10 @@ public final class Diagnosis {
   private static final long ELECTION_NANOS = Duration.ofSeconds(30).toNanos();
 
   private final NodeContext context;
-  private final ProtocolStack layers;
+  private final WeakLeaderElection election;
+  private final TotalOrderBroadcast broadcast;
   private final Replica replica;
-  private final StoreChecks store;
+  private final OwnVote vote;
   private final FailureDetector detector;
   private final MemberView members;
   private final MemberDisks disks;
@@ -51,21 +46,24 @@ public final class Diagnosis {
   private InstanceId decided = InstanceId.NONE;
   /** The last time at which commands were decided, or at which they might have been. */
   private long workedAt;
-  private boolean hosted;
 
-  Diagnosis(
-      ProtocolStack layers, Replica replica, StoreChecks store, FailureDetector detector,
-      MemberView members, MemberDisks disks, StallCauses causes) {
-    this.context = layers.context();
-    this.layers = layers;
+  /** Each of these knows one kind of problem. */
+  record Sources(
+      OwnVote vote, MemberDisks disks, StallCauses causes, Backlog backlog, Risks risks) {}
+
+  Diagnosis(NodeContext context, WeakLeaderElection election, TotalOrderBroadcast broadcast,
+      Replica replica, FailureDetector detector, MemberView members, Sources sources) {
+    this.context = context;
+    this.election = election;
+    this.broadcast = broadcast;
     this.replica = replica;
-    this.store = store;
+    this.vote = sources.vote();
     this.detector = detector;
     this.members = members;
-    this.disks = disks;
-    this.causes = causes;
-    this.risks = new Risks(members, () -> !layers.configurations().decidedByLog());
-    this.backlog = new Backlog(layers, detector::hears);
+    this.disks = sources.disks();
+    this.causes = sources.causes();
+    this.risks = sources.risks();
+    this.backlog = sources.backlog();
     this.log = new FindingLog(context);
     this.workedAt = context.clock().nanos();
   }
@@ -76,7 +74,7 @@ public final class Diagnosis {
 
   /** A host adds and removes this node, so the operator has nothing to do about that. */
   public void runsInHost() {
-    hosted = true;
+    vote.runsInHost();
   }
 
   /** Logs new and lasting findings; called every second. */
@@ -97,8 +95,8 @@ public final class Diagnosis {
    */
   private boolean mayWork() {
     InstanceId before = decided;
-    decided = layers.broadcast().decided();
-    boolean tried = !layers.broadcast().leading() || replica.waiting() > 0;
+    decided = broadcast.decided();
+    boolean tried = !broadcast.leading() || replica.waiting() > 0;
     return !decided.equals(before) || !tried || lastOutage.isEmpty();
   }
 
@@ -122,7 +120,7 @@ public final class Diagnosis {
     Configuration active = members.active();
     return find().filter(found -> switch (found.kind()) {
       case NOT_A_MEMBER, REMOVED, NO_VOTE, BEHIND, NO_SPACE, OTHER_CLUSTER -> true;
-      case NEW_CLUSTER -> !layers.broadcast().decided().equals(InstanceId.NONE);
+      case NEW_CLUSTER -> !broadcast.decided().equals(InstanceId.NONE);
       case NO_LEADER, NO_QUORUM -> !members.hasQuorum(active)
           && members.isQuorum(active, status -> status.votes() && !status.isVoting());
       case NO_PROGRESS -> causes.othersGoOn();
@@ -141,20 +139,9 @@ public final class Diagnosis {
     if (knownProblem.isEmpty() && !members.active().isAuxiliary(context.self())) {
       all.addAll(risks.all());
     }
-    proposerWithNewStore().ifPresent(all::add);
+    vote.warning().ifPresent(all::add);
     all.addAll(concerns.warnings());
     return all;
-  }
-
-  /** Such a node serves, but cannot take over from the leader. */
-  private Optional<Finding> proposerWithNewStore() {
-    boolean unknown = !store.mayParticipate() && !store.admission().isWaiting()
-        && !store.admission().isAdmitted();
-    return members.active().member(context.self())
-        .filter(self -> unknown && self.role() == Role.PROPOSER)
-        .map(self -> new Finding(Kind.WARNING, self.id() + " cannot lead, because its store is not"
-            + " the one that the cluster knows. Run: " + MemberText.replaceByItself(self),
-            "this node can lead again", Finding.GRACE_NANOS));
   }
 
   private Optional<Finding> find() {
@@ -183,17 +170,16 @@ public final class Diagnosis {
 
   /** A problem that shows without any request. */
   private Optional<Finding> knownProblem() {
-    return store.strangers().problem().map(text -> new Finding(Kind.OTHER_CLUSTER, text))
-        .or(() -> store.admission().obstacle().map(text -> new Finding(Kind.NEW_CLUSTER, text)))
+    return vote.wrongDirectory()
         .or(() -> concerns.firstProblem()
             .map(problem -> problem.also(members.mismatches(members.active().ids()))))
-        .or(this::ownProblem)
+        .or(vote::problem)
         .or(() -> leaderProblem().map(problem -> problem.also(concerns.causes())))
         .or(this::catchingUp);
   }
 
   private Optional<NodeId> leader() {
-    return layers.broadcast().leading() ? Optional.of(context.self()) : layers.election().leader();
+    return broadcast.leading() ? Optional.of(context.self()) : election.leader();
   }
 
   /** A rolling restart stops the next member when this one is ready, so this one must vote. */
@@ -201,60 +187,7 @@ public final class Diagnosis {
     Configuration active = members.active();
     return leader().filter(id -> !active.isAuxiliary(context.self()))
         .flatMap(backlog::behind).map(text -> new Finding(Kind.BEHIND, text))
-        .or(this::restartUnconfirmed)
-        .or(this::suspended)
-        .or(this::votePending);
-  }
-
-  /** Also if that is only decided: the node is about to lose its vote. */
-  private Optional<Finding> suspended() {
-    Optional<Configuration> decided =
-        layers.configurations().known(layers.configurations().eras().latestDecided());
-    return Stream.concat(Stream.of(members.active()), decided.stream())
-        .filter(era -> Suspension.of(era, context.self())).findAny()
-        .map(era -> new Finding(Kind.NO_VOTE, context.self() + " has lost its vote, because it did"
-            + " not answer. The leader gives it back when this node has caught up"));
-  }
-
-  /** Until the era that names a new store is active, a new leader needs the former store. */
-  private Optional<Finding> votePending() {
-    Configuration active = members.active();
-    boolean former = active.acceptors().contains(context.self())
-        && !active.votes(context.self(), context.incarnation(), store.admission().isAdmitted());
-    return layers.acceptor().currentBallot()
-        .filter(ballot -> former && layers.configurations().active().compareTo(ballot.era()) < 0)
-        .map(ballot -> new Finding(Kind.NO_VOTE, "the new store of " + context.self() + " has its"
-            + " vote when era " + ballot.era() + " is active. If this lasts, 'synod members list'"
-            + " says what the change waits for"));
-  }
-
-  private Optional<Finding> restartUnconfirmed() {
-    return members.active().member(context.self())
-        .filter(self -> self.role() != Role.LEARNER && !store.mayAnswer())
-        .map(self -> new Finding(
-            Kind.NO_VOTE, self.id() + hasRestarted(store.awaitedAfterRestart()).stripTrailing()));
-  }
-
-  private String hasRestarted(Set<NodeId> awaited) {
-    return " has restarted, and votes when other nodes have confirmed that its store is not an old"
-        + " copy. " + members.advice(awaited);
-  }
-
-  private Optional<Finding> ownProblem() {
-    Configuration active = members.active();
-    Optional<Member> self = active.member(context.self());
-    if (self.isEmpty()) {
-      return Optional.of(notAMember(active));
-    } else if (members.isWithoutVote() || self.get().role() == Role.PROPOSER
-        && !store.mayParticipate() && store.admission().isWaiting()) {
-      return Optional.of(withoutVote(self.get()));
-    } else if (!store.waitsBecauseOf().isEmpty()) {
-      return Optional.of(new Finding(Kind.LOGS_DIFFER, "the log of this node differs from those"
-          + " of " + store.waitsBecauseOf() + ", and no quorum has the same log: this node serves"
-          + " no requests until one has. Start the other members, or see 'Replicas that differ' in"
-          + " docs/repair.md"));
-    }
-    return Optional.empty();
+        .or(vote::pending);
   }
 
   private Optional<Finding> leaderProblem() {
@@ -275,53 +208,14 @@ public final class Diagnosis {
   }
 
   private Finding noLeader(Configuration active) {
-    Set<NodeId> awaited = store.awaitedAfterRestart();
+    Optional<String> restarted = vote.awaitsPeers();
     if (!members.hasQuorum(active)) {
       return new Finding(Kind.NO_LEADER, "no leader is known: " + members.missing(active));
-    } else if (!awaited.isEmpty()) {
-      return new Finding(Kind.NO_LEADER, "no leader is known: this node" + hasRestarted(awaited));
+    } else if (restarted.isPresent()) {
+      return new Finding(Kind.NO_LEADER, "no leader is known: this node" + restarted.get());
     }
     return new Finding(Kind.NO_LEADER, "no leader is known, but a quorum answers, so there should"
         + " be one soon. If not, check the load of the machines and the network between them")
         .loggedAfter(ELECTION_NANOS);
-  }
-
-  private Finding notAMember(Configuration active) {
-    String self = context.self().name();
-    String members = "the members of era " + layers.configurations().active() + " are "
-        + active.ids();
-    boolean voted = store.mayParticipate() || store.admission().isAdmitted()
-        || context.initialConfiguration().member(context.self()).isPresent();
-    String advice = hosted ? "Its host deletes it when the move is complete"
-        : "Switch it off, or make it a member again with 'synod members add'";
-    String awaited = hosted ? "the leader to add it" : "'synod members add' or 'replace'";
-    return voted ? new Finding(Kind.REMOVED, self + " is no longer a member of the cluster: "
-        + members + ". " + advice)
-        : new Finding(Kind.NOT_A_MEMBER, self + " is not a member yet and waits for " + awaited
-            + ": " + members);
-  }
-
-  private Finding withoutVote(Member self) {
-    Set<NodeId> unmet = store.admission().unmet();
-    if (store.admission().isAdmitted()) {
-      return new Finding(Kind.NEW_CLUSTER, "the store of " + self.id() + " is new and gets its vote"
-          + " when its first records are on disk. If this lasts, check the disk");
-    } else if (store.admission().isLate()) {
-      return new Finding(Kind.NO_VOTE, "the store of " + self.id() + " is new, but its cluster"
-          + " exists already, with the members " + members.active().ids() + ". If a quorum has its"
-          + " data, run '" + MemberText.replaceByItself(self) + "'; otherwise see 'Lost majority'"
-          + " in docs/repair.md. For a new cluster, stop all these nodes and empty their"
-          + " directories");
-    } else if (unmet.isEmpty() && store.admission().isWaiting()) {
-      return new Finding(Kind.NEW_CLUSTER, "the store of " + self.id() + " is new. It founds a"
-          + " cluster in a moment, unless members of an existing one call");
-    } else if (unmet.isEmpty()) {
-      return new Finding(Kind.NO_VOTE, self.id() + " has no vote, because its store is not the one"
-          + " that the cluster knows. Give the vote to the new store: "
-          + MemberText.replaceByItself(self));
-    }
-    return new Finding(Kind.NEW_CLUSTER, "the store of " + self.id() + " is new and gets its vote"
-        + " once it has met the other initial members. It waits for " + unmet + ": all initial"
-        + " members of a new cluster must run at the same time once. " + members.advice(unmet));
   }
 }

@@ -21,8 +21,12 @@ public final class Health {
       SettingsAgreement settings, PassiveAcceptors passives) {
     this.members = new MemberView(layers, peers, store, settings);
     this.stallCauses = new StallCauses(layers, members, replica::applied, passives);
-    this.diagnosis = new Diagnosis(
-        layers, replica, store, peers.detector(), members, peers.disks(), stallCauses);
+    Diagnosis.Sources sources = new Diagnosis.Sources(
+        new OwnVote(layers.context(), layers.configurations(), layers.acceptor(), store, members),
+        peers.disks(), stallCauses, new Backlog(layers, peers.detector()::hears),
+        new Risks(members, () -> !layers.configurations().decidedByLog()));
+    this.diagnosis = new Diagnosis(layers.context(), layers.election(), layers.broadcast(), replica,
+        peers.detector(), members, sources);
     this.master = new MasterWatch(layers, store, members);
   }
 

@@ -39,8 +39,8 @@ final class MasterWatch {
 
   private StoreHistory history() {
     boolean member = members.active().member(layers.context().self()).isPresent();
-    return new StoreHistory(member && store.mayParticipate(),
-        List.copyOf(store.admission().seenStores().values()),
+    return new StoreHistory(member && store.status().withoutVote().isEmpty(),
+        List.copyOf(store.seenStores().values()),
         layers.acceptor().currentBallot().map(Phase1c::ballot).orElse(Ballot.BOTTOM));
   }
 

@@ -58,7 +58,7 @@ public final class MemberView {
 
   /** Whether the active configuration names this node as an acceptor, but its store cannot vote. */
   public boolean isWithoutVote() {
-    return !store.mayParticipate()
+    return store.status().withoutVote().isPresent()
         && active().member(context.self()).filter(m -> m.role().votes()).isPresent();
   }
 
@@ -141,7 +141,8 @@ public final class MemberView {
   /** Whether the store of that node has a vote in the active configuration. */
   public boolean votes(NodeId id) {
     return active().member(id).filter(member -> member.role().votes()
-        && (id.equals(context.self()) ? store.mayParticipate() : !eras.isWithoutVote(member)))
+        && (id.equals(context.self()) ? store.status().withoutVote().isEmpty()
+            : !eras.isWithoutVote(member)))
         .isPresent();
   }
 

@@ -8,6 +8,7 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.storage.SnapshotInfo;
 import io.synod.node.store.StoreChecks;
+import io.synod.node.store.StoreStatus;
 import io.synod.reconfig.change.PlanInput;
 import io.synod.replication.Replica;
 import io.synod.replication.SnapshotPolicy;
@@ -44,7 +45,7 @@ public final class StatusReport {
 
   /** Whether the store of this node has a vote. */
   public boolean votes() {
-    return store.mayLead();
+    return store.status() instanceof StoreStatus.Voting;
   }
 
   /** Why commands should be rejected at once: none was decided for a whole request time-out. */

@@ -8,7 +8,7 @@ import io.synod.api.model.ClusterId;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
-import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.register.PassiveAcceptors;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.DurableRecord.StoredSetting;
@@ -34,7 +34,7 @@ public final class ClusterCheck {
   /** The key of the record with the id. */
   static final String STORED_AS = "synod.cluster-id";
 
-  private final ProtocolStack layers;
+  private final ConfigurationSource configurations;
   private final NodeContext context;
   private final Supplier<ClusterId> inLog;
   private final Recognition recognition;
@@ -47,10 +47,11 @@ public final class ClusterCheck {
   private ClusterId own = ClusterId.NONE;
   private boolean announced;
 
-  ClusterCheck(ProtocolStack layers, Supplier<ClusterId> inLog, Recognition recognition,
-      LogComparison logs, Strangers strangers, PeerNetwork network, PassiveAcceptors passives) {
-    this.layers = layers;
-    this.context = layers.context();
+  ClusterCheck(NodeContext context, ConfigurationSource configurations, Supplier<ClusterId> inLog,
+      Recognition recognition, LogComparison logs, Strangers strangers, PeerNetwork network,
+      PassiveAcceptors passives) {
+    this.configurations = configurations;
+    this.context = context;
     this.inLog = inLog;
     this.recognition = recognition;
     this.logs = logs;
@@ -150,7 +151,7 @@ public final class ClusterCheck {
     if (network.keepsStrangersOut()) {
       adopt(decided);
     } else {
-      layers.configurations().activeConfiguration().members().stream()
+      configurations.activeConfiguration().members().stream()
           .filter(member -> member.isProcess() && !member.id().equals(context.self()))
           .forEach(member -> announce(member.id(), decided));
       TimerKind.DEADLINE.after(context.timers(), 0, () -> adopt(decided));
@@ -178,7 +179,7 @@ public final class ClusterCheck {
   public void check() {
     answered.clear();
     strangers.check();
-    if (!layers.configurations().activeConfiguration().passive().isEmpty()) {
+    if (!configurations.activeConfiguration().passive().isEmpty()) {
       publish();
     }
   }

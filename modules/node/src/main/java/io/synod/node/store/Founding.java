@@ -7,7 +7,6 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.node.peers.PeerNetwork;
 import io.synod.reconfig.ChangeSettings;
 import io.synod.retransmission.TimerKind;
-import java.util.Optional;
 
 /**
  * Decides whether the empty store of an initial member may help to found a cluster. If the cluster
@@ -57,6 +56,11 @@ final class Founding {
     }
   }
 
+  /** A node that is no initial acceptor has data of the cluster. */
+  void laterMemberExists() {
+    reach(Stage.LATER_MEMBERS);
+  }
+
   private void reach(Stage next) {
     if (stage.compareTo(next) < 0) {
       stage = next;
@@ -77,9 +81,8 @@ final class Founding {
     return !context.settings().get(ChangeSettings.BOOTSTRAP) && !network.keepsStrangersOut();
   }
 
-  /** Why the new store does not ask for its vote; empty if it does, or will in a moment. */
-  Optional<String> obstacle() {
-    return isListening() && isForbidden()
-        ? Optional.of(ChangeSettings.bootstrapForbidden(context.self())) : Optional.empty();
+  /** Whether the new store listens until it is called, and not only for a moment. */
+  boolean isHeldBack() {
+    return isListening() && isForbidden();
   }
 }

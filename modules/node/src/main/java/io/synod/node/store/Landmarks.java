@@ -1,10 +1,11 @@
 package io.synod.node.store;
 
+import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.LogPoint;
 import io.synod.api.model.Value;
-import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.plugin.NodeContext;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.DurableRecord.StoredSetting;
 import io.synod.replication.log.LogDigests;
@@ -28,15 +29,17 @@ final class Landmarks {
   /** The first ones may still be of the leader before, above all at a node that catches up. */
   private static final List<Long> MARKED_BATCHES = List.of(1L, 4L, 32L, 256L);
 
-  private final ProtocolStack layers;
+  private final NodeContext context;
+  private final TotalOrderBroadcast broadcast;
   private final LogDigests log;
   private final TreeMap<InstanceId, LogPoint> points = new TreeMap<>();
   private Ballot leader = Ballot.BOTTOM;
   /** Those delivered since this node has heard of a decision of that leader. */
   private long batches;
 
-  Landmarks(ProtocolStack layers, LogDigests log) {
-    this.layers = layers;
+  Landmarks(NodeContext context, TotalOrderBroadcast broadcast, LogDigests log) {
+    this.context = context;
+    this.broadcast = broadcast;
     this.log = log;
   }
 
@@ -51,7 +54,7 @@ final class Landmarks {
 
   /** That value is now the last one of the log. */
   void delivered(InstanceId instance, Value value) {
-    Ballot latest = layers.broadcast().highestDecidedBallot();
+    Ballot latest = broadcast.highestDecidedBallot();
     if (!latest.sameLeader(leader)) {
       leader = latest;
       batches = 0;
@@ -79,7 +82,7 @@ final class Landmarks {
   void checkpointed() {
     ByteBuffer out = ByteBuffer.allocate(2 * Long.BYTES * points.size());
     points.forEach((instance, point) -> out.putLong(instance.number()).putLong(point.digest()));
-    layers.context().effects()
+    context.effects()
         .persist(new StoredSetting(STORED_AS, HexFormat.of().formatHex(out.array())));
   }
 }

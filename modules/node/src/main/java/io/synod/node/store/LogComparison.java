@@ -12,9 +12,10 @@ import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
 import io.synod.api.model.StoreStart;
 import io.synod.api.plugin.NodeContext;
-import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.reconfig.ConfigurationSource;
+import io.synod.node.store.CheckResult.Reason;
 import io.synod.node.store.StoreEvent.LogDiverged;
-import io.synod.node.store.StoreEvent.LogWaitChanged;
+import io.synod.node.store.StoreEvent.ResultChanged;
 import io.synod.replication.log.LogDigests;
 import io.synod.retransmission.Schedule;
 import java.util.ArrayList;
@@ -38,7 +39,7 @@ final class LogComparison {
   /** After this time without a message, a peer may have continued with other nodes. */
   private static final long VALID_NANOS = 5 * Schedule.COMPARE_LOGS.nanos();
 
-  private final ProtocolStack layers;
+  private final ConfigurationSource configurations;
   private final NodeContext context;
   private final LogDigests log;
   private final Landmarks landmarks;
@@ -73,11 +74,10 @@ final class LogComparison {
     private Set<NodeId> side = new TreeSet<>();
   }
 
-  LogComparison(
-      ProtocolStack layers, LogDigests log, Landmarks landmarks, StartHistory starts,
-      PeerStores stores, Consumer<StoreEvent> events) {
-    this.layers = layers;
-    this.context = layers.context();
+  LogComparison(NodeContext context, ConfigurationSource configurations, LogDigests log,
+      Landmarks landmarks, StartHistory starts, PeerStores stores, Consumer<StoreEvent> events) {
+    this.configurations = configurations;
+    this.context = context;
     this.log = log;
     this.landmarks = landmarks;
     this.starts = starts;
@@ -93,14 +93,14 @@ final class LogComparison {
   }
 
   /** The members have changed. */
-  void members(Configuration configuration) {
-    quorums = configuration.passive().isEmpty() ? layers.quorums().apply(configuration) : null;
+  void members(Configuration configuration, QuorumSystem itsQuorums) {
+    quorums = configuration.passive().isEmpty() ? itsQuorums : null;
     replicas = configuration.learners();
   }
 
   private void tick() {
     if (replicas.contains(context.self())) { // an auxiliary sends nothing until it is asked
-      for (NodeId id : layers.configurations().learners()) {
+      for (NodeId id : configurations.learners()) {
         if (!id.equals(context.self())) {
           tell(id, log.last(), false);
         }
@@ -179,14 +179,10 @@ final class LogComparison {
     return postponed.containsKey(peer);
   }
 
-  /** Whether this node must not take part, because no quorum has the same log. */
-  boolean waits() {
-    return waits;
-  }
-
-  /** The nodes whose logs differ from this one. */
-  Set<NodeId> differing() {
-    return differing;
+  /** This node must not take part while logs differ, and no quorum has the same one. */
+  CheckResult result() {
+    return waits ? new CheckResult.Waiting(Reason.LOGS_DIFFER, new TreeSet<>(differing))
+        : CheckResult.PASSED;
   }
 
   /** Whether the log of that node differs from this one. */
@@ -322,7 +318,7 @@ final class LogComparison {
     }
     if (now != waits) {
       waits = now;
-      events.accept(new LogWaitChanged());
+      events.accept(new ResultChanged());
     }
   }
 

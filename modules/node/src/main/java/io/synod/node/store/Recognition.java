@@ -13,13 +13,12 @@ import io.synod.api.message.StoreCheckMessage.KnownStore;
 import io.synod.api.message.StoreCheckMessage.LogState;
 import io.synod.api.message.StoreCheckMessage.RecordStart;
 import io.synod.api.message.StoreCheckMessage.RequestMark;
-import io.synod.api.model.Era;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.LogPoint;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
-import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.plugin.NodeContext;
 import io.synod.replication.log.LogDigests;
 import java.util.List;
 import java.util.Map;
@@ -33,10 +32,11 @@ import java.util.stream.Stream;
  * compared prove nothing.
  */
 final class Recognition {
-  private final ProtocolStack layers;
+  private final NodeContext context;
+  private final StoreContents contents;
   private final LogDigests log;
   private final PeerStores stores;
-  private final StoreAdmission admission;
+  private final NewStoreCheck newStore;
   /**
    * The peers of this cluster, each with the store that it has shown last.
    * {@link Incarnation#PRESENT} stands for the one that it shows next.
@@ -47,19 +47,18 @@ final class Recognition {
   /** The peer from which an empty store has taken something last. */
   private Optional<NodeId> source = Optional.empty();
 
-  Recognition(ProtocolStack layers, LogDigests log, PeerStores stores, StoreAdmission admission) {
-    this.layers = layers;
+  Recognition(NodeContext context, StoreContents contents, LogDigests log, PeerStores stores,
+      NewStoreCheck newStore) {
+    this.context = context;
+    this.contents = contents;
     this.log = log;
     this.stores = stores;
-    this.admission = admission;
+    this.newStore = newStore;
   }
 
   /** Whether the own store has nothing of any cluster, so that it may join any. */
   boolean isEmpty() {
-    return !admission.isAdmitted() && !layers.acceptor().isVoter()
-        && layers.configurations().active().equals(Era.ZERO)
-        && layers.broadcast().decided().equals(InstanceId.NONE)
-        && layers.snapshots().newest().isEmpty();
+    return !newStore.isAdmitted() && contents.isBlank();
   }
 
   /**
@@ -113,8 +112,8 @@ final class Recognition {
 
   /** With the id of an existing cluster, a second one could never be told from it. */
   void tookIdOf(NodeId peer) {
-    if (isEmpty() && !layers.context().initialConfiguration().acceptors().contains(peer)) {
-      admission.clusterExists(peer, Era.ZERO, InstanceId.NONE.next(), Optional.empty());
+    if (isEmpty() && !context.initialConfiguration().acceptors().contains(peer)) {
+      newStore.laterMemberExists();
     }
   }
 
@@ -125,8 +124,8 @@ final class Recognition {
 
   /** The stores that have founded this cluster, or that one of its configurations names. */
   List<Incarnation> namedStores() {
-    return Stream.concat(admission.seenStores().values().stream(),
-            layers.configurations().eras().configurations().values().stream()
+    return Stream.concat(newStore.seenStores().values().stream(),
+            contents.configurations().eras().configurations().values().stream()
                 .flatMap(era -> era.members().stream()).map(Member::incarnation))
         .filter(Incarnation::isStore).toList();
   }
@@ -137,7 +136,7 @@ final class Recognition {
   }
 
   private boolean showsOwnData(NodeId from, Message message) {
-    Incarnation own = layers.context().incarnation();
+    Incarnation own = context.incarnation();
     if (message instanceof LogState state) {
       LogState earlier = ahead.remove(from);
       LogState oldest = earlier != null && earlier.store().equals(state.store()) ? earlier : state;

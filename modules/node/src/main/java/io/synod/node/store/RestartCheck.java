@@ -6,21 +6,19 @@ import io.synod.api.message.StoreCheckMessage.RecordStart;
 import io.synod.api.message.StoreCheckMessage.RequestMark;
 import io.synod.api.message.StoreCheckMessage.StartRecorded;
 import io.synod.api.model.Configuration;
-import io.synod.api.model.InstanceId;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
-import io.synod.api.model.Phase1c;
 import io.synod.api.model.QuorumSystem;
 import io.synod.api.model.StoreMark;
 import io.synod.api.model.StoreStart;
 import io.synod.api.plugin.NodeContext;
-import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.register.PassiveAcceptors;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.DurableRecord.OldCopy;
 import io.synod.api.storage.DurableRecord.RecentStarts;
+import io.synod.node.store.CheckResult.Reason;
 import io.synod.node.store.StoreEvent.OldCopyFound;
-import io.synod.node.store.StoreEvent.RestartChecked;
+import io.synod.node.store.StoreEvent.ResultChanged;
 import io.synod.retransmission.Durations;
 import io.synod.retransmission.Retransmission;
 import io.synod.retransmission.TimerKind;
@@ -52,7 +50,7 @@ final class RestartCheck {
   /** A witness that has neither answered nor failed after this time counts as unreachable. */
   private static final long WITNESS_TIMEOUT_NANOS = Durations.PATIENCE;
 
-  private final ProtocolStack layers;
+  private final StoreContents own;
   private final NodeContext context;
   private final PeerStores peers;
   private final Consumer<StoreEvent> events;
@@ -89,17 +87,18 @@ final class RestartCheck {
 
   /** {@code logs} asks the same peers for the state of their logs. */
   RestartCheck(
-      ProtocolStack layers, StartHistory starts, PeerStores peers, LogComparison logs,
-      PassiveAcceptors passives, Predicate<NodeId> willAnswer, Consumer<StoreEvent> events) {
+      NodeContext context, StoreContents own, StartHistory starts, PeerStores peers,
+      LogComparison logs, PassiveAcceptors passives, Predicate<NodeId> willAnswer,
+      Consumer<StoreEvent> events) {
     this.willAnswer = willAnswer;
-    this.layers = layers;
-    this.context = layers.context();
+    this.own = own;
+    this.context = context;
     this.starts = starts;
     this.peers = peers;
     this.logs = logs;
     this.events = events;
     this.resend = new Retransmission(context.timers(), context.clock(), this::askAgain);
-    this.witnesses = new WitnessMarks(context, passives, this::ownMark);
+    this.witnesses = new WitnessMarks(context, passives, () -> own.mark(starts.last()));
   }
 
   void recover(DurableRecord record) {
@@ -110,9 +109,12 @@ final class RestartCheck {
     }
   }
 
-  /** Whether this check allows the store to vote. */
-  boolean hasPassed() {
-    return state == State.PASSED || state == State.NOT_NEEDED;
+  CheckResult result() {
+    return switch (state) {
+      case PASSED, NOT_NEEDED -> CheckResult.PASSED;
+      case NOT_STARTED, CHECKING -> new CheckResult.Waiting(Reason.RESTARTED, awaited());
+      case OLD_COPY -> new CheckResult.Refused(Reason.OLD_COPY);
+    };
   }
 
   boolean isConfirmedBy(NodeId witness) {
@@ -120,7 +122,7 @@ final class RestartCheck {
   }
 
   /** The peers that have not recorded this start; empty if the check no longer waits. */
-  Set<NodeId> awaited() {
+  private Set<NodeId> awaited() {
     Set<NodeId> awaited = new TreeSet<>(asked);
     awaited.removeIf(peer -> state != State.CHECKING || recorded.contains(peer));
     return awaited;
@@ -156,38 +158,13 @@ final class RestartCheck {
     state = State.NOT_NEEDED;
   }
 
-  /**
-   * The last instance up to which the store has a vote or a decision for each instance, starting
-   * with its first vote.
-   */
-  private InstanceId knownUpTo() {
-    InstanceId low =
-        layers.acceptor().currentBallot().map(Phase1c::firstUndecided).orElse(InstanceId.FIRST);
-    return lastVoteAfter(InstanceId.max(layers.broadcast().decided(), low.plus(-1)));
-  }
-
-  private InstanceId lastVoteAfter(InstanceId known) {
-    InstanceId last = known;
-    while (layers.acceptor().vote(last.next()) != null) {
-      last = last.next();
-    }
-    return last;
-  }
-
-  /** Only what the store can never lose again; an auxiliary deletes votes and keeps no log. */
-  private StoreMark ownMark() {
-    boolean auxiliary = layers.configurations().activeConfiguration().isAuxiliary(context.self());
-    return new StoreMark(starts.last(), layers.acceptor().promised(),
-        auxiliary ? InstanceId.NONE : lastVoteAfter(layers.broadcast().decided()));
-  }
-
   /** The members have changed. */
-  void members(Configuration configuration) {
-    quorums = layers.quorums().apply(configuration);
+  void members(Configuration configuration, QuorumSystem itsQuorums) {
+    quorums = itsQuorums;
     processes = new TreeSet<>(configuration.acceptors());
     configuration.members().stream()
         .filter(member -> !member.isProcess()).map(Member::id).forEach(processes::remove);
-    Set<NodeId> ids = new TreeSet<>(layers.configurations().learners());
+    Set<NodeId> ids = new TreeSet<>(own.configurations().learners());
     configuration.members().stream()
         .filter(Member::isProcess).map(Member::id).forEach(ids::add);
     ids.remove(context.self());
@@ -280,9 +257,7 @@ final class RestartCheck {
    * it from answers of the current start, which it has not recorded yet.
    */
   private boolean isLaterThanThis(StoreMark known) {
-    return !starts.contains(known.start())
-        || layers.acceptor().promised().before(known.promised())
-        || knownUpTo().before(known.knownUpTo());
+    return !starts.contains(known.start()) || own.lacks(known);
   }
 
   /**
@@ -314,7 +289,7 @@ final class RestartCheck {
    * ballots again, so it always stops.
    */
   private boolean mayStop() {
-    return !layers.acceptor().hasAnswered() || !hasVote();
+    return !own.acceptor().hasAnswered() || !hasVote();
   }
 
   private boolean hasVote() {
@@ -345,7 +320,7 @@ final class RestartCheck {
   private void pass() {
     state = State.PASSED;
     resend.stop();
-    events.accept(new RestartChecked());
+    events.accept(new ResultChanged());
   }
 
   /** A checkpoint was persisted, perhaps before {@link #start}, so older records may be deleted. */

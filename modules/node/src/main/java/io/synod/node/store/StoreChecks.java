@@ -11,10 +11,12 @@ import io.synod.api.model.Configuration;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.QuorumSystem;
 import io.synod.api.model.Role;
 import io.synod.api.model.Value;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.register.LocalAcceptor;
 import io.synod.api.register.PassiveAcceptors;
 import io.synod.api.storage.DurableRecord;
@@ -23,23 +25,21 @@ import io.synod.node.peers.PeerNetwork;
 import io.synod.replication.Replica;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.LogDigests;
-import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 
 /**
- * Decides whether this node may vote, lead and serve requests. It may not while its store could
- * lack promises, votes or decisions. Combines the checks of the store and of the log, which report
- * to this class. {@code NodeCore} calls it.
+ * Runs the checks of the store and of the log, and passes their messages and events on. What
+ * follows from their results is in {@link StoreStatus}. {@code NodeCore} calls this class.
  */
 public final class StoreChecks {
   private final ProtocolStack layers;
   private final NodeContext context;
   private final Replica replica;
-  private final StoreAdmission admission;
+  private final NewStoreCheck newStore;
   private final InitialSettingsCheck first;
   private final PeerStores stores;
   private final Landmarks landmarks;
@@ -48,8 +48,8 @@ public final class StoreChecks {
   private final LostStoreNotifier losses;
   private final Strangers strangers;
   private final ClusterCheck cluster;
-  /** A configuration gives this store a vote, or the right to lead. */
-  private boolean mayParticipate;
+  /** An era has named this very store, for a vote or for the right to lead. */
+  private boolean named;
   private boolean hasMasterIfNeeded = true;
 
   /** {@code equalAtFounders} has further settings that the first members must share, by key. */
@@ -60,26 +60,31 @@ public final class StoreChecks {
     this.context = layers.context();
     this.replica = replica;
     Consumer<StoreEvent> results = events.to(this::onStoreEvent);
-    this.admission = new StoreAdmission(
+    this.newStore = new NewStoreCheck(
         context, layers.quorums().apply(context.initialConfiguration()),
-        layers.stable() && layers.durable(), network, results);
+        layers.stable() && layers.durable(), layers.configurations()::activeConfiguration,
+        layers.acceptor()::isVoter, network, results);
     this.first = new InitialSettingsCheck(context, layers.configurations(), equalAtFounders);
     StartHistory starts = new StartHistory(context.settings());
     this.stores = new PeerStores(context.effects());
-    this.landmarks = new Landmarks(layers, log);
-    this.logs = new LogComparison(layers, log, landmarks, starts, stores, results);
-    this.restart =
-        new RestartCheck(layers, starts, stores, logs, passives, network::willAnswer, results);
-    this.strangers = new Strangers(layers, results);
-    this.cluster = new ClusterCheck(layers, replica::cluster,
-        new Recognition(layers, log, stores, admission), logs, strangers, network, passives);
+    ConfigurationSource configurations = layers.configurations();
+    StoreContents contents = new StoreContents(
+        context.self(), configurations, layers.acceptor(), layers.broadcast(), layers.snapshots());
+    this.landmarks = new Landmarks(context, layers.broadcast(), log);
+    this.logs = new LogComparison(context, configurations, log, landmarks, starts, stores, results);
+    this.restart = new RestartCheck(
+        context, contents, starts, stores, logs, passives, network::willAnswer, results);
+    this.strangers = new Strangers(context, configurations, layers.quorums(), results);
+    Recognition recognition = new Recognition(context, contents, log, stores, newStore);
+    this.cluster = new ClusterCheck(
+        context, configurations, replica::cluster, recognition, logs, strangers, network, passives);
     this.losses = new LostStoreNotifier(context, layers.configurations());
   }
 
   public void recover(DurableRecord record) {
     cluster.recover(record);
     landmarks.recover(record);
-    admission.recover(record);
+    newStore.recover(record);
     first.recover(record);
     restart.recover(record);
   }
@@ -93,14 +98,14 @@ public final class StoreChecks {
       restart.skip();
     }
     if (layers.acceptor().isVoter()) {
-      mayVote();
+      onNamed();
     }
     if (!layers.stable()) {
       losses.start();
     }
     first.start();
     if (layers.stable() || freshStore) {
-      admission.start();
+      newStore.start();
     } else {
       context.log().info("restarted without stable storage: from now on this node only learns and"
           + " has no vote");
@@ -114,22 +119,12 @@ public final class StoreChecks {
   public List<Message> onMessage(NodeId from, StoreCheckMessage message) {
     List<Message> released = List.of();
     if (message instanceof StoreCheckMessage.AnnounceStore announced
-        && admission.hasForgotten(from, layers.configurations().activeConfiguration())) {
-      context.effects().sendNow(
-          from, new StoreCheckMessage.KnownStore(announced.incarnation(), Incarnation.FIRST_STORE));
-    } else if (message instanceof StoreCheckMessage.AnnounceStore announceStore
-        && first.concerns(from) && !admission.seenStores().containsKey(from)) {
-      first.introduced(from, announceStore);
-    } else if (message instanceof StoreCheckMessage.KnownStore answer
-        && layers.acceptor().isVoter() && layers.stable() && layers.durable()) {
-      // An era has named this store, so it needs no admission. An emptied peer would take it for
-      // the first one, and this store would then do the same for that peer.
-      admission.onMessage(
-          from, new StoreCheckMessage.KnownStore(answer.asked(), Incarnation.FIRST_STORE));
+        && first.concerns(from) && newStore.awaitsFirstStoreOf(from)) {
+      first.introduced(from, announced);
     } else if (message instanceof StoreCheckMessage.CompareSettings theirs) {
       first.compare(from, theirs);
     } else if (message instanceof StoreCheckMessage.SettingsEqual) {
-      first.equal(from).ifPresent(announceStore -> admission.onMessage(from, announceStore));
+      first.equal(from).ifPresent(announced -> newStore.meet(from, announced));
     } else if (message instanceof StoreCheckMessage.RestartMessage m) {
       restart.onMessage(from, m);
     } else if (message instanceof StoreCheckMessage.LogComparisonMessage m) {
@@ -137,7 +132,7 @@ public final class StoreChecks {
       restart.settle();
       released = logs.released(from);
     } else if (!(message instanceof StoreCheckMessage.AnnounceCluster)) {
-      admission.onMessage(from, message);
+      newStore.onMessage(from, message);
     }
     if (message instanceof StoreCheckMessage.StoreLost gone) {
       layers.register().storeLost(from, gone.lost());
@@ -175,9 +170,10 @@ public final class StoreChecks {
         && logs.reportsRegularly(from);
   }
 
-  /** Whether the acceptor may answer a request. */
-  public boolean mayAnswer() {
-    return restart.hasPassed() && !logs.waits() && !strangers.isSecondCluster();
+  /** Whether this store may vote now, and if not, why. */
+  public StoreStatus status() {
+    return StoreStatus.of(
+        named, newStore.result(), restart.result(), logs.result(), strangers.result());
   }
 
   /**
@@ -203,8 +199,8 @@ public final class StoreChecks {
 
   /** A peer has reported its progress. */
   public void heard(NodeId from, BroadcastMessage.NodeProgress progress) {
-    if (admission.isWaiting()) {
-      admission.clusterExists(from, progress.active(), progress.decided(),
+    if (newStore.isWaiting()) {
+      newStore.clusterExists(from, progress.active(), progress.decided(),
           layers.configurations().activeConfiguration().member(context.self())
               .filter(self -> layers.configurations().active().equals(progress.active())));
     }
@@ -218,8 +214,7 @@ public final class StoreChecks {
       refused(e.peer(), e.known());
     } else if (event instanceof StoreEvent.Replaced) {
       losses.firstStoreLost();
-    } else if (event instanceof StoreEvent.RestartChecked
-        || event instanceof StoreEvent.LogWaitChanged) {
+    } else if (event instanceof StoreEvent.ResultChanged) {
       tellElection();
     } else if (event instanceof StoreEvent.ConflictChanged) {
       replica.refuse(strangers.problem());
@@ -233,29 +228,32 @@ public final class StoreChecks {
   }
 
   private void tellElection() {
-    layers.election().eligible(mayLead() && hasMasterIfNeeded);
+    layers.election().eligible(status() instanceof StoreStatus.Voting && hasMasterIfNeeded);
   }
 
   private void admitted() {
     first.admitted();
     layers.acceptor().confirmFirstStore(true);
-    mayVote();
+    newStore.pass();
+    tellElection();
+    serve();
   }
 
   /** These are the members now. */
   public void members(Configuration configuration) {
-    admission.members(configuration);
-    admission.clusterExists(context.self(), layers.configurations().active(),
+    newStore.members(configuration);
+    newStore.clusterExists(context.self(), layers.configurations().active(),
         layers.broadcast().decided(), configuration.member(context.self()));
     layers.election().members(configuration);
     if (hasMasterIfNeeded != layers.configurations().allowsLeading()) {
       hasMasterIfNeeded = !hasMasterIfNeeded;
       tellElection();
     }
-    logs.members(configuration);
-    restart.members(configuration);
-    if (mayParticipateWithoutPhase1c(configuration)) {
-      mayVote();
+    QuorumSystem quorums = layers.quorums().apply(configuration);
+    logs.members(configuration, quorums);
+    restart.members(configuration, quorums);
+    if (isNamedWithoutPhase1c(configuration)) {
+      onNamed();
     }
   }
 
@@ -263,15 +261,15 @@ public final class StoreChecks {
    * Most stores learn from a 1c that a configuration names them. But a member that only proposes
    * receives none, and an auxiliary receives one only when another member fails.
    */
-  private boolean mayParticipateWithoutPhase1c(Configuration configuration) {
+  private boolean isNamedWithoutPhase1c(Configuration configuration) {
     return configuration.member(context.self())
         .filter(me -> me.role() == Role.PROPOSER || me.role() == Role.AUXILIARY)
         .filter(me -> me.isStore(context.incarnation(), false)).isPresent();
   }
 
-  /** A configuration names this store, or it is the first one of an initial member. */
-  public void mayVote() {
-    mayParticipate = true;
+  /** A configuration names this store. */
+  public void onNamed() {
+    named = true;
     tellElection();
     serve();
   }
@@ -281,13 +279,7 @@ public final class StoreChecks {
    * would seem complete, but could not tolerate the failure of another member yet.
    */
   public void serve() {
-    boolean waits = !mayParticipate && admission.isWaiting();
-    replica.leader(waits ? Optional.empty() : layers.election().leader());
-  }
-
-  /** Whether this node may lead and vote now. */
-  public boolean mayLead() {
-    return mayParticipate && mayAnswer();
+    replica.leader(!named && isFounding() ? Optional.empty() : layers.election().leader());
   }
 
   /** The address at which the other members reach this node. */
@@ -298,7 +290,7 @@ public final class StoreChecks {
 
   private void refused(NodeId peer, Incarnation known) {
     if (layers.acceptor().isVoter()
-        || mayParticipateWithoutPhase1c(layers.configurations().activeConfiguration())) {
+        || isNamedWithoutPhase1c(layers.configurations().activeConfiguration())) {
       return; // an era names the new store
     }
     boolean deliberate = context.settings().get(ReplicationSettings.NEW_INCARNATION);
@@ -311,23 +303,6 @@ public final class StoreChecks {
             + ". It only learns, and has no vote until this command gives it one: synod members"
             + " replace " + context.self() + " " + context.self() + "@" + place());
     serve();
-  }
-
-  public boolean mayParticipate() {
-    return mayParticipate;
-  }
-
-  /**
-   * The nodes whose logs differ from this one, if this node waits because no quorum has the same
-   * log; otherwise empty.
-   */
-  public Set<NodeId> waitsBecauseOf() {
-    return logs.waits() ? logs.differing() : Collections.emptySet();
-  }
-
-  /** The peers that must still confirm the store after a restart. */
-  public Set<NodeId> awaitedAfterRestart() {
-    return restart.awaited();
   }
 
   /** Whether that member is a witness with which this node could continue after a restart. */
@@ -343,8 +318,19 @@ public final class StoreChecks {
     return strangers;
   }
 
-  public StoreAdmission admission() {
-    return admission;
+  /** Whether this new store still asks the initial members to confirm it. */
+  public boolean isFounding() {
+    return newStore.isWaiting();
+  }
+
+  /** Whether this is the store that a configuration means by {@link Incarnation#FIRST_STORE}. */
+  public boolean isFirstStore() {
+    return newStore.isAdmitted();
+  }
+
+  /** The first store that this node has met under each id. */
+  public Map<NodeId, Incarnation> seenStores() {
+    return newStore.seenStores();
   }
 
   /** A checkpoint was persisted, so older records may be deleted. */

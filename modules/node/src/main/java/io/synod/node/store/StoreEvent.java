@@ -18,14 +18,11 @@ sealed interface StoreEvent {
    */
   record Replaced() implements StoreEvent {}
 
-  /** The store of the restarted node may vote. */
-  record RestartChecked() implements StoreEvent {}
+  /** {@link RestartCheck} or {@link LogComparison} has another result. */
+  record ResultChanged() implements StoreEvent {}
 
   /** The store is an old copy; this is on disk. {@code peer} has seen a later state. */
   record OldCopyFound(NodeId peer) implements StoreEvent {}
-
-  /** The result of {@link LogComparison#waits} has changed. */
-  record LogWaitChanged() implements StoreEvent {}
 
   /** The result of {@link Strangers#problem} has changed. */
   record ConflictChanged() implements StoreEvent {}

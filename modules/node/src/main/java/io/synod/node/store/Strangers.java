@@ -9,9 +9,11 @@ import io.synod.api.model.Configuration;
 import io.synod.api.model.LogPoint;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
-import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.plugin.NodeContext;
+import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.node.finding.Finding;
 import io.synod.node.finding.MemberText;
+import io.synod.node.store.CheckResult.Reason;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * The nodes of other clusters that call this one, and what follows for it. Among several members a
@@ -30,7 +33,9 @@ public final class Strangers {
   /** Names come from the network, so their number needs a limit. */
   private static final int MAX = 64;
 
-  private final ProtocolStack layers;
+  private final NodeContext context;
+  private final ConfigurationSource configurations;
+  private final Function<Configuration, QuorumSystem> quorums;
   private final NodeId self;
   private final Consumer<StoreEvent> events;
   private final Map<NodeId, Stranger> strangers = new TreeMap<>();
@@ -42,9 +47,12 @@ public final class Strangers {
 
   private record Stranger(String reason, long heardNanos, boolean countsOnThisNode) {}
 
-  Strangers(ProtocolStack layers, Consumer<StoreEvent> events) {
-    this.layers = layers;
-    this.self = layers.context().self();
+  Strangers(NodeContext context, ConfigurationSource configurations,
+      Function<Configuration, QuorumSystem> quorums, Consumer<StoreEvent> events) {
+    this.context = context;
+    this.configurations = configurations;
+    this.quorums = quorums;
+    this.self = context.self();
     this.events = events;
   }
 
@@ -59,7 +67,7 @@ public final class Strangers {
   void refused(NodeId from, ClusterId theirs, ClusterId own, Message message) {
     if (message instanceof StoreCheckMessage.AnnounceStore && active().member(from).isEmpty()
         && uninvited.size() < MAX && uninvited.add(from)) {
-      layers.context().log().warn(from + " names itself in synod.members, but is no member of the"
+      context.log().warn(from + " names itself in synod.members, but is no member of the"
           + " cluster: add it with 'synod members add', or switch it off");
     }
     boolean showsLog = message instanceof LogState state && !state.applied().equals(LogPoint.EMPTY);
@@ -76,7 +84,7 @@ public final class Strangers {
     boolean countsOnThisNode = message instanceof ElectionMessage
         || message instanceof LogState state && !state.answer()
         || strangers.containsKey(from) && strangers.get(from).countsOnThisNode();
-    strangers.put(from, new Stranger(reason, layers.context().clock().nanos(), countsOnThisNode));
+    strangers.put(from, new Stranger(reason, context.clock().nanos(), countsOnThisNode));
     if (countsOnThisNode && secondCluster.isEmpty() && active().ids().equals(List.of(self))) {
       secondCluster = Optional.of(self + " is a cluster by itself, but is called as a member: "
           + reason + ". Probably " + self + " has lost its disk and founded a second cluster, so"
@@ -89,7 +97,7 @@ public final class Strangers {
 
   /** Called every second. A member stays a stranger until it comes back with another store. */
   void check() {
-    long now = layers.context().clock().nanos();
+    long now = context.clock().nanos();
     strangers.entrySet().removeIf(each -> active().member(each.getKey()).isEmpty()
         && now - each.getValue().heardNanos() > Finding.GRACE_NANOS);
     judge();
@@ -111,16 +119,16 @@ public final class Strangers {
     }
     Set<NodeId> rest = new TreeSet<>(active().acceptors());
     foreign.forEach(rest::remove);
-    QuorumSystem quorums = layers.quorums().apply(active());
+    QuorumSystem system = quorums.apply(active());
     // Where one acceptor is a read quorum, a stranger is one, too.
-    return quorums.isWriteQuorum(rest) || rest.size() > 1 && quorums.isReadQuorum(rest)
+    return system.isWriteQuorum(rest) || rest.size() > 1 && system.isReadQuorum(rest)
         ? Optional.empty()
         : about(foreign.get(0)).map(why -> self + " has no quorum without "
             + MemberText.names(foreign) + ", and may have the wrong data directory: " + why);
   }
 
   private Configuration active() {
-    return layers.configurations().activeConfiguration();
+    return configurations.activeConfiguration();
   }
 
   /** Why this node serves no requests; empty if strangers are no reason. */
@@ -138,9 +146,10 @@ public final class Strangers {
             + each.getKey());
   }
 
-  /** Whether this node may have founded a second cluster, so that it must not lead it. */
-  boolean isSecondCluster() {
-    return secondCluster.isPresent();
+  /** A node that may have founded a second cluster must not lead it. */
+  CheckResult result() {
+    return secondCluster.isPresent()
+        ? new CheckResult.Refused(Reason.SECOND_CLUSTER) : CheckResult.PASSED;
   }
 
   /** Why the messages of that node are not taken, and what to do; empty if they are. */

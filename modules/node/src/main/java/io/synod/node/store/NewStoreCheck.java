@@ -17,6 +17,7 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.DurableRecord.PeerStoreSeen;
 import io.synod.node.peers.PeerNetwork;
+import io.synod.node.store.CheckResult.Reason;
 import io.synod.node.store.StoreEvent.Admitted;
 import io.synod.node.store.StoreEvent.Refused;
 import io.synod.node.store.StoreEvent.Replaced;
@@ -28,7 +29,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Determines whether this node's store is the first one under its id. An acceptor that has lost its
@@ -43,13 +46,17 @@ import java.util.function.Consumer;
  * one of them votes. If peers forget their records in each crash, all of them must confirm the
  * store: any peer that never crashes knows which store was first.
  */
-public final class StoreAdmission {
+final class NewStoreCheck {
   /** More peers than this must not be missing, so that {@link #isEnough} is quick. */
   private static final int MAX_UNMET = 4;
+  /** No store has this incarnation, so as the first one of a member it confirms none. */
+  private static final Incarnation UNKNOWN_STORE = Incarnation.FIRST_STORE;
 
   private final NodeContext context;
   private final QuorumSystem initialQuorums;
   private final boolean remembered;
+  private final Supplier<Configuration> active;
+  private final BooleanSupplier isVoter;
   private final Consumer<StoreEvent> events;
   private final Retransmission resend;
   private final Founding founding;
@@ -60,17 +67,34 @@ public final class StoreAdmission {
   private final Set<NodeId> confirmed = new LinkedHashSet<>();
   /** Another store that a configuration has named for this node, and that is therefore older. */
   private Optional<Incarnation> earlier = Optional.empty();
-  private boolean asking;
-  private boolean admitted;
-  private boolean refused;
-  private boolean replaced;
+  private State state = State.NOT_ASKING;
+
+  private enum State {
+    /** Before the start; or no initial member; or restarted without its votes. */
+    NOT_ASKING,
+    ASKING,
+    /** Enough peers have met this store first. */
+    CONFIRMED,
+    /** That is on disk, and the acceptor knows it. */
+    PASSED,
+    /** There was an earlier store. */
+    REFUSED,
+    /** Refused, and enough peers know it; see {@link Replaced}. */
+    REPLACED
+  }
 
   /**
-   * {@code remembered} says whether peers still know the stores that they have met after a crash.
+   * Does nothing before {@link #start}.
+   *
+   * @param remembered whether peers still know the stores that they have met after a crash
+   * @param isVoter whether the acceptor has a vote already
    */
-  StoreAdmission(
-      NodeContext context, QuorumSystem initialQuorums, boolean remembered, PeerNetwork network,
+  NewStoreCheck(
+      NodeContext context, QuorumSystem initialQuorums, boolean remembered,
+      Supplier<Configuration> active, BooleanSupplier isVoter, PeerNetwork network,
       Consumer<StoreEvent> events) {
+    this.active = active;
+    this.isVoter = isVoter;
     this.context = context;
     this.initialQuorums = initialQuorums;
     this.remembered = remembered;
@@ -83,10 +107,12 @@ public final class StoreAdmission {
     if (record instanceof PeerStoreSeen m) {
       seenStores.put(m.node(), m.incarnation());
     } else if (record instanceof DurableRecord.StoreConfirmed) {
-      admitted = true;
+      state = State.CONFIRMED;
     } else if (record instanceof DurableRecord.Checkpoint c) {
       seenStores.putAll(c.seenStores());
-      admitted |= c.admitted();
+      if (c.admitted()) {
+        state = State.CONFIRMED;
+      }
     }
   }
 
@@ -97,22 +123,48 @@ public final class StoreAdmission {
             && !named.equals(context.incarnation())));
   }
 
-  public boolean isAdmitted() {
-    return admitted;
+  CheckResult result() {
+    return switch (state) {
+      case PASSED -> CheckResult.PASSED;
+      case CONFIRMED -> new CheckResult.Waiting(Reason.NOT_ON_DISK, new TreeSet<>());
+      case ASKING -> new CheckResult.Waiting(whyAsking(), unmet());
+      case NOT_ASKING, REFUSED, REPLACED -> new CheckResult.Refused(Reason.NOT_FIRST_STORE);
+    };
+  }
+
+  private Reason whyAsking() {
+    if (founding.isHeldBack()) {
+      return Reason.BOOTSTRAP_FORBIDDEN;
+    }
+    return founding.isTooLate() ? Reason.CLUSTER_EXISTS : Reason.FOUNDING;
+  }
+
+  /** The acceptor has been told of {@link Admitted}. */
+  void pass() {
+    state = State.PASSED;
+  }
+
+  /** Whether this is the first store, even if that is not on disk yet. */
+  boolean isAdmitted() {
+    return state == State.CONFIRMED || state == State.PASSED;
+  }
+
+  private boolean isRefused() {
+    return state == State.REFUSED || state == State.REPLACED;
   }
 
   /**
    * Whether this is a new store of an initial member that has not been confirmed by enough peers
    * yet.
    */
-  public boolean isWaiting() {
-    return asking && !admitted && !refused && !replaced;
+  boolean isWaiting() {
+    return state == State.ASKING;
   }
 
   /** The other initial members that a new store still has to meet, if it waits for them. */
-  public Set<NodeId> unmet() {
+  private Set<NodeId> unmet() {
     Set<NodeId> unmet = new TreeSet<>();
-    if (!admitted && !refused && initialQuorums.acceptors().contains(context.self())) {
+    if (initialQuorums.acceptors().contains(context.self())) {
       unmet.addAll(initialQuorums.acceptors());
       unmet.removeAll(answered);
       unmet.remove(context.self());
@@ -120,17 +172,17 @@ public final class StoreAdmission {
     return unmet;
   }
 
-  public Map<NodeId, Incarnation> seenStores() {
+  Map<NodeId, Incarnation> seenStores() {
     return seenStores;
   }
 
   /** Starts to ask the peers, unless the store was admitted before a restart. */
   void start() {
-    if (admitted) {
+    if (isAdmitted()) {
       events.accept(new Admitted());
     } else if (matters(context.self())) {
       founding.start();
-      asking = true;
+      state = State.ASKING;
       introduce();
       proceed();
     }
@@ -143,9 +195,9 @@ public final class StoreAdmission {
    */
   void clusterExists(NodeId node, Era era, InstanceId decided, Optional<Member> own) {
     founding.exists(node, era, decided);
-    if (isLate() && cannotBeFirst() && own.filter(member -> member.role() != Role.LEARNER
+    if (isWaiting() && cannotBeFirst() && own.filter(member -> member.role() != Role.LEARNER
         && !member.incarnation().equals(context.incarnation())).isPresent()) {
-      refuse(context.self(), Incarnation.FIRST_STORE);
+      refuse(context.self(), UNKNOWN_STORE);
       replaceIfKnown();
     }
   }
@@ -157,23 +209,18 @@ public final class StoreAdmission {
     return founding.isTooLate() && seenStores.isEmpty() && !initialQuorums.isWriteQuorum(others);
   }
 
-  /** Why a store that {@link #isWaiting} founds no cluster, if an operator has forbidden it. */
-  public Optional<String> obstacle() {
-    return founding.obstacle().filter(why -> isWaiting());
-  }
-
-  /** Whether this store waits, although other nodes than the initial acceptors have data. */
-  public boolean isLate() {
-    return isWaiting() && founding.isTooLate();
+  /** A node that is no initial acceptor has data of the cluster. */
+  void laterMemberExists() {
+    founding.laterMemberExists();
   }
 
   private void proceed() {
-    if (!asking || founding.isListening()) {
+    if (state == State.NOT_ASKING || founding.isListening()) {
       return;
     }
-    early.forEach(this::onIntroduce);
+    early.forEach(this::meet);
     early.clear();
-    if (!refused) {
+    if (!isRefused()) {
       settle();
     }
   }
@@ -198,7 +245,7 @@ public final class StoreAdmission {
 
   void onMessage(NodeId from, StoreCheckMessage message) {
     if (message instanceof AnnounceStore announceStore) {
-      onIntroduce(from, announceStore);
+      onAnnounce(from, announceStore);
     } else if (message instanceof KnownStore knownStore) {
       onAcknowledge(from, knownStore);
     } else if (message instanceof StoreLost gone) {
@@ -208,13 +255,26 @@ public final class StoreAdmission {
     }
   }
 
+  private void onAnnounce(NodeId from, AnnounceStore announced) {
+    if (hasForgotten(from)) {
+      context.effects().sendNow(from, new KnownStore(announced.incarnation(), UNKNOWN_STORE));
+    } else {
+      meet(from, announced);
+    }
+  }
+
+  /** Whether the next store of that peer would be recorded as its first. */
+  boolean awaitsFirstStoreOf(NodeId peer) {
+    return !seenStores.containsKey(peer) && !hasForgotten(peer);
+  }
+
   /**
    * Whether this store cannot know which store of that initial member was the first, because it has
    * replaced the store that met it. It must not confirm any: after all other members have replaced
    * their disks, one after the other, an emptied member would vote again.
    */
-  boolean hasForgotten(NodeId peer, Configuration active) {
-    boolean initial = admitted || active.member(context.self())
+  private boolean hasForgotten(NodeId peer) {
+    boolean initial = isAdmitted() || active.get().member(context.self())
         .filter(self -> self.incarnation().equals(Incarnation.FIRST_STORE)).isPresent();
     return remembered && !initial && !seenStores.containsKey(peer) && isProcess(peer);
   }
@@ -223,7 +283,8 @@ public final class StoreAdmission {
     return context.initialConfiguration().member(id).filter(Member::isProcess).isPresent();
   }
 
-  private void onIntroduce(NodeId from, AnnounceStore announceStore) {
+  /** Records the first store of that peer, and tells it which one that is. */
+  void meet(NodeId from, AnnounceStore announceStore) {
     if (!matters(from)) {
       return;
     } else if (isWaiting() && !seenStores.containsKey(from) && isProcess(from)) {
@@ -240,7 +301,7 @@ public final class StoreAdmission {
       known = announceStore.incarnation();
       context.effects().persist(new PeerStoreSeen(from, known));
     }
-    if (!remembered && admitted && !known.equals(announceStore.incarnation())) {
+    if (!remembered && isAdmitted() && !known.equals(announceStore.incarnation())) {
       // The peer has forgotten this store as well, and must not accept a later one as the first.
       context.effects().sendAfterSync(from, new AnnounceStore(context.incarnation()));
     }
@@ -249,16 +310,19 @@ public final class StoreAdmission {
 
   private void onAcknowledge(NodeId from, KnownStore knownStore) {
     boolean mine = knownStore.asked().equals(context.incarnation());
-    boolean over = admitted || replaced || refused && remembered;
+    boolean over = isAdmitted() || state == State.REPLACED || isRefused() && remembered;
     if (over || !mine || !initialQuorums.acceptors().contains(from)) {
       return;
     }
     resend.answered();
     answered.add(from);
-    Incarnation known = earlier.orElse(knownStore.known());
+    // A store that an era has named needs no admission. An emptied peer would take it for the first
+    // one, and this store would then do the same for that peer.
+    boolean named = remembered && isVoter.getAsBoolean();
+    Incarnation known = earlier.orElse(named ? UNKNOWN_STORE : knownStore.known());
     if (!known.equals(context.incarnation())) {
       refuse(from, known);
-    } else if (!refused) {
+    } else if (!isRefused()) {
       confirmed.add(from);
       settle();
     }
@@ -266,8 +330,8 @@ public final class StoreAdmission {
   }
 
   private void refuse(NodeId peer, Incarnation known) {
-    if (!refused) {
-      refused = true;
+    if (!isRefused()) {
+      state = State.REFUSED;
       events.accept(new Refused(peer, known));
     }
     if (remembered) {
@@ -279,8 +343,8 @@ public final class StoreAdmission {
   private void replaceIfKnown() {
     Set<NodeId> know = new TreeSet<>(answered);
     know.add(context.self());
-    if (refused && !remembered && initialQuorums.isWriteQuorum(know)) {
-      replaced = true;
+    if (isRefused() && !remembered && initialQuorums.isWriteQuorum(know)) {
+      state = State.REPLACED;
       resend.stop();
       events.accept(new Replaced());
     }
@@ -289,7 +353,7 @@ public final class StoreAdmission {
   /** No store that answers under that id from now on is the first one. */
   private void onStoreLost(NodeId from, StoreLost gone) {
     if (gone.lost().equals(Incarnation.FIRST_STORE) && !from.equals(context.self())) {
-      seenStores.putIfAbsent(from, Incarnation.FIRST_STORE);
+      seenStores.putIfAbsent(from, UNKNOWN_STORE);
     }
   }
 
@@ -297,9 +361,9 @@ public final class StoreAdmission {
     Set<NodeId> unmet = new TreeSet<>(initialQuorums.acceptors());
     unmet.removeAll(confirmed);
     unmet.remove(context.self());
-    if (!admitted && !founding.isListening() && !cannotBeFirst()
+    if (!isAdmitted() && !founding.isListening() && !cannotBeFirst()
         && (unmet.isEmpty() || remembered && isEnough(unmet))) {
-      admitted = true;
+      state = State.CONFIRMED;
       resend.stop();
       context.effects().persist(new DurableRecord.StoreConfirmed());
       context.effects().afterSync(() -> events.accept(new Admitted()));

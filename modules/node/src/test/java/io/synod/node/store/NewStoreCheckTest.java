@@ -9,7 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.api.message.StoreCheckMessage.AnnounceStore;
 import io.synod.api.message.StoreCheckMessage.KnownStore;
 import io.synod.api.message.StoreCheckMessage.StoreLost;
+import io.synod.api.model.Configuration;
 import io.synod.api.model.Incarnation;
+import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
 import io.synod.api.plugin.Settings;
@@ -21,17 +23,20 @@ import io.synod.quorum.MajorityPlugin;
 import io.synod.testkit.fake.LayerHarness;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** A new store votes only if no vote of an earlier store with its id can be missed. */
-class StoreAdmissionTest {
+class NewStoreCheckTest {
   private static final Incarnation OTHER = new Incarnation(8);
 
   private final LayerHarness harness = new LayerHarness();
   private final List<String> reported = new ArrayList<>();
+  private Configuration active = harness.context(Settings.DEFAULTS).initialConfiguration();
+  private boolean isVoter;
 
-  private StoreAdmission of(int nodes) {
+  private NewStoreCheck of(int nodes) {
     return of(nodes, true);
   }
 
@@ -39,14 +44,14 @@ class StoreAdmissionTest {
     return IntStream.rangeClosed(1, nodes).mapToObj(i -> NodeId.of("n" + i)).toList();
   }
 
-  private StoreAdmission of(int nodes, boolean remembered) {
+  private NewStoreCheck of(int nodes, boolean remembered) {
     return of(new MajorityPlugin().create(ids(nodes), Settings.DEFAULTS), remembered);
   }
 
-  private StoreAdmission of(QuorumSystem initial, boolean remembered) {
-    return new StoreAdmission(
-        harness.context(Settings.DEFAULTS), initial, remembered, PeerNetwork.BY_ID,
-        event -> {
+  private NewStoreCheck of(QuorumSystem initial, boolean remembered) {
+    return new NewStoreCheck(
+        harness.context(Settings.DEFAULTS), initial, remembered, () -> active, () -> isVoter,
+        PeerNetwork.BY_ID, event -> {
           if (event instanceof StoreEvent.Admitted) {
             reported.add("admitted");
           } else if (event instanceof StoreEvent.Refused refused) {
@@ -57,7 +62,7 @@ class StoreAdmissionTest {
         });
   }
 
-  private static void confirm(StoreAdmission admission, String peer) {
+  private static void confirm(NewStoreCheck admission, String peer) {
     admission.onMessage(NodeId.of(peer), new KnownStore(STORE, STORE));
   }
 
@@ -67,8 +72,43 @@ class StoreAdmissionTest {
   }
 
   @Test
+  void aStoreThatAnEraHasNamedIsNotConfirmedAsTheFirst() {
+    NewStoreCheck check = of(3);
+    check.start();
+    isVoter = true;
+    confirm(check, "n2");
+    confirm(check, "n3");
+    assertThat(admitted()).isFalse();
+    assertThat(check.result())
+        .isEqualTo(new CheckResult.Refused(CheckResult.Reason.NOT_FIRST_STORE));
+  }
+
+  @Test
+  void aStoreThatHasReplacedAnotherConfirmsNoFirstStore() {
+    active = active.members(active.members().stream()
+        .map(member -> new Member(member.id(), STORE, member.acceptor(), member.role())).toList());
+    NewStoreCheck check = of(3);
+    check.onMessage(N2, new AnnounceStore(OTHER));
+    assertThat(check.seenStores()).isEmpty();
+    assertThat(harness.takeSent()).containsExactly(
+        new LayerHarness.Sent(N2, new KnownStore(OTHER, Incarnation.FIRST_STORE)));
+  }
+
+  @Test
+  void aConfirmedStoreWaitsForItsDisk() {
+    NewStoreCheck check = of(3);
+    check.start();
+    confirm(check, "n2");
+    assertThat(check.result())
+        .isEqualTo(new CheckResult.Waiting(CheckResult.Reason.FOUNDING, Set.of(N3)));
+    confirm(check, "n3");
+    assertThat(check.result())
+        .isEqualTo(new CheckResult.Waiting(CheckResult.Reason.NOT_ON_DISK, Set.of()));
+  }
+
+  @Test
   void ofThreeBothOthersMustConfirm() {
-    StoreAdmission admission = of(3);
+    NewStoreCheck admission = of(3);
     admission.start();
     assertThat(harness.takeSent()).containsExactly(
         new LayerHarness.Sent(N2, new AnnounceStore(STORE)),
@@ -83,7 +123,7 @@ class StoreAdmissionTest {
 
   @Test
   void ofFiveThreeOthersMustConfirm() {
-    StoreAdmission admission = of(5);
+    NewStoreCheck admission = of(5);
     admission.start();
     confirm(admission, "n2");
     confirm(admission, "n3");
@@ -95,7 +135,7 @@ class StoreAdmissionTest {
   /** Four would do if no peer could lose its store: two of them could, and two have not met it. */
   @Test
   void ofSevenFiveOthersMustConfirm() {
-    StoreAdmission admission = of(7);
+    NewStoreCheck admission = of(7);
     admission.start();
     List.of("n2", "n3", "n4", "n5").forEach(peer -> confirm(admission, peer));
     assertThat(admitted()).isFalse();
@@ -108,7 +148,7 @@ class StoreAdmissionTest {
   void halfOfAWriteQuorumIsNotEnough() {
     Settings sets = Settings.DEFAULTS.with(
         ExplicitPlugin.READS, "n2+n3/n2+n5/n1+n3+n4+n5");
-    StoreAdmission admission = of(new ExplicitPlugin().create(ids(5), sets), true);
+    NewStoreCheck admission = of(new ExplicitPlugin().create(ids(5), sets), true);
     admission.start();
     List.of("n3", "n4", "n5").forEach(peer -> confirm(admission, peer));
     assertThat(admitted()).isFalse();
@@ -120,7 +160,7 @@ class StoreAdmissionTest {
   @Test
   void withWriteQuorumsOfFourThreeOthersMustConfirm() {
     Settings flexible = Settings.DEFAULTS.with(FlexiblePlugin.WRITE, 4);
-    StoreAdmission admission = of(new FlexiblePlugin().create(ids(5), flexible), true);
+    NewStoreCheck admission = of(new FlexiblePlugin().create(ids(5), flexible), true);
     admission.start();
     confirm(admission, "n2");
     confirm(admission, "n3");
@@ -131,7 +171,7 @@ class StoreAdmissionTest {
 
   @Test
   void theAdmissionIsOnDiskBeforeTheStoreVotes() {
-    StoreAdmission admission = of(3);
+    NewStoreCheck admission = of(3);
     admission.start();
     confirm(admission, "n2");
     confirm(admission, "n3");
@@ -149,7 +189,7 @@ class StoreAdmissionTest {
 
   @Test
   void aPeerThatKnowsAnotherStorePreventsAdmission() {
-    StoreAdmission admission = of(5);
+    NewStoreCheck admission = of(5);
     admission.start();
     confirm(admission, "n2");
     confirm(admission, "n3");
@@ -162,7 +202,7 @@ class StoreAdmissionTest {
 
   @Test
   void withoutDurableStorageAllPeersMustConfirm() {
-    StoreAdmission admission = of(5, false);
+    NewStoreCheck admission = of(5, false);
     admission.start();
     confirm(admission, "n2");
     confirm(admission, "n3");
@@ -174,7 +214,7 @@ class StoreAdmissionTest {
 
   @Test
   void aRefusedStoreContinuesToAnnounceItself() {
-    StoreAdmission admission = of(5, false);
+    NewStoreCheck admission = of(5, false);
     admission.start();
     admission.onMessage(NodeId.of("n4"), new KnownStore(STORE, OTHER));
     assertThat(reported).containsExactly("n4 knows 8");
@@ -191,7 +231,7 @@ class StoreAdmissionTest {
 
   @Test
   void aPeerThatLostItsMemoryLearnsTheStoreAgain() {
-    StoreAdmission admission = of(3, false);
+    NewStoreCheck admission = of(3, false);
     admission.start();
     admission.onMessage(N2, new AnnounceStore(OTHER));
     confirm(admission, "n2");
@@ -206,7 +246,7 @@ class StoreAdmissionTest {
 
   @Test
   void afterTheLossOfTheFirstStoreNoOtherBecomesTheFirst() {
-    StoreAdmission admission = of(3);
+    NewStoreCheck admission = of(3);
     admission.onMessage(N2, new StoreLost(Incarnation.FIRST_STORE));
     admission.onMessage(N2, new AnnounceStore(OTHER));
     assertThat(harness.takeSent()).containsExactly(
@@ -215,7 +255,7 @@ class StoreAdmissionTest {
 
   @Test
   void answersOfUnknownNodesOrToAnEarlierStoreDoNotCount() {
-    StoreAdmission admission = of(3);
+    NewStoreCheck admission = of(3);
     admission.start();
     admission.onMessage(N2, new KnownStore(OTHER, OTHER));
     admission.onMessage(N2, new KnownStore(OTHER, STORE));
@@ -227,7 +267,7 @@ class StoreAdmissionTest {
 
   @Test
   void onlySilentPeersAreAskedAgain() {
-    StoreAdmission admission = of(3);
+    NewStoreCheck admission = of(3);
     admission.start();
     confirm(admission, "n2");
     harness.takeSent();
@@ -237,7 +277,7 @@ class StoreAdmissionTest {
 
   @Test
   void theFirstStoreOfAPeerIsRecordedBeforeTheAnswer() {
-    StoreAdmission admission = of(3);
+    NewStoreCheck admission = of(3);
     admission.onMessage(N2, new AnnounceStore(OTHER));
     assertThat(harness.takePersisted()).containsExactly(new DurableRecord.PeerStoreSeen(N2, OTHER));
     assertThat(harness.takeSent())
@@ -254,7 +294,7 @@ class StoreAdmissionTest {
 
   @Test
   void aStoreAdmittedBeforeARestartIsNotAskedAgain() {
-    StoreAdmission admission = of(3);
+    NewStoreCheck admission = of(3);
     admission.recover(new DurableRecord.PeerStoreSeen(N2, OTHER));
     admission.recover(new DurableRecord.StoreConfirmed());
     assertThat(admission.isAdmitted()).isTrue();
