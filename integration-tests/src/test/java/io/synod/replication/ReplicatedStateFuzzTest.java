@@ -13,6 +13,7 @@ import io.synod.api.replication.Outcome;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.replication.apply.Applier;
+import io.synod.replication.apply.StateSnapshots;
 import io.synod.replication.log.LogEntry;
 import io.synod.replication.session.SessionTable;
 import io.synod.testkit.fuzz.Fuzz;
@@ -96,8 +97,9 @@ class ReplicatedStateFuzzTest {
       applier.deliver(applier.applied().next(), Value.of(batch));
     }
     ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
-    applier.snapshot(ERAS).writeTo(snapshot);
+    new StateSnapshots(applier).take(ERAS).writeTo(snapshot);
     new Fuzz(1, List.of(snapshot.toByteArray())).check(5_000,
-        bytes -> applier().restore(new ByteArrayInputStream(bytes)), IOException.class);
+        bytes -> new StateSnapshots(applier()).restore(new ByteArrayInputStream(bytes)),
+        IOException.class);
   }
 }

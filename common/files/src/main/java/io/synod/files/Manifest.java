@@ -1,6 +1,6 @@
 package io.synod.files;
 
-import io.synod.replication.apply.Applier;
+import io.synod.replication.apply.SnapshotHead;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -26,7 +26,7 @@ public final class Manifest {
 
   /** One digest of an empty log, so that earlier releases find the version where they look. */
   private static final byte[] MARK = ByteBuffer.allocate(2 * (Long.BYTES + Integer.BYTES))
-      .putLong(0).putInt(1).putLong(0).putInt(Applier.WITH_FILES).array();
+      .putLong(0).putInt(1).putLong(0).putInt(SnapshotHead.WITH_FILES).array();
   /** The mark, and the length of the whole manifest. */
   static final int HEAD = MARK.length + Integer.BYTES;
   private static final int MAX_BYTES = 16 << 20;

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("realtime")
 class TortureTest {
   private static final String CLASS_PATH = System.getProperty("java.class.path");
-  private static final String APPLY = "result = machine.apply(this, command);";
+  private static final String APPLY = "result = machine.apply(context, command);";
   private static final long MAX_MILLIS = TimeUnit.MINUTES.toMillis(15);
 
   @TempDir
@@ -139,9 +139,9 @@ class TortureTest {
     return Stream.of(
         arguments("stale reads", "not linearizable",
             new BrokenBuild(
-                "modules/replication/src/main/java/io/synod/replication/ReadService.java",
+                "modules/replication/src/main/java/io/synod/replication/read/ReadService.java",
                 "case LINEARIZABLE -> confirmed.add(read);",
-                "case LINEARIZABLE -> waitFor(read);")),
+                "case LINEARIZABLE -> indexed.add(read);")),
         arguments("a command is applied twice", "took effect more than once",
             apply("machine.apply(this, command.duplicate()); " + APPLY)),
         arguments("an acknowledged command is not applied", "acknowledged changes are missing",
@@ -159,7 +159,7 @@ class TortureTest {
 
   private static BrokenBuild apply(String wrong) {
     return new BrokenBuild(
-        "modules/replication/src/main/java/io/synod/replication/Applier.java", APPLY, wrong);
+        "modules/replication/src/main/java/io/synod/replication/apply/Applier.java", APPLY, wrong);
   }
 
   @ParameterizedTest(name = "{0}")

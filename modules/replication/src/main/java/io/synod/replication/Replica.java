@@ -32,11 +32,11 @@ import io.synod.api.replication.ReplicatedStateMachine.Reader;
 import io.synod.api.replication.ReplicatedStateMachine.SessionListener;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
-import io.synod.legacy.OldSnapshot;
 import io.synod.replication.apply.Applier;
 import io.synod.replication.apply.CommandSkipper;
 import io.synod.replication.apply.LimitsUpdate;
 import io.synod.replication.apply.MachineNotes;
+import io.synod.replication.apply.StateSnapshots;
 import io.synod.replication.apply.TokenFloor;
 import io.synod.replication.apply.UserCode;
 import io.synod.replication.feed.AppliedLog;
@@ -46,7 +46,6 @@ import io.synod.replication.log.ForwardReceipts;
 import io.synod.replication.log.LeaderForwarder;
 import io.synod.replication.log.LogDigests;
 import io.synod.replication.log.LogEntry;
-import io.synod.replication.log.LogKind;
 import io.synod.replication.read.QueryContext;
 import io.synod.replication.read.QueryExecutor;
 import io.synod.replication.read.ReadService;
@@ -61,10 +60,8 @@ import io.synod.retransmission.Durations;
 import io.synod.retransmission.Retransmission;
 import io.synod.retransmission.Schedule;
 import io.synod.retransmission.TimerKind;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -465,25 +462,13 @@ public final class Replica implements ReplicatedStateMachine {
 
   /** The digests of the log, then the replicated state. */
   public SnapshotContent snapshot(KnownConfigurations eras, LogDigests digests) {
-    SnapshotContent state = applier.snapshot(eras);
-    return applier.kind() == LogKind.OLD ? state : digests.before(state);
+    return new StateSnapshots(applier).take(eras, digests);
   }
 
   /** Replaces the state and {@code digests} by a snapshot up to {@code last}; returns its eras. */
   public KnownConfigurations restore(InputStream snapshot, InstanceId last, LogDigests digests)
       throws IOException {
-    DataInputStream in = new DataInputStream(snapshot);
-    byte[] start = new byte[LogDigests.HEADER];
-    in.readFully(start);
-    KnownConfigurations eras;
-    if (OldSnapshot.beginsWith(start, last)) {
-      eras = applier.restoreOld(snapshot, last);
-      digests.restoredOld(last, applier.kind());
-    } else {
-      digests.readFrom(ByteBuffer.wrap(start), in);
-      eras = applier.restore(snapshot);
-      digests.restored(applier.kind());
-    }
+    KnownConfigurations eras = new StateSnapshots(applier).restore(snapshot, last, digests);
     feed.ifPresent(followed -> followed.restored(digests.last()));
     skips.restored();
     callers.restored();

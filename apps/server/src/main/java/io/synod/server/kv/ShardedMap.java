@@ -73,10 +73,6 @@ final class ShardedMap<V> {
     return size;
   }
 
-  int shardCount() {
-    return shards.length;
-  }
-
   /** Calls {@code then} for each entry of one shard, in the order of insertion. */
   void forEachIn(int shard, BiConsumer<ByteArrayKey, V> then) {
     if (shards[shard] != null) {

@@ -5,34 +5,21 @@ import io.synod.api.model.ClusterId;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Invariant;
 import io.synod.api.model.KnownConfigurations;
-import io.synod.api.model.Release;
 import io.synod.api.model.Value;
 import io.synod.api.replication.CommandRejectedException;
 import io.synod.api.replication.Limits;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.Outcome.Rejected.Reason;
 import io.synod.api.replication.StateMachine;
-import io.synod.api.storage.SnapshotContent;
-import io.synod.api.storage.StorageException;
-import io.synod.legacy.OldLog;
-import io.synod.legacy.OldSnapshot;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.EntryCheck;
 import io.synod.replication.log.LogEntry;
 import io.synod.replication.log.LogFormatUpgrade;
-import io.synod.replication.log.LogKind;
 import io.synod.replication.log.LogPosition;
 import io.synod.replication.session.Session;
 import io.synod.replication.session.SessionTable;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
-import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -44,14 +31,6 @@ import java.util.function.LongConsumer;
  * it, and the results go on to {@code WaitingCallers}.
  */
 public final class Applier implements StateMachine.Context {
-  /** A list of files, and then a snapshot of another version. The list never reaches the core. */
-  public static final int WITH_FILES = 5;
-
-  private static final int VERSION = 6;
-  /** Written while the cluster has no id, so that earlier releases can read it. */
-  private static final int WITHOUT_ID = 4;
-  /** The same while there is no {@link TokenFloor} either. */
-  private static final int WITHOUT_FLOOR = 3;
   private static final int SPARES_SESSIONS_SINCE = 3;
   private static final int MAX_REASON = 1_000;
   private static final byte[] EMPTY = {};
@@ -60,11 +39,8 @@ public final class Applier implements StateMachine.Context {
   private final SessionTable sessions;
   private final Callers callers;
   private final OriginCheck origin;
-  private final long oldTimeoutMillis;
+  private final OldEntries old;
   private final Batch.Visitor visitor = this::apply;
-  private LogKind kind = LogKind.EMPTY;
-  /** The sessions while the log is {@link LogKind#OLD}; otherwise null. */
-  private OldLog old;
   private InstanceId applied = InstanceId.NONE;
   private long commands;
   private long notes;
@@ -94,10 +70,10 @@ public final class Applier implements StateMachine.Context {
     void expired(long session);
   }
 
-  /** {@code oldTimeoutMillis} is the session timeout of an {@link OldLog}. */
+  /** {@code oldTimeoutMillis} is the session timeout of {@link OldEntries}. */
   public Applier(
       StateMachine machine, SessionTable sessions, Callers callers, long oldTimeoutMillis) {
-    this.oldTimeoutMillis = oldTimeoutMillis;
+    this.old = new OldEntries(sessions, oldTimeoutMillis);
     this.machine = machine;
     this.sessions = sessions;
     this.callers = callers;
@@ -154,8 +130,7 @@ public final class Applier implements StateMachine.Context {
   public void beginCluster(long wallMillis) {
     tokens = tokens.next(wallMillis, applied);
     cluster = ClusterId.NONE;
-    kind = LogKind.NUMBERED;
-    old = null;
+    old.end();
   }
 
   /** Before the first entry of a log, or of a restored one; the same at every replica. */
@@ -178,15 +153,10 @@ public final class Applier implements StateMachine.Context {
   /** Stops a node whose release cannot read the entries that may follow. */
   private void raiseFormat(int version) {
     if (version > LogFormatUpgrade.SUPPORTED) {
-      throw new IllegalStateException(tooOld(version) + " (instance " + instance + ")");
+      throw new IllegalStateException(
+          SnapshotHead.tooNew(version) + " (instance " + instance + ")");
     }
     format = Math.max(format, version);
-  }
-
-  private static String tooOld(int version) {
-    return "the log has format " + version + ", but this release reads formats up to "
-        + LogFormatUpgrade.SUPPORTED + ": start this node with the release of the other nodes"
-        + " (this is " + Release.current() + ")";
   }
 
   /** How often the log has set the limits; 0 if they are the defaults. */
@@ -221,13 +191,12 @@ public final class Applier implements StateMachine.Context {
     instance = at;
     if (value.kind() == Value.Kind.BATCH && Batch.isWellFormed(value)) {
       advanceTime(Math.max(timeMillis, Batch.timeMillis(value)));
-      if (kind != LogKind.NUMBERED) {
-        kind = kind.after(value);
-      }
-      if (kind == LogKind.OLD) {
-        applyOld(value);
+      if (old.includes(value)) {
+        old.apply(this, value, (position, context, command) -> {
+          index = position;
+          outcome(context, command);
+        });
       } else {
-        old = null;
         Batch.forEach(value, visitor);
         sessions.expire(instance, timeMillis, limits.sessionTimeoutMillis());
       }
@@ -252,19 +221,12 @@ public final class Applier implements StateMachine.Context {
     return format >= SPARES_SESSIONS_SINCE;
   }
 
-  public LogKind kind() {
-    return kind;
+  StateMachine machine() {
+    return machine;
   }
 
-  private void applyOld(Value batch) {
-    if (old == null) {
-      old = new OldLog(oldTimeoutMillis, sessions.sweptAt());
-      sessions.clear(0); // as after a snapshot of the old log
-    }
-    old.apply(instance, timeMillis, batch, (at, context, command) -> {
-      index = at;
-      outcome(new OldContext(this, context.limits(), context.logFormat()), command);
-    });
+  OldEntries old() {
+    return old;
   }
 
   /**
@@ -433,123 +395,22 @@ public final class Applier implements StateMachine.Context {
     }
   }
 
-  /**
-   * Copies the replicated state of this class now; the state machine makes its own view.
-   *
-   * @param eras the eras that the log has decided so far
-   */
-  public SnapshotContent snapshot(KnownConfigurations eras) {
-    ByteArrayOutputStream head = new ByteArrayOutputStream();
-    try (DataOutputStream out = new DataOutputStream(head)) {
-      if (kind == LogKind.OLD) {
-        new OldSnapshot(applied, timeMillis, eras, old).writeTo(out);
-      } else {
-        writeHead(out, eras);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    SnapshotContent table = kind == LogKind.OLD ? out -> {} : sessions.snapshot();
-    SnapshotContent content = UserCode.snapshot(machine);
-    byte[] own = head.toByteArray();
-    return new SnapshotContent() {
-      @Override
-      public void writeTo(OutputStream out) throws IOException {
-        out.write(own);
-        table.writeTo(out);
-        content.writeTo(out);
-      }
-
-      @Override
-      public void release() {
-        content.release();
-      }
-    };
+  /** A copy of the replicated state of this class, with the eras that the log has decided. */
+  SnapshotHead head(KnownConfigurations eras) {
+    return new SnapshotHead(format, applied, timeMillis, limitsSet, limits, eras,
+        List.copyOf(skipped), tokens, cluster);
   }
 
-  private void writeHead(DataOutputStream out, KnownConfigurations eras) throws IOException {
-    int version = cluster.isKnown() ? VERSION : tokenFloor() > 0 ? WITHOUT_ID : WITHOUT_FLOOR;
-    out.writeInt(version);
-    out.writeInt(format);
-    out.writeLong(applied.number());
-    out.writeLong(timeMillis);
-    out.write(LogEntry.limits(limitsSet, limits));
-    eras.writeTo(out);
-    out.writeInt(skipped.size());
-    for (LogPosition position : skipped) {
-      out.writeLong(position.instance().number());
-      out.writeInt(position.index());
-    }
-    if (version > WITHOUT_FLOOR) {
-      tokens.writeTo(out);
-    }
-    if (version > WITHOUT_ID) {
-      out.writeLong(cluster.number());
-    }
-  }
-
-  /** As {@link #restore}, for the rest of an {@link OldSnapshot} up to {@code last}. */
-  public KnownConfigurations restoreOld(InputStream snapshot, InstanceId last) throws IOException {
-    DataInputStream in = new DataInputStream(snapshot);
-    OldSnapshot head = OldSnapshot.readFrom(in, last, oldTimeoutMillis);
+  /** Goes on from that state. Commands that are to be skipped later stay so. */
+  void continueAfter(SnapshotHead head) {
+    format = head.logFormat();
     applied = head.applied();
     instance = applied;
     timeMillis = head.timeMillis();
-    kind = head.log().wasUsed() ? LogKind.OLD : LogKind.EMPTY;
-    old = kind == LogKind.OLD ? head.log() : null;
-    sessions.clear(kind == LogKind.OLD ? 0 : head.log().sweptAt());
-    UserCode.restore(machine, in, applied);
-    origin.restored(format);
-    return head.eras();
-  }
-
-  /** Replaces the whole state; returns the eras of the snapshot. */
-  public KnownConfigurations restore(InputStream snapshot) throws IOException {
-    DataInputStream in = new DataInputStream(snapshot);
-    KnownConfigurations eras;
-    try {
-      eras = readHead(in);
-    } catch (IllegalArgumentException | BufferUnderflowException e) {
-      throw new IOException("the snapshot is damaged: " + e.getMessage(), e);
-    }
-    UserCode.restore(machine, in, applied);
-    origin.restored(format);
-    return eras;
-  }
-
-  private KnownConfigurations readHead(DataInputStream in) throws IOException {
-    int version = in.readInt();
-    if (version == WITH_FILES) {
-      throw new StorageException("the snapshot is of a state on disk, but this node keeps its"
-          + " state in the heap: give it the DiskStateMachine of the cluster (the server:"
-          + " synod.kv.state = disk)");
-    } else if (version < WITHOUT_FLOOR || version > VERSION) {
-      throw new IOException("the snapshot has format " + version + ", but this release reads format"
-          + " " + VERSION + ": run the release that wrote it (this is " + Release.current()
-          + ")");
-    }
-    int logFormat = in.readInt();
-    if (logFormat < 1 || logFormat > LogFormatUpgrade.SUPPORTED) {
-      throw new IOException(tooOld(logFormat));
-    }
-    format = logFormat;
-    applied = InstanceId.of(in.readLong());
-    instance = applied;
-    timeMillis = in.readLong();
-    ByteBuffer set = ByteBuffer.wrap(in.readNBytes(LogEntry.LIMITS_LENGTH));
-    set.get();
-    limitsSet = set.getLong();
-    limits = LogEntry.limits(set);
-    KnownConfigurations eras = KnownConfigurations.readFrom(in);
-    for (int left = in.readInt(); left > 0; left--) {
-      skipped.add(new LogPosition(InstanceId.of(in.readLong()), in.readInt()));
-    }
-    tokens = version > WITHOUT_FLOOR ? TokenFloor.readFrom(in) : TokenFloor.NONE;
-    cluster = version > WITHOUT_ID ? new ClusterId(in.readLong()) : ClusterId.NONE;
-    sessions.readFrom(in);
-    kind = format > 1 || limitsSet > 0 || sessions.wasUsed() || tokenFloor() > 0
-        ? LogKind.NUMBERED : LogKind.EMPTY;
-    old = null;
-    return eras;
+    limitsSet = head.limitsSet();
+    limits = head.limits();
+    skipped.addAll(head.skipped());
+    tokens = head.tokens();
+    cluster = head.cluster();
   }
 }

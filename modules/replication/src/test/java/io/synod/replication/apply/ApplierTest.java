@@ -378,11 +378,11 @@ class ApplierTest {
   private void restore(byte[] snapshot) throws IOException {
     machine = new ListMachine();
     applier = applier(machine);
-    restored = applier.restore(new ByteArrayInputStream(snapshot));
+    restored = new StateSnapshots(applier).restore(new ByteArrayInputStream(snapshot));
   }
 
   private byte[] state() {
-    return FakeSnapshots.bytesOf(applier.snapshot(ERAS));
+    return FakeSnapshots.bytesOf(new StateSnapshots(applier).take(ERAS));
   }
 
   private static Value random(Random dice, long millis) {

@@ -11,7 +11,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.register.LocalAcceptor;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.api.storage.SnapshotInfo;
-import io.synod.replication.apply.Applier;
+import io.synod.replication.apply.SnapshotHead;
 import io.synod.testkit.decorator.ForwardingMachine;
 import io.synod.testkit.decorator.ForwardingSnapshots;
 import io.synod.testkit.simulator.NodeParts;
@@ -164,7 +164,7 @@ final class SnapshotMutants {
       in.skipNBytes(digests(snapshot) + APPLIED_AT + 2L * Long.BYTES + LIMITS);
       KnownConfigurations.readFrom(in);
       in.skipNBytes(in.readInt() * (long) (Long.BYTES + Integer.BYTES)); // the skipped commands
-      if (ByteBuffer.wrap(snapshot).getInt(digests(snapshot)) > Applier.WITH_FILES) {
+      if (ByteBuffer.wrap(snapshot).getInt(digests(snapshot)) > SnapshotHead.WITH_FILES) {
         in.skipNBytes(3L * Long.BYTES); // the floor of tokens, and the id of the cluster
       }
       in.skipNBytes(2L * Long.BYTES);
