@@ -16,6 +16,7 @@
   </properties>
   <dependencies>
     <dependency><groupId>io.synod</groupId><artifactId>synod-api</artifactId></dependency>
+    <dependency><groupId>io.synod</groupId><artifactId>synod-core</artifactId></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-typed</artifactId></dependency>
     <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-testkit</artifactId><scope>test</scope></dependency>

@@ -32,7 +32,7 @@ public final class CheckpointCheck {
   /** See {@link DiskStateMachine#checkSnapshotFiles}. */
   public static void run(Path directory, Set<String> newFiles) throws IOException {
     try {
-      NativeLibrary.load();
+      StateDatabase.loadLibrary();
     } catch (RuntimeException | LinkageError e) {
       throw new IOException("RocksDB cannot open " + directory + ": " + e.getMessage(), e);
     }

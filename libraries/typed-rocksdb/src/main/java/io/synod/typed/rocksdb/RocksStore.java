@@ -43,7 +43,7 @@ public final class RocksStore implements SortedBytes.Store {
 
   /** Unpacks the native library ahead. If that fails, the first opening says why. */
   public static void warmUp() {
-    NativeLibrary.load();
+    StateDatabase.loadLibrary();
   }
 
   /** See {@link DiskStateMachine#isImmutable}. */

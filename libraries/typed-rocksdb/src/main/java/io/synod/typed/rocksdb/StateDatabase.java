@@ -1,6 +1,7 @@
 package io.synod.typed.rocksdb;
 
 import io.synod.api.storage.StorageException;
+import io.synod.files.NativeLibrary;
 import io.synod.typed.bytes.Overlay;
 import io.synod.typed.bytes.SortedBytes;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import org.rocksdb.Checkpoint;
 import org.rocksdb.CompressionType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
+import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -63,7 +65,7 @@ final class StateDatabase implements SortedBytes {
   StateDatabase(Path directory) throws IOException {
     this.directory = directory;
     try {
-      NativeLibrary.load();
+      loadLibrary();
       withoutLog = own(new WriteOptions().setDisableWAL(true));
       batch = own(new WriteBatch());
       rocks = own(RocksDB.open(options(), directory.toString()));
@@ -218,5 +220,9 @@ final class StateDatabase implements SortedBytes {
     } finally {
       use.writeLock().unlock();
     }
+  }
+
+  static void loadLibrary() {
+    NativeLibrary.load(NativeLibraryLoader.getInstance()::loadLibrary, RocksDB::loadLibrary);
   }
 }

@@ -4,6 +4,7 @@ import io.synod.api.model.Release;
 import io.synod.api.storage.Journal;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
+import io.synod.files.NativeLibrary;
 import io.synod.files.RocksManifest;
 import io.synod.storage.file.FileErrorMessages;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.rocksdb.CompressionType;
 import org.rocksdb.InfoLogLevel;
+import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -101,7 +103,7 @@ final class Database {
 
   private static void load() throws StorageException {
     try {
-      NativeLibrary.load();
+      NativeLibrary.load(NativeLibraryLoader.getInstance()::loadLibrary, RocksDB::loadLibrary);
     } catch (RuntimeException | LinkageError e) {
       throw new StorageException("the library of RocksDB cannot be loaded on this system ("
           + e.getMessage() + "): choose synod.storage = file, or let the JVM run code from "

@@ -9,7 +9,7 @@
  * as for the storage {@code file}. This is checked before the database is opened for writing, so
  * that a damaged database is not changed.
  *
- * <p>May use the API, {@code storage.file}, {@code security} and RocksDB.
+ * <p>May use the API, {@code files}, {@code storage.file}, {@code security} and RocksDB.
  */
 @Internal
 package io.synod.storage.rocksdb;
