@@ -57,7 +57,7 @@ public final class ClientRequests {
       return CompletableFuture.completedStage(new ReadOutcome.Failed(
           query.length + " bytes are more than synod.client.command-bytes = " + commandBytes));
     }
-    return ask(query.length, deadline -> new PendingRead(mode, minIndex, query.clone(), deadline));
+    return ask(query.length, deadline -> PendingRead.of(mode, minIndex, query.clone(), deadline));
   }
 
   public CompletionStage<LogOutcome> readLog(Position after, int maxBytes) {

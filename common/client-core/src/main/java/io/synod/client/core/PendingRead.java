@@ -6,7 +6,7 @@ import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
 
 /** A query without an answer. */
-final class PendingRead extends Question<ReadOutcome> {
+sealed class PendingRead extends Question<ReadOutcome> permits PendingWatch {
   private final ReadMode mode;
   private final InstanceId minIndex;
   private final byte[] query;
@@ -18,9 +18,11 @@ final class PendingRead extends Question<ReadOutcome> {
     this.query = query;
   }
 
-  /** Whether it waits for the entry after that one, which may never come. */
-  boolean follows(InstanceId last) {
-    return mode == ReadMode.STALE && minIndex.equals(last.next());
+  /** The API and the messages have no mode for a watch: it is a stale read that names an entry. */
+  static PendingRead of(ReadMode mode, InstanceId minIndex, byte[] query, long deadline) {
+    return mode == ReadMode.STALE && !minIndex.equals(InstanceId.NONE)
+        ? new PendingWatch(minIndex, query, deadline)
+        : new PendingRead(mode, minIndex, query, deadline);
   }
 
   @Override

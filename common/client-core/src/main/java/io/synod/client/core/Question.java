@@ -1,6 +1,8 @@
 package io.synod.client.core;
 
 import io.synod.api.message.ClientMessage;
+import io.synod.api.model.InstanceId;
+import java.util.Optional;
 
 /** A request without an effect, which may be sent several times. */
 abstract class Question<T> extends Pending<T> {
@@ -21,6 +23,11 @@ abstract class Question<T> extends Pending<T> {
 
   /** The outcome if no node can answer. */
   abstract T failed(String detail);
+
+  /** Whether a healthy node answers soon, if the client knows the log up to that entry. */
+  boolean isOwed(Optional<InstanceId> lastKnown) {
+    return true;
+  }
 
   @Override
   final void deliver(ClientCore core, long now) {

@@ -83,11 +83,6 @@ final class ReadTable {
     }
   }
 
-  /** A watch asks for the next entry of the log, which an idle node does not owe. */
-  private boolean isWatch(Question<?> read) {
-    return read instanceof PendingRead query && seen.filter(query::follows).isPresent();
-  }
-
   /** Whether anything but a watch is outstanding. */
   boolean hasWork() {
     return oldestOwed().isPresent();
@@ -95,7 +90,7 @@ final class ReadTable {
 
   /** Ends a watch that the node has given up. Returns whether the request was one. */
   boolean endsWatch(long request, String reason) {
-    boolean ends = isWatch(reads.get(request));
+    boolean ends = reads.containsKey(request) && !reads.get(request).isOwed(seen);
     if (ends) {
       giveUp(reads.remove(request), reason);
     }
@@ -157,7 +152,7 @@ final class ReadTable {
       if (read.deadline() - now > 0) {
         return;
       }
-      lastTimedOutWatch = isWatch(read) ? next.getKey() : lastTimedOutWatch;
+      lastTimedOutWatch = read.isOwed(seen) ? lastTimedOutWatch : next.getKey();
       each.remove();
       giveUp(read, failures.explain("no answer within the request timeout", now));
     }
@@ -182,7 +177,7 @@ final class ReadTable {
 
   private Optional<Question<?>> oldestOwed() {
     for (Question<?> read : reads.values()) {
-      if (!isWatch(read)) {
+      if (read.isOwed(seen)) {
         return Optional.of(read);
       }
     }

@@ -95,7 +95,7 @@ final class ClientHarness {
 
   CompletableFuture<ReadOutcome> read(ReadMode mode, InstanceId minIndex, String query) {
     byte[] bytes = query.getBytes(StandardCharsets.UTF_8);
-    PendingRead pending = new PendingRead(mode, minIndex, bytes,
+    PendingRead pending = PendingRead.of(mode, minIndex, bytes,
         now + Duration.ofSeconds(10).toNanos());
     limit.tryReserve(bytes.length);
     core.read(pending);
