@@ -46,10 +46,10 @@ final class VirtualCluster {
   }
 
   Link link(String name, long millis) {
-    return new Link(Tally.TYPES,
+    return new Link(Tally.TYPES, new Endpoint(
         command -> call(name, millis, InstanceId.NONE, () -> apply(command)),
         (mode, least, query) -> call(name, millis, least,
-            () -> new ReadOutcome.Answer(applied, machine.query(at(), ByteBuffer.wrap(query)))),
+            () -> new ReadOutcome.Answer(applied, machine.query(at(), ByteBuffer.wrap(query))))),
         time::now, (nanos, task) -> {
           time.after(nanos, task);
           return () -> {};

@@ -74,7 +74,7 @@ class WritesTest {
   @Test
   void commandsKeepTheirOrderWhileLeasesComeAndGoBetweenThem() {
     Random random = new Random(1);
-    Link link = new Link(Tally.TYPES, command -> {
+    Link link = new Link(Tally.TYPES, new Endpoint(command -> {
       cluster.apply(Tally.TYPES.encode(random.nextBoolean()
           ? new LeaseCommands.Acquire("other/1", Lease.Kind.READ, ADD.keys(), 0)
           : new LeaseCommands.Release(List.of("other/1"))));
@@ -82,7 +82,7 @@ class WritesTest {
       CompletableFuture<Outcome> answer = new CompletableFuture<>();
       cluster.behindRequests(() -> answer.complete(outcome));
       return answer;
-    }, (mode, least, query) -> CompletableFuture.completedStage(new ReadOutcome.Unavailable("")),
+    }, (mode, least, query) -> CompletableFuture.completedStage(new ReadOutcome.Unavailable(""))),
         () -> 0, (nanos, task) -> {
           cluster.behindRequests(task);
           return () -> {};
@@ -136,10 +136,10 @@ class WritesTest {
   @Test
   void anOutageFailsTheWaitingCommandsAfterOneTimeOut() {
     List<CompletableFuture<Outcome>> sent = new ArrayList<>();
-    Writes cutOff = Writes.of(Tally.TYPES, command -> {
+    Writes cutOff = Writes.of(Tally.TYPES, new Endpoint(command -> {
       sent.add(0, new CompletableFuture<>());
       return sent.get(0);
-    }, null, ClientTime.REAL);
+    }, null), ClientTime.REAL);
     List<CompletionStage<Outcome>> results =
         Stream.of("a", "a/b", "a").map(name -> cutOff.submit(new Counters.Add(name, 1))).toList();
 
@@ -153,7 +153,7 @@ class WritesTest {
   @Test
   void allThatWaitHearOfAClosedNode() {
     CompletableFuture<Outcome> closed = new CompletableFuture<>();
-    Writes late = Writes.of(Tally.TYPES, command -> closed, null, ClientTime.REAL);
+    Writes late = Writes.of(Tally.TYPES, new Endpoint(command -> closed, null), ClientTime.REAL);
     List<CompletableFuture<Outcome>> results = IntStream.range(0, 10_000)
         .mapToObj(i -> late.submit(new Counters.Add(i % 2 == 0 ? "a" : "a/b", 1)))
         .map(CompletionStage::toCompletableFuture).toList();

@@ -6,6 +6,7 @@ import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.typed.CommandFailedException.Effect;
+import io.synod.typed.cache.Endpoint;
 import io.synod.typed.cache.Leases;
 import io.synod.typed.cache.Writes;
 import io.synod.typed.commit.LockWait;
@@ -61,9 +62,13 @@ public final class TypedClient<S> {
     this.time = time;
     this.types = types;
     this.commands = Leases.In.class.isAssignableFrom(types.state())
-        ? Writes.of(types, submitter, reader, time)::submit
+        ? Writes.of(types, new Endpoint(submitter::submit, this::read), time)::submit
         : command -> submitter.submit(types.encode(command));
     this.reader = reader;
+  }
+
+  private CompletionStage<ReadOutcome> read(ReadMode mode, InstanceId minIndex, byte[] query) {
+    return reader.read(mode, minIndex, query);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.synod.tools.play;
 
 import io.synod.api.storage.DurableRecord;
+import io.synod.api.storage.ForwardingJournal;
 import io.synod.api.storage.Journal;
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.MessageCodec;
@@ -8,6 +9,7 @@ import io.synod.codec.KryoCodec;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -15,11 +17,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** A journal that reports each record when it is on disk. While the disk is slow, that is later. */
-final class ObservedJournal implements Journal {
+final class ObservedJournal extends ForwardingJournal {
   private static final Executor LATER =
       CompletableFuture.delayedExecutor(Disturbances.SLOW_MILLIS, TimeUnit.MILLISECONDS);
 
-  private final Journal inner;
   private final Consumer<DurableRecord> stored;
   private final BooleanSupplier slow;
   private final MessageCodec codec = new KryoCodec();
@@ -31,7 +32,7 @@ final class ObservedJournal implements Journal {
   private record Appended(long position, DurableRecord record) {}
 
   ObservedJournal(Journal inner, Consumer<DurableRecord> stored, BooleanSupplier slow) {
-    this.inner = inner;
+    super(inner);
     this.stored = stored;
     this.slow = slow;
   }
@@ -55,6 +56,13 @@ final class ObservedJournal implements Journal {
   @Override
   public long append(ByteBuffer record) throws StorageException {
     return added(decode(record), inner.append(record));
+  }
+
+  @Override
+  public long appendParts(List<ByteBuffer> parts) throws StorageException {
+    ByteBuffer whole = ByteBuffer.allocate(parts.stream().mapToInt(ByteBuffer::remaining).sum());
+    parts.forEach(whole::put);
+    return append(whole.flip());
   }
 
   @Override
@@ -106,15 +114,5 @@ final class ObservedJournal implements Journal {
       }
       stored.accept(next.record());
     }
-  }
-
-  @Override
-  public void dropBefore(long position) throws StorageException {
-    inner.dropBefore(position);
-  }
-
-  @Override
-  public void close() {
-    inner.close();
   }
 }

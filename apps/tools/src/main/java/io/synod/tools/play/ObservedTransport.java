@@ -3,65 +3,44 @@ package io.synod.tools.play;
 import io.synod.api.message.Message;
 import io.synod.api.message.RegisterMessage;
 import io.synod.api.model.NodeId;
+import io.synod.api.plugin.ForwardingPlugin;
 import io.synod.api.plugin.Plugins;
-import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.ClientReceiver;
-import io.synod.api.transport.ClientTransport;
+import io.synod.api.transport.ForwardingTransport;
 import io.synod.api.transport.MessageCodec;
-import io.synod.api.transport.PeerAddress;
-import io.synod.api.transport.Poller;
 import io.synod.api.transport.Transport;
 import io.synod.api.transport.TransportException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /** A transport that counts messages, and loses those of nodes that are cut off. */
-record ObservedTransport(Plugins.TransportPlugin inner, ObservedNodes nodes)
-    implements Plugins.TransportPlugin {
-  @Override
-  public String name() {
-    return inner.name();
-  }
+final class ObservedTransport extends ForwardingPlugin.TransportPlugin {
+  private final ObservedNodes nodes;
 
-  @Override
-  public String description() {
-    return inner.description();
-  }
-
-  @Override
-  public List<Setting<?>> settings() {
-    return inner.settings();
-  }
-
-  @Override
-  public boolean remote() {
-    return inner.remote();
+  ObservedTransport(Plugins.TransportPlugin inner, ObservedNodes nodes) {
+    super(inner);
+    this.nodes = nodes;
   }
 
   @Override
   public Transport node(Plugins.LocalEndpoint endpoint, Supplier<MessageCodec> codecs,
       Settings settings, Plugins.Log log) {
-    return new Links(inner.node(endpoint, codecs, settings, log), endpoint.self(), nodes);
+    return new Links(inner.node(endpoint, codecs, settings, log), endpoint.self());
   }
 
-  @Override
-  public ClientTransport client(
-      String cluster, Supplier<MessageCodec> codecs, Settings settings) {
-    return inner.client(cluster, codecs, settings);
-  }
+  private final class Links extends ForwardingTransport {
+    private final NodeId self;
 
-  private record Links(Transport inner, NodeId self, ObservedNodes nodes) implements Transport {
-    private boolean works(NodeId peer) {
-      return !nodes.disturbances().isCutOff(self) && !nodes.disturbances().isCutOff(peer);
+    Links(Transport inner, NodeId self) {
+      super(inner);
+      this.self = self;
     }
 
-    @Override
-    public Optional<Poller> poller() {
-      return inner.poller();
+    private boolean works(NodeId peer) {
+      return !nodes.disturbances().isCutOff(self) && !nodes.disturbances().isCutOff(peer);
     }
 
     @Override
@@ -94,16 +73,6 @@ record ObservedTransport(Plugins.TransportPlugin inner, ObservedNodes nodes)
     }
 
     @Override
-    public void peers(Map<NodeId, PeerAddress> addresses) {
-      inner.peers(addresses);
-    }
-
-    @Override
-    public void listenToAll(boolean all) {
-      inner.listenToAll(all);
-    }
-
-    @Override
     public void send(NodeId to, Message message) {
       if (works(to)) {
         nodes.messages().sent(self, to, message);
@@ -112,8 +81,11 @@ record ObservedTransport(Plugins.TransportPlugin inner, ObservedNodes nodes)
     }
 
     @Override
-    public void flush() {
-      inner.flush();
+    public void sendAhead(NodeId to, Message message) {
+      if (works(to)) {
+        nodes.messages().sent(self, to, message);
+        inner.sendAhead(to, message);
+      }
     }
 
     @Override
@@ -131,16 +103,6 @@ record ObservedTransport(Plugins.TransportPlugin inner, ObservedNodes nodes)
         nodes.messages().sent(self, reachable.get(i), sent.get(i));
       }
       return prepared;
-    }
-
-    @Override
-    public PeerAddress listening() {
-      return inner.listening();
-    }
-
-    @Override
-    public void close() {
-      inner.close();
     }
   }
 }

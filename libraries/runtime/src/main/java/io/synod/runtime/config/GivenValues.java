@@ -6,6 +6,7 @@ import io.synod.api.plugin.Settings;
 import io.synod.api.plugin.Slot;
 import io.synod.api.plugin.VariantNames;
 import io.synod.runtime.config.check.Doubts;
+import io.synod.runtime.config.file.FileEntries;
 import io.synod.runtime.config.file.FileEntries.Form;
 import io.synod.runtime.config.text.KeyNames;
 import io.synod.runtime.config.text.SafeText;
@@ -23,10 +24,6 @@ import java.util.function.BiConsumer;
 
 /** Turns the texts that have won by precedence into values of their settings. */
 public final class GivenValues {
-  public static final String NO_VALUE =
-      "the value is empty, so the default counts; give a value, or"
-      + " remove the key";
-
   private final Catalog catalog;
   private final Map<String, Given> given;
   private final Map<String, String> environment;
@@ -79,7 +76,7 @@ public final class GivenValues {
     List<String> doubts = new ArrayList<>(value.entry().doubts());
     doubts.addAll(Doubts.ofValue(setting.key(), value.text(), environment));
     if (meansDefault(setting, value) && slot(setting).isEmpty()) {
-      doubts.add(NO_VALUE);
+      doubts.add(FileEntries.NO_VALUE);
     }
     if (KeyNames.isSecret(setting.key()) && value.text().matches("\\$\\{(?!.*:-).*")
         && filled(setting).equals(Optional.of(""))) {

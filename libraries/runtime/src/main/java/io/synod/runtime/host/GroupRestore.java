@@ -10,9 +10,9 @@ import io.synod.host.directory.Shape;
 import io.synod.node.variant.VariantText;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.Variant;
-import io.synod.runtime.node.BackupHeader;
 import io.synod.runtime.node.GroupBackup;
 import io.synod.runtime.node.backup.BackupReader;
+import io.synod.runtime.node.backup.StoredHeader;
 import java.io.InputStream;
 import java.util.Objects;
 import java.util.Optional;
@@ -37,7 +37,7 @@ final class GroupRestore {
   }
 
   /** On a thread of its own, because the stream of the caller may be slow. */
-  CompletionStage<GroupId> start(Function<BackupHeader, Administration.NewGroup> spec) {
+  CompletionStage<GroupId> start(Function<StoredHeader, Administration.NewGroup> spec) {
     return CompletableFuture.supplyAsync(() -> run(spec), task -> {
       Thread thread = new Thread(task, "synod-" + host.config().node() + "-restore");
       thread.setDaemon(true);
@@ -58,7 +58,7 @@ final class GroupRestore {
   }
 
   /** See {@link ServerHost#restore(String, Optional, int, InputStream)}. */
-  Administration.NewGroup asBefore(BackupHeader header, Optional<String> wanted, int copies) {
+  Administration.NewGroup asBefore(StoredHeader header, Optional<String> wanted, int copies) {
     Optional<Shape> before = host.known().last(name).map(GroupEntry::shape)
         .filter(host.parts().shapes()::canBeRestored);
     String variant = wanted.or(() -> before.map(Shape::variant)).orElseGet(() -> variantIn(header));
@@ -76,14 +76,14 @@ final class GroupRestore {
   }
 
   /** A backup must not make a host read a file of its author's choice. */
-  private String variantIn(BackupHeader header) {
+  private String variantIn(StoredHeader header) {
     if (VariantText.mayHavePath(header.variant())) {
       throw refusal("the variant of the backup is a file: name one with --variant", null);
     }
     return header.variant().isEmpty() ? Variant.DEFAULT : header.variant();
   }
 
-  private GroupId run(Function<BackupHeader, Administration.NewGroup> chosen) {
+  private GroupId run(Function<StoredHeader, Administration.NewGroup> chosen) {
     BackupReader reader;
     try {
       reader = BackupReader.open(stream);

@@ -3,8 +3,8 @@ package io.synod.runtime.node;
 import io.synod.api.MayGrow;
 import io.synod.api.model.InstanceId;
 import io.synod.api.storage.StorageException;
-import io.synod.runtime.node.backup.BackupFormat;
 import io.synod.runtime.node.backup.BackupReader;
+import io.synod.runtime.node.backup.StoredHeader;
 import java.io.InputStream;
 
 /**
@@ -28,7 +28,7 @@ public record BackupHeader(String cluster, InstanceId last, String variant, Stri
 
   /** Reads the header of a backup that is not compressed, and nothing more. */
   public static BackupHeader read(InputStream backup) throws StorageException {
-    return BackupFormat.readRest(backup, BackupFormat.readVersion(backup));
+    return of(StoredHeader.readRest(backup, StoredHeader.readVersion(backup)));
   }
 
   /**
@@ -40,6 +40,10 @@ public record BackupHeader(String cluster, InstanceId last, String variant, Stri
   public static BackupHeader check(InputStream backup) throws StorageException {
     BackupReader reader = BackupReader.open(backup);
     reader.readToEnd();
-    return reader.header();
+    return of(reader.header());
+  }
+
+  static BackupHeader of(StoredHeader stored) {
+    return new BackupHeader(stored.cluster(), stored.last(), stored.variant(), stored.part());
   }
 }

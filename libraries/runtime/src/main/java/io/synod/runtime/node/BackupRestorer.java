@@ -23,6 +23,7 @@ import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.Variant;
 import io.synod.runtime.node.backup.BackupReader;
 import io.synod.runtime.node.backup.NewStore;
+import io.synod.runtime.node.backup.StoredHeader;
 import io.synod.runtime.node.io.ReadOnlyEnvironment;
 import io.synod.runtime.node.snapshot.SnapshotThread;
 import io.synod.runtime.store.NewDirectory;
@@ -69,7 +70,7 @@ public final class BackupRestorer {
       throws InvalidConfigurationException, StorageException {
     NodeConfig config = assembly.config();
     BackupReader reader = BackupReader.open(backup);
-    BackupHeader header = reader.header();
+    BackupHeader header = BackupHeader.of(reader.header());
     refuse(config, header);
     NewDirectory.fill(new OsDisk(), config.data(), unfinished -> {
       NodeAssembly inside = assembly.with(NewStore.at(config, unfinished));
@@ -131,7 +132,7 @@ public final class BackupRestorer {
       SurvivorState state = new SurvivorState(assembled.layers());
       InstanceId last = replay(state, backup);
       if (machine instanceof Partition partition) {
-        partition.requireOwn(backup.header());
+        partition.requireOwn(BackupHeader.of(backup.header()));
       }
       Configuration alone = alone(state, config, storage);
       NewStore.write(
@@ -189,7 +190,7 @@ public final class BackupRestorer {
   }
 
   /** The backup as the only snapshot of a store. It can be read once. */
-  private record BackupSnapshot(BackupHeader header, InputStream content)
+  private record BackupSnapshot(StoredHeader header, InputStream content)
       implements SnapshotStore {
     @Override
     public Optional<SnapshotInfo> newest() {

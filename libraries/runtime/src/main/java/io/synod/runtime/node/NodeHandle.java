@@ -18,7 +18,7 @@ import io.synod.api.replication.StateComparison;
 import io.synod.api.storage.SnapshotInfo;
 import io.synod.node.NodeCore;
 import io.synod.runtime.config.NodeConfig;
-import io.synod.runtime.node.backup.BackupFormat;
+import io.synod.runtime.node.backup.StoredHeader;
 import io.synod.runtime.node.listener.NodeNotifier;
 import io.synod.runtime.node.loop.EventLoop;
 import io.synod.runtime.node.members.LeadershipTransfer;
@@ -210,8 +210,8 @@ final class NodeHandle implements Node {
   private void backup(LoopQuery<InputStream> query) {
     boolean begun = snapshot(query, written -> snapshots.open(
         (info, content) ->
-            query.answer(BackupFormat.pack(new BackupHeader(config.cluster(), info.last(),
-                variant.get(), config.get(GroupBackup.PART)), content)),
+            query.answer(new StoredHeader(config.cluster(), info.last(),
+                variant.get(), config.get(GroupBackup.PART)).pack(content)),
         failure -> query.refuse(new IllegalStateException(
             "the snapshot cannot be read: " + failure.getMessage(), failure))));
     if (!begun) {

@@ -65,7 +65,8 @@ public final class LeaseClient<S extends Leases.In> implements AutoCloseable {
    */
   public LeaseClient(
       Types<S> types, TypedClient.Submitter submitter, TypedClient.Reader reader, long cacheBytes) {
-    this(ClientTime.REAL.names().get(), new Link(types, submitter, reader, ClientTime.REAL),
+    this(ClientTime.REAL.names().get(),
+        new Link(types, new Endpoint(submitter::submit, reader::read), ClientTime.REAL),
         cacheBytes);
     types.encode(new LeaseCommands.Release(List.of()));
   }

@@ -10,7 +10,7 @@ public final class LeaseClients {
 
   public static <S extends Leases.In> LeaseClient<S> in(ClientTime time, Types<S> types,
       TypedClient.Submitter submitter, TypedClient.Reader reader, long cacheBytes) {
-    return new LeaseClient<>(
-        time.names().get(), new Link(types, submitter, reader, time), cacheBytes);
+    return new LeaseClient<>(time.names().get(),
+        new Link(types, new Endpoint(submitter::submit, reader::read), time), cacheBytes);
   }
 }

@@ -10,7 +10,6 @@ import io.synod.typed.Command;
 import io.synod.typed.CommandFailedException;
 import io.synod.typed.Query;
 import io.synod.typed.Requests;
-import io.synod.typed.TypedClient;
 import io.synod.typed.Types;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -30,8 +29,7 @@ import java.util.function.Supplier;
  */
 final class Link {
   private final Types<?> types;
-  private final TypedClient.Submitter submitter;
-  private final TypedClient.Reader reader;
+  private final Endpoint endpoint;
   private final LongSupplier clock;
   private final Timers timers;
   private Deque<Runnable> afterwards;
@@ -45,16 +43,13 @@ final class Link {
     }
   }
 
-  Link(Types<?> types, TypedClient.Submitter submitter, TypedClient.Reader reader,
-      ClientTime time) {
-    this(types, submitter, reader, time.nanos(), time.timers());
+  Link(Types<?> types, Endpoint endpoint, ClientTime time) {
+    this(types, endpoint, time.nanos(), time.timers());
   }
 
-  Link(Types<?> types, TypedClient.Submitter submitter, TypedClient.Reader reader,
-      LongSupplier clock, Timers timers) {
+  Link(Types<?> types, Endpoint endpoint, LongSupplier clock, Timers timers) {
     this.types = types;
-    this.submitter = submitter;
-    this.reader = reader;
+    this.endpoint = endpoint;
     this.clock = clock;
     this.timers = timers;
   }
@@ -87,13 +82,13 @@ final class Link {
   }
 
   <R> void submit(Command<Leases.In, R> command, BiConsumer<R, Throwable> then) {
-    call(() -> submitter.submit(types.encode(command))
+    call(() -> endpoint.commands().apply(types.encode(command))
         .thenApply(outcome -> Requests.result(types, command, outcome)), then);
   }
 
   /** Submits a command of the application, under that lease if there is one. */
   void write(Optional<String> lease, byte[] command, BiConsumer<Outcome, Throwable> then) {
-    call(() -> submitter.submit(lease.isEmpty() ? command
+    call(() -> endpoint.commands().apply(lease.isEmpty() ? command
         : types.encode(new LeaseCommands.Write(lease.get(), Requests.command(types, command)))),
         then);
   }
@@ -109,7 +104,7 @@ final class Link {
   }
 
   private <R> CompletionStage<Answer<R>> ask(ReadMode mode, InstanceId least, Question<R> asked) {
-    return reader.read(mode, least, asked.encoded()).thenApply(outcome ->
+    return endpoint.queries().read(mode, least, asked.encoded()).thenApply(outcome ->
         new Answer<>(Requests.answer(types, asked.query(), outcome), (ReadOutcome.Answer) outcome));
   }
 

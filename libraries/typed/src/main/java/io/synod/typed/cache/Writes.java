@@ -4,7 +4,6 @@ import io.synod.api.replication.Outcome;
 import io.synod.typed.ClientTime;
 import io.synod.typed.Command;
 import io.synod.typed.Keys;
-import io.synod.typed.TypedClient;
 import io.synod.typed.Types;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -42,9 +41,8 @@ public final class Writes {
   }
 
   /** For a client without a cache. */
-  public static Writes of(
-      Types<?> types, TypedClient.Submitter submitter, TypedClient.Reader reader, ClientTime time) {
-    Link link = new Link(types, submitter, reader, time);
+  public static Writes of(Types<?> types, Endpoint endpoint, ClientTime time) {
+    Link link = new Link(types, endpoint, time);
     return new Writes(link, new Holder(time.names().get(), link, new Answers(0)), false);
   }
 

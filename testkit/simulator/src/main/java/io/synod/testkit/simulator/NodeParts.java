@@ -106,25 +106,25 @@ public final class NodeParts {
 
   /** Changes the quorum system; the oracles do not know the change. */
   public NodeParts quorum(UnaryOperator<QuorumSystem> change) {
-    return with(variant.with(new AlteredPlugins.Quorum(variant.quorum(), change)));
+    return with(variant.with(AlteredPlugins.quorum(variant.quorum(), change)));
   }
 
   /** Changes the acceptor. */
   public NodeParts acceptor(BiFunction<NodeContext, LocalAcceptor, LocalAcceptor> change) {
     return with(variant.with(
-        new AlteredPlugins.Register(variant.register(), change, (context, inner) -> inner)));
+        AlteredPlugins.register(variant.register(), change, (context, inner) -> inner)));
   }
 
   /** Changes the proposer's side of the register. */
   public NodeParts register(UnaryOperator<RoundBasedRegister> change) {
-    return with(variant.with(new AlteredPlugins.Register(
+    return with(variant.with(AlteredPlugins.register(
         variant.register(), (context, inner) -> inner,
         (context, inner) -> change.apply(inner))));
   }
 
   /** Changes the environment of the proposer's side of the register only. */
   public NodeParts registerContext(UnaryOperator<NodeContext> change) {
-    return with(variant.with(new AlteredPlugins.Proposing(variant.register(), change)));
+    return with(variant.with(AlteredPlugins.proposing(variant.register(), change)));
   }
 
   /** The quorums of a configuration according to these parts. */
@@ -134,22 +134,22 @@ public final class NodeParts {
 
   /** Changes the proposer. */
   public NodeParts consensus(UnaryOperator<RoundBasedConsensus> change) {
-    return with(variant.with(new AlteredPlugins.Consensus(variant.consensus(), change)));
+    return with(variant.with(AlteredPlugins.consensus(variant.consensus(), change)));
   }
 
   /** Changes the election. */
   public NodeParts election(BiFunction<NodeContext, WeakLeaderElection, WeakLeaderElection> how) {
-    return with(variant.with(new AlteredPlugins.Election(variant.election(), how)));
+    return with(variant.with(AlteredPlugins.election(variant.election(), how)));
   }
 
   /** Changes which members must support a leader. */
   public NodeParts leaderSupport(Function<Configuration, LeaderSupport> support) {
-    return with(variant.with(new AlteredPlugins.Supported(variant.election(), support)));
+    return with(variant.with(AlteredPlugins.supported(variant.election(), support)));
   }
 
   /** Changes the configuration source. */
   public NodeParts reconfig(UnaryOperator<ConfigurationSource> change) {
-    return with(variant.with(new AlteredPlugins.Reconfig(variant.reconfig(), change)));
+    return with(variant.with(AlteredPlugins.reconfig(variant.reconfig(), change)));
   }
 
   /** Changes the access to the configuration master. */
@@ -179,7 +179,7 @@ public final class NodeParts {
 
   /** Changes the total order broadcast. */
   public NodeParts broadcast(UnaryOperator<TotalOrderBroadcast> change) {
-    return with(variant.with(new AlteredPlugins.Broadcast(variant.broadcast(), change)));
+    return with(variant.with(AlteredPlugins.broadcast(variant.broadcast(), change)));
   }
 
   /** Wraps the complete node. */

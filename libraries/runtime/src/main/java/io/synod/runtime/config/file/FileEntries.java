@@ -3,7 +3,6 @@ package io.synod.runtime.config.file;
 import io.synod.api.plugin.RenamedKeys;
 import io.synod.api.plugin.Setting;
 import io.synod.runtime.config.Catalog;
-import io.synod.runtime.config.GivenValues;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.text.KeyNames;
 import io.synod.runtime.config.text.SafeText;
@@ -26,6 +25,9 @@ import java.util.Set;
  * line.
  */
 public final class FileEntries {
+  public static final String NO_VALUE =
+      "the value is empty, so the default counts; give a value, or remove the key";
+
   /** The limit for a file together with those that it includes. */
   static final int MAX_BYTES = 1 << 20;
   /** The limit for sections in sections, includes in includes, and references in references. */
@@ -118,7 +120,7 @@ public final class FileEntries {
       } else if (none && KeyNames.isSection(key, keys)) {
         continue; // all its keys are commented out
       } else if (setting != null) {
-        warn(entry.where() + ": " + key + ": " + GivenValues.NO_VALUE);
+        warn(entry.where() + ": " + key + ": " + NO_VALUE);
       } else {
         (none && KeyNames.valueAbove(key, keys).isEmpty() ? warnings : errors).add(entry.where()
             + ": " + KeyNames.unknown(key, afterSecret || entry.text().isEmpty(), keys));

@@ -1,7 +1,6 @@
 package io.synod.runtime.node.backup;
 
 import io.synod.api.storage.StorageException;
-import io.synod.runtime.node.BackupHeader;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.FilterInputStream;
@@ -14,10 +13,10 @@ import java.util.zip.GZIPInputStream;
 public final class BackupReader {
   private static final int BUFFER = 64 << 10;
 
-  private final BackupHeader header;
+  private final StoredHeader header;
   private final InputStream content;
 
-  private BackupReader(BackupHeader header, InputStream content) {
+  private BackupReader(StoredHeader header, InputStream content) {
     this.header = header;
     this.content = content;
   }
@@ -25,10 +24,10 @@ public final class BackupReader {
   /** Reads the header. */
   public static BackupReader open(InputStream backup) throws StorageException {
     InputStream plain = uncompressed(backup);
-    int version = BackupFormat.readVersion(plain);
-    BackupHeader header = BackupFormat.readRest(plain, version);
-    return new BackupReader(header, version == BackupFormat.WITHOUT_FRAMES
-        ? plain : BackupFrames.unpack(BackupFormat.bytes(header), plain));
+    int version = StoredHeader.readVersion(plain);
+    StoredHeader header = StoredHeader.readRest(plain, version);
+    return new BackupReader(header, version == StoredHeader.WITHOUT_FRAMES
+        ? plain : BackupFrames.unpack(header.bytes(), plain));
   }
 
   private static InputStream uncompressed(InputStream backup) throws StorageException {
@@ -43,7 +42,7 @@ public final class BackupReader {
     }
   }
 
-  public BackupHeader header() {
+  public StoredHeader header() {
     return header;
   }
 

@@ -2,7 +2,7 @@
  * The format of backups, and the first store of a cluster that begins with existing data.
  *
  * <p>May use {@code io}, the runtime's {@code config}, {@code store} and {@code wiring}, the
- * algorithms, and from its parent {@code BackupHeader} and {@code MasterKeyCheck}. Never the
+ * algorithms, and from its parent {@code MasterKeyCheck}. Never the
  * classes that start a node.
  */
 @Internal

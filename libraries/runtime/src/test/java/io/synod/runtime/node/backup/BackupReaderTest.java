@@ -18,7 +18,7 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 
 class BackupReaderTest {
-  private static final BackupHeader HEADER = new BackupHeader("c", InstanceId.of(7));
+  private static final StoredHeader HEADER = new StoredHeader("c", InstanceId.of(7), "", "");
   private static final int FRAME = (64 << 10) + 8;
 
   private static byte[] snapshot(int length) {
@@ -28,7 +28,7 @@ class BackupReaderTest {
   }
 
   private static byte[] backup(byte[] snapshot) throws IOException {
-    return BackupFormat.pack(HEADER, new ByteArrayInputStream(snapshot)).readAllBytes();
+    return HEADER.pack(new ByteArrayInputStream(snapshot)).readAllBytes();
   }
 
   private static byte[] gzip(byte[] bytes) throws IOException {
@@ -62,7 +62,7 @@ class BackupReaderTest {
 
   @Test
   void theFirstVersionIsRead() throws IOException {
-    byte[] header = BackupFormat.bytes(HEADER);
+    byte[] header = HEADER.bytes();
     byte[] old = ByteBuffer.allocate(header.length + 9).put(header).put(snapshot(9))
         .putInt(Long.BYTES, 1).array();
 
@@ -87,7 +87,7 @@ class BackupReaderTest {
   @Test
   void afterAMissingFrameNoByteIsPassedOn() throws IOException {
     byte[] backup = backup(snapshot(100_000));
-    int start = BackupFormat.bytes(HEADER).length;
+    int start = HEADER.bytes().length;
     InputStream content = BackupReader.open(new ByteArrayInputStream(
         ByteBuffer.allocate(backup.length - FRAME).put(backup, 0, start)
             .put(backup, start + FRAME, backup.length - start - FRAME).array())).content();

@@ -137,7 +137,10 @@ public final class HostCluster implements Subject {
     world.network.heal();
     world.links.calm();
     operator.finish();
-    world.program.ifPresent(present -> ProgramRun.finish(present, setup()));
+    world.program.ifPresent(present -> {
+      present.finish();
+      ProgramRun.awaitEnd(present::waiting, setup());
+    });
   }
 
   @Override

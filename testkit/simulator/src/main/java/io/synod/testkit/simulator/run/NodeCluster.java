@@ -331,7 +331,10 @@ public final class NodeCluster implements Subject {
     master.heal();
     passives.heal();
     network.heal();
-    program.ifPresent(own -> ProgramRun.finish(own, setup()));
+    program.ifPresent(own -> {
+      own.finish();
+      ProgramRun.awaitEnd(own::waiting, setup());
+    });
     lasting = faults.on().stream().filter(FaultGroups.lasting()::contains).findFirst()
         .map(kind -> new LastingFaultPhase(parts, kind, options.reconfigure()));
     lasting.filter(LastingFaultPhase::beginsAtOnce).ifPresent(LastingFaultPhase::run);

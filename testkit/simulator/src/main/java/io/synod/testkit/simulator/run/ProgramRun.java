@@ -7,7 +7,6 @@ import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
 import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.testkit.oracle.NodeRun;
-import io.synod.testkit.simulator.SimulatedProgram;
 import io.synod.testkit.simulator.machine.CheckedStateMachine;
 import io.synod.testkit.simulator.node.Endpoint;
 import io.synod.testkit.simulator.node.Findings;
@@ -17,6 +16,7 @@ import io.synod.testkit.simulator.world.EventSimulator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Connects a program with the logs of a run: the one of its nodes, or the groups of its hosts. */
 public final class ProgramRun {
@@ -55,16 +55,15 @@ public final class ProgramRun {
     this.logs = logs;
   }
 
-  /** Runs until the program waits for nothing. */
-  public static void finish(SimulatedProgram program, Subject.Setup setup) {
+  /** Runs until a program that has finished waits for nothing. */
+  public static void awaitEnd(Supplier<Optional<String>> waiting, Subject.Setup setup) {
     EventSimulator simulator = setup.simulator();
     long deadline = simulator.now() + MAX_SECONDS * EventSimulator.SECOND;
-    program.finish();
     while (simulator.violations().isEmpty() && !simulator.dataLost()
-        && program.waiting().isPresent()) {
+        && waiting.get().isPresent()) {
       if (simulator.now() >= deadline) {
         setup.findings().violated("Liveness", "all faults ended " + MAX_SECONDS + " s ago",
-            program.waiting().orElseThrow());
+            waiting.get().orElseThrow());
       }
       simulator.runUntil(simulator.now() + EventSimulator.SECOND / 10);
     }

@@ -3,7 +3,6 @@ package io.synod.runtime.node.backup;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Release;
 import io.synod.api.storage.StorageException;
-import io.synod.runtime.node.BackupHeader;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -13,16 +12,14 @@ import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 
-/** The bytes of a backup: magic number, version, {@link BackupHeader}, then the frames. */
-public final class BackupFormat {
+/** What precedes the frames of a backup: a magic number, the version, and these fields. */
+public record StoredHeader(String cluster, InstanceId last, String variant, String part) {
   private static final long MAGIC = 0x53594e4f_44424b50L;
   private static final int VERSION = 3;
   /** Written for a single node, so that earlier releases can read it. */
   private static final int WITHOUT_GROUP = 2;
   /** The snapshot follows the header as it is, without checksums. */
   static final int WITHOUT_FRAMES = 1;
-
-  private BackupFormat() {}
 
   public static int readVersion(InputStream backup) throws StorageException {
     DataInputStream in = new DataInputStream(backup);
@@ -42,11 +39,11 @@ public final class BackupFormat {
     return version;
   }
 
-  public static BackupHeader readRest(InputStream backup, int version) throws StorageException {
+  public static StoredHeader readRest(InputStream backup, int version) throws StorageException {
     DataInputStream in = new DataInputStream(backup);
     try {
       boolean ofGroup = version > WITHOUT_GROUP;
-      return new BackupHeader(in.readUTF(), InstanceId.of(in.readLong()),
+      return new StoredHeader(in.readUTF(), InstanceId.of(in.readLong()),
           ofGroup ? in.readUTF() : "", ofGroup ? in.readUTF() : "");
     } catch (IOException | IllegalArgumentException e) {
       throw noBackup(e);
@@ -58,23 +55,23 @@ public final class BackupFormat {
   }
 
   /** The backup: the header, then the snapshot. Closing the stream closes the snapshot. */
-  public static InputStream pack(BackupHeader header, InputStream snapshot) {
+  public InputStream pack(InputStream snapshot) {
     return new SequenceInputStream(
-        new ByteArrayInputStream(bytes(header)), BackupFrames.pack(bytes(header), snapshot));
+        new ByteArrayInputStream(bytes()), BackupFrames.pack(bytes(), snapshot));
   }
 
-  static byte[] bytes(BackupHeader header) {
+  byte[] bytes() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     DataOutputStream out = new DataOutputStream(bytes);
     try {
-      boolean ofGroup = !header.variant().isEmpty() || !header.part().isEmpty();
+      boolean ofGroup = !variant.isEmpty() || !part.isEmpty();
       out.writeLong(MAGIC);
       out.writeInt(ofGroup ? VERSION : WITHOUT_GROUP);
-      out.writeUTF(header.cluster());
-      out.writeLong(header.last().number());
+      out.writeUTF(cluster);
+      out.writeLong(last.number());
       if (ofGroup) {
-        out.writeUTF(header.variant());
-        out.writeUTF(header.part());
+        out.writeUTF(variant);
+        out.writeUTF(part);
       }
     } catch (IOException e) {
       throw new UncheckedIOException("an array takes all bytes", e);
