@@ -12,7 +12,7 @@ import io.synod.api.node.Node;
 import io.synod.api.replication.Outcome;
 import io.synod.runtime.host.ServerHost;
 import io.synod.server.ServerSettings;
-import io.synod.server.command.RunningHost;
+import io.synod.server.command.RunningServer;
 import io.synod.server.kv.KvCodec;
 import io.synod.server.kv.Operation;
 import java.io.InputStream;
@@ -33,12 +33,12 @@ final class ShardsFixture implements Fixture {
     return "shards";
   }
 
-  private static RunningHost start(Path directory) throws Exception {
+  private static RunningServer start(Path directory) throws Exception {
     Path file = Files.write(directory.resolve("h1.properties"), List.of("synod.node = h1",
         "synod.cluster = shards", "synod.members = h1@127.0.0.1:7371", "synod.transport = local",
         "synod.storage.file.segment = 16K", "synod.kv.shards = 1", "synod.resp.listen =",
         "synod.admin.listen ="));
-    return RunningHost.start(file, Map.of("synod.data", directory + "/data"));
+    return RunningServer.startHost(file, Map.of("synod.data", directory + "/data"));
   }
 
   private static Node replica(Host host) {
@@ -54,7 +54,7 @@ final class ShardsFixture implements Fixture {
 
   @Override
   public JsonNode write(Path directory) throws Exception {
-    try (RunningHost server = start(directory)) {
+    try (RunningServer server = start(directory)) {
       ServerHost host = (ServerHost) server.host();
       await().atMost(Duration.ofMinutes(1))
           .until(() -> host.constant(ServerSettings.KV_SHARDS.key()).isPresent());
@@ -69,7 +69,7 @@ final class ShardsFixture implements Fixture {
 
   @Override
   public void check(Path directory, JsonNode expected) throws Exception {
-    try (RunningHost server = start(directory);
+    try (RunningServer server = start(directory);
         InputStream backup = Files.newInputStream(directory.resolve("backup"))) {
       ServerHost host = (ServerHost) server.host();
       assertThat(host.constant(ServerSettings.KV_SHARDS.key())).contains("1");

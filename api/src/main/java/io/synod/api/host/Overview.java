@@ -1,6 +1,7 @@
 package io.synod.api.host;
 
 import io.synod.api.MayGrow;
+import io.synod.api.node.Health;
 import java.util.List;
 import java.util.Optional;
 
@@ -29,5 +30,14 @@ public record Overview(
     groups = List.copyOf(groups);
     problems = List.copyOf(problems);
     warnings = List.copyOf(warnings);
+  }
+
+  /** That of the asked host: its {@link #problems} and {@link #warnings}, each as one text. */
+  public Health health() {
+    return new Health(joined(problems), joined(warnings));
+  }
+
+  private static Optional<String> joined(List<String> sentences) {
+    return sentences.stream().reduce((one, next) -> one + ". " + next);
   }
 }

@@ -65,6 +65,11 @@ public record NodeStatus(
         Optional.empty(), 1);
   }
 
+  /** The {@link #problem} and the {@link #warning}. */
+  public Health health() {
+    return new Health(problem, warning);
+  }
+
   /** @deprecated Use {@link #voting}. */
   @Deprecated
   public boolean speaking() {

@@ -8,20 +8,22 @@ import io.synod.api.membership.MembershipStatus;
 import io.synod.api.membership.MembershipStatus.MemberStatus;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
+import io.synod.api.node.Health;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeObserver;
 import io.synod.api.node.NodeResources;
 import io.synod.api.node.NodeStatus;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -30,7 +32,8 @@ import java.util.function.ToDoubleFunction;
  * Thread-safe.
  *
  * <p>Gauges show the state of the node, which is at most a second old unless the node is too busy
- * to answer. A node that has stopped has no values.
+ * to answer. A node that has stopped has no values, except that it has a {@linkplain Health
+ * problem}.
  */
 public final class NodeMetrics implements NodeObserver {
   private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -50,6 +53,7 @@ public final class NodeMetrics implements NodeObserver {
   private volatile double snapshotBytes;
   private volatile Node node;
   private volatile State state;
+  private volatile Health health = Health.failing("the node has not answered yet");
 
   private record State(NodeStatus node, MembershipStatus members, long atNanos) {
     /** How many instances that node is behind this one; NaN if it has not reported lately. */
@@ -96,15 +100,20 @@ public final class NodeMetrics implements NodeObserver {
 
   /** Registers the meters that show the state of this node. Call it once. */
   public void watch(Node started) {
+    watch(started, () -> Health.GOOD);
+  }
+
+  /**
+   * The same for a process whose readiness depends on more than its node.
+   *
+   * @param surroundings the health of the other parts; asked at each scrape, and must not block
+   */
+  public void watch(Node started, Supplier<Health> surroundings) {
     node = started;
     gauge("synod.leading", "1 if this node leads", s -> bit(s.node.leading()));
     gauge("synod.leader.known", "1 if this node knows a leader",
         s -> bit(s.node.leader().isPresent()));
     gauge("synod.voting", "1 if this node has a vote and answers", s -> bit(s.node.voting()));
-    gauge("synod.problem", "1 if /ready reports a problem",
-        s -> bit(s.node.problem().isPresent()));
-    gauge("synod.warning", "1 if the next failure would do more harm than usual",
-        s -> bit(s.node.warning().isPresent()));
     gauge("synod.snapshot.problem", "1 if a snapshot that is due does not exist",
         s -> bit(s.node.snapshotProblem().isPresent()));
     gauge("synod.log.decided", "last instance that this node knows as decided",
@@ -121,19 +130,14 @@ public final class NodeMetrics implements NodeObserver {
     NodeResources resources = started.resources();
     gauge("synod.data", BaseUnits.BYTES, "size of the node's files",
         s -> known(resources.dataBytes()));
-    gauge("synod.disk.free", BaseUnits.BYTES, "free space of the node's disk",
-        s -> known(resources.freeDiskBytes()));
-    gauge("synod.certificate.remaining", "seconds", "time until the node's certificate ends",
-        s -> resources.certificateEnd().map(NodeMetrics::secondsUntil).orElse(Double.NaN));
+    HealthGauges.register(registry, () -> health().and(surroundings.get()),
+        () -> read(s -> known(resources.freeDiskBytes())),
+        () -> recent().flatMap(s -> resources.certificateEnd()));
     update();
   }
 
   private static double known(OptionalLong number) {
     return number.isPresent() ? (double) number.getAsLong() : Double.NaN;
-  }
-
-  private static double secondsUntil(Instant end) {
-    return (double) Duration.between(Instant.now(), end).toSeconds();
   }
 
   private void gauge(String name, String description, ToDoubleFunction<State> value) {
@@ -146,12 +150,24 @@ public final class NodeMetrics implements NodeObserver {
   }
 
   private double read(ToDoubleFunction<State> value) {
+    return recent().map(value::applyAsDouble).orElse(Double.NaN);
+  }
+
+  private Health health() {
+    refresh();
+    return health;
+  }
+
+  private Optional<State> recent() {
+    refresh();
+    return Optional.ofNullable(state);
+  }
+
+  private void refresh() {
     State known = state;
     if (known == null || System.nanoTime() - known.atNanos > FRESH_NANOS) {
       awaitUpdate();
-      known = state;
     }
-    return known == null ? Double.NaN : value.applyAsDouble(known);
   }
 
   private void awaitUpdate() {
@@ -173,7 +189,9 @@ public final class NodeMetrics implements NodeObserver {
    * node is stopped.
    */
   public CompletionStage<Void> update() {
-    return node.status().thenCombine(node.membership().status(), this::show)
+    CompletionStage<NodeStatus> status = node.status();
+    return Health.of(status).thenAccept(answer -> health = answer).thenCompose(done -> status)
+        .thenCombine(node.membership().status(), this::show)
         .whenComplete((done, failure) -> state = failure == null ? state : null);
   }
 

@@ -142,10 +142,11 @@ class NodeMetricsTest {
   }
 
   @Test
-  void aStoppedNodeHasNoValues() {
+  void aStoppedNodeHasAProblemAndNoOtherValues() {
     String leader = leader();
     nodes.get(leader).kill();
     await().untilAsserted(() -> assertThat(gauge(leader, "synod.leading")).isNaN());
+    assertThat(gauge(leader, "synod.problem")).isOne();
   }
 
   @Test

@@ -28,7 +28,8 @@ final class NodeReadiness extends ApplicationAvailabilityBean {
     if (published == null || published.getState() != ReadinessState.ACCEPTING_TRAFFIC) {
       return published;
     }
-    return nodes.stream().flatMap(node -> NodeHealth.of(node).problem().stream()).findFirst()
+    return nodes.stream().flatMap(node -> NodeHealth.of(node).health().problem().stream())
+        .findFirst()
         .map(why -> new AvailabilityChangeEvent<>(why, type.cast(ReadinessState.REFUSING_TRAFFIC)))
         .orElse(published);
   }

@@ -6,33 +6,72 @@ import io.synod.server.http.HttpRoutes;
 import java.util.Optional;
 
 /**
- * The requests that the admin port answers. {@link AdminApi} serves each of them, and the table in
- * docs/http.md is generated from them.
+ * The requests that an admin port answers. {@link AdminApi} serves each of them, and the tables in
+ * docs/http.md are generated from them.
  */
 public enum AdminRoute {
-  DASHBOARD(Form.GET, "/", "the dashboard, a page that shows the cluster"),
-  EVENTS(Form.GET, "/events", "the data of the dashboard, once a second, as server-sent events"),
-  STATUS(Form.GET, "/status", "the [state of this node](#status)"),
-  METRICS(Form.GET, "/metrics", "the [metrics](monitoring.md), as text for Prometheus"),
-  LIVE(Form.GET, "/live", "200 while the node runs, otherwise 503"),
-  READY(Form.GET, "/ready", "200 if the node has no `problem`, otherwise 503 with the reason"),
-  SNAPSHOT(Form.POST, "/snapshot",
+  DASHBOARD("/", "the dashboard, a page that shows the cluster",
+      "the dashboard, a page that shows the hosts and the groups"),
+  EVENTS(Scope.NODE, Form.GET, "/events",
+      "the data of the dashboard, once a second, as server-sent events"),
+  STATUS("/status", "the [state of this node](#status)",
+      "this `host`, its `problem`, and [how many](#hosts) are well"),
+  METRICS("/metrics", "the [metrics](monitoring.md), as text for Prometheus",
+      "the [metrics](monitoring.md#hosts), as text for Prometheus"),
+  LIVE("/live", "200 while the node runs, otherwise 503", "200 while the host runs, otherwise 503"),
+  READY("/ready", "200 if the node has no `problem`, otherwise 503 with the reason",
+      "200 if the host has no `problem`, whatever single groups have"),
+
+  HOSTS(Scope.HOSTS, Form.GET, "/hosts", "all `hosts`, and the group of the `master`"),
+  GROUPS(Scope.HOSTS, Form.GET, "/groups",
+      "a [page](#hosts) of `groups`, and the number that are `matching`"),
+  GRID(Scope.HOSTS, Form.GET, "/grid", "for the dashboard: `cells`, with a letter for each group"),
+  GROUP(Scope.HOSTS, Form.GET, "/group",
+      "with `?group=a`: that group, and the [status](#status) of its `replica` at this host"),
+  CHANGE(Scope.HOSTS, Form.POST_WITH_BODY, "/change",
+      "makes a [change](#hosts), and returns when the master has stored it; copies move later"),
+  PLAN(Scope.HOSTS, Form.POST_WITH_BODY, "/plan",
+      "the `moves` that a [change](#hosts) would cause; 200 also if it has `refusals`"),
+  RESTORE(Scope.HOSTS, Form.POST, "/restore",
+      "with `?group=a`, and optionally `variant` and `copies`: creates a group from the backup in"
+          + " the body, which has the type `application/octet-stream`"),
+
+  SNAPSHOT(Scope.REPLICA, Form.POST, "/snapshot",
       "takes a snapshot, and returns its `instance`, `bytes` and `millis`; 409 if that fails"),
-  VERIFY(Form.POST, "/verify",
+  VERIFY(Scope.REPLICA, Form.POST, "/verify",
       "compares the replicas; 200 with the `verdict` `equal`, `different` or `incomplete`"),
-  BACKUP(Form.POST, "/backup", "a [backup](formats.md#backups), not compressed"),
-  MEMBERS(Form.GET, "/members", "the members and a pending change, as `members list --json`"),
-  CHANGE_MEMBERS(Form.POST_WITH_BODY, "/members",
+  BACKUP(Scope.REPLICA, Form.POST, "/backup", "a [backup](formats.md#backups), not compressed"),
+  MEMBERS(Scope.NODE, Form.GET, "/members",
+      "the members and a pending change, as `members list --json`"),
+  CHANGE_MEMBERS(Scope.NODE, Form.POST_WITH_BODY, "/members",
       "makes a [change](#bodies), and returns the new `era`, its `members` and `safeToStop` when"
           + " it is active"),
-  CANCEL_CHANGE(Form.POST, "/members/cancel",
+  CANCEL_CHANGE(Scope.NODE, Form.POST, "/members/cancel",
       "returns the `cancelled` changes; 409 if none is pending or it is too late"),
-  PLAN_CHANGE(Form.POST_WITH_BODY, "/members/plan",
+  PLAN_CHANGE(Scope.NODE, Form.POST_WITH_BODY, "/members/plan",
       "what a [change](#bodies) would do; 200 also if it has `refusals`"),
-  LIMITS(Form.GET, "/limits", "the [limits](#bodies) that all replicas apply"),
-  CHANGE_LIMITS(Form.POST_WITH_BODY, "/limits", "changes the given [limits](#bodies)"),
-  LEADER(Form.GET, "/leader", "the `leader` that this `node` knows, with `ballot` and `era`"),
-  TRANSFER_LEADERSHIP(Form.POST, "/leader", "with `?to=n2`: makes that member the `leader`");
+  LIMITS(Scope.REPLICA, Form.GET, "/limits", "the [limits](#bodies) that all replicas apply"),
+  CHANGE_LIMITS(Scope.REPLICA, Form.POST_WITH_BODY, "/limits",
+      "changes the given [limits](#bodies)"),
+  LEADER(Scope.NODE, Form.GET, "/leader",
+      "the `leader` that this `node` knows, with `ballot` and `era`"),
+  TRANSFER_LEADERSHIP(Scope.NODE, Form.POST, "/leader",
+      "with `?to=n2`: makes that member the `leader`");
+
+  /** The most groups in one answer. */
+  public static final int MAX_PAGE = 10_000;
+
+  /** What a request concerns. */
+  public enum Scope {
+    /** The node or host as a whole. */
+    PROCESS,
+    /** One replica; at a host, the request names its group. */
+    REPLICA,
+    /** What only a single node has, because the master of hosts decides it for their groups. */
+    NODE,
+    /** The hosts of a cluster, and their groups. */
+    HOSTS
+  }
 
   /** The method of a request, and whether it has a body. */
   enum Form {
@@ -51,14 +90,31 @@ public enum AdminRoute {
     }
   }
 
+  private final Scope scope;
   private final Form form;
   private final String path;
   private final String meaning;
+  private final String meaningAtHost;
 
-  AdminRoute(Form form, String path, String meaning) {
+  AdminRoute(String path, String atNode, String atHost) {
+    this(Scope.PROCESS, Form.GET, path, atNode, atHost);
+  }
+
+  AdminRoute(Scope scope, Form form, String path, String meaning) {
+    this(scope, form, path, meaning,
+        scope == Scope.REPLICA ? "with `?group=a`: as at a node" : meaning);
+  }
+
+  AdminRoute(Scope scope, Form form, String path, String meaning, String meaningAtHost) {
+    this.scope = scope;
     this.form = form;
     this.path = path;
     this.meaning = meaning;
+    this.meaningAtHost = meaningAtHost;
+  }
+
+  public Scope scope() {
+    return scope;
   }
 
   Form form() {
@@ -83,5 +139,10 @@ public enum AdminRoute {
   /** What the request does and returns, in Markdown. */
   public String meaning() {
     return meaning;
+  }
+
+  /** The same at a host. */
+  public String meaningAtHost() {
+    return meaningAtHost;
   }
 }

@@ -1,40 +1,54 @@
 package io.synod.server.admin;
 
+import io.synod.api.node.Health;
 import io.synod.api.node.Node;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
+import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.host.ServerHost;
 import io.synod.server.http.HttpPort;
+import io.synod.server.keys.PortSecurity;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Serves status, metrics, probes, snapshots and members of a node over HTTP. Does not close the
- * node. Thread-safe; {@link #start} and {@link #close} block.
+ * Serves the {@link AdminRoute}s of a node or a host over HTTP. Closes neither it nor the metrics.
+ * Thread-safe; {@link #start} and {@link #close} block.
  */
 public final class AdminServer implements AutoCloseable {
+  private final Served served;
   private final HttpPort port;
-  private final Dashboard dashboard;
 
   /** Serves this node, which reports to the observer of {@code metrics}. */
   public AdminServer(Node node, ServerMetrics metrics, Settings settings) {
-    this(node, metrics, settings, Optional::empty);
+    this(node, metrics, settings, () -> Health.GOOD);
   }
 
-  /** {@code portProblem} says why another port rejects commands that the node would take. */
+  /** {@code ports} says whether another port rejects commands that the node would take. */
+  public AdminServer(Node node, ServerMetrics metrics, Settings settings, Supplier<Health> ports) {
+    this(new NodeApi(node, ports, metrics.recent()), metrics, settings,
+        new PortSecurity(Optional.of(node), settings));
+    metrics.watch(node, ports);
+  }
+
+  /** The same for a host. */
   public AdminServer(
-      Node node, ServerMetrics metrics, Settings settings, Supplier<Optional<String>> portProblem) {
-    metrics.watch(node);
-    AdminApi api = new AdminApi(node, metrics, portProblem);
-    this.port = new HttpPort(api.routes(), settings, Optional.of(node));
-    this.dashboard = new Dashboard(api, port.events(), metrics.recent());
+      ServerHost host, ServerMetrics metrics, NodeConfig config, Supplier<Health> ports) {
+    this(new HostApi(host, config, ports, metrics), metrics, config.settings(),
+        new PortSecurity(host, config.settings()));
+  }
+
+  private AdminServer(
+      Served served, ServerMetrics metrics, Settings settings, PortSecurity security) {
+    this.served = served;
+    this.port = new HttpPort(new AdminApi(served, metrics).routes(), settings, security);
   }
 
   /** Listens on this address and returns the port. Fails if the address is not available. */
   public int start(PeerAddress address) throws IOException {
-    int number = port.start(address);
-    dashboard.start();
-    return number;
+    served.start(port.events());
+    return port.start(address);
   }
 
   @Override

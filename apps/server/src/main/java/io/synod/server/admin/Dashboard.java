@@ -12,7 +12,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Looks at the cluster once a second, remembers the last minutes, and sends both to the open
@@ -21,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 final class Dashboard {
   private static final int REMEMBERED = 15 * 60;
 
-  private final AdminApi api;
+  private final Supplier<CompletionStage<ClusterView>> views;
   private final EventStream events;
   private final RecentMeasurements recent;
   private final Deque<Sample> samples = new ArrayDeque<>();
@@ -44,7 +46,7 @@ final class Dashboard {
           view.node().promised().toString(), view.known().active().number(),
           view.node().commands(), view.node().pendingCommands(), lag(view), latency,
           view.known().configuration().ids().stream().map(NodeId::name).toList(), troubles(view),
-          view.node().problem().orElse(null));
+          view.health().problem().orElse(null));
     }
 
     private static Map<String, String> troubles(ClusterView view) {
@@ -69,8 +71,9 @@ final class Dashboard {
     }
   }
 
-  Dashboard(AdminApi api, EventStream events, RecentMeasurements recent) {
-    this.api = api;
+  Dashboard(
+      Supplier<CompletionStage<ClusterView>> views, EventStream events, RecentMeasurements recent) {
+    this.views = views;
     this.events = events;
     this.recent = recent;
     events.history(() -> Map.of("samples", samples));
@@ -84,7 +87,7 @@ final class Dashboard {
   /** A node that does not answer adds nothing; the page notices the silence. */
   private void look() {
     EventLoop loop = events.loop();
-    api.view().whenComplete((view, failure) -> {
+    views.get().whenComplete((view, failure) -> {
       if (!loop.isShuttingDown()) {
         loop.schedule(this::look, 1, TimeUnit.SECONDS);
         loop.execute(() -> Optional.ofNullable(view).ifPresent(this::show));

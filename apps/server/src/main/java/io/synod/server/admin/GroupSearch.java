@@ -35,7 +35,7 @@ final class GroupSearch {
       default -> throw new IllegalArgumentException("expected problems or name as order");
     };
     this.offset = request.number("offset", 0, MAX_OFFSET);
-    this.limit = request.number("limit", USUAL_PAGE, HostRoute.MAX_PAGE);
+    this.limit = request.number("limit", USUAL_PAGE, AdminRoute.MAX_PAGE);
   }
 
   private static Predicate<GroupStatus> inState(String state) {

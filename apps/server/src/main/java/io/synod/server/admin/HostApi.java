@@ -4,25 +4,29 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.synod.api.host.GroupId;
 import io.synod.api.host.GroupInfo;
 import io.synod.api.host.GroupSpec;
+import io.synod.api.node.Health;
 import io.synod.api.node.Node;
+import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.host.ServerHost;
+import io.synod.runtime.node.monitor.CertificateWatch;
 import io.synod.server.http.AdminRequest;
 import io.synod.server.http.AdminResponse;
-import io.synod.server.http.HttpRoutes;
+import io.synod.server.http.EventStream;
 import java.io.InputStream;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
-/** What the admin port of a host answers. May be used on any thread. */
-final class HostApi {
+/** The answers of a host. Any thread. */
+final class HostApi implements Served {
   /** The parameter that names a group. */
   static final String GROUP = "group";
 
-  private static final long LIVE_SECONDS = 5;
   /** Reserved, so that asking for it starts no replica. */
   private static final String NO_GROUP = "synod.none";
   private static final String NO_NODE = "this is a host, whose master decides on the members and"
@@ -30,59 +34,59 @@ final class HostApi {
 
   private final ServerHost host;
   private final RecentOverview recent;
-  private final HostMetrics metrics;
+  private final CertificateWatch certificate;
+  private volatile Executor port;
 
-  HostApi(ServerHost host, RecentOverview recent, HostMetrics metrics) {
+  HostApi(ServerHost host, NodeConfig config, Supplier<Health> ports, ServerMetrics metrics) {
     this.host = host;
-    this.recent = recent;
-    this.metrics = metrics;
+    this.certificate = new CertificateWatch(config);
+    this.recent = new RecentOverview(host::overview, this::onPort, System::nanoTime, overview ->
+        new HostView(host.name(), overview, ports.get(), config.data().toFile(), certificate));
+    metrics.watch(recent);
   }
 
-  /** The answers to all of {@link HostRoute}. */
-  HttpRoutes routes() {
-    HttpRoutes routes = new HttpRoutes();
-    for (HostRoute route : HostRoute.values()) {
-      serve(route, routes);
-    }
-    for (AdminRoute route : AdminRoute.values()) {
-      routes.absent(route.path(), NO_NODE);
-    }
-    return routes;
+  @Override
+  public void start(EventStream events) {
+    port = events.loop();
+    CompletableFuture<Void> closed = new CompletableFuture<>();
+    events.loop().terminationFuture().addListener(done -> closed.complete(null));
+    certificate.followUntil(closed);
   }
 
-  /** An expression, so that a route without an answer does not compile. */
-  private HttpRoutes serve(HostRoute route, HttpRoutes routes) {
-    Function<HttpRoutes.Route, HttpRoutes> with =
-        answer -> route.form().add(routes, route.path(), answer);
-    return switch (route) {
-      case DASHBOARD -> routes.files(
-          HostApi.class, "hosts.html", "dashboard.css", "hosts.css", "hosts.js", "page.js");
-      case STATUS -> with.apply(request -> show(HostView::status));
-      case METRICS -> with.apply(request -> metrics.page());
-      case LIVE -> with.apply(request -> AdminApi.within(LIVE_SECONDS, "host",
-          host.replica(NO_GROUP)).thenApply(none -> AdminResponse.ok(Map.of("live", true))));
-      case READY -> with.apply(request -> recent.get().thenApply(view -> view.problem()
-          .map(problem -> AdminResponse.error(HttpResponseStatus.SERVICE_UNAVAILABLE, problem))
-          .orElse(AdminResponse.ok(Map.of("ready", true)))));
-      case HOSTS -> with.apply(request -> show(HostView::hosts));
-      case GROUPS -> with.apply(request -> show(new GroupSearch(request)::page));
-      case GRID -> with.apply(request -> show(new GroupSearch(request)::grid));
-      case GROUP -> with.apply(this::group);
-      case CHANGE -> with.apply(this::change);
-      case PLAN -> with.apply(new HostPlans(host, recent)::plan);
-      case RESTORE -> routes.upload(route.path(), this::restore);
-      case BACKUP ->
-          routes.stream(route.path(), request -> replica(request).thenCompose(Node::backup));
-      case SNAPSHOT -> with.apply(request -> replica(request).thenCompose(AdminApi::snapshot));
-      case VERIFY -> with.apply(request -> replica(request).thenCompose(VerifyApi::verify));
-      case LIMITS -> with.apply(
-          request -> replica(request).thenCompose(node -> new LimitsApi(node).show(request)));
-      case CHANGE_LIMITS -> with.apply(
-          request -> replica(request).thenCompose(node -> new LimitsApi(node).change(request)));
-    };
+  private void onPort(Runnable task) {
+    port.execute(task);
   }
 
-  private CompletionStage<AdminResponse> show(Function<HostView, Map<String, Object>> fields) {
+  @Override
+  public String[] pages() {
+    return new String[] {"hosts.html", "dashboard.css", "hosts.css", "hosts.js", "page.js"};
+  }
+
+  @Override
+  public Optional<String> lacks(AdminRoute.Scope scope) {
+    return scope == AdminRoute.Scope.NODE ? Optional.of(NO_NODE) : Optional.empty();
+  }
+
+  @Override
+  public CompletionStage<?> alive() {
+    return Answers.within(Answers.SOON_SECONDS, "host", host.replica(NO_GROUP));
+  }
+
+  @Override
+  public CompletionStage<Health> health() {
+    return recent.get().thenApply(HostView::health);
+  }
+
+  @Override
+  public CompletionStage<Map<String, Object>> status() {
+    return recent.get().thenApply(HostView::status);
+  }
+
+  HostPlans plans() {
+    return new HostPlans(host, recent);
+  }
+
+  CompletionStage<AdminResponse> show(Function<HostView, Map<String, Object>> fields) {
     return recent.get().thenApply(fields).thenApply(AdminResponse::ok);
   }
 
@@ -96,22 +100,23 @@ final class HostApi {
     return "no group is named " + name + "; see 'synod groups list'";
   }
 
-  private CompletionStage<Node> replica(AdminRequest request) {
+  @Override
+  public CompletionStage<Node> replica(AdminRequest request) {
     String name = name(request);
     GroupInfo group =
         host.group(name).orElseThrow(() -> new IllegalArgumentException(unknown(name)));
-    return AdminApi.within(LIVE_SECONDS, "host", host.replica(name)).thenApply(found ->
+    return Answers.within(Answers.SOON_SECONDS, "host", host.replica(name)).thenApply(found ->
         found.orElseThrow(() -> new IllegalArgumentException(group.hosts().contains(host.name())
             ? "the copy of " + name + " at " + host.name() + " cannot be used directly"
             : host.name() + " has no copy of " + name + ": ask one of " + group.hosts())));
   }
 
   /** A replica that has stopped or is stuck has no status, but its group still has one. */
-  private CompletionStage<AdminResponse> group(AdminRequest request) {
+  CompletionStage<AdminResponse> group(AdminRequest request) {
     String name = name(request);
-    CompletionStage<Map<String, Object>> local = AdminApi.within(LIVE_SECONDS, "replica",
+    CompletionStage<Map<String, Object>> local = Answers.within(Answers.SOON_SECONDS, "replica",
         host.replica(name).thenCompose(found -> found
-            .map(node -> AdminApi.describe(node, Optional::empty))
+            .map(node -> NodeApi.describe(node, () -> Health.GOOD))
             .orElse(CompletableFuture.completedFuture(null))))
         .exceptionally(failure -> Map.of("problem", AdminResponse.reason(failure)));
     return recent.get().thenCombine(local, (view, replica) ->
@@ -124,13 +129,13 @@ final class HostApi {
   }
 
   /** Of several groups, some may be created although the answer is a failure. */
-  private CompletionStage<AdminResponse> change(AdminRequest request) {
+  CompletionStage<AdminResponse> change(AdminRequest request) {
     return outcome(CompletableFuture.allOf(HostChangeRequest.parse(request.body()).stream()
         .map(change -> host.change(change).toCompletableFuture())
         .toArray(CompletableFuture<?>[]::new)).thenApply(done -> Map.of("stored", true)));
   }
 
-  private CompletionStage<AdminResponse> restore(AdminRequest request, InputStream backup) {
+  CompletionStage<AdminResponse> restore(AdminRequest request, InputStream backup) {
     String name = GroupSpec.named(name(request)).name();
     return outcome(host.restore(name, request.optional("variant").map(HostChangeRequest::variant),
             request.number("copies", 0, GroupSpec.MAX_COPIES), backup)

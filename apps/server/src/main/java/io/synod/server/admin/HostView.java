@@ -2,10 +2,10 @@ package io.synod.server.admin;
 
 import io.synod.api.host.GroupInfo;
 import io.synod.api.host.GroupStatus;
-import io.synod.api.host.GroupStatus.Health;
 import io.synod.api.host.HostInfo;
 import io.synod.api.host.Overview;
 import io.synod.api.model.NodeId;
+import io.synod.api.node.Health;
 import io.synod.runtime.node.monitor.CertificateWatch;
 import java.io.File;
 import java.time.Instant;
@@ -22,24 +22,20 @@ import java.util.stream.Stream;
 final class HostView {
   private final NodeId self;
   private final Overview overview;
-  private final Optional<String> portProblem;
+  private final Health health;
   private final long diskFree;
   private final Optional<Instant> certificateEnd;
-  private final Optional<String> warning;
   private final Map<NodeId, Integer> held = new HashMap<>();
   private final Map<NodeId, Integer> leaving = new HashMap<>();
   private final Map<NodeId, Integer> leading = new HashMap<>();
 
-  HostView(NodeId self, Overview overview, Optional<String> portProblem,
-      Optional<String> portWarning, File data, CertificateWatch certificate) {
+  HostView(NodeId self, Overview overview, Health ports, File data, CertificateWatch certificate) {
     this.self = self;
     this.overview = overview;
-    this.portProblem = portProblem;
+    this.health =
+        overview.health().and(ports).and(new Health(Optional.empty(), certificate.warning()));
     this.diskFree = data.getUsableSpace();
     this.certificateEnd = certificate.end();
-    this.warning = Stream.concat(overview.warnings().stream(),
-            Stream.concat(portWarning.stream(), certificate.warning().stream()))
-        .reduce((one, other) -> one + ". " + other);
     all().forEach(group -> {
       places(group.info()).forEach(host -> held.merge(host, 1, Integer::sum));
       group.info().leaving().forEach(host -> leaving.merge(host, 1, Integer::sum));
@@ -62,17 +58,13 @@ final class HostView {
     return overview;
   }
 
-  Optional<String> problem() {
-    return overview.problems().isEmpty()
-        ? portProblem : Optional.of(String.join(". ", overview.problems()));
-  }
-
-  Optional<String> warning() {
-    return warning;
+  Health health() {
+    return health;
   }
 
   boolean hasMaster() {
-    return overview.master().filter(master -> master.health() != Health.UNAVAILABLE).isPresent();
+    return overview.master()
+        .filter(master -> master.health() != GroupStatus.Health.UNAVAILABLE).isPresent();
   }
 
   long groups(Predicate<GroupStatus> which) {
@@ -102,14 +94,14 @@ final class HostView {
   Map<String, Object> status() {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("host", self.name());
-    fields.put("problem", problem().orElse(null));
-    fields.put("warning", warning.orElse(null));
+    fields.put("problem", health.problem().orElse(null));
+    fields.put("warning", health.warning().orElse(null));
     fields.put("master", overview.master().map(master -> label(master.health())).orElse(null));
     fields.put("hosts", overview.hosts().size());
     fields.put("hostsDown", hosts(host -> !host.live()));
     fields.put("groups", overview.groups().size());
-    for (Health health : Health.values()) {
-      fields.put(label(health), groups(group -> group.health() == health));
+    for (GroupStatus.Health kind : GroupStatus.Health.values()) {
+      fields.put(label(kind), groups(group -> group.health() == kind));
     }
     fields.put("moving", groups(group -> group.info().moving()));
     fields.put("resting", groups(GroupStatus::resting));
@@ -161,7 +153,7 @@ final class HostView {
     return fields;
   }
 
-  static String label(Health health) {
+  static String label(GroupStatus.Health health) {
     return health.name().toLowerCase(Locale.ROOT);
   }
 

@@ -29,7 +29,7 @@ final class LimitsApi {
   }
 
   CompletionStage<AdminResponse> show(AdminRequest request) {
-    return AdminApi.soon(node.limits()).thenApply(limits -> AdminResponse.ok(fields(limits)));
+    return Answers.soon(node.limits()).thenApply(limits -> AdminResponse.ok(fields(limits)));
   }
 
   CompletionStage<AdminResponse> change(AdminRequest request) {

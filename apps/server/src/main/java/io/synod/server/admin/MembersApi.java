@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 /**
  * Answers the paths of members and leadership. A change is answered when its outcome is known; the
@@ -22,15 +21,13 @@ import java.util.function.Supplier;
  */
 final class MembersApi {
   private final Node node;
-  private final Supplier<CompletionStage<NodeStatus>> status;
 
-  MembersApi(Node node, Supplier<CompletionStage<NodeStatus>> status) {
+  MembersApi(Node node) {
     this.node = node;
-    this.status = status;
   }
 
   CompletionStage<AdminResponse> list(AdminRequest request) {
-    return status.get().thenCombine(AdminApi.soon(node.membership().status()), (own, members) ->
+    return status().thenCombine(Answers.soon(node.membership().status()), (own, members) ->
         AdminResponse.ok(MembersJson.status(own, members)));
   }
 
@@ -100,7 +97,7 @@ final class MembersApi {
   }
 
   CompletionStage<AdminResponse> leader(AdminRequest request) {
-    return status.get().thenApply(s -> {
+    return status().thenApply(s -> {
       Map<String, Object> fields = new LinkedHashMap<>();
       fields.put("leader", s.leader().map(NodeId::name).orElse(null));
       fields.put("node", s.node().name());
@@ -120,5 +117,9 @@ final class MembersApi {
               AdminResponse.cause(failure) instanceof IllegalArgumentException
               ? HttpResponseStatus.BAD_REQUEST : HttpResponseStatus.GATEWAY_TIMEOUT, failure);
         });
+  }
+
+  private CompletionStage<NodeStatus> status() {
+    return Answers.soon(node.status());
   }
 }

@@ -37,7 +37,7 @@ final class RecentOverview {
 
   synchronized CompletionStage<HostView> get() {
     if (last == null || last.isDone() && clock.getAsLong() - answeredAt >= KEPT_NANOS) {
-      last = AdminApi.within(ANSWER_SECONDS, "host", source.get())
+      last = Answers.within(ANSWER_SECONDS, "host", source.get())
           .whenCompleteAsync((overview, failure) -> answered(), port).thenApply(views)
           .toCompletableFuture();
     }

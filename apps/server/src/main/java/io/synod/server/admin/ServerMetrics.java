@@ -1,20 +1,53 @@
 package io.synod.server.admin;
 
+import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
+import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
+import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
+import io.micrometer.core.instrument.binder.system.UptimeMetrics;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.synod.api.node.Health;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeObserver;
+import io.synod.api.node.NodeObserver.CommandTimes;
 import io.synod.metrics.NodeMetrics;
 import io.synod.server.http.AdminResponse;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/** The metrics of a node, its process and its files, for Prometheus. Thread-safe. */
+/** The metrics of a node or a host, and of its process, for Prometheus. Thread-safe. */
 public final class ServerMetrics implements AutoCloseable {
-  private final PrometheusPage page = new PrometheusPage();
-  private final NodeMetrics node = new NodeMetrics(page.registry());
-  private final RecentMeasurements recent = new RecentMeasurements();
+  private static final String TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
-  /** Receives the node's measurements for Prometheus. */
+  private final PrometheusMeterRegistry registry =
+      new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+  private final NodeMetrics replicas = new NodeMetrics(registry);
+  private final RecentMeasurements recent = new RecentMeasurements();
+  /** Makes the gauges current. Set once, before the port listens. */
+  private volatile Supplier<CompletionStage<?>> update;
+  private JvmGcMetrics collections;
+
+  /** Receives the measurements of a single node. */
   public NodeObserver observer() {
-    return node;
+    return replicas;
+  }
+
+  /** Adds up the replicas of a host. Leaves out what would need a series for each replica. */
+  public NodeObserver hostObserver() {
+    return new NodeObserver() {
+      @Override
+      public void command(CommandTimes times) {
+        replicas.command(times);
+      }
+
+      @Override
+      public void forced(long nanos) {
+        replicas.forced(nanos);
+      }
+    };
   }
 
   /** Receives the node's measurements for the dashboard. */
@@ -27,19 +60,43 @@ public final class ServerMetrics implements AutoCloseable {
     return recent;
   }
 
-  /** Adds the state of the node, which has started. */
-  void watch(Node started) {
-    node.watch(started);
+  /** Adds the state of a node that has started. */
+  void watch(Node started, Supplier<Health> ports) {
+    replicas.watch(started, ports);
+    update = () -> Answers.soon(replicas.update());
+  }
+
+  /** Adds the state of a host, and removes the meters that {@link #hostObserver} never feeds. */
+  void watch(RecentOverview host) {
+    Stream.of("synod.leader.changes", "synod.snapshot.progress")
+        .flatMap(name -> registry.find(name).meters().stream()).forEach(registry::remove);
+    OverviewGauges gauges = new OverviewGauges(registry);
+    update = () -> host.get().thenAccept(gauges::show);
   }
 
   /** The current values, in the text format of Prometheus. */
   CompletionStage<AdminResponse> page() {
-    page.measureProcess();
-    return node.update().thenApply(done -> page.scrape());
+    measureProcess();
+    return update.get().thenApply(done -> new AdminResponse(
+        HttpResponseStatus.OK, TYPE, registry.scrape().getBytes(StandardCharsets.UTF_8)));
+  }
+
+  /** From the first request on, so that a server starts faster. */
+  private synchronized void measureProcess() {
+    if (collections == null) {
+      collections = new JvmGcMetrics();
+      collections.bindTo(registry);
+      new JvmMemoryMetrics().bindTo(registry);
+      new ProcessorMetrics().bindTo(registry);
+      new UptimeMetrics().bindTo(registry);
+    }
   }
 
   @Override
-  public void close() {
-    page.close();
+  public synchronized void close() {
+    if (collections != null) {
+      collections.close();
+    }
+    registry.close();
   }
 }

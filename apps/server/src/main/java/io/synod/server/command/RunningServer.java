@@ -1,6 +1,7 @@
 package io.synod.server.command;
 
 import io.opentelemetry.api.GlobalOpenTelemetry;
+import io.synod.api.host.Host;
 import io.synod.api.node.Node;
 import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Limits;
@@ -8,42 +9,53 @@ import io.synod.api.storage.StorageException;
 import io.synod.api.transport.TransportException;
 import io.synod.metrics.CommandTraces;
 import io.synod.replication.limits.ReplicationSettings;
+import io.synod.runtime.HostBuilder;
 import io.synod.runtime.Synod;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.host.ServerHost;
 import io.synod.security.SafeLog;
 import io.synod.server.ServerSettings;
 import io.synod.server.admin.AdminServer;
 import io.synod.server.admin.ServerMetrics;
-import io.synod.server.cli.CommandFailedException;
 import io.synod.server.kv.KeyValueMachine;
 import io.synod.server.resp.RespServer;
+import io.synod.server.resp.ShardSlots;
+import io.synod.server.shards.HostLabels;
+import io.synod.server.shards.ShardKeeper;
+import io.synod.server.shards.Shards;
+import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 
 /**
- * A running node with its ports. If one port cannot be opened, none is. {@link #close} blocks and
- * may be called twice.
+ * A running node or host with its ports. If one port cannot be opened, none is. {@link #close}
+ * blocks and may be called twice.
  */
-public final class RunningServer implements StartedServer {
+public final class RunningServer implements AutoCloseable {
   private static final SafeLog LOG = SafeLog.of(RunningServer.class);
 
-  private final Node node;
+  private final Core core;
   private final RespServer resp;
   private final AdminServer admin;
   private final ServerMetrics metrics;
   private final ServerPorts ports;
 
-  private RunningServer(NodeConfig config, Node node, ServerMetrics metrics) {
+  /** The node or host behind the ports. */
+  private record Core(CompletionStage<Void> stopped, Runnable close, Optional<Host> host) {}
+
+  private RunningServer(
+      NodeConfig config, Core core, RespServer resp, AdminServer admin, ServerMetrics metrics) {
+    this.core = core;
+    this.resp = resp;
+    this.admin = admin;
     this.metrics = metrics;
-    this.node = node;
-    this.resp = new RespServer(node, config.settings());
-    this.admin = new AdminServer(
-        node, metrics, config.settings(), resp::problem);
     this.ports = new ServerPorts(config);
   }
 
-  /** Starts the node and opens its ports; blocks until they listen. */
+  /** Starts a single node and opens its ports; blocks until they listen. */
   public static RunningServer start(NodeConfig config)
       throws InvalidConfigurationException, StorageException, TransportException {
     ServerMetrics metrics = new ServerMetrics();
@@ -51,19 +63,55 @@ public final class RunningServer implements StartedServer {
         .stateMachine(KeyValueMachine.of(config.settings()))
         .observer(metrics.observer()).observer(metrics.dashboard())
         .observer(new CommandTraces(GlobalOpenTelemetry.get())).start();
-    RunningServer server = new RunningServer(config, node, metrics);
+    if (!ServerSettings.isOnDisk(config.settings())) {
+      node.limits().thenApply(known -> expectedLimits(known, config.settings())).thenAccept(
+          limits -> heapWarning(Runtime.getRuntime().maxMemory(), limits).ifPresent(LOG::warn));
+    }
+    RespServer resp = new RespServer(node, config.settings());
+    AdminServer admin = new AdminServer(node, metrics, config.settings(), resp::health);
+    Core core = new Core(node.stopped(), node::close, Optional.empty());
+    return new RunningServer(config, core, resp, admin, metrics).listen();
+  }
+
+  /**
+   * The same for the host of this file. Each of its groups has a key-value machine; the shards are
+   * created in the background.
+   */
+  public static RunningServer startHost(Path file, Map<String, String> overrides)
+      throws InvalidConfigurationException, StorageException, TransportException {
+    NodeConfig config = ConfigurationLoader.resolve(file, overrides);
+    ServerMetrics metrics = new ServerMetrics();
+    Shards shards = new Shards(config.get(ServerSettings.KV_SHARDS));
+    HostBuilder builder = Synod.host().configuration(file).settings(ServerSettings.all())
+        .machines(
+            group -> KeyValueMachine.of(config.settings(), ShardSlots.of(group.name(), shards)))
+        .observer(metrics.hostObserver())
+        .observers(group -> new CommandTraces(GlobalOpenTelemetry.get()));
+    overrides.forEach(builder::set);
+    HostLabels.of(config).forEach(builder::label);
+    ServerHost host = (ServerHost) builder.start();
+    ShardKeeper keeper = new ShardKeeper(host, config.settings());
+    RespServer resp = new RespServer(host, keeper, config.settings());
+    AdminServer admin =
+        new AdminServer(host, metrics, config, () -> keeper.health().and(resp.health()));
+    Core core = new Core(keeper.start(), host::close, Optional.of(host));
+    return new RunningServer(config, core, resp, admin, metrics).listen();
+  }
+
+  private RunningServer listen() {
     try {
-      server.ports.listen(ServerSettings.RESP_LISTEN, "resp", server.resp::start);
-      server.ports.listen(ServerSettings.ADMIN_LISTEN, "admin", server.admin::start);
-      if (!ServerSettings.isOnDisk(config.settings())) {
-        node.limits().thenApply(known -> expectedLimits(known, config.settings())).thenAccept(
-            limits -> heapWarning(Runtime.getRuntime().maxMemory(), limits).ifPresent(LOG::warn));
-      }
-      return server;
-    } catch (CommandFailedException e) {
-      server.close();
+      ports.listen(ServerSettings.RESP_LISTEN, "resp", resp::start);
+      ports.listen(ServerSettings.ADMIN_LISTEN, "admin", admin::start);
+      return this;
+    } catch (RuntimeException e) {
+      close();
       throw e;
     }
+  }
+
+  /** Only after {@link #startHost}. */
+  public Host host() {
+    return core.host().orElseThrow();
   }
 
   /** A new node knows only the defaults; the log will most likely have the limits of its file. */
@@ -85,21 +133,24 @@ public final class RunningServer implements StartedServer {
         + "M, or lower max-data with 'synod limits set'");
   }
 
-  @Override
+  /**
+   * The line that tells that all ports listen: {@code ready node=n1 replication=host:port
+   * resp=host:port admin=host:port}.
+   */
   public String readyLine() {
     return ports.readyLine();
   }
 
-  @Override
+  /** Completes when it has stopped; exceptionally if it has failed, or must not go on. */
   public Future<Void> stopped() {
-    return node.stopped().toCompletableFuture();
+    return core.stopped().toCompletableFuture();
   }
 
   @Override
   public void close() {
     resp.close();
     admin.close();
-    node.close();
+    core.close().run();
     metrics.close();
   }
 }

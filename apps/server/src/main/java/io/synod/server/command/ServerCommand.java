@@ -74,7 +74,7 @@ public final class ServerCommand implements Callable<Integer> {
       meanwhile(RocksStore::warmUp);
     }
     AtomicBoolean signalled = new AtomicBoolean();
-    try (StartedServer server = start(resolved)) {
+    try (RunningServer server = start(resolved)) {
       Thread hook = new Thread(() -> {
         signalled.set(true);
         server.close();
@@ -114,14 +114,14 @@ public final class ServerCommand implements Callable<Integer> {
     thread.start();
   }
 
-  private StartedServer start(NodeConfig resolved) {
+  private RunningServer start(NodeConfig resolved) {
     if (resolved.variant().keepsRegisters()) {
       throw CommandFailedException.usage("synod.variant = abd has only a Java API, and no server:"
           + " choose another variant, or see docs/variants.md#abd");
     }
     try {
       return ServerSettings.isHost(resolved.settings())
-          ? RunningHost.start(config, overrides) : RunningServer.start(resolved);
+          ? RunningServer.startHost(config, overrides) : RunningServer.start(resolved);
     } catch (InvalidConfigurationException e) {
       throw CommandFailedException.usage(e.getMessage(), e);
     } catch (TransportException e) {
@@ -133,7 +133,7 @@ public final class ServerCommand implements Callable<Integer> {
     }
   }
 
-  private static int waitFor(StartedServer server) throws InterruptedException {
+  private static int waitFor(RunningServer server) throws InterruptedException {
     try {
       server.stopped().get();
       return ExitCodes.DONE;

@@ -3,8 +3,8 @@ package io.synod.server.hosts;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.synod.api.host.GroupSpec;
+import io.synod.server.admin.AdminRoute;
 import io.synod.server.admin.HostChangeRequest;
-import io.synod.server.admin.HostRoute;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.Table;
 import java.io.PrintWriter;
@@ -98,9 +98,9 @@ final class ChangeGroupsCommand extends ChangeCommand {
   /** The groups in that state, or all for null. */
   private static Set<String> names(HostConnection host, GroupsCommand.State state) {
     Set<String> names = new TreeSet<>();
-    for (int offset = 0, all = 1; offset < all; offset += HostRoute.MAX_PAGE) {
+    for (int offset = 0, all = 1; offset < all; offset += AdminRoute.MAX_PAGE) {
       JsonNode page =
-          host.get("/groups", "state", state, "limit", HostRoute.MAX_PAGE, "offset", offset);
+          host.get("/groups", "state", state, "limit", AdminRoute.MAX_PAGE, "offset", offset);
       page.path("groups").forEach(group -> names.add(group.path("name").asText()));
       all = page.path("matching").asInt();
     }

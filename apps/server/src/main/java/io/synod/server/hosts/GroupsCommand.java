@@ -2,7 +2,7 @@ package io.synod.server.hosts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.synod.api.host.GroupId;
-import io.synod.server.admin.HostRoute;
+import io.synod.server.admin.AdminRoute;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.Table;
@@ -66,9 +66,9 @@ public final class GroupsCommand implements Callable<Integer>, HostConnection.Ow
       description = "Shows the groups, those with problems first.",
       footer = {"", "Example: synod groups list --server 127.0.0.1:8371 --host h2"})
   int list(@Mixin Filter filter, @Mixin Watch watch) {
-    if (filter.offset < 0 || filter.limit < 0 || filter.limit > HostRoute.MAX_PAGE) {
+    if (filter.offset < 0 || filter.limit < 0 || filter.limit > AdminRoute.MAX_PAGE) {
       throw CommandFailedException.usage(
-          "expected --offset from 0, and --limit from 0 to " + HostRoute.MAX_PAGE);
+          "expected --offset from 0, and --limit from 0 to " + AdminRoute.MAX_PAGE);
     }
     watch.run(() -> {
       JsonNode page = host.get("/groups", "search", filter.search, "host", filter.at,

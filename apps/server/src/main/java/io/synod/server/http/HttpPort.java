@@ -12,7 +12,6 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
-import io.synod.api.node.Node;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
 import io.synod.security.SecuritySettings;
@@ -51,12 +50,7 @@ public final class HttpPort implements AutoCloseable {
 
   /** Answers requests by these routes; the settings are those of the admin port. */
   public HttpPort(HttpRoutes routes, Settings settings) {
-    this(routes, settings, Optional.empty());
-  }
-
-  /** A port at which the certificates of this node and of its members are administrators. */
-  public HttpPort(HttpRoutes routes, Settings settings, Optional<Node> node) {
-    this(routes, settings, new PortSecurity(node, settings));
+    this(routes, settings, new PortSecurity(Optional.empty(), settings));
   }
 
   /** A port with that security, which it starts and closes. */

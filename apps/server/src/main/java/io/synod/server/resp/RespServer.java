@@ -14,6 +14,7 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import io.synod.api.host.Host;
+import io.synod.api.node.Health;
 import io.synod.api.node.Node;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
@@ -190,8 +191,9 @@ public final class RespServer implements AutoCloseable {
   }
 
   /** Why this port rejects commands that add data, if it does. May be called on any thread. */
-  public Optional<String> problem() {
-    return fullHeap().map(why -> "this node rejects writes that add data: " + why);
+  public Health health() {
+    return new Health(
+        fullHeap().map(why -> "this node rejects writes that add data: " + why), Optional.empty());
   }
 
   /** Why commands that add data are rejected although a node itself would take them. */

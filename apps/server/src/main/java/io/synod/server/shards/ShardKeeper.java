@@ -3,6 +3,7 @@ package io.synod.server.shards;
 import io.synod.api.host.GroupSpec;
 import io.synod.api.host.HostChange;
 import io.synod.api.host.HostInfo;
+import io.synod.api.node.Health;
 import io.synod.api.plugin.Settings;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.host.ServerHost;
@@ -197,5 +198,11 @@ public final class ShardKeeper {
             .variant(settings.get(ServerSettings.KV_SHARD_VARIANT))
             .copies(settings.get(ServerSettings.KV_SHARD_COPIES))).toCompletableFuture()).toList();
     return CompletableFuture.allOf(created.toArray(CompletableFuture<?>[]::new));
+  }
+
+  /** Whether this host knows the shards, and whether they are as its file wants them. */
+  public Health health() {
+    return new Health(isAgreed() ? Optional.empty()
+        : Optional.of("this host serves no key until it knows the shards" + problem()), warning());
   }
 }

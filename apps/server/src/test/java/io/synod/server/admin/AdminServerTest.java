@@ -4,17 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.synod.api.node.Health;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
 import io.synod.server.FakeNode;
 import io.synod.server.admin.client.AdminClient;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.Socket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -127,10 +129,15 @@ class AdminServerTest {
   @Test
   void aServerWhoseRedisPortRejectsWritesIsNotReady() throws IOException {
     try (AdminServer full = new AdminServer(node, new ServerMetrics(),
-        Settings.DEFAULTS, () -> Optional.of("the heap is full"))) {
-      AdminClient asks = AdminClient.of("127.0.0.1:" + full.start(new PeerAddress("127.0.0.1", 0)));
+        Settings.DEFAULTS, () -> Health.failing("the heap is full"))) {
+      String address = "127.0.0.1:" + full.start(new PeerAddress("127.0.0.1", 0));
+      AdminClient asks = AdminClient.of(address);
       assertThatThrownBy(() -> asks.get("/ready", TIMEOUT)).hasMessageContaining("heap is full");
       assertThat(asks.get("/status", TIMEOUT).path("problem").asText()).contains("heap is full");
+      URI metrics = URI.create("http://" + address + "/metrics");
+      try (InputStream page = metrics.toURL().openStream()) {
+        assertThat(page).asString(StandardCharsets.UTF_8).contains("synod_problem 1.0");
+      }
     }
   }
 }

@@ -1,6 +1,8 @@
 package io.synod.server.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.synod.api.node.Health;
+import io.synod.api.transport.PeerAddress;
 import io.synod.runtime.config.ConfigurationInputs;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
@@ -20,7 +22,9 @@ import java.util.Map;
 /** The admin port of a {@link FakeHost}, and a client for it. */
 final class HostPort implements AutoCloseable {
   final FakeHost host = new FakeHost();
-  private final HostAdminServer server;
+  private final ServerMetrics metrics = new ServerMetrics();
+  private final AdminServer server;
+  private final int port;
   private final HttpClient http = HttpClient.newHttpClient();
 
   HostPort(Path directory, Map<String, String> more) throws IOException {
@@ -29,15 +33,17 @@ final class HostPort implements AutoCloseable {
         "synod.admin.listen", "127.0.0.1:0"));
     keys.putAll(more);
     try {
-      server = HostAdminServer.start(
-          host, NodeConfig.resolve(ConfigurationLoader.catalog(), ConfigurationInputs.of(keys)));
+      server = new AdminServer(host, metrics,
+          NodeConfig.resolve(ConfigurationLoader.catalog(), ConfigurationInputs.of(keys)),
+          () -> Health.GOOD);
+      port = server.start(PeerAddress.parse(keys.get("synod.admin.listen")));
     } catch (InvalidConfigurationException e) {
       throw new IllegalArgumentException(e);
     }
   }
 
   String address() {
-    return server.address().orElseThrow().toString();
+    return "127.0.0.1:" + port;
   }
 
   /** The headers are names and values; they replace the type JSON. */
@@ -59,5 +65,6 @@ final class HostPort implements AutoCloseable {
   @Override
   public void close() {
     server.close();
+    metrics.close();
   }
 }

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.synod.server.Main;
-import io.synod.server.command.RunningHost;
+import io.synod.server.command.RunningServer;
 import io.synod.server.http.Json;
 import io.synod.server.keys.TestAuthority;
 import io.synod.testkit.cluster.NodeAddresses;
@@ -31,13 +31,13 @@ class HostCommandsTest {
   @TempDir
   private Path directory;
   private final List<NodeAddresses> addresses = NodeAddresses.free(4);
-  private final List<RunningHost> hosts = new ArrayList<>();
+  private final List<RunningServer> hosts = new ArrayList<>();
   private final List<Path> keys = new ArrayList<>();
 
   private void start(TestAuthority authority) throws Exception {
     int index = hosts.size();
     keys.add(authority.node("h" + index));
-    hosts.add(RunningHost.start(Files.write(directory.resolve(index + ".properties"), List.of(
+    hosts.add(RunningServer.startHost(Files.write(directory.resolve(index + ".properties"), List.of(
         "synod.node = h" + index, "synod.listen = " + addresses.get(index).listen(),
         "synod.members = h0@" + addresses.get(0).listen() + ",h1@" + addresses.get(1).listen()
             + ",h2@" + addresses.get(2).listen(),
@@ -49,7 +49,7 @@ class HostCommandsTest {
 
   @AfterEach
   void stop() {
-    hosts.forEach(RunningHost::close);
+    hosts.forEach(RunningServer::close);
   }
 
   /** At h0, with the certificate of another host. */

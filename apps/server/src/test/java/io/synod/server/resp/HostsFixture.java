@@ -3,7 +3,7 @@ package io.synod.server.resp;
 import io.synod.api.host.GroupInfo;
 import io.synod.api.host.Host;
 import io.synod.api.model.NodeId;
-import io.synod.server.command.RunningHost;
+import io.synod.server.command.RunningServer;
 import io.synod.server.shards.Shards;
 import io.synod.testkit.cluster.FreePorts;
 import java.io.IOException;
@@ -24,14 +24,14 @@ final class HostsFixture implements AutoCloseable {
 
   private final Path directory;
   private final List<Integer> ports = FreePorts.find(2 * MAX_HOSTS);
-  private final Map<Integer, RunningHost> running = new TreeMap<>();
+  private final Map<Integer, RunningServer> running = new TreeMap<>();
   private final List<Socket> sockets = new ArrayList<>();
 
   HostsFixture(Path directory) {
     this.directory = directory;
   }
 
-  RunningHost start(int host, Map<String, String> keys) throws Exception {
+  RunningServer start(int host, Map<String, String> keys) throws Exception {
     Path file = Files.write(directory.resolve("h" + host + ".properties"), List.of(
         "synod.node = h" + host, "synod.listen = " + replication(host),
         "synod.members = h0@" + replication(0) + ",h1@" + replication(1) + ",h2@" + replication(2),
@@ -39,7 +39,7 @@ final class HostsFixture implements AutoCloseable {
         "synod.kv.shards = " + SHARDS.count(), "synod.kv.shard-variant = vertical-paxos",
         "synod.host.timeout = 3s", "synod.resp.timeout = 15s",
         "synod.resp.listen = " + redis(host), "synod.admin.listen ="));
-    running.put(host, RunningHost.start(file, keys));
+    running.put(host, RunningServer.startHost(file, keys));
     return running.get(host);
   }
 
@@ -90,6 +90,6 @@ final class HostsFixture implements AutoCloseable {
     for (Socket socket : sockets) {
       socket.close();
     }
-    running.values().forEach(RunningHost::close);
+    running.values().forEach(RunningServer::close);
   }
 }

@@ -6,15 +6,16 @@ import static org.awaitility.Awaitility.await;
 import io.synod.api.host.GroupId;
 import io.synod.api.host.GroupInfo;
 import io.synod.api.host.GroupStatus;
-import io.synod.api.host.GroupStatus.Health;
 import io.synod.api.host.HostInfo;
 import io.synod.api.host.Overview;
 import io.synod.api.model.NodeId;
+import io.synod.api.node.Health;
 import io.synod.api.transport.PeerAddress;
 import io.synod.runtime.config.ConfigurationInputs;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.host.ServerHost;
-import io.synod.server.admin.HostAdminServer;
+import io.synod.server.admin.AdminServer;
+import io.synod.server.admin.ServerMetrics;
 import io.synod.server.command.ConfigurationLoader;
 import java.lang.reflect.Proxy;
 import java.net.URI;
@@ -52,16 +53,16 @@ class HostDashboardTest {
   }
 
   private static GroupStatus group(int i) {
-    Health health =
-        i == 7_777 ? Health.UNAVAILABLE : i % 211 == 4 ? Health.DEGRADED : Health.HEALTHY;
+    GroupStatus.Health health = i == 7_777 ? GroupStatus.Health.UNAVAILABLE
+        : i % 211 == 4 ? GroupStatus.Health.DEGRADED : GroupStatus.Health.HEALTHY;
     boolean moving = i % 331 == 1;
     return new GroupStatus(new GroupInfo(new GroupId("shop-%04d".formatted(i), i), "multi-paxos",
         List.of(host(i), host(i + 1), host(i + 2)), moving ? List.of(host(i + 3)) : List.of(),
         host(i), moving), health, Optional.of(host(i)), i % 7 > 0,
-        health == Health.HEALTHY ? List.of() : List.of("the copy at h5: " + MARKUP));
+        health == GroupStatus.Health.HEALTHY ? List.of() : List.of("the copy at h5: " + MARKUP));
   }
 
-  private HostAdminServer start() throws Exception {
+  private AdminServer server() throws Exception {
     Overview overview = new Overview(IntStream.range(0, HOSTS).mapToObj(i -> new HostInfo(host(i),
         new PeerAddress("10.0.0." + i, 7371), MARKUP, new TreeMap<>(), i < 4, i == 2, 0, 0))
         .toList(), IntStream.range(0, 10_000).mapToObj(HostDashboardTest::group).toList(),
@@ -70,9 +71,11 @@ class HostDashboardTest {
         new Class<?>[] {ServerHost.class},
         (self, method, arguments) -> method.getName().equals("name")
             ? host(0) : CompletableFuture.completedFuture(overview));
-    return HostAdminServer.start(host, NodeConfig.resolve(ConfigurationLoader.catalog(),
+    return new AdminServer(host, new ServerMetrics(),
+        NodeConfig.resolve(ConfigurationLoader.catalog(),
         ConfigurationInputs.of(Map.of("synod.node", "h1", "synod.members", "h1@127.0.0.1:7371",
-            "synod.data", directory.toString(), "synod.admin.listen", "127.0.0.1:0"))));
+            "synod.data", directory.toString()))),
+        () -> Health.GOOD);
   }
 
   private static void shows(Browser browser, String selector, String text) {
@@ -83,9 +86,10 @@ class HostDashboardTest {
   @Test
   void problemsComeFirstAndEachGroupCanBeFound() throws Exception {
     Browser browser = new Browser(Files.createDirectory(directory.resolve("profile")));
-    try (HostAdminServer admin = start()) {
+    try (AdminServer admin = server()) {
       browser.size(1440, 1000);
-      browser.open(URI.create("http://" + admin.address().orElseThrow() + "/"));
+      browser.open(
+          URI.create("http://127.0.0.1:" + admin.start(new PeerAddress("127.0.0.1", 0)) + "/"));
       shows(browser, "#health", "1 group is unavailable");
       shows(browser, "#hosts article", "down");
       shows(browser, "#hosts article", MARKUP);

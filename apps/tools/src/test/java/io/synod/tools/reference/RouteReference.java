@@ -2,7 +2,6 @@ package io.synod.tools.reference;
 
 import io.synod.security.Role;
 import io.synod.server.admin.AdminRoute;
-import io.synod.server.admin.HostRoute;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -14,10 +13,12 @@ final class RouteReference {
   static Markdown markdown() {
     return new Markdown()
         .table(List.of("request", "role", "answer"), Stream.of(AdminRoute.values())
+            .filter(route -> route.scope() != AdminRoute.Scope.HOSTS)
             .map(route -> row(route.method(), route.path(), route.role(), route.meaning()))
             .toList())
-        .table(List.of("request to a host", "role", "answer"), Stream.of(HostRoute.values())
-            .map(route -> row(route.method(), route.path(), route.role(), route.meaning()))
+        .table(List.of("request to a host", "role", "answer"), Stream.of(AdminRoute.values())
+            .filter(route -> route.scope() != AdminRoute.Scope.NODE)
+            .map(route -> row(route.method(), route.path(), route.role(), route.meaningAtHost()))
             .toList());
   }
 

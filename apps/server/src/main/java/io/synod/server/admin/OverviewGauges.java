@@ -1,23 +1,20 @@
 package io.synod.server.admin;
 
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.synod.api.host.GroupStatus;
 import io.synod.api.host.HostInfo;
-import io.synod.server.http.AdminResponse;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.concurrent.CompletionStage;
+import io.synod.metrics.HealthGauges;
 import java.util.function.ToDoubleFunction;
 
-/** The metrics of a host. No series names a group or another host, so their number is fixed. */
-final class HostMetrics implements AutoCloseable {
-  private final PrometheusPage page = new PrometheusPage();
-  private final RecentOverview recent;
+/** The overview of a host. No series names a group or another host, so their number is fixed. */
+final class OverviewGauges {
+  private final MeterRegistry registry;
   /** Set before each scrape. */
   private volatile HostView shown;
 
-  HostMetrics(RecentOverview recent) {
-    this.recent = recent;
+  OverviewGauges(MeterRegistry registry) {
+    this.registry = registry;
     for (GroupStatus.Health health : GroupStatus.Health.values()) {
       gauge("synod.groups", "groups of the cluster",
           view -> view.groups(group -> group.health() == health), "health", HostView.label(health));
@@ -33,31 +30,17 @@ final class HostMetrics implements AutoCloseable {
     gauge("synod.host.leading", "groups that this host leads", HostView::ownLeaders);
     gauge("synod.master.available", "1 if enough copies of the master run",
         view -> view.hasMaster() ? 1 : 0);
-    gauge("synod.problem", "1 if /status has a problem", view -> view.problem().stream().count());
-    gauge("synod.warning", "1 if /status has a warning", view -> view.warning().stream().count());
-    gauge("synod.disk.free.bytes", "free space of the host's disk", HostView::diskFree);
-    gauge("synod.certificate.remaining.seconds", "time until the host's certificate ends",
-        view -> view.certificateEnd()
-            .map(end -> (double) Duration.between(Instant.now(), end).toSeconds())
-            .orElse(Double.NaN));
+    HealthGauges.register(
+        registry, () -> shown.health(), () -> shown.diskFree(), () -> shown.certificateEnd());
   }
 
   private void gauge(
       String name, String meaning, ToDoubleFunction<HostView> value, String... labels) {
     Gauge.builder(name, () -> value.applyAsDouble(shown)).description(meaning).tags(labels)
-        .register(page.registry());
+        .register(registry);
   }
 
-  CompletionStage<AdminResponse> page() {
-    page.measureProcess();
-    return recent.get().thenApply(view -> {
-      shown = view;
-      return page.scrape();
-    });
-  }
-
-  @Override
-  public void close() {
-    page.close();
+  void show(HostView view) {
+    shown = view;
   }
 }

@@ -1,0 +1,38 @@
+package io.synod.server.admin;
+
+import io.synod.api.node.Health;
+import io.synod.api.node.Node;
+import io.synod.server.http.AdminRequest;
+import io.synod.server.http.EventStream;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/** What an admin port serves: a single node or a host. Any thread; no method blocks. */
+sealed interface Served permits NodeApi, HostApi {
+  /** The files of the dashboard, with the page first. */
+  String[] pages();
+
+  /** Why this process has no routes of that scope, and what to use; empty if it has them. */
+  Optional<String> lacks(AdminRoute.Scope scope);
+
+  /** Throws IllegalArgumentException if the request is meant for another kind of process. */
+  default AdminRequest checked(AdminRequest request) {
+    return request;
+  }
+
+  /** Completes when the loop has answered. */
+  CompletionStage<?> alive();
+
+  /** Of the process, with its other ports. */
+  CompletionStage<Health> health();
+
+  /** The fields of {@code /status}. */
+  CompletionStage<Map<String, Object>> status();
+
+  /** The replica that the request concerns. */
+  CompletionStage<Node> replica(AdminRequest request);
+
+  /** The port is about to listen. */
+  void start(EventStream events);
+}
