@@ -1,29 +1,156 @@
 package io.synod.node;
 
 import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.effect.Timers;
 import io.synod.api.model.Configuration;
+import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
+import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.node.status.Diagnosis;
 import io.synod.reconfig.rules.Suspension;
+import io.synod.retransmission.Durations;
+import io.synod.retransmission.Schedule;
+import io.synod.retransmission.TimerKind;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.function.Predicate;
 
-/** What a node has to do, for a host that lets it rest. The answers change nothing. Loop only. */
+/**
+ * Whether a node is idle, and how often it needs the rounds of its {@link Schedule}. Its host tells
+ * it to {@link #sleep} and to {@link #wake}. Asleep, it still handles messages and keeps its
+ * deadlines, but runs no periodic task, and so sends nothing. Loop thread only.
+ */
 public final class Activity {
+  /** How long the pace stays quick after something unusual. */
+  private static final long HURRY_NANOS = 5 * Schedule.QUICK_ROUND_NANOS;
+  /** Longer than the pauses of retransmissions, so that whatever is unfinished shows itself. */
+  private static final long LINGER_NANOS = Durations.COSTLY_RESEND_MAX + HURRY_NANOS;
+  /** Longer than all time-outs: what is not settled by then waits for another host. */
+  private static final long UNSETTLED_NANOS = Durations.PATIENCE + 2 * LINGER_NANOS;
+  /** A member that has reported without voting is tried again within this time. */
+  private static final long RETURN_NANOS = Durations.SELDOM;
+
+  /** How often the node has a round. */
+  public enum Pace {
+    QUICK,
+    STEADY,
+    ASLEEP;
+
+    /** The least time between two rounds, while there are any. */
+    public long nanos() {
+      return this == QUICK ? Schedule.QUICK_ROUND_NANOS : Schedule.STEADY_ROUND_NANOS;
+    }
+  }
+
+  /** What a node needs from the host that runs it. */
+  public interface Host {
+    Pace pace();
+
+    void pace(Pace pace);
+
+    /** Whether that peer probably gets what is sent to it. */
+    boolean reaches(NodeId peer);
+
+    boolean reachesAll();
+
+    /** Whether that peer runs, and would have spoken if its last report were outdated. */
+    boolean vouchesFor(NodeId peer);
+  }
+
+  private final Host host;
   private final ProtocolStack layers;
   private final Replication replication;
   private final MemberChanges members;
   private final Diagnosis diagnosis;
+  private long workedAt;
+  private long hurriedAt;
+  /** What was decided at the end of the last round. */
+  private InstanceId checked = InstanceId.NONE;
+  private Timers.Timer alarm = () -> {};
 
-  Activity(
-      ProtocolStack layers, Replication replication, MemberChanges members, Diagnosis diagnosis) {
+  Activity(ProtocolStack layers, Replication replication, MemberChanges members,
+      Diagnosis diagnosis, Host host) {
+    this.host = host;
     this.layers = layers;
     this.replication = replication;
     this.members = members;
     this.diagnosis = diagnosis;
+  }
+
+  /** Whether it has had no work for a while, and has nothing left that it could do itself. */
+  public boolean isIdle() {
+    long quiet = now() - workedAt;
+    return quiet >= LINGER_NANOS
+        && (unsettled().isEmpty() || quiet >= (owesVote() ? RETURN_NANOS : UNSETTLED_NANOS));
+  }
+
+  /** Ends the rounds. Returns what is left undone. */
+  public Optional<String> sleep() {
+    Optional<String> problem = unsettled();
+    host.pace(Pace.ASLEEP);
+    setAlarm(problem.isEmpty());
+    return problem;
+  }
+
+  public boolean isAsleep() {
+    return host.pace() == Pace.ASLEEP;
+  }
+
+  /** The node has work, so it wakes or stays awake. */
+  public void wake() {
+    workedAt = now();
+    if (isAsleep()) {
+      alarm.cancel();
+      host.pace(Pace.STEADY);
+    }
+  }
+
+  /** The same for work that depends on timers, such as an election. */
+  public void hurry() {
+    wake();
+    hurriedAt = workedAt;
+    host.pace(Pace.QUICK);
+  }
+
+  /** Chooses the pace until the next round. */
+  public void endOfRound() {
+    if (hasRequests()) {
+      wake();
+    }
+    host.pace(needsTimers() || now() - hurriedAt < HURRY_NANOS ? Pace.QUICK : Pace.STEADY);
+    checked = layers.broadcast().decided();
+  }
+
+  /** Whether only a timer can help the node on. */
+  private boolean needsTimers() {
+    boolean stalled = checked.equals(layers.broadcast().decided())
+        && (hasRequests() || layers.consensus().inFlight() > 0);
+    return lacksLeader() || stalled && !host.reachesAll() || owesVote()
+        || untilDeadline() < Schedule.STEADY_ROUND_NANOS;
+  }
+
+  /** Followers set it too, because the leader may fail. An unsettled node wakes to try again. */
+  private void setAlarm(boolean settled) {
+    NodeContext context = layers.context();
+    long period = Schedule.REPORT_IN_SLEEP.nanos();
+    long report = period + context.random().nextLong(period / 4);
+    long deadline = settled ? untilDeadline() : report;
+    if (deadline <= report) {
+      alarm = TimerKind.DEADLINE.after(context.timers(), deadline, this::hurry);
+    } else {
+      alarm = Schedule.REPORT_IN_SLEEP.next(context.timers(), report, () -> {
+        setAlarm(settled);
+        layers.broadcast().report();
+      });
+    }
+  }
+
+  /** Whether it neither leads nor follows. An auxiliary need not know the leader. */
+  public boolean lacksLeader() {
+    NodeId self = layers.context().self();
+    return !layers.broadcast().leading()
+        && layers.election().leader().filter(leader -> !leader.equals(self)).isEmpty()
+        && !layers.configurations().activeConfiguration().isAuxiliary(self);
   }
 
   /** Whether somebody waits for a command, a read or a change of members. */
@@ -36,11 +163,11 @@ public final class Activity {
    * What is still to be done; empty if the node has no problem, has applied all that is decided,
    * and the members that can be reached have reported the same log and era.
    */
-  public Optional<String> unsettled(Predicate<NodeId> reachable) {
-    return diagnosis.problem().or(() -> behind(reachable));
+  private Optional<String> unsettled() {
+    return diagnosis.problem().or(this::behind);
   }
 
-  private Optional<String> behind(Predicate<NodeId> reachable) {
+  private Optional<String> behind() {
     TotalOrderBroadcast log = layers.broadcast();
     ConfigurationSource eras = layers.configurations();
     if (eras.activeConfiguration().isAuxiliary(layers.context().self())) {
@@ -50,7 +177,7 @@ public final class Activity {
     } else if (!log.delivered().equals(log.decided()) || layers.consensus().inFlight() > 0) {
       return Optional.of("not all commands are applied");
     }
-    return eras.learners().stream().filter(reachable).filter(id -> !isLevel(id)).findFirst()
+    return eras.learners().stream().filter(host::reaches).filter(id -> !isLevel(id)).findFirst()
         .map(id -> id + " has no vote, or not the same log");
   }
 
@@ -65,14 +192,18 @@ public final class Activity {
   }
 
   /** Whether this node leads, and a suspended member that can be reached waits for its vote. */
-  public boolean owesVote(Predicate<NodeId> reachable) {
+  private boolean owesVote() {
     Configuration active = layers.configurations().activeConfiguration();
     return layers.broadcast().leading()
-        && active.ids().stream().anyMatch(id -> Suspension.of(active, id) && reachable.test(id));
+        && active.ids().stream().anyMatch(id -> Suspension.of(active, id) && host.reaches(id));
   }
 
-  /** The nanoseconds until the next deadline of the state machine, if it has one. */
-  public OptionalLong untilDeadline() {
-    return replication.time().untilDeadline();
+  /** The nanoseconds until the next deadline of the state machine. */
+  private long untilDeadline() {
+    return replication.time().untilDeadline().orElse(Long.MAX_VALUE);
+  }
+
+  private long now() {
+    return layers.context().clock().nanos();
   }
 }

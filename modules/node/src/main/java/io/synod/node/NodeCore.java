@@ -49,6 +49,7 @@ import io.synod.node.store.StoreChecks;
 import io.synod.node.store.StoreStatus;
 import io.synod.replication.Replica;
 import io.synod.retransmission.LinkWatch;
+import io.synod.retransmission.PeerRecords;
 import io.synod.retransmission.Schedule;
 import java.util.Map;
 import java.util.Optional;
@@ -327,9 +328,12 @@ public final class NodeCore implements MessageHandler {
     return replication.replica();
   }
 
-  /** A host adds and removes this node, so its log does not tell the operator to do that. */
-  public void runsInHost() {
+  /** From now on that host vouches for peers, and tells this node to sleep and wake. */
+  public Activity runsInHost(Activity.Host host) {
     health.diagnosis().runsInHost();
+    PeerRecords.of(layers.context())
+        .vouchedBy(peer -> host.vouchesFor(peer) && !store.hasOtherLog(peer));
+    return new Activity(layers, replication, members, health.diagnosis(), host);
   }
 
   /** As {@link Replica#beforeDeletion}. */
@@ -360,11 +364,6 @@ public final class NodeCore implements MessageHandler {
   /** What the node reports about itself. */
   public StatusReport report() {
     return report;
-  }
-
-  /** What this node has to do. */
-  public Activity activity() {
-    return new Activity(layers, replication, members, health.diagnosis());
   }
 
   /** Takes a snapshot now; false if another one is running or decisions are not applied yet. */

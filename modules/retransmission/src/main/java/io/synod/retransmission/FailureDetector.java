@@ -97,7 +97,7 @@ public final class FailureDetector {
 
   /** Whether a message to it now would be an answer. */
   public boolean hasJustSpoken(NodeId peer) {
-    return records.about(peer).message().age() <= ANSWER_NANOS;
+    return heardWithin(peer, ANSWER_NANOS);
   }
 
   /** Whether its port refuses connections, and that has not been a false alarm lately. */

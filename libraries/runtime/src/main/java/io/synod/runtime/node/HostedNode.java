@@ -7,6 +7,7 @@ import io.synod.api.host.GroupId;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
+import io.synod.api.plugin.Slot;
 import io.synod.api.reconfig.CompareAndSetRegister;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.Storage;
@@ -165,7 +166,8 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
         measurements, threads, parts.certificate(), parts.commons());
     shutdown = new Shutdown(toString(), threads, node.resources());
     NodeStarter.boot(config, node, replay -> {});
-    replica.started(node.core(), plan.group(), composition.running());
+    replica.started(node.core(), config.modules().get(Slot.ELECTION),
+        config.modules().get(Slot.BROADCAST), plan.group(), composition.running());
     turn = node.turn(replica);
     Node handle = node.handle(shutdown, () -> GroupBackup.fits(config) ? replica.variant() : "");
     started.complete(new Started(plan.group().id(), handle, node.clients()));

@@ -8,6 +8,7 @@ import io.synod.api.message.ElectionMessage.Recovered;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
+import io.synod.retransmission.PeerRecords;
 import io.synod.retransmission.Schedule;
 import io.synod.retransmission.TimerKind;
 import java.util.List;
@@ -30,6 +31,7 @@ final class OmegaElection implements WeakLeaderElection {
   private final OmegaOptions options;
   private final Peer self;
   private final PeerTable peers;
+  private final PeerRecords records;
   private Consumer<Optional<NodeId>> listener = leader -> {};
   private Optional<NodeId> leader = Optional.empty();
   /** The output of Ω; null if there is none. */
@@ -57,6 +59,7 @@ final class OmegaElection implements WeakLeaderElection {
   OmegaElection(
       NodeContext context, OmegaTimeouts timeouts, Function<Configuration, LeaderSupport> support) {
     this.context = context;
+    this.records = PeerRecords.of(context);
     this.timeouts = timeouts;
     this.options = timeouts.options();
     this.self = newPeer(context.self());
@@ -189,6 +192,7 @@ final class OmegaElection implements WeakLeaderElection {
     }
     peers.merge(message.epochs());
     if (message instanceof Alive alive) {
+      peer.lastWord(alive);
       onAlive(peer, alive);
     } else if (message instanceof Recovered) {
       onRecovered(peer);
@@ -285,6 +289,9 @@ final class OmegaElection implements WeakLeaderElection {
     lastTick = now;
     long counted = Math.min(elapsed, timeouts.heartbeat());
     for (Peer peer : peers.members()) {
+      if (peer != self && records.isVouchedFor(peer.id())) {
+        keepTrusting(peer);
+      }
       if (peer != self && peer.tick(elapsed, counted)) {
         noteSilence(peer);
       }
@@ -297,6 +304,12 @@ final class OmegaElection implements WeakLeaderElection {
     }
     ticks++;
     update(now - announcedNanos >= timeouts.heartbeat() - timeouts.tick() / 2);
+  }
+
+  /** A peer that sleeps in a host says nothing until it changes its mind, so its word stands. */
+  private void keepTrusting(Peer peer) {
+    peer.onHeartbeat();
+    peer.lastWord().ifPresent(word -> onAlive(peer, word));
   }
 
   /** A rival that is heard again keeps the leadership by its rank. */

@@ -1,8 +1,10 @@
 package io.synod.election.omega;
 
+import io.synod.api.message.ElectionMessage.Alive;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -26,6 +28,7 @@ final class Peer {
   private long silence;
   private NodeId report;
   private long reportAge;
+  private Alive lastWord;
   private Set<NodeId> listed = Collections.emptySortedSet();
 
   Peer(NodeId id, AdaptiveTimeout timeout) {
@@ -122,6 +125,15 @@ final class Peer {
     return listed.contains(other);
   }
 
+  /** Its last heartbeat, unless its process has ended since. */
+  Optional<Alive> lastWord() {
+    return Optional.ofNullable(lastWord);
+  }
+
+  void lastWord(Alive heartbeat) {
+    lastWord = heartbeat;
+  }
+
   void alive(Set<NodeId> withEpoch, NodeId trustedByIt) {
     heard = true;
     aliveHeard = true;
@@ -148,6 +160,7 @@ final class Peer {
    * meanwhile.
    */
   void recovered() {
+    lastWord = null;
     heard = true;
     suspected = false;
     missed = false;
@@ -181,6 +194,7 @@ final class Peer {
 
   /** Its process seems to have ended. Returns whether it is suspected from now on. */
   boolean down() {
+    lastWord = null;
     heard = false;
     boolean wasTrusted = trusted;
     if (wasTrusted) {

@@ -12,6 +12,7 @@ import io.synod.api.message.RegisterMessage;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
+import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.reconfig.CompareAndSetRegister;
 import io.synod.api.reconfig.ConfigurationSource;
@@ -19,8 +20,8 @@ import io.synod.api.replication.ReplicatedStateMachine;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.ResolvedVariant;
 import io.synod.node.Activity;
+import io.synod.node.Activity.Pace;
 import io.synod.node.NodeCore;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -30,57 +31,39 @@ import java.util.function.Function;
  * of this object, passes the node's messages through {@link #address}, and calls {@link #beginTurn}
  * and {@link #endOfTurn} in each turn.
  *
- * <p>The node <em>rests</em> when it has had no request and no news for a while: it has no timers
- * then, and so sends nothing. Each replica decides that alone, because its peers do not miss its
- * heartbeats ({@link PeerReplica}). It still handles messages, and wakes if one is news.
+ * <p>This class tells the node to sleep when its {@link Activity} is idle, and wakes it if a
+ * message, the directory or the failure of a host is news. Each replica sleeps by itself, because
+ * the hosts of its peers vouch for it ({@link PeerReplica}).
  */
 public final class HostedReplica implements MessageHandler {
-  /** Longer than the pauses of retransmissions, so that whatever is unfinished shows itself. */
-  private static final long LINGER_NANOS = Duration.ofMillis(2_500).toNanos();
-  /** Longer than all time-outs: what is not settled by then waits for another host. */
-  private static final long UNSETTLED_NANOS = Duration.ofSeconds(15).toNanos();
-  /** A member that has reported without voting is tried again after half a minute. */
-  private static final long RETURN_NANOS = Duration.ofMinutes(1).toNanos();
-  private static final long HURRY_NANOS = Duration.ofMillis(500).toNanos();
-  /** No part of a node misses a peer sooner, except in a timer. */
-  private static final long REPEAT_NANOS = Duration.ofMillis(1_500).toNanos();
-  private static final long DEADLINE_NANOS = Duration.ofSeconds(1).toNanos();
-  /** In case a reason to wake was lost, a resting node reports its log this often. */
-  private static final long REFRESH_NANOS = Duration.ofMinutes(10).toNanos();
-
   private final HostLink host;
   private final Clock clock;
-  private final Timers alarms;
   private final PacedTimers timers;
+  private final PluginAdapter plugins;
   private final PeerReplicas peers = new PeerReplicas();
   private NodeCore core;
   private ProtocolStack layers;
   private Activity activity;
   private GroupKeeper keeper;
   private VariantKeeper variant;
-  private long workedAt;
-  private long hurriedAt;
-  private long repeatedAt;
-  /** What was decided at the last check. */
-  private InstanceId checked = InstanceId.NONE;
   private InstanceId decided = InstanceId.NONE;
-  private Timers.Timer alarm = () -> {};
   private ReplicaReport reported = ReplicaReport.STARTING;
   private BiConsumer<NodeId, Message> watcher = (from, message) -> {};
 
   public HostedReplica(HostLink host, Clock clock, Timers timers) {
     this.host = host;
     this.clock = clock;
-    this.alarms = timers;
-    this.timers = new PacedTimers(timers, clock, this::repeat, this::check);
+    this.timers =
+        new PacedTimers(timers, clock, this::reviewPeers, this::endOfRound, () -> activity.wake());
+    this.plugins = new PluginAdapter(this.timers);
   }
 
   /** For the {@code NodeContext}. */
   public Timers timers() {
-    return timers;
+    return plugins;
   }
 
-  /** Sets who sees the messages that really arrive from peers, without those that are repeated. */
+  /** Sets who sees the messages that really arrive from peers, without those that are replayed. */
   public void watch(BiConsumer<NodeId, Message> arrivals) {
     watcher = arrivals;
   }
@@ -101,15 +84,15 @@ public final class HostedReplica implements MessageHandler {
    *
    * @param running what the node runs in an era with that configuration
    */
-  public void started(
-      NodeCore node, GroupEntry entry, Function<Configuration, ResolvedVariant> running) {
+  public void started(NodeCore node, Plugin election, Plugin broadcast, GroupEntry entry,
+      Function<Configuration, ResolvedVariant> running) {
     core = node;
-    node.runsInHost();
+    plugins.serves(election, broadcast);
     layers = node.layers();
-    activity = node.activity();
+    activity = node.runsInHost(new ForNode());
     keeper = new GroupKeeper(node, layers, host, entry);
-    variant = new VariantKeeper(node, layers, host, entry, running);
-    hurry();
+    variant = new VariantKeeper(node, activity, layers, host, entry, running);
+    activity.hurry();
   }
 
   /** The node sends a message, now or after a force. Empty if no host can have the receiver. */
@@ -120,7 +103,7 @@ public final class HostedReplica implements MessageHandler {
         note(urgency);
         if (!(message instanceof RegisterMessage.Reply
             || message instanceof BroadcastMessage.Decided)) { // nothing answers these
-          peer.givenWork(workedAt);
+          peer.givenWork(clock.nanos());
         }
       }
       return new HostLink.Outgoing(peer.copy().host(), peer.copy().number(), message);
@@ -129,18 +112,17 @@ public final class HostedReplica implements MessageHandler {
 
   /** Before the first task or timer of a turn. */
   public void beginTurn() {
-    if (core != null && clock.nanos() - repeatedAt >= REPEAT_NANOS) {
-      repeat();
+    if (plugins.isReplayDue(clock.nanos())) {
+      reviewPeers();
     }
   }
 
-  private void repeat() {
-    Liveness hosts = host.liveness();
-    repeatedAt = clock.nanos();
+  private void reviewPeers() {
     if (timers.isOverloaded()) {
       peers.forEach(PeerReplica::excuse);
     }
-    peers.forEach(peer -> peer.repeat(hosts, repeatedAt, core));
+    peers.forEach(peer -> peer.checkOverdue(clock.nanos()));
+    plugins.replay(peers, host.liveness(), clock.nanos(), core);
   }
 
   /** A message has arrived from that host, which the transport has authenticated. */
@@ -149,7 +131,7 @@ public final class HostedReplica implements MessageHandler {
     note(peer.heard(envelope.message(), envelope.run()));
     if (envelope.message() instanceof ReconfigMessage.Notice notice && notice.withoutVote()
         && layers.broadcast().leading()) {
-      work();
+      activity.wake();
     }
     watcher.accept(peer.id(), envelope.message());
     core.onMessage(peer.id(), envelope.message());
@@ -164,7 +146,7 @@ public final class HostedReplica implements MessageHandler {
   public void assign(GroupEntry entry) {
     keeper.assign(entry);
     variant.assign(entry);
-    hurry();
+    activity.hurry();
   }
 
   /** The variant of its group, as the directory names it now. */
@@ -188,7 +170,7 @@ public final class HostedReplica implements MessageHandler {
     if (!reported.works() || keeper.successor().isPresent() || peers.any(
         peer -> peer.isAbsent() ? hosts.answers(peer.copy().host())
             : elects && peer.hasFailed(hosts) && leader.equals(Optional.of(peer.id())))) {
-      work();
+      activity.wake();
     }
   }
 
@@ -200,19 +182,19 @@ public final class HostedReplica implements MessageHandler {
 
   @Override
   public void endOfTurn() {
-    if (isResting() && activity.hasRequests()) {
-      work();
+    if (activity.isAsleep() && activity.hasRequests()) {
+      activity.wake();
     }
-    if (!isResting()) {
+    if (!activity.isAsleep()) {
       tellFailures();
     }
     core.endOfTurn();
     if (!decided.equals(layers.broadcast().decided())) {
       decided = layers.broadcast().decided();
       timers.onDecision();
-      work();
+      activity.wake();
     }
-    if (!isResting() && (reported.resting() || reported.state() != state())) {
+    if (!activity.isAsleep() && (reported.resting() || reported.state() != state())) {
       report(false, "");
     }
   }
@@ -221,51 +203,21 @@ public final class HostedReplica implements MessageHandler {
     Liveness hosts = host.liveness();
     peers.forEach(peer -> {
       if (peer.hasFailed(hosts)) {
-        hurry();
+        activity.hurry();
         peer.tellFailure(core);
       }
     });
   }
 
-  private boolean isResting() {
-    return timers.pace() == PacedTimers.Pace.RESTING;
-  }
-
   private void note(Urgency urgency) {
     if (urgency == Urgency.WORK) {
-      work();
+      activity.wake();
     } else if (urgency == Urgency.UNUSUAL) {
-      hurry();
+      activity.hurry();
     }
   }
 
-  private void work() {
-    workedAt = clock.nanos();
-    if (isResting()) {
-      alarm.cancel();
-      timers.pace(PacedTimers.Pace.STEADY);
-    }
-  }
-
-  private void hurry() {
-    work();
-    hurriedAt = workedAt;
-    timers.pace(PacedTimers.Pace.QUICK);
-  }
-
-  /** Whether only a timer can help the node on. */
-  private boolean needsTimers() {
-    boolean stalled =
-        checked.equals(decided) && (activity.hasRequests() || layers.consensus().inFlight() > 0);
-    checked = decided;
-    return state() == ReplicaReport.State.LEADERLESS || keeper.isMoving() || variant.hasTurn()
-        || stalled && peers.any(peer -> !peer.isReachable(host.liveness()))
-        || activity.owesVote(this::isReachable)
-        || activity.untilDeadline().orElse(Long.MAX_VALUE) < DEADLINE_NANOS;
-  }
-
-  /** After each run of the node's periodic tasks. */
-  private void check() {
+  private void endOfRound() {
     keeper.check(this::isReachable);
     variant.check(state() != ReplicaReport.State.LEADERLESS);
     remindAuxiliaries();
@@ -273,18 +225,13 @@ public final class HostedReplica implements MessageHandler {
         && !reported.resting()) {
       report(false, keeper.obstacle());
     }
-    if (activity.hasRequests() || keeper.isMoving() || variant.hasTurn()) {
-      work();
+    if (keeper.isMoving() || variant.hasTurn()) {
+      activity.hurry();
     }
-    timers.pace(needsTimers() || clock.nanos() - hurriedAt < HURRY_NANOS
-        ? PacedTimers.Pace.QUICK : PacedTimers.Pace.STEADY);
-    long idle = clock.nanos() - workedAt;
-    if (idle >= LINGER_NANOS) {
-      Optional<String> problem = activity.unsettled(this::isReachable);
-      if (problem.isEmpty() || idle >= (activity.owesVote(this::isReachable)
-          ? RETURN_NANOS : UNSETTLED_NANOS)) {
-        rest(problem.orElse(""));
-      }
+    activity.endOfRound();
+    if (activity.isIdle()) {
+      peers.retain(layers.configurations().activeConfiguration().ids()::contains);
+      report(true, activity.sleep().orElse(""));
     }
   }
 
@@ -292,8 +239,11 @@ public final class HostedReplica implements MessageHandler {
   private void remindAuxiliaries() {
     ConfigurationSource eras = layers.configurations();
     for (NodeId id : eras.activeConfiguration().auxiliaries()) {
-      if (layers.broadcast().leading() && peers.named(id).filter(
-          peer -> peer.isAbsent() && host.liveness().answers(peer.copy().host())).isPresent()) {
+      boolean outdated = isReachable(id) && layers.broadcast().progressOf(id)
+          .filter(report -> report.active().compareTo(eras.active()) < 0).isPresent();
+      boolean unheard = peers.named(id).filter(
+          peer -> peer.isAbsent() && host.liveness().answers(peer.copy().host())).isPresent();
+      if (outdated || unheard && layers.broadcast().leading()) {
         layers.context().effects().sendNow(
             id, new ReconfigMessage.ConfigurationActive(eras.active(), eras.activeConfiguration()));
       }
@@ -304,35 +254,11 @@ public final class HostedReplica implements MessageHandler {
     return peers.named(id).filter(peer -> peer.isReachable(host.liveness())).isPresent();
   }
 
-  private void rest(String problem) {
-    peers.retain(layers.configurations().activeConfiguration().ids()::contains);
-    timers.pace(PacedTimers.Pace.RESTING);
-    report(true, problem);
-    setAlarm();
-  }
-
-  /** Followers set it too, because the leader may fail while they rest. */
-  private void setAlarm() {
-    long refresh = REFRESH_NANOS + layers.context().random().nextLong(REFRESH_NANOS / 4);
-    long deadline = reported.problem().isEmpty()
-        ? activity.untilDeadline().orElse(Long.MAX_VALUE) : refresh;
-    alarm = deadline <= refresh
-        ? alarms.after(deadline, this::hurry) : alarms.after(refresh, this::refresh);
-  }
-
-  private void refresh() {
-    layers.broadcast().report();
-    setAlarm();
-  }
-
   private ReplicaReport.State state() {
     if (layers.broadcast().leading()) {
       return ReplicaReport.State.LEADING;
     }
-    NodeId self = layers.context().self();
-    return layers.election().leader().filter(leader -> !leader.equals(self)).isPresent()
-        || layers.configurations().activeConfiguration().isAuxiliary(self)
-        ? ReplicaReport.State.FOLLOWING : ReplicaReport.State.LEADERLESS;
+    return activity.lacksLeader() ? ReplicaReport.State.LEADERLESS : ReplicaReport.State.FOLLOWING;
   }
 
   private void report(boolean resting, String problem) {
@@ -348,5 +274,32 @@ public final class HostedReplica implements MessageHandler {
   /** Takes the commands and queries of hosts. */
   public ReplicatedStateMachine machine() {
     return core.machine();
+  }
+
+  private final class ForNode implements Activity.Host {
+    @Override
+    public Pace pace() {
+      return timers.pace();
+    }
+
+    @Override
+    public void pace(Pace pace) {
+      timers.pace(pace);
+    }
+
+    @Override
+    public boolean reaches(NodeId peer) {
+      return isReachable(peer);
+    }
+
+    @Override
+    public boolean reachesAll() {
+      return !peers.any(peer -> !peer.isReachable(host.liveness()));
+    }
+
+    @Override
+    public boolean vouchesFor(NodeId id) {
+      return peers.any(peer -> peer.id().equals(id) && peer.isVouchedFor(host.liveness()));
+    }
   }
 }

@@ -2,49 +2,34 @@ package io.synod.host.replica;
 
 import io.synod.api.effect.Clock;
 import io.synod.api.effect.Timers;
-import java.time.Duration;
+import io.synod.api.effect.Timers.Timer;
+import io.synod.node.Activity.Pace;
+import io.synod.retransmission.Durations;
+import io.synod.retransmission.Schedule;
+import io.synod.retransmission.TimerKind;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The timers of a node in a host. Short ones are exact. The longer ones, mostly periodic tasks, run
- * together in one turn, as often as the pace allows. For the algorithms that is like pauses of
- * their process, which they tolerate at any time; the clock goes on, so leases end as always.
+ * The timers of a node in a host, by their {@link TimerKind}. Periodic tasks and retransmissions
+ * run together in one turn, a <em>round</em>, as often as the pace allows. For the algorithms that
+ * is like pauses of their process, which they tolerate at any time; the clock goes on, so leases
+ * end as always.
  *
  * <p>Timers repeat questions, and so add load. On a host that is short of time, they would keep it
  * from ever answering. So the later they run, the longer is their next pause.
  */
-final class PacedTimers implements Timers {
-  /** Shorter timers only defer a task to a later turn. */
-  private static final long EXACT_NANOS = Duration.ofMillis(2).toNanos();
-  private static final long LONG_NANOS = Duration.ofMillis(50).toNanos();
-  /** A group that decides values all the time shows by that what most of its timers would ask. */
-  private static final long FLOWING_NANOS = Duration.ofSeconds(3).toNanos();
+final class PacedTimers {
   private static final int PAUSE_PER_LATENESS = 8;
   /** One stall of the process is no overload, so a longer pause needs several late runs. */
   private static final int GROWTH = 4;
-  private static final long MAX_PAUSE_NANOS = Duration.ofSeconds(16).toNanos();
-
-  /** The least time between two runs of the longer timers. */
-  enum Pace {
-    /** While something unusual happens, such as an election. */
-    QUICK(Duration.ofMillis(100)),
-    /** While the node serves, and needs its timers only if a message is lost. */
-    STEADY(Duration.ofSeconds(1)),
-    /** They wait, and so set no next ones. */
-    RESTING(Duration.ZERO);
-
-    private final long nanos;
-
-    Pace(Duration interval) {
-      nanos = interval.toNanos();
-    }
-  }
+  private static final long MAX_PAUSE_NANOS = 16 * Schedule.STEADY_ROUND_NANOS;
 
   private final Timers timers;
   private final Clock clock;
   private final Runnable before;
   private final Runnable after;
+  private final Runnable wake;
   private final List<Paced> pending = new ArrayList<>();
   private Pace pace = Pace.QUICK;
   private long ranAt;
@@ -52,47 +37,59 @@ final class PacedTimers implements Timers {
   private boolean flowing;
   /** The least pause, by how late the last ones have ended. */
   private long backOff;
-  /** A short timer that sets another one polls. */
-  private boolean inShortTimer;
+  /** A poll that sets another one has not found what it waits for. */
+  private boolean inPoll;
   private Timer next;
   private long nextDue;
 
-  /** {@code before} and {@code after} surround each run of the longer timers. */
-  PacedTimers(Timers timers, Clock clock, Runnable before, Runnable after) {
+  /**
+   * {@code before} and {@code after} surround each round. {@code wake} is called if the node sets a
+   * timer that would wait until its sleep ends.
+   */
+  PacedTimers(Timers timers, Clock clock, Runnable before, Runnable after, Runnable wake) {
     this.timers = timers;
     this.clock = clock;
     this.before = before;
     this.after = after;
+    this.wake = wake;
     this.ranAt = clock.nanos();
-    this.next = pause(pace.nanos);
+    this.next = pause(pace.nanos());
   }
 
-  @Override
-  public Timer after(long delayNanos, Runnable task) {
-    if (delayNanos < EXACT_NANOS) {
-      return timers.after(delayNanos, task);
-    } else if (delayNanos < LONG_NANOS) {
-      return timers.after(inShortTimer ? relaxed(delayNanos) : delayNanos, () -> runShort(task));
-    }
+  Timer after(TimerKind kind, long delayNanos, Runnable task) {
+    return switch (kind) {
+      case DEADLINE -> timers.after(delayNanos, task);
+      case POLL -> timers.after(inPoll ? relaxed(delayNanos) : delayNanos, () -> poll(task));
+      case RETRANSMISSION, PERIODIC -> {
+        if (pace == Pace.ASLEEP) {
+          wake.run();
+        }
+        yield inRound(delayNanos, task);
+      }
+    };
+  }
+
+  /** Runs the task in the first round after that delay, whenever that may be. */
+  Timer inRound(long delayNanos, Runnable task) {
     Paced timer = new Paced(clock.nanos() + Math.min(delayNanos, Long.MAX_VALUE / 2), task);
     pending.add(timer);
     return timer;
   }
 
   /** The next command of a busy group usually makes the task needless. */
-  @Override
-  public Timer lazily(long delayNanos, Runnable task) {
+  Timer lazily(long delayNanos, Runnable task) {
     return timers.after(pace == Pace.STEADY ? relaxed(delayNanos) : delayNanos, task);
   }
 
   private long relaxed(long delayNanos) {
-    return Math.max(delayNanos, Math.max(LONG_NANOS, Math.min(Pace.STEADY.nanos, backOff)));
+    return Math.max(
+        delayNanos, Math.max(Durations.HEARTBEAT, Math.min(Pace.STEADY.nanos(), backOff)));
   }
 
   private Timer pause(long nanos) {
     nextDue = clock.nanos() + nanos;
     return timers.after(nanos, () -> {
-      long limit = Math.min(MAX_PAUSE_NANOS, Math.max(Pace.STEADY.nanos, GROWTH * backOff));
+      long limit = Math.min(MAX_PAUSE_NANOS, Math.max(Pace.STEADY.nanos(), GROWTH * backOff));
       backOff = Math.min(limit, PAUSE_PER_LATENESS * (clock.nanos() - nextDue));
       endOfPause();
     });
@@ -100,14 +97,14 @@ final class PacedTimers implements Timers {
 
   /** Whether the host is so short of time that even a steady pace is too quick. */
   boolean isOverloaded() {
-    return pace != Pace.RESTING
-        && Math.max(backOff, PAUSE_PER_LATENESS * (clock.nanos() - nextDue)) >= Pace.STEADY.nanos;
+    return pace != Pace.ASLEEP
+        && Math.max(backOff, PAUSE_PER_LATENESS * (clock.nanos() - nextDue)) >= Pace.STEADY.nanos();
   }
 
-  private void runShort(Runnable task) {
-    inShortTimer = true;
+  private void poll(Runnable task) {
+    inPoll = true;
     task.run();
-    inShortTimer = false;
+    inPoll = false;
   }
 
   Pace pace() {
@@ -115,11 +112,11 @@ final class PacedTimers implements Timers {
   }
 
   void pace(Pace other) {
-    if (pace == Pace.RESTING && other == Pace.STEADY) {
+    if (pace == Pace.ASLEEP && other == Pace.STEADY) {
       // Thousands may wake at once, and their requests come first.
       pace = other;
       backOff = 0;
-      next = pause(pace.nanos);
+      next = pause(pace.nanos());
     } else if (other != pace) {
       pace = other;
       schedule();
@@ -132,16 +129,17 @@ final class PacedTimers implements Timers {
 
   private void schedule() {
     next.cancel();
-    if (pace != Pace.RESTING) {
-      next = pause(Math.max(0, ranAt + Math.max(pace.nanos, backOff) - clock.nanos()));
+    if (pace != Pace.ASLEEP) {
+      next = pause(Math.max(0, ranAt + Math.max(pace.nanos(), backOff) - clock.nanos()));
     }
   }
 
   private void endOfPause() {
-    boolean waits = flowing && pace == Pace.STEADY && clock.nanos() - ranAt < FLOWING_NANOS;
+    boolean waits = flowing && pace == Pace.STEADY
+        && clock.nanos() - ranAt < Schedule.BUSY_ROUND_NANOS;
     flowing = false;
     if (waits) {
-      next = pause(pace.nanos);
+      next = pause(pace.nanos());
     } else {
       run();
     }

@@ -7,17 +7,20 @@ import io.synod.api.message.Message;
 import io.synod.api.message.RegisterMessage;
 import io.synod.api.model.NodeId;
 import io.synod.host.directory.Copy;
-import java.time.Duration;
+import io.synod.retransmission.Schedule;
+import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
- * Another replica of the group. It sends no heartbeats while it rests. So as long as its host runs
- * and does not call it missing, its last heartbeat and report are delivered again and again. The
- * network may duplicate any message, so this needs no rule in the protocol.
+ * Another replica of the group. It sends no heartbeats while it sleeps. So this host vouches for it
+ * as long as its host runs and does not call it missing, and it reports when it is given work.
  */
 final class PeerReplica {
   /** A peer with work is awake, and soon reports or votes, unless its disk hangs. */
-  private static final long OWED_NANOS = Duration.ofSeconds(5).toNanos();
+  private static final long OWED_NANOS =
+      Schedule.BUSY_ROUND_NANOS + 2 * Schedule.STEADY_ROUND_NANOS;
 
   private final NodeId id;
   private final Copy copy;
@@ -107,16 +110,18 @@ final class PeerReplica {
     return standing == Standing.MISSING || standing == Standing.DOWN;
   }
 
-  void repeat(Liveness hosts, long now, MessageHandler node) {
+  /** Whether it is reachable, and its last report is from its present run. */
+  boolean isVouchedFor(Liveness hosts) {
+    return progress != null && isReachable(hosts);
+  }
+
+  void checkOverdue(long now) {
     overdue = owesSince.isPresent() && now - owesSince.getAsLong() >= OWED_NANOS;
-    if (isReachable(hosts)) {
-      if (heartbeat != null) {
-        node.onMessage(id, heartbeat);
-      }
-      if (progress != null) {
-        node.onMessage(id, progress);
-      }
-    }
+  }
+
+  /** Its last heartbeat and report. */
+  List<Message> lastWords() {
+    return Stream.of(heartbeat, progress).filter(Objects::nonNull).toList();
   }
 
   /** Whether it has failed, and the node does not know that. */

@@ -45,7 +45,12 @@ final class PeerReplicas {
   }
 
   boolean any(Predicate<PeerReplica> test) {
-    return peers.stream().anyMatch(test);
+    for (int i = 0; i < peers.size(); i++) {
+      if (test.test(peers.get(i))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   void retain(Predicate<NodeId> ids) {

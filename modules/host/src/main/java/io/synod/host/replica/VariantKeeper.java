@@ -7,9 +7,11 @@ import io.synod.api.plugin.ProtocolStack;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Order;
 import io.synod.host.directory.ResolvedVariant;
+import io.synod.node.Activity;
 import io.synod.node.NodeCore;
 import io.synod.reconfig.rules.Suspension;
 import io.synod.retransmission.Durations;
+import io.synod.retransmission.Schedule;
 import java.time.Duration;
 import java.util.function.Function;
 
@@ -19,11 +21,12 @@ import java.util.function.Function;
  */
 final class VariantKeeper {
   /** In this time clients learn of the restart, and turn to another host. */
-  private static final long LEAST_DRAIN_NANOS = Duration.ofMillis(300).toNanos();
+  private static final long LEAST_DRAIN_NANOS = 3 * Schedule.QUICK_ROUND_NANOS;
   /** Clients that stay, or a successor that does not lead, must not hold up the change. */
   private static final long MOST_DRAIN_NANOS = Duration.ofSeconds(2).toNanos();
 
   private final NodeCore core;
+  private final Activity activity;
   private final ProtocolStack layers;
   private final HostLink host;
   private final Function<Configuration, ResolvedVariant> running;
@@ -39,9 +42,10 @@ final class VariantKeeper {
 
   private record Draining(long since) implements Stage {}
 
-  VariantKeeper(NodeCore core, ProtocolStack layers, HostLink host, GroupEntry entry,
-      Function<Configuration, ResolvedVariant> running) {
+  VariantKeeper(NodeCore core, Activity activity, ProtocolStack layers, HostLink host,
+      GroupEntry entry, Function<Configuration, ResolvedVariant> running) {
     this.core = core;
+    this.activity = activity;
     this.layers = layers;
     this.host = host;
     this.entry = entry;
@@ -90,7 +94,7 @@ final class VariantKeeper {
   }
 
   private void restartIfDrained(long nanos) {
-    if (nanos >= MOST_DRAIN_NANOS || nanos >= LEAST_DRAIN_NANOS && !core.activity().hasRequests()
+    if (nanos >= MOST_DRAIN_NANOS || nanos >= LEAST_DRAIN_NANOS && !activity.hasRequests()
         && !core.succession().awaitsSuccessor()) {
       stage = new Waiting();
       host.restart();

@@ -2,6 +2,9 @@ package io.synod.host.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.api.effect.Timers;
+import io.synod.node.Activity.Pace;
+import io.synod.retransmission.TimerKind;
 import io.synod.testkit.fake.LayerHarness;
 import org.junit.jupiter.api.Test;
 
@@ -11,13 +14,17 @@ class PacedTimersTest {
   private final LayerHarness time = new LayerHarness();
   private long lateness;
   private final PacedTimers timers = new PacedTimers(
-      (delay, task) -> time.after(delay + lateness, task), time, () -> {}, () -> {});
+      (delay, task) -> time.after(delay + lateness, task), time, () -> {}, () -> {}, this::wake);
   private int runs;
 
-  private void every(long millis) {
-    timers.after(millis * MILLI, () -> {
+  private void wake() {
+    timers.pace(Pace.STEADY);
+  }
+
+  private void every(TimerKind kind, long millis) {
+    timers.after(kind, millis * MILLI, () -> {
       runs++;
-      every(millis);
+      every(kind, millis);
     });
   }
 
@@ -28,17 +35,52 @@ class PacedTimersTest {
   }
 
   @Test
-  void aShortTimerIsExactUntilItPolls() {
-    every(5);
+  void aPollIsExactUntilItIsRepeated() {
+    every(TimerKind.POLL, 5);
 
     assertThat(runsIn(5)).isEqualTo(1);
     assertThat(runsIn(1_000)).isEqualTo(20);
   }
 
   @Test
+  void aLongDeadlineIsExactAlsoInSleep() {
+    timers.after(TimerKind.DEADLINE, 2_030 * MILLI, () -> runs++);
+    timers.pace(Pace.ASLEEP);
+    assertThat(runsIn(2_029)).isZero();
+    assertThat(runsIn(1)).isEqualTo(1);
+  }
+
+  @Test
+  void aTaskWithAShortPeriodWaitsWhileTheNodeSleeps() {
+    every(TimerKind.PERIODIC, 5);
+    timers.pace(Pace.ASLEEP);
+    assertThat(runsIn(10_000)).isZero();
+    wake();
+    assertThat(runsIn(2_000)).isEqualTo(2);
+  }
+
+  @Test
+  void aRetransmissionThatBeginsInSleepWakesTheNode() {
+    timers.pace(Pace.ASLEEP);
+    every(TimerKind.RETRANSMISSION, 100);
+    assertThat(runsIn(1_000)).isEqualTo(1);
+  }
+
+  @Test
+  void onlyTheLongTimersOfAPluginWaitWhileTheNodeSleeps() {
+    Timers ofPlugin = new PluginAdapter(timers);
+    timers.pace(Pace.ASLEEP);
+    ofPlugin.after(49 * MILLI, () -> runs++);
+    ofPlugin.after(50 * MILLI, () -> runs += 10);
+    assertThat(runsIn(10_000)).isEqualTo(1);
+    wake();
+    assertThat(runsIn(1_000)).isEqualTo(10);
+  }
+
+  @Test
   void whileANodeServesOnlyLazyTimersWait() {
-    timers.pace(PacedTimers.Pace.STEADY);
-    timers.after(5 * MILLI, () -> runs++);
+    timers.pace(Pace.STEADY);
+    timers.after(TimerKind.DEADLINE, 5 * MILLI, () -> runs++);
     timers.lazily(5 * MILLI, () -> runs += 10);
 
     assertThat(runsIn(5)).isEqualTo(1);
@@ -47,7 +89,7 @@ class PacedTimersTest {
 
   @Test
   void timersThatRunLatePauseLongerUntilTheyAreOnTimeAgain() {
-    every(50);
+    every(TimerKind.PERIODIC, 50);
     lateness = 100 * MILLI;
     assertThat(runsIn(10_000)).isBetween(10, 13);
 
@@ -58,7 +100,7 @@ class PacedTimersTest {
 
   @Test
   void onlyALastingOverloadMakesPausesLongerThanASecond() {
-    every(50);
+    every(TimerKind.PERIODIC, 50);
     lateness = 3_000 * MILLI;
     time.advance(100);
     lateness = 0;
@@ -74,8 +116,8 @@ class PacedTimersTest {
 
   @Test
   void timersRunSeldomOnlyWhileValuesAreDecided() {
-    every(50);
-    timers.pace(PacedTimers.Pace.STEADY);
+    every(TimerKind.PERIODIC, 50);
+    timers.pace(Pace.STEADY);
     for (int second = 0; second < 9; second++) {
       timers.onDecision();
       time.advance(1_000);

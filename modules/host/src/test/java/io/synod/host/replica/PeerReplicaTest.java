@@ -2,15 +2,14 @@ package io.synod.host.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.api.effect.MessageHandler;
+import io.synod.api.message.AbdMessage;
 import io.synod.api.message.BroadcastMessage;
+import io.synod.api.message.LinkMessage;
 import io.synod.api.message.Message;
 import io.synod.api.model.Era;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -23,29 +22,33 @@ class PeerReplicaTest {
 
   private final PeerReplica peer = new PeerReplicas().at(HOST, 9);
 
-  private List<Message> repeated(Liveness hosts, long now) {
-    List<Message> messages = new ArrayList<>();
-    peer.repeat(hosts, now, new MessageHandler() {
-      @Override
-      public void onMessage(NodeId from, Message message) {
-        messages.add(message);
-      }
-
-      @Override
-      public void endOfTurn() {}
-    });
-    return messages;
+  private boolean vouched(Liveness hosts, long now) {
+    peer.checkOverdue(now);
+    return peer.isVouchedFor(hosts);
   }
 
   @Test
-  void aReportIsRepeatedOnlyWhileTheSameRunOfItsHostHearsThisOne() {
+  void aPeerIsVouchedForOnlyWhileTheSameRunOfItsHostHearsThisOne() {
     peer.heard(REPORT, 7);
-    assertThat(repeated(UP, 600 * SECOND)).containsExactly(REPORT);
-    assertThat(repeated(Liveness.UNKNOWN, 0)).isEmpty();
-    assertThat(repeated(new Liveness(Map.of(HOST, new Liveness.Up(8, true, true))), 0)).isEmpty();
-    assertThat(repeated(new Liveness(Map.of(HOST, new Liveness.Up(7, false, true))), 0)).isEmpty();
+    assertThat(vouched(UP, 600 * SECOND)).isTrue();
+    assertThat(vouched(Liveness.UNKNOWN, 0)).isFalse();
+    assertThat(vouched(new Liveness(Map.of(HOST, new Liveness.Up(8, true, true))), 0)).isFalse();
+    assertThat(vouched(new Liveness(Map.of(HOST, new Liveness.Up(7, false, true))), 0)).isFalse();
     peer.missing();
-    assertThat(repeated(UP, 0)).isEmpty();
+    assertThat(vouched(UP, 0)).isFalse();
+  }
+
+  @Test
+  void aReportOfAnEarlierRunIsNotVouchedFor() {
+    peer.heard(REPORT, 6);
+    peer.heard(new LinkMessage.Receiving(), 7);
+    assertThat(vouched(UP, 0)).isFalse();
+  }
+
+  @Test
+  void aKindOfMessageThatHostsDoNotKnowWakesNobody() {
+    peer.heard(REPORT, 7);
+    assertThat(peer.heard(new AbdMessage.Complete(Map.of()), 7)).isEqualTo(Urgency.ROUTINE);
   }
 
   @Test
@@ -58,9 +61,9 @@ class PeerReplicaTest {
   void aPeerThatHasWorkAndDoesNotReportIsNotCoveredFor() {
     peer.heard(REPORT, 7);
     peer.givenWork(0);
-    assertThat(repeated(UP, 2 * SECOND)).containsExactly(REPORT);
-    assertThat(repeated(UP, 6 * SECOND)).isEmpty();
+    assertThat(vouched(UP, 2 * SECOND)).isTrue();
+    assertThat(vouched(UP, 6 * SECOND)).isFalse();
     peer.heard(REPORT, 7);
-    assertThat(repeated(UP, 60 * SECOND)).containsExactly(REPORT);
+    assertThat(vouched(UP, 60 * SECOND)).isTrue();
   }
 }

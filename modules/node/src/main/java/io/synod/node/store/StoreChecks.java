@@ -153,7 +153,12 @@ public final class StoreChecks {
       logs.postpone(from, message);
       return false;
     }
-    return !logs.differs(from);
+    return !hasOtherLog(from);
+  }
+
+  /** Whether the layers get no message of that peer, because its log differs. */
+  public boolean hasOtherLog(NodeId peer) {
+    return logs.differs(peer);
   }
 
   /**

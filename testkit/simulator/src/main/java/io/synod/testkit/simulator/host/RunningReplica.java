@@ -134,7 +134,8 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
       restart = Optional.of(
           new RestartWatch(group, run, node.layers().configurations().activeConfiguration().ids()));
     }
-    replica.started(node.core(), plan.group(), era -> world.shapes.running(plan.shape(), era));
+    replica.started(node.core(), variant.election(), variant.broadcast(), plan.group(),
+        era -> world.shapes.running(plan.shape(), era));
   }
 
   private NodeInputs inputs() throws IOException {

@@ -12,6 +12,7 @@ import io.synod.testkit.oracle.Violation;
 import io.synod.testkit.simulator.Alteration;
 import io.synod.testkit.simulator.HostSimulations;
 import io.synod.testkit.simulator.OptionsAccess;
+import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.node.NodeWatcher;
 import io.synod.testkit.simulator.node.SimulatedMachine;
 import io.synod.testkit.simulator.node.StopReason;
@@ -39,9 +40,11 @@ final class ScriptedHosts implements NodeWatcher {
 
   /** After so many seconds. */
   ScriptedHosts(String variant, Alteration alteration, int founders, int seconds) {
-    HostOptions options = new HostOptions(
-        HOSTS, 1, HostSimulations.variants(List.of(variant.split(","))), alteration,
-        Optional.of(log::add));
+    this(HostSimulations.variants(List.of(variant.split(","))), alteration, founders, seconds);
+  }
+
+  ScriptedHosts(List<Variant> variants, Alteration alteration, int founders, int seconds) {
+    HostOptions options = new HostOptions(HOSTS, 1, variants, alteration, Optional.of(log::add));
     world = new HostWorld(OptionsAccess.of(HostSimulations.of(options).seed(1)
         .changeVariant(options.variants().size() > 1)), options, Settings.DEFAULTS, founders,
         Optional.of(new Workload.Load(6, 200 * EventSimulator.MILLI, true, true, alteration)));
