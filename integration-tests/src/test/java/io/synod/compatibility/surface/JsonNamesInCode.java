@@ -3,6 +3,8 @@ package io.synod.compatibility.surface;
 import io.synod.server.admin.AdminServer;
 import io.synod.server.cli.JsonLine;
 import io.synod.server.http.AdminResponse;
+import io.synod.tools.report.Report;
+import io.synod.tools.report.Row;
 import java.lang.reflect.Method;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -39,7 +42,7 @@ final class JsonNamesInCode {
   private void add(CommandLine line, Listing listing) {
     CommandSpec spec = line.getCommandSpec();
     if (spec.findOption("--json") != null) {
-      from(start(spec.userObject()), JsonLine.class)
+      from(start(spec.userObject()), JsonLine.class, Report.class, Row.class)
           .forEach(name -> listing.add(spec.qualifiedName() + " --json: " + name));
     }
     line.getSubcommands().values().forEach(below -> add(below, listing));
@@ -53,12 +56,12 @@ final class JsonNamesInCode {
   }
 
   /**
-   * The constant keys in the methods that use {@code output} and can be reached from {@code start},
+   * The constant keys in the methods that use an output and can be reached from {@code start},
    * and in the methods that build maps and lists for them.
    */
-  Set<String> from(List<ByteCode.Body> start, Class<?> output) {
+  Set<String> from(List<ByteCode.Body> start, Class<?>... outputs) {
     List<ByteCode.Body> writers = reach(start, body -> true).stream()
-        .filter(body -> body.callsMethodOf(output)).toList();
+        .filter(body -> Stream.of(outputs).anyMatch(body::callsMethodOf)).toList();
     Set<String> names = new TreeSet<>();
     reach(writers, ByteCode.Body::buildsMapsOrLists).forEach(body -> names.addAll(body.keys()));
     names.removeIf(name -> !name.matches("[a-z]\\w*")); // such as the keys of a configuration

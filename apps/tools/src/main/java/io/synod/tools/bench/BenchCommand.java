@@ -1,48 +1,33 @@
 package io.synod.tools.bench;
 
 import io.synod.server.cli.CommandFailedException;
-import io.synod.server.cli.ExitCodes;
-import io.synod.server.cli.JsonLine;
-import io.synod.server.cli.Progress;
 import io.synod.server.cli.Tool;
 import io.synod.server.command.OptionValues;
-import io.synod.tools.bench.commit.CommitCommand;
 import io.synod.tools.bench.disk.DiskCommand;
-import io.synod.tools.bench.failover.FailoverBench;
-import io.synod.tools.bench.failover.FailoverReport;
 import io.synod.tools.bench.groups.GroupsCommand;
-import io.synod.tools.bench.leases.LeasesCommand;
 import io.synod.tools.bench.move.ReconfigurableSynod;
 import io.synod.tools.bench.move.ReconfigurableSystem;
 import io.synod.tools.bench.move.ReconfigurationBench;
-import io.synod.tools.bench.move.ReconfigurationReport;
 import io.synod.tools.bench.peers.Comparison;
-import io.synod.tools.bench.peers.ComparisonReport;
 import io.synod.tools.bench.peers.Load;
-import io.synod.tools.bench.peers.Setup;
-import io.synod.tools.bench.redis.RedisBench;
-import io.synod.tools.bench.redis.RedisReport;
 import io.synod.tools.bench.scaling.ScalingCommand;
-import io.synod.tools.bench.witness.WitnessCommand;
-import io.synod.tools.cluster.Directories;
-import io.synod.tools.cluster.NodeLogs;
-import io.synod.tools.cluster.NodeStarter;
-import io.synod.tools.cluster.SynodStarter;
 import io.synod.tools.load.Deployment;
-import io.synod.tools.load.StolenTime;
+import io.synod.tools.scenario.DirectoryOption;
+import io.synod.tools.scenario.NumberOption;
+import io.synod.tools.scenario.Scenario;
+import io.synod.tools.scenario.ScenarioRunner;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeSet;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code synod bench}. Runs on the command line's thread and blocks it until the measurement ends.
@@ -76,11 +61,8 @@ import picocli.CommandLine.Spec;
       "         synod bench scaling",
       "         synod bench witness"})
 public final class BenchCommand implements Tool {
-  private static final int MAX_NODES = 9;
   private static final int MAX_OUTSTANDING = 1 << 16;
   private static final int MAX_PAYLOAD = 1 << 20;
-  private static final int MAX_SECONDS = 3_600;
-  private static final int MAX_ROUNDS = 100;
   private static final int MAX_MILLIS = 1_000;
   private static final int MAX_MEGABITS = 10_000;
   private static final int MOVE_OUTSTANDING = 64;
@@ -93,9 +75,8 @@ public final class BenchCommand implements Tool {
       description = OptionValues.VARIANT_HELP + " (default: multi-paxos)")
   private String variant;
 
-  @Option(names = "--nodes", paramLabel = "N", defaultValue = "3",
-      description = "number of nodes, 1 to 9 (default: ${DEFAULT-VALUE})")
-  private int nodes;
+  @Mixin
+  private final NumberOption nodes = NumberOption.nodes(1);
 
   @Option(names = "--outstanding", paramLabel = "N", split = ",",
       description = "commands outstanding in total; several numbers are measured one after the"
@@ -106,19 +87,17 @@ public final class BenchCommand implements Tool {
       description = "bytes of a command (default: 128)")
   private Integer payload;
 
-  @Option(names = "--seconds", paramLabel = "S", defaultValue = "5",
-      description = "seconds of each measurement; the load first runs for a third of this time, at"
-          + " least 1 s, to warm up (default: ${DEFAULT-VALUE})")
-  private int seconds;
+  @Mixin
+  private final NumberOption seconds = NumberOption.seconds(5, "seconds of each measurement; the"
+      + " load first runs for a third of this time, at least 1 s, to warm up");
 
   @Option(names = "--durable", arity = "1", paramLabel = "true|false", defaultValue = "true",
       description = "true: force to disk before acknowledging; false: keep in memory; other"
           + " systems write their files without a force (default: ${DEFAULT-VALUE})")
   private boolean durable;
 
-  @Option(names = "--rounds", paramLabel = "R", defaultValue = "1",
-      description = "number of measurements; the result is the median (default: ${DEFAULT-VALUE})")
-  private int rounds;
+  @Mixin
+  private final NumberOption rounds = NumberOption.rounds(1);
 
   @Option(names = "--via", paramLabel = "node|client|redis", defaultValue = "node",
       description = "node: submit at the leader's node in this process; client: through the Java"
@@ -190,50 +169,35 @@ public final class BenchCommand implements Tool {
       description = "file for the chart of --peers (default: ${DEFAULT-VALUE})")
   private Path plot;
 
-  @Option(names = "--directory", paramLabel = "DIR",
-      description = "where the nodes keep their files; they are deleted at the end (default: the"
-          + " system's temporary directory)")
-  private Path parent;
+  @Mixin
+  private final DirectoryOption directory = new DirectoryOption();
 
-  @Option(names = "--json", description = "prints one JSON object as the last line")
-  private boolean json;
-
-  @Spec
-  private CommandSpec spec;
-
-  private final NodeStarter starter;
-
-  /** Uses real nodes. */
-  public BenchCommand() {
-    this(new SynodStarter());
-  }
-
-  BenchCommand(NodeStarter starter) {
-    this.starter = starter;
-  }
+  @Mixin
+  private final ScenarioRunner runner = new ScenarioRunner();
 
   @Override
-  public Integer call() throws IOException, InterruptedException {
+  public Integer call() throws Exception {
     List<Load> loads = loads();
     check();
-    NodeLogs.errorsOnly();
-    Path directory = Directories.temporary("--directory", parent, "synod-bench-");
     BenchPlan plan = new BenchPlan(
-        variant, nodes, outstanding, payload, seconds, rounds, durable,
+        variant, nodes.get(), outstanding, payload, seconds.get(), rounds.get(), durable,
         new Deployment(via == BenchPlan.Via.client, tls, delay, think), reads, chain,
-        bandwidth == null ? 0 : bandwidth, directory);
-    StolenTime start = StolenTime.now();
-    try (Progress progress = Progress.onTerminal(false)) {
-      boolean measured = move ? move(plan, progress) : failover ? failover(plan, progress)
-          : via == BenchPlan.Via.redis ? redis(plan, progress)
-          : hasPeers() ? compare(loads, plan, progress) : measure(plan, progress);
-      if (!json) {
-        spec.commandLine().getOut().println(StolenTime.now().describeSince(start));
-      }
-      return measured ? ExitCodes.DONE : ExitCodes.FAILED;
-    } finally {
-      Directories.delete(directory);
+        bandwidth == null ? 0 : bandwidth);
+    return runner.run(directory, scenario(plan, loads));
+  }
+
+  private Scenario scenario(BenchPlan plan, List<Load> loads) throws IOException {
+    if (move) {
+      return new ReconfigurationBench(plan, systems(plan))::measure;
+    } else if (failover) {
+      return new FailoverBench(plan)::measure;
+    } else if (via == BenchPlan.Via.redis) {
+      return new RedisBench(plan, baseline)::measure;
+    } else if (hasPeers()) {
+      List<String> names = peers.equals(List.of(ALL_PEERS)) ? List.of() : peers;
+      return new Comparison(plan, names, loads, plot)::measure;
     }
+    return new ThroughputBench(plan, baseline, recovery, Optional.ofNullable(parts))::measure;
   }
 
   /** The loads to measure. Also sets the defaults of missing options. */
@@ -249,88 +213,6 @@ public final class BenchCommand implements Tool {
 
   private boolean hasPeers() {
     return !peers.equals(List.of(NO_PEERS));
-  }
-
-  private boolean compare(List<Load> loads, BenchPlan plan, Progress progress)
-      throws IOException, InterruptedException {
-    Comparison comparison = new Comparison(peers.equals(List.of(ALL_PEERS)) ? List.of() : peers,
-        new Setup(nodes, plan.directory(), durable, plan.deployment()), plan.keys(), seconds);
-    comparison.run(loads, rounds, progress);
-    progress.close();
-    ComparisonReport report = new ComparisonReport(comparison.medians(), durable);
-    report.draw(plot);
-    PrintWriter out = spec.commandLine().getOut();
-    if (json) {
-      new JsonLine().put("results", report.fields()).put("leftOut", comparison.leftOut())
-          .print(out);
-    } else {
-      report.print(out);
-      out.println();
-      comparison.leftOut().forEach((name, why) -> out.println(name + " is left out: " + why));
-      out.println("chart: " + plot);
-      out.flush();
-    }
-    return true;
-  }
-
-  private boolean measure(BenchPlan plan, Progress progress)
-      throws IOException, InterruptedException {
-    LatencyParts latency = new LatencyParts();
-    BenchRun run = new BenchRun(
-        plan, parts == null ? starter : new SynodStarter(latency), latency, progress);
-    run.run(baseline, recovery);
-    progress.close();
-    if (json) {
-      new BenchReport(run).json().print(spec.commandLine().getOut());
-    } else {
-      new BenchReport(run).print(spec.commandLine().getOut());
-    }
-    if (parts != null) {
-      latency.draw(parts);
-      if (!json) {
-        latency.table().print(spec.commandLine().getOut());
-      }
-    }
-    return run.results().stream().allMatch(BenchResult::measured);
-  }
-
-  private boolean move(BenchPlan plan, Progress progress)
-      throws IOException, InterruptedException {
-    List<ReconfigurationReport> reports =
-        new ReconfigurationBench(plan, systems(plan), progress).run();
-    progress.close();
-    PrintWriter out = spec.commandLine().getOut();
-    if (json) {
-      new JsonLine().put("results", reports.stream().map(ReconfigurationReport::fields).toList())
-          .print(out);
-    } else {
-      reports.forEach(report -> report.print(out));
-    }
-    return reports.stream().allMatch(ReconfigurationReport::measured);
-  }
-
-  private boolean failover(BenchPlan plan, Progress progress)
-      throws IOException, InterruptedException {
-    FailoverReport report = new FailoverBench(plan, progress).run();
-    progress.close();
-    if (json) {
-      new JsonLine().put("results", report.fields()).print(spec.commandLine().getOut());
-    } else {
-      report.print(spec.commandLine().getOut());
-    }
-    return true;
-  }
-
-  private boolean redis(BenchPlan plan, Progress progress)
-      throws IOException, InterruptedException {
-    RedisReport report = new RedisBench(plan, progress).run(baseline);
-    progress.close();
-    if (json) {
-      new JsonLine().put("results", report.fields()).print(spec.commandLine().getOut());
-    } else {
-      report.print(spec.commandLine().getOut());
-    }
-    return true;
   }
 
   /** This build, and the systems with these names on the class path. */
@@ -356,11 +238,8 @@ public final class BenchCommand implements Tool {
       throw CommandFailedException.usage("--variant " + variant + ": it has no commands to measure;"
           + " 'synod demo --variant " + variant + "' measures its reads and writes");
     }
-    range("--nodes", nodes, MAX_NODES);
-    outstanding.forEach(n -> range("--outstanding", n, MAX_OUTSTANDING));
-    range("--payload", payload, MAX_PAYLOAD);
-    range("--seconds", seconds, MAX_SECONDS);
-    range("--rounds", rounds, MAX_ROUNDS);
+    outstanding.forEach(n -> NumberOption.check("--outstanding", n, 1, MAX_OUTSTANDING));
+    NumberOption.check("--payload", payload, 1, MAX_PAYLOAD);
     if (delay < 0 || delay > MAX_MILLIS || think < 0 || think > MAX_MILLIS) {
       throw CommandFailedException.usage(
           "--delay and --think: expected a number from 0 to " + MAX_MILLIS);
@@ -375,7 +254,7 @@ public final class BenchCommand implements Tool {
         "--move", move, "--peers", hasPeers())
         .forEach((option, set) -> given.addAll(set ? Set.of(option) : Set.of()));
     if (bandwidth != null) {
-      range("--bandwidth", bandwidth, MAX_MEGABITS);
+      NumberOption.check("--bandwidth", bandwidth, 1, MAX_MEGABITS);
       given.add("--bandwidth");
     }
     Combinations.check(given);
@@ -383,22 +262,15 @@ public final class BenchCommand implements Tool {
       throw CommandFailedException.usage(
           "--move, --failover and --via redis allow only one number for --outstanding");
     }
-    if (failover && (nodes < 2 || !durable)) {
+    if (failover && (nodes.get() < 2 || !durable)) {
       throw CommandFailedException.usage("--failover needs --durable true and at least --nodes 2");
     }
-    if (recovery && (nodes < 3 || !durable)) {
+    if (recovery && (nodes.get() < 3 || !durable)) {
       throw CommandFailedException.usage("--recovery needs --durable true and at least --nodes 3");
     }
     if (baseline && !tls && !chain && via == BenchPlan.Via.node) {
       throw CommandFailedException.usage(
           "--baseline needs --tls, --chain, --via client or --via redis");
-    }
-  }
-
-  private static void range(String option, int value, int most) {
-    if (value < 1 || value > most) {
-      throw CommandFailedException.usage(
-          option + " " + value + ": expected a number from 1 to " + most);
     }
   }
 }

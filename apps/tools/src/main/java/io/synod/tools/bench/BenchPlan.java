@@ -4,7 +4,7 @@ import io.synod.api.plugin.VariantNames;
 import io.synod.register.proposer.RegisterSettings;
 import io.synod.runtime.config.Variant;
 import io.synod.tools.load.Deployment;
-import java.nio.file.Path;
+import io.synod.tools.report.Row;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,9 +16,7 @@ import java.util.Map;
  */
 public record BenchPlan(
     String variant, int nodes, List<Integer> outstanding, int payload, int seconds, int rounds,
-    boolean durable, Deployment deployment, boolean reads, boolean chain, int megabits,
-    Path directory) {
-  public static final String CLUSTER = "bench";
+    boolean durable, Deployment deployment, boolean reads, boolean chain, int megabits) {
 
   /** How commands are submitted. */
   enum Via {
@@ -40,7 +38,7 @@ public record BenchPlan(
   BenchPlan baseline() {
     return new BenchPlan(variant, nodes, outstanding, payload, seconds, rounds, durable,
         new Deployment(false, false, deployment.delayMillis(), deployment.thinkMillis()), reads,
-        false, megabits, directory.resolve("baseline"));
+        false, megabits);
   }
 
   /** How long the JVM may compile before the first round. A quick run does not wait for all. */
@@ -48,9 +46,20 @@ public record BenchPlan(
     return Math.min(30, 3L * seconds * rounds) * 1_000;
   }
 
+  /** The length of one measurement. */
+  public long millis() {
+    return seconds * 1_000L;
+  }
+
+  /** Begins a row of results with what was measured. */
+  public Row row(String system, int commands, int bytes) {
+    return new Row().put("system", "system", system).put("durable", "durable", durable)
+        .put("outstanding", "outstanding", commands).put("payload", "payload", bytes);
+  }
+
   /** How long each load runs before it is measured. */
   public long warmUpMillis() {
-    return Math.max(1_000, seconds * 1_000L / 3);
+    return Math.max(1_000, millis() / 3);
   }
 
   public Map<String, String> keys() {

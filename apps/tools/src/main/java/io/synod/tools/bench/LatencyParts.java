@@ -1,15 +1,17 @@
 package io.synod.tools.bench;
 
 import io.synod.api.node.NodeObserver;
-import io.synod.server.cli.Table;
+import io.synod.api.node.NodeObserver.CommandTimes;
 import io.synod.tools.report.Numbers;
 import io.synod.tools.report.Picture;
+import io.synod.tools.report.Report;
+import io.synod.tools.report.Row;
 import io.synod.tools.report.Series;
-import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Where the time of a command goes: the mean of each part, for each number of outstanding commands.
@@ -48,21 +50,17 @@ final class LatencyParts implements NodeObserver {
     current.commands++;
   }
 
-  Table table() {
-    return series().table(String::valueOf);
-  }
-
-  /** Draws one bar for each load. */
-  void draw(Path file) throws IOException {
-    PICTURE.write(file, series());
-  }
-
-  private synchronized Series series() {
-    Set<String> parts = CommandTimes.ZERO.parts().keySet();
-    Series series = new Series("Where the time of a command goes", "outstanding",
-        parts.stream().map(part -> part + " µs").toArray(String[]::new));
-    all.forEach((outstanding, sums) ->
-        series.add(outstanding, parts.stream().mapToDouble(sums::micros).toArray()));
-    return series;
+  /** Adds a table, and a chart with one bar for each load. */
+  synchronized void addTo(Report report, Path chart) {
+    List<Row> rows = new ArrayList<>();
+    all.forEach((outstanding, sums) -> {
+      Row row = new Row().show("outstanding", outstanding);
+      for (String part : CommandTimes.ZERO.parts().keySet()) {
+        row.show(part + " µs", sums.micros(part)).as("" + sums.micros(part));
+      }
+      rows.add(row);
+    });
+    report.table(rows)
+        .chart(chart, PICTURE, List.of(new Series("Where the time of a command goes", rows)), 1);
   }
 }

@@ -1,10 +1,8 @@
 /**
- * The command {@code bench}: measures a cluster in this process under load, and the limits of the
- * machine. The sub-packages have its other measurements: {@code peers}, {@code move},
- * {@code failover}, {@code redis}, {@code scaling}, {@code witness}, {@code disk} and
- * {@code groups}.
+ * The command {@code bench}. Each measurement is a scenario in one file. Those with several parts,
+ * or with other systems, have a sub-package.
  *
- * <p>May use its sub-packages, {@code cluster}, {@code load}, {@code network} and {@code report},
- * the libraries and the server. Never another command of the tools.
+ * <p>May use its sub-packages, {@code scenario}, {@code cluster}, {@code load}, {@code network} and
+ * {@code report}, the libraries and the server. Never another command of the tools.
  */
 package io.synod.tools.bench;

@@ -6,6 +6,7 @@ import io.synod.api.node.Node;
 import io.synod.api.node.NodeStatus;
 import io.synod.api.plugin.Slot;
 import io.synod.api.replication.StateMachine;
+import io.synod.reconfig.master.MasterSettings;
 import io.synod.runtime.config.Variant;
 import io.synod.security.SecuritySettings;
 import io.synod.server.cli.CommandFailedException;
@@ -133,6 +134,11 @@ public final class LocalCluster extends InProcessCluster<Node> {
   public String transport() {
     String key = Slot.TRANSPORT.key();
     return keys.getOrDefault(key, layout.variant().defaults().get(key));
+  }
+
+  /** The addresses of the group that keeps the configurations, if there is one. */
+  public Optional<String> masterServers() {
+    return Optional.ofNullable(keys.get(MasterSettings.SERVERS.key()));
   }
 
   /** The running node that leads, if one says that it does. */

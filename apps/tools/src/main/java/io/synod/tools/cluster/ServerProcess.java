@@ -38,12 +38,21 @@ public final class ServerProcess implements AutoCloseable {
    */
   public static ServerProcess start(
       Path directory, List<String> command, Map<String, String> environment) {
+    ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
+    builder.environment().putAll(environment);
+    return launch(directory, builder);
+  }
+
+  /** The same in the working directory of this process, so that the user's paths stay valid. */
+  public static ServerProcess startHere(Path forOutput, List<String> command) {
+    return launch(forOutput, new ProcessBuilder(command));
+  }
+
+  private static ServerProcess launch(Path directory, ProcessBuilder builder) {
     try {
       Path out = Files.createTempFile(directory, "synod-", ".out");
       Path err = Files.createTempFile(directory, "synod-", ".err");
-      ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile())
-          .redirectOutput(out.toFile()).redirectError(err.toFile());
-      builder.environment().putAll(environment);
+      builder.redirectOutput(out.toFile()).redirectError(err.toFile());
       return new ServerProcess(builder.start(), out, err);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -48,7 +48,7 @@ public final class SynodStarter implements NodeStarter {
 
   @Override
   public Node start(Map<String, String> keys, StateMachine machine) {
-    try {
+    return explained(() -> {
       // A variant may have keys for servers, too.
       NodeConfig config =
           NodeConfig.resolve(ConfigurationLoader.catalog(), ConfigurationInputs.of(keys));
@@ -56,6 +56,18 @@ public final class SynodStarter implements NodeStarter {
           Synod.node().stateMachine(machine).configuration(change.apply(config));
       observer.ifPresent(builder::observer);
       return builder.start();
+    });
+  }
+
+  /** The start of a node or a host. */
+  public interface Start<T> {
+    T run() throws InvalidConfigurationException, StorageException, TransportException;
+  }
+
+  /** Turns the failures of a start into those of a command. */
+  public static <T> T explained(Start<T> start) {
+    try {
+      return start.run();
     } catch (InvalidConfigurationException e) {
       throw CommandFailedException.usage(e.getMessage(), e);
     } catch (StorageException | TransportException e) {

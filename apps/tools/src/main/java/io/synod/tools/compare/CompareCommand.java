@@ -6,28 +6,28 @@ import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.Variant;
 import io.synod.runtime.config.cost.CommandCosts;
 import io.synod.server.cli.CommandFailedException;
-import io.synod.server.cli.ExitCodes;
-import io.synod.server.cli.JsonLine;
-import io.synod.server.cli.Progress;
 import io.synod.server.cli.Tool;
 import io.synod.server.command.ConfigurationLoader;
 import io.synod.server.command.OptionValues;
 import io.synod.server.cost.Costs;
-import io.synod.tools.cluster.Directories;
-import io.synod.tools.cluster.NodeLogs;
-import io.synod.tools.cluster.SynodStarter;
+import io.synod.tools.report.Numbers;
+import io.synod.tools.report.Picture;
+import io.synod.tools.report.Report;
+import io.synod.tools.report.Row;
+import io.synod.tools.report.Series;
+import io.synod.tools.scenario.NumberOption;
+import io.synod.tools.scenario.Run;
+import io.synod.tools.scenario.ScenarioRunner;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToDoubleFunction;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code synod compare}. Runs on the command line's thread and blocks it until the end. */
 @Command(name = "compare", mixinStandardHelpOptions = true, sortOptions = false,
@@ -39,56 +39,35 @@ import picocli.CommandLine.Spec;
       ""},
     footer = {"", "Example: synod compare --variant multi-paxos,paxos,cheap-paxos,disk-paxos"})
 public final class CompareCommand implements Tool {
-  private static final int MAX_NODES = 9;
   private static final int MAX_SECONDS = 600;
+  private static final Picture PICTURE = new Picture(Picture.Style.LABELLED_BARS, "", 400, 250);
 
   @Option(names = "--variant", paramLabel = "NAME", split = ",", required = true,
       description = "the variants, separated by commas; each is " + OptionValues.VARIANT_HELP)
   private List<String> variants;
 
-  @Option(names = "--nodes", paramLabel = "N", defaultValue = "3",
-      description = "number of nodes, 3 to 9 (default: ${DEFAULT-VALUE})")
-  private int nodes;
+  @Mixin
+  private final NumberOption nodes = NumberOption.nodes(3);
 
-  @Option(names = "--seconds", paramLabel = "S", defaultValue = "3",
-      description = "seconds of each measurement (default: ${DEFAULT-VALUE})")
-  private int seconds;
+  @Mixin
+  private final NumberOption seconds =
+      NumberOption.seconds(3, "seconds of each measurement").range(1, MAX_SECONDS);
 
   @Option(names = "--plot", paramLabel = "FILE", defaultValue = "variants.png",
       description = "file for the plot (default: ${DEFAULT-VALUE})")
   private Path plot;
 
-  @Option(names = "--json", description = "prints one JSON object as the last line")
-  private boolean json;
-
-  @Spec
-  private CommandSpec spec;
+  @Mixin
+  private final ScenarioRunner runner = new ScenarioRunner();
 
   @Override
-  public Integer call() throws IOException, InterruptedException {
-    if (nodes < 3 || nodes > MAX_NODES || seconds < 1 || seconds > MAX_SECONDS) {
-      throw CommandFailedException.usage("expected --nodes from 3 to " + MAX_NODES
-          + " and --seconds from 1 to " + MAX_SECONDS);
-    }
+  public Integer call() throws Exception {
     Map<String, NodeConfig> configs = new LinkedHashMap<>();
     for (String name : VariantText.list(String.join(",", variants))) {
       Variant variant = OptionValues.variant(name);
       configs.put(variant.name(), config(variant));
     }
-    NodeLogs.errorsOnly();
-    VariantReport report = new VariantReport(measure(configs));
-    report.draw(plot);
-    PrintWriter out = spec.commandLine().getOut();
-    if (json) {
-      new JsonLine().put("variants", report.results().stream().map(VariantResult::fields).toList())
-          .put("plot", plot.toString()).print(out);
-    } else {
-      report.print(out);
-      out.println();
-      out.println("plot: " + plot);
-      out.flush();
-    }
-    return ExitCodes.DONE;
+    return runner.run(run -> measure(run, configs));
   }
 
   private NodeConfig config(Variant variant) {
@@ -96,52 +75,76 @@ public final class CompareCommand implements Tool {
       throw CommandFailedException.usage("--variant " + variant.name() + ": it has registers"
           + " instead of a log, and cannot be compared with the others; see docs/variants.md#abd");
     }
-    return ConfigurationLoader.checked(variant, nodes, Map.of(), spec.commandLine().getErr());
+    return ConfigurationLoader.checked(variant, nodes.get(), Map.of(), runner.err());
   }
 
-  private List<VariantResult> measure(Map<String, NodeConfig> configs)
+  private Report measure(Run run, Map<String, NodeConfig> configs)
       throws IOException, InterruptedException {
-    Path directory = Directories.temporary("synod-compare-");
-    try (Progress progress = Progress.onTerminal(json)) {
-      progress.show("warming up");
-      try (VariantTrial first = trial(configs.keySet().iterator().next(), directory)) {
-        first.throughput(seconds);
-      }
-      List<VariantResult> results = new ArrayList<>();
-      for (Map.Entry<String, NodeConfig> each : configs.entrySet()) {
-        progress.show("measuring " + each.getKey());
-        results.add(measure(each.getKey(), each.getValue(), directory));
-      }
-      return results;
-    } finally {
-      Directories.delete(directory);
+    run.show("warming up");
+    try (Run part = run.part()) {
+      new VariantTrial(part, configs.keySet().iterator().next(), nodes.get())
+          .throughput(seconds.millis());
     }
+    List<Row> rows = new ArrayList<>();
+    for (Map.Entry<String, NodeConfig> each : configs.entrySet()) {
+      run.show("measuring " + each.getKey());
+      Row row = costs(each.getKey(), each.getValue());
+      addMeasurements(run, each.getKey(), row);
+      rows.add(row);
+    }
+    return new Report().put("variants", rows).put("plot", plot.toString()).table(rows)
+        .chart(plot, PICTURE, panels(rows), 4).line("").line("plot: " + plot);
   }
 
-  /** Each failure happens in a new cluster, because some variants tolerate only one. */
-  private VariantResult measure(String variant, NodeConfig config, Path directory)
-      throws IOException, InterruptedException {
+  /** What follows from the configuration. */
+  private static Row costs(String variant, NodeConfig config) {
     Costs costs = Costs.of(config);
     CommandCosts command = costs.command()
         .orElseThrow(() -> CommandFailedException.failed(costs.note().orElseThrow()));
-    double latency;
-    double throughput;
-    long followerPause;
-    try (VariantTrial trial = trial(variant, directory)) {
-      latency = trial.p50Micros(seconds);
-      throughput = trial.throughput(seconds);
-      followerPause = trial.pauseMillis(false);
+    String toDisks = command.accesses() == 0 ? "" : " + " + command.accesses() + " to disks";
+    return new Row().put("variant", "variant", variant)
+        .put("messageDelays", "message delays", command.messageDelays())
+        .put("forcedLogs", "disk syncs", command.forcedLogs())
+        .put("messages", "messages", command.messages()).as(command.messages() + toDisks)
+        .put("accesses", command.accesses())
+        .put("tolerates", "tolerates", CompositionProperties.of(config).tolerates());
+  }
+
+  /** Each failure happens in a new cluster, because some variants tolerate only one. */
+  private void addMeasurements(Run run, String variant, Row row)
+      throws IOException, InterruptedException {
+    try (Run part = run.part()) {
+      VariantTrial trial = new VariantTrial(part, variant, nodes.get());
+      double micros = trial.p50Micros(seconds.millis());
+      row.put("throughput", "commands/s", Math.round(trial.throughput(seconds.millis())))
+          .put("p50Micros", Math.round(micros)).show("latency ms", micros / 1_000);
+      long pause = trial.pauseMillis(false);
+      row.put("followerPauseMillis", "pause: member fails", pause).as(pause + " ms");
     }
-    try (VariantTrial trial = trial(variant, directory)) {
-      return new VariantResult(
-          variant, command, CompositionProperties.of(config).tolerates(),
-          throughput, latency, followerPause, trial.pauseMillis(true));
+    try (Run part = run.part()) {
+      long pause = new VariantTrial(part, variant, nodes.get()).pauseMillis(true);
+      row.put("leaderPauseMillis", "pause: leader fails", pause).as(pause + " ms");
     }
   }
 
-  private VariantTrial trial(String variant, Path directory)
-      throws IOException, InterruptedException {
-    return new VariantTrial(
-        variant, nodes, Files.createTempDirectory(directory, "trial"), new SynodStarter());
+  private static List<Series> panels(List<Row> rows) {
+    return List.of(
+        panel("Message delays of a command", rows, row -> row.number("messageDelays")),
+        panel("Disk syncs one after the other", rows, row -> row.number("forcedLogs")),
+        panel("Messages and accesses to disks", rows,
+            row -> row.number("messages") + row.number("accesses")),
+        panel("Tolerated failures", rows, row -> row.number("tolerates")),
+        panel("Commands per second", rows, row -> row.number("throughput")),
+        panel("Latency of one client (ms)", rows, row -> row.number("p50Micros") / 1_000),
+        panel("Pause when a member fails (ms)", rows, row -> row.number("followerPauseMillis")),
+        panel("Pause when the leader fails (ms)", rows, row -> row.number("leaderPauseMillis")));
+  }
+
+  private static Series panel(String title, List<Row> rows, ToDoubleFunction<Row> figure) {
+    return new Series(title, rows.stream().map(row -> {
+      double value = figure.applyAsDouble(row);
+      return new Row().show("", row.fields().get("variant"))
+          .show(title, value >= 100 ? Math.rint(value) : Numbers.hundredths(value));
+    }).toList());
   }
 }

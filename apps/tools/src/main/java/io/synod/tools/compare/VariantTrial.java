@@ -6,88 +6,54 @@ import io.synod.client.ClientSettings;
 import io.synod.client.ClientTransports;
 import io.synod.client.SynodClient;
 import io.synod.tools.cluster.LocalCluster;
-import io.synod.tools.cluster.MasterGroup;
-import io.synod.tools.cluster.NodeStarter;
 import io.synod.tools.load.ClosedLoop;
-import io.synod.tools.load.CountingMachine;
-import java.nio.file.Path;
-import java.util.HashMap;
+import io.synod.tools.scenario.Run;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /** A cluster of a variant with clients that connect by TCP. For one thread; blocks. */
-final class VariantTrial implements AutoCloseable {
-  private static final String NAME = "compare";
+final class VariantTrial {
   private static final int PAYLOAD = 128;
   private static final int MUCH = 64;
   private static final long SETTLE_MILLIS = 1_000;
   /** Longer than any variant needs to go on after a failure. */
   private static final long FAILURE_MILLIS = 4_000;
 
-  private final Optional<MasterGroup> masters;
   private final LocalCluster cluster;
-  private final ClientTransport transport;
   private final SynodClient client;
-  private final ScheduledExecutorService later = ClosedLoop.retries();
 
-  VariantTrial(String variant, int nodes, Path directory, NodeStarter starter)
-      throws InterruptedException {
-    Map<String, String> keys = new HashMap<>(Map.of("synod.variant", variant));
-    this.masters = MasterGroup.startFor(keys, directory, starter);
-    this.cluster = new LocalCluster(
-        NAME, nodes, 0, directory, keys, CountingMachine::new, starter);
-    cluster.start();
-    cluster.awaitLeader();
+  VariantTrial(Run run, String variant, int nodes) throws InterruptedException {
+    this.cluster = run.nodes(nodes).keys(Map.of("synod.variant", variant)).start();
     Settings settings = Settings.DEFAULTS.with(ClientSettings.OUTSTANDING, 1 << 10);
-    this.transport = ClientTransports.open(cluster.transport(), NAME, settings);
-    this.client = SynodClient.builder(NAME).nodes(cluster.addresses())
-        .settings(settings).transport(transport)
-        .executor(Runnable::run).build();
+    ClientTransport transport =
+        run.own(ClientTransports.open(cluster.transport(), Run.CLUSTER, settings));
+    this.client = run.own(SynodClient.builder(Run.CLUSTER).nodes(cluster.addresses())
+        .settings(settings).transport(transport).executor(Runnable::run).build());
   }
 
-  private ClosedLoop begin(int outstanding) throws InterruptedException {
-    ClosedLoop load = new ClosedLoop(client::submit, outstanding, PAYLOAD, later);
-    load.begin();
-    load.measure(SETTLE_MILLIS);
-    return load;
+  private ClosedLoop load(int outstanding) {
+    return new ClosedLoop(client::submit, outstanding, PAYLOAD);
   }
 
   /** The median latency of one client without other load. */
-  double p50Micros(int seconds) throws InterruptedException {
-    ClosedLoop load = begin(1);
-    double micros = load.measure(TimeUnit.SECONDS.toMillis(seconds)).micros(50);
-    load.end();
-    return micros;
+  double p50Micros(long millis) throws InterruptedException {
+    return load(1).run(SETTLE_MILLIS, millis).micros(50);
   }
 
   /** Commands per second of many clients. */
-  double throughput(int seconds) throws InterruptedException {
-    ClosedLoop load = begin(MUCH);
-    double throughput = load.measure(TimeUnit.SECONDS.toMillis(seconds)).throughput();
-    load.end();
-    return throughput;
+  double throughput(long millis) throws InterruptedException {
+    return load(MUCH).run(SETTLE_MILLIS, millis).throughput();
   }
 
   /** The longest time without an answer after the leader, or another main acceptor, has failed. */
   long pauseMillis(boolean ofLeader) throws InterruptedException {
-    ClosedLoop load = begin(MUCH);
-    int leader = cluster.awaitLeader();
-    int failing = ofLeader ? leader : cluster.follower(leader);
-    load.measure(1);
-    cluster.kill(failing);
-    long nanos = load.measure(FAILURE_MILLIS).longestGapNanos();
-    load.end();
-    return TimeUnit.NANOSECONDS.toMillis(nanos);
-  }
-
-  @Override
-  public void close() {
-    later.shutdownNow();
-    client.close();
-    transport.close();
-    cluster.close();
-    masters.ifPresent(MasterGroup::close);
+    try (ClosedLoop load = load(MUCH).begin()) {
+      load.measure(SETTLE_MILLIS);
+      int leader = cluster.awaitLeader();
+      int failing = ofLeader ? leader : cluster.follower(leader);
+      load.measure(1);
+      cluster.kill(failing);
+      return TimeUnit.NANOSECONDS.toMillis(load.measure(FAILURE_MILLIS).longestGapNanos());
+    }
   }
 }

@@ -2,14 +2,11 @@ package io.synod.tools.demo;
 
 import io.synod.api.abd.AbdNode;
 import io.synod.api.abd.AbdStatistics;
-import io.synod.api.storage.StorageException;
-import io.synod.api.transport.TransportException;
 import io.synod.runtime.NodeBuilder;
 import io.synod.runtime.Synod;
-import io.synod.runtime.config.InvalidConfigurationException;
-import io.synod.server.cli.CommandFailedException;
 import io.synod.testkit.cluster.InProcessCluster;
 import io.synod.testkit.cluster.NodeAddresses;
+import io.synod.tools.cluster.SynodStarter;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -34,13 +31,7 @@ final class AbdCluster extends InProcessCluster<AbdNode> {
   private static AbdNode startRegisters(Map<String, String> keys) {
     NodeBuilder builder = Synod.node();
     keys.forEach(builder::set);
-    try {
-      return builder.startRegisters();
-    } catch (InvalidConfigurationException e) {
-      throw CommandFailedException.usage(e.getMessage(), e);
-    } catch (StorageException | TransportException e) {
-      throw CommandFailedException.failed(e.getMessage(), e);
-    }
+    return SynodStarter.explained(builder::startRegisters);
   }
 
   void startAll() {

@@ -1,68 +1,53 @@
 package io.synod.tools.demo;
 
 import io.synod.api.abd.AbdNode;
+import io.synod.testkit.linearizability.LinearizabilityChecker;
 import io.synod.testkit.linearizability.Operation;
+import io.synod.testkit.linearizability.ValueModel;
+import io.synod.tools.scenario.Run;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * Clients that each send one read or write after the other, to any running node, and record all of
  * them. Clients and statistics are used on one thread only.
  */
-final class AbdLoad implements AutoCloseable {
+final class AbdLoad extends DemoLoad {
   static final int REGISTERS = 16;
   private static final double READS = 0.7;
   private static final long PAUSE_MILLIS = 5;
   private static final long PACE_MILLIS = 2;
 
   private final AbdCluster cluster;
-  private final int clients;
-  private final ClientStatistics statistics = new ClientStatistics(0);
-  private final ScheduledExecutorService thread;
   private final Random random = new Random(1);
   private final CompletableFuture<Void> drained = new CompletableFuture<>();
   private boolean ending;
   private int waiting;
   private long written;
 
-  AbdLoad(AbdCluster cluster, int clients) {
+  AbdLoad(Run run, DemoPlan plan, AbdCluster cluster) {
+    super(run, plan);
     this.cluster = cluster;
-    this.clients = clients;
-    this.thread = Executors.newSingleThreadScheduledExecutor(task -> {
-      Thread one = new Thread(task, "synod-demo-clients");
-      one.setDaemon(true);
-      return one;
-    });
   }
 
-  void begin() {
-    thread.execute(() -> {
-      for (int client = 0; client < clients; client++) {
-        next(client);
-      }
-    });
+  @Override
+  void startClients() {
+    thread.execute(() -> IntStream.range(0, plan.clients()).forEach(this::next));
+    run.say(plan.clients() + " clients read and write " + REGISTERS
+        + " registers, each operation at any node, all recorded");
   }
 
-  /** Runs {@code question} on the clients' thread. */
-  <T> T onThread(Function<ClientStatistics, T> question) throws InterruptedException {
-    try {
-      return thread.submit(() -> question.apply(statistics)).get();
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("a client failed: " + e.getCause(), e.getCause());
-    }
-  }
-
-  /** Sends nothing new; returns whether everything was answered in time. */
-  boolean end(long millis) throws InterruptedException {
+  @Override
+  boolean endClients(long millis) throws InterruptedException {
     thread.execute(() -> {
       ending = true;
       checkDrained();
@@ -75,23 +60,45 @@ final class AbdLoad implements AutoCloseable {
     }
   }
 
-  /** The value of a register at every running node. These reads are also part of the history. */
-  List<Optional<String>> finalReads(String register) throws InterruptedException {
-    List<Optional<String>> found = new ArrayList<>();
+  /** Ends the clients, reads each register at each node, and checks the history. */
+  DemoReport check() throws InterruptedException {
+    DemoReport report = end();
+    List<Operation> finalReads = new ArrayList<>();
+    boolean agree = true;
+    for (int i = 0; i < REGISTERS; i++) {
+      agree &= readEverywhere(register(i), finalReads).size() == 1;
+    }
+    report.checkHistory(new LinearizabilityChecker(ValueModel.register()), finalReads,
+        "everything on " + REGISTERS + " registers");
+    report.checkAgreement(agree, "each register read at each node at the end");
+    boolean answered = !drained.isCompletedExceptionally();
+    report.require(answered && statistics.writes() > 0 && statistics.reads() > 0);
+    report.checks.put("nodesAgree", agree)
+        .put("answered", "answered", answered).as(answered ? "all" : "NOT ALL")
+        .note("requests that were open at the end")
+        .put("written", "written", statistics.writes())
+        .note("acknowledged writes, two round trips each")
+        .put("read", "read", statistics.reads()).note("reads, one or two round trips each")
+        .put("indeterminate", "unknown outcome", statistics.indeterminateCount())
+        .note("writes in progress at a killed node: this is allowed")
+        // Writes replace each other, so lost and duplicated ones show only in the history.
+        .put("acknowledged", statistics.writes()).put("lost", null).put("duplicated", null);
+    return report;
+  }
+
+  /** The different values of a register at all nodes. Adds these reads to the list. */
+  private Set<Optional<String>> readEverywhere(String register, List<Operation> reads) {
+    Set<Optional<String>> found = new HashSet<>();
     for (int i = 0; i < cluster.size(); i++) {
       long invoked = System.nanoTime();
       Optional<String> value = text(cluster.node(i).read(register).toCompletableFuture().join());
-      long returned = System.nanoTime();
+      reads.add(Operation.read(-1, register, value.orElse(null), invoked, System.nanoTime()));
       found.add(value);
-      onThread(t -> {
-        t.record(Operation.read(-1, register, value.orElse(null), invoked, returned));
-        return null;
-      });
     }
     return found;
   }
 
-  static String register(int number) {
+  private static String register(int number) {
     return "register-" + number;
   }
 
@@ -163,10 +170,5 @@ final class AbdLoad implements AutoCloseable {
 
   private static Optional<String> text(Optional<byte[]> value) {
     return value.map(bytes -> new String(bytes, StandardCharsets.UTF_8));
-  }
-
-  @Override
-  public void close() {
-    thread.shutdownNow();
   }
 }

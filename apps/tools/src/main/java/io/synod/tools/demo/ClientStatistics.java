@@ -100,6 +100,10 @@ final class ClientStatistics {
     return all;
   }
 
+  long answers() {
+    return increments() + reads + writes;
+  }
+
   long reads() {
     return reads;
   }

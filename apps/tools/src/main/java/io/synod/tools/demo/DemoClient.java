@@ -71,17 +71,17 @@ abstract class DemoClient {
 
   /** The counter with this number in a random group. */
   final int inAnyGroup(int counter) {
-    return random.nextInt(groups.size()) * DemoLoad.COUNTERS + counter;
+    return random.nextInt(groups.size()) * CounterLoad.COUNTERS + counter;
   }
 
   private SynodClient groupOf(int counter) {
-    return groups.get(counter / DemoLoad.COUNTERS);
+    return groups.get(counter / CounterLoad.COUNTERS);
   }
 
   final void increment(int counter) {
     int id = nextId++;
     long invoked = System.nanoTime();
-    byte[] command = LedgerMachine.increment(counter % DemoLoad.COUNTERS, number, id);
+    byte[] command = LedgerMachine.increment(counter % CounterLoad.COUNTERS, number, id);
     groupOf(counter).submit(command).thenAccept(outcome -> {
       outstanding--;
       if (outcome instanceof Outcome.Applied applied) {
@@ -98,7 +98,7 @@ abstract class DemoClient {
 
   final void read(int counter) {
     long invoked = System.nanoTime();
-    byte[] query = LedgerMachine.readCounter(counter % DemoLoad.COUNTERS);
+    byte[] query = LedgerMachine.readCounter(counter % CounterLoad.COUNTERS);
     groupOf(counter).read(query).thenAccept(outcome -> {
       outstanding--;
       boolean answered = outcome instanceof ReadOutcome.Answer;

@@ -3,25 +3,26 @@ package io.synod.tools.demo;
 import io.synod.api.plugin.Slot;
 import io.synod.runtime.config.Variant;
 import io.synod.server.cli.CommandFailedException;
-import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.IoErrors;
-import io.synod.server.cli.Progress;
 import io.synod.server.cli.Tool;
 import io.synod.server.command.OptionValues;
 import io.synod.server.command.VariantPlugins;
 import io.synod.testkit.linearizability.HistoryFile;
 import io.synod.tools.cluster.Directories;
-import io.synod.tools.cluster.NodeLogs;
 import io.synod.tools.cluster.NodeStarter;
 import io.synod.tools.cluster.SynodStarter;
+import io.synod.tools.report.Report;
+import io.synod.tools.scenario.NumberOption;
+import io.synod.tools.scenario.Run;
+import io.synod.tools.scenario.ScenarioRunner;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParseResult;
@@ -60,9 +61,7 @@ import picocli.CommandLine.Spec;
       "",
       "Example: synod demo --seconds 20 --clients 32 --json"})
 public final class DemoCommand implements Tool {
-  private static final int MAX_NODES = 9;
   private static final int MAX_CLIENTS = 1_024;
-  private static final int MAX_SECONDS = 3_600;
   private static final int LEAST_SECONDS = 3;
   private static final int MAX_GROUPS = 1_000;
   /** Each copy has a bit for every increment of all groups. */
@@ -72,21 +71,20 @@ public final class DemoCommand implements Tool {
       description = OptionValues.VARIANT_HELP + " (default: ${DEFAULT-VALUE})")
   private String variant;
 
-  @Option(names = "--nodes", paramLabel = "N", defaultValue = "3",
-      description = "number of nodes, 1 to 9 (default: ${DEFAULT-VALUE})")
-  private int nodes;
+  @Mixin
+  private final NumberOption nodes = NumberOption.nodes(1);
 
   @Option(names = "--groups", paramLabel = "N",
       description = "runs hosts with 1 to 1000 groups, of vertical-paxos unless --variant is given")
   private Integer groups;
 
-  @Option(names = "--seconds", paramLabel = "S", defaultValue = "10",
-      description = "how long clients run, at least 3 (default: ${DEFAULT-VALUE})")
-  private int seconds;
+  @Mixin
+  private final NumberOption seconds = NumberOption.seconds(10, "how long clients run, at least 3")
+      .range(LEAST_SECONDS, NumberOption.MAX_SECONDS);
 
-  @Option(names = "--clients", paramLabel = "N", defaultValue = "16",
-      description = "number of clients, 1 to 1024 (default: ${DEFAULT-VALUE})")
-  private int clients;
+  @Mixin
+  private final NumberOption clients =
+      new NumberOption("--clients", "N", 16, "number of clients, 1 to 1024").range(1, MAX_CLIENTS);
 
   @Option(names = "--storage", paramLabel = "NAME",
       description = "storage plugin, such as file or memory (default: the variant's)")
@@ -104,8 +102,8 @@ public final class DemoCommand implements Tool {
       description = "directory in which the files and the recorded history are kept")
   private Path keep;
 
-  @Option(names = "--json", description = "prints one JSON object as the last line")
-  private boolean json;
+  @Mixin
+  private final ScenarioRunner runner = new ScenarioRunner();
 
   @Spec
   private CommandSpec spec;
@@ -122,72 +120,50 @@ public final class DemoCommand implements Tool {
   }
 
   @Override
-  public Integer call() throws IOException, InterruptedException {
-    range("--nodes", nodes, 1, MAX_NODES);
-    range("--seconds", seconds, LEAST_SECONDS, MAX_SECONDS);
-    range("--clients", clients, 1, MAX_CLIENTS);
+  public Integer call() throws Exception {
     Variant chosen = groups == null ? OptionValues.variant(variant) : variantOfGroups();
     OptionValues.checkPlugin("--storage", Slot.STORAGE, storage);
     OptionValues.checkPlugin("--transport", Slot.TRANSPORT, transport);
     checkWitness(chosen);
-    NodeLogs.errorsOnly();
     Path directory = directory();
-    int size = groups != null ? HostsDemo.HOSTS : witness == null ? nodes : WitnessDemo.NODES;
-    DemoPlan plan = new DemoPlan(chosen, size, seconds, clients, storage, transport, directory,
-        witness, groups == null ? 0 : groups);
-    DemoOutcome report;
-    try (Progress progress = Progress.onTerminal(false)) {
-      PrintWriter lines = json ? spec.commandLine().getErr() : spec.commandLine().getOut();
-      report = run(plan, line -> say(lines, progress, line), progress);
+    int size = groups != null ? HostsDemo.HOSTS : witness == null ? nodes.get() : WitnessDemo.NODES;
+    DemoPlan plan = new DemoPlan(chosen, size, seconds.get(), clients.get(), storage, transport,
+        directory, witness, groups == null ? 0 : groups);
+    DemoReport played;
+    try (Run run = runner.open(directory)) {
+      played = play(run, plan);
     } catch (RuntimeException e) {
       discard(directory);
       throw e;
     }
-    report(report, directory);
-    return report.well() ? ExitCodes.DONE : ExitCodes.FAILED;
-  }
-
-  private DemoOutcome run(DemoPlan plan, Consumer<String> say, Progress progress)
-      throws InterruptedException {
-    if (witness != null) {
-      return new WitnessDemo(plan, say, progress).run();
-    } else if (groups != null) {
-      return new HostsDemo(plan, say, progress).run();
-    }
-    return plan.variant().keepsRegisters() ? new AbdDemo(plan, say, progress).run()
-        : new DemoRun(plan, starter, say, progress).run();
-  }
-
-  private static void say(PrintWriter lines, Progress progress, String line) {
-    progress.show("");
-    progress.close();
-    lines.println(line);
-    lines.flush();
-  }
-
-  private void report(DemoOutcome report, Path directory) throws IOException {
-    PrintWriter out = spec.commandLine().getOut();
-    if (!json) {
-      out.println();
-      report.printTable(out);
-    }
-    if (keep != null || !report.well()) {
-      Path file = directory.resolve("history.jsonl");
-      HistoryFile.write(file, report.history());
-      PrintWriter err = spec.commandLine().getErr();
-      err.println("the nodes' files and the recorded history are in " + directory);
-      err.flush();
+    Report report = played.finish();
+    if (keep != null || !report.passed()) {
+      HistoryFile.write(directory.resolve("history.jsonl"), played.history);
+      runner.err().println("the nodes' files and the recorded history are in " + directory);
+      runner.err().flush();
     } else {
       discard(directory);
     }
-    if (json) {
-      report.json().print(out);
+    return runner.write(report);
+  }
+
+  private DemoReport play(Run run, DemoPlan plan) throws Exception {
+    if (witness != null) {
+      return new WitnessDemo(run, plan).play();
+    } else if (groups != null) {
+      try {
+        return new HostsDemo(run, plan).play();
+      } catch (IllegalStateException e) { // the hosts have refused a request, or not answered
+        throw CommandFailedException.failed(e.getMessage(), e);
+      }
     }
+    return plan.variant().keepsRegisters() ? new AbdDemo(run, plan).play()
+        : new NodesDemo(run, plan, starter).play();
   }
 
   private Variant variantOfGroups() {
-    range("--groups", groups, 1, MAX_GROUPS);
-    range("--seconds", seconds, LEAST_SECONDS, MAX_SECONDS_WITH_GROUPS);
+    NumberOption.check("--groups", groups, 1, MAX_GROUPS);
+    NumberOption.check("--seconds", seconds.get(), LEAST_SECONDS, MAX_SECONDS_WITH_GROUPS);
     ParseResult given = spec.commandLine().getParseResult();
     if (given.hasMatchedOption("--nodes") || witness != null) {
       throw CommandFailedException.usage("--groups: not possible with --nodes or --witness");
@@ -211,13 +187,6 @@ public final class DemoCommand implements Tool {
     }
     if (!List.of(DemoWitness.S3, DemoWitness.DISK).contains(witness)) {
       throw CommandFailedException.usage("--witness " + witness + ": expected s3 or disk");
-    }
-  }
-
-  private static void range(String option, int value, int least, int most) {
-    if (value < least || value > most) {
-      throw CommandFailedException.usage(
-          option + " " + value + ": expected a number from " + least + " to " + most);
     }
   }
 

@@ -1,11 +1,15 @@
 package io.synod.tools.demo;
 
+import io.synod.api.replication.StateMachine;
 import io.synod.runtime.config.Variant;
 import io.synod.server.command.VariantPlugins;
+import io.synod.tools.scenario.Nodes;
+import io.synod.tools.scenario.Run;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /** The options of the demo; null where the variant decides, and 0 groups for single nodes. */
 record DemoPlan(
@@ -13,8 +17,16 @@ record DemoPlan(
     Path directory, String witness, int groups) {
   static final String CLUSTER = "demo";
 
-  static String group(int number) {
-    return "group-" + number;
+  List<String> groupNames() {
+    return IntStream.range(0, groups).mapToObj(number -> "group-" + number).toList();
+  }
+
+  StateMachine machine() {
+    return new LedgerMachine(CounterLoad.COUNTERS, clients);
+  }
+
+  Nodes nodesIn(Run run) {
+    return run.nodes(nodes).named(CLUSTER).keys(keys()).machines(this::machine);
   }
 
   /** How many sets of counters there are. */
@@ -50,11 +62,6 @@ record DemoPlan(
   boolean readmits() {
     return VariantPlugins.of(variant).countsCrashes()
         && !"false".equals(ofVariant("synod.diskless.auto-rejoin"));
-  }
-
-  /** Whether a separate group keeps the configurations. */
-  boolean asksMaster() {
-    return VariantPlugins.of(variant).hasMaster();
   }
 
   boolean hasFixedLeader() {

@@ -1,49 +1,94 @@
 package io.synod.tools.demo;
 
-import io.synod.server.cli.JsonLine;
-import io.synod.server.cli.Table;
+import io.synod.testkit.linearizability.LinearizabilityChecker;
 import io.synod.testkit.linearizability.Operation;
-import java.io.PrintWriter;
+import io.synod.testkit.linearizability.Verdict;
+import io.synod.tools.report.Report;
+import io.synod.tools.report.Row;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
-/** The results of a demo. {@code learner} is the node that came back without its votes, if any. */
-record DemoReport(CheckedRun run, Optional<String> learner, Replacement replacement)
-    implements DemoOutcome {
-  @Override
-  public boolean well() {
-    return run.well() && replacement.active();
+/**
+ * The results of any demo: checks with their meaning. Every demo has a verdict on its history and
+ * a speed, and adds its own values to {@link #checks}.
+ */
+final class DemoReport {
+  final Row checks = new Row();
+  final ClientStatistics statistics;
+  /** A copy, because clients that did not end in time may still record answers. */
+  final List<Operation> history = new ArrayList<>();
+  private final Report report = new Report(checks).line("");
+  private final List<String> remarks = new ArrayList<>();
+  private final DemoPlan plan;
+  private final double seconds;
+
+  /** For clients that have ended after so many seconds. */
+  DemoReport(DemoPlan plan, ClientStatistics statistics, double seconds) {
+    this.plan = plan;
+    this.statistics = statistics;
+    this.seconds = seconds;
   }
 
-  @Override
-  public List<Operation> history() {
-    return run.history();
+  /** Unless this holds, the demo has failed. */
+  void require(boolean condition) {
+    report.require(condition);
   }
 
-  @Override
-  public void printTable(PrintWriter out) {
-    ClientStatistics statistics = run.statistics();
-    Table table = new Table("check", "result", "meaning");
-    run.addChecks(table);
-    table.row("reconfiguration ms", replacement.millis(), replacement.meaning());
-    table.row("worst stall ms", replacement.worstStallMillis(statistics),
-        "longest time without any answer during the replacement; "
-            + replacement.stallBeforeMillis(statistics) + " in an equally long time before");
-    run.addSpeed(table);
-    table.print(out);
-    learner.ifPresent(node -> out.println(node + " restarted without its memory: it has the state"
-        + " again, but votes only after a change of members names its new store."));
-    if (!run.verdict().linearizable()) {
-      out.println(run.verdict());
+  /**
+   * Checks the recorded history.
+   *
+   * @param finalReads the state of the replicas, which must fit the history too
+   * @param scope says which operations were recorded
+   */
+  void checkHistory(LinearizabilityChecker checker, List<Operation> finalReads, String scope) {
+    history.addAll(statistics.history());
+    history.addAll(finalReads);
+    Verdict verdict = checker.check(history);
+    checks.put("linearizable", "linearizable", verdict.linearizable())
+        .as(verdict instanceof Verdict.Undecided ? "undecided" : word(verdict.linearizable()))
+        .note(history.size() + " operations: " + scope)
+        .put("operationsCheckedForLinearizability", history.size());
+    require(verdict.linearizable());
+    if (!verdict.linearizable()) {
+      remark(verdict.toString());
     }
-    out.flush();
   }
 
-  @Override
-  public JsonLine json() {
-    return run.json()
-        .put("reconfigurationMillis", replacement.millis())
-        .put("worstStallMillis", replacement.worstStallMillis(run.statistics()))
-        .put("stallBeforeMillis", replacement.stallBeforeMillis(run.statistics()));
+  /** Adds whether all replicas had the same state at the end. */
+  void checkAgreement(boolean agree, String how) {
+    checks.put("replicasAgree", "replicas agree", agree).as(word(agree)).note(how);
+    require(agree);
+  }
+
+  private static String word(boolean passed) {
+    return passed ? "yes" : "NO";
+  }
+
+  void worstStall(long millis, String when) {
+    checks.put("worstStallMillis", "worst stall ms", millis)
+        .note("longest time without any answer " + when);
+  }
+
+  /** Adds a table above the checks. */
+  void phases(List<Row> rows) {
+    report.put("phases", rows).table(rows).line("");
+  }
+
+  /** Adds a line below the checks. */
+  void remark(String line) {
+    remarks.add(line);
+  }
+
+  /** Adds what ends every report. Call it once. */
+  Report finish() {
+    checks.put("throughput", "operations/s", Math.round(statistics.answers() / seconds))
+        .note("reads and writes together")
+        .put("p50Micros", "p50 µs", statistics.micros(50)).note("median time to an answer")
+        .put("p99Micros", "p99 µs", statistics.micros(99)).note("99 of 100 operations were faster")
+        .put("variant", plan.variant().name())
+        .put("nodes", plan.nodes());
+    report.list(checks, "check", "result", "meaning");
+    remarks.forEach(report::line);
+    return report;
   }
 }

@@ -7,6 +7,7 @@ import io.synod.server.cli.CommandFailedException;
 import io.synod.testkit.servers.S3Server;
 import io.synod.tools.cluster.NodeStarter;
 import io.synod.tools.cluster.SynodStarter;
+import io.synod.tools.scenario.Run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,26 +24,26 @@ import java.util.function.LongSupplier;
  * @param requests the number of requests to the witness so far
  */
 record DemoWitness(
-    Seat seat, Map<String, String> keys, NodeStarter starter, LongSupplier requests,
-    AutoCloseable server) implements AutoCloseable {
+    Seat seat, Map<String, String> keys, NodeStarter starter, LongSupplier requests) {
   static final String S3 = "s3";
   static final String DISK = "disk";
 
   /** Starts a bucket in this process, or creates a directory. */
-  static DemoWitness start(String kind, Path directory) {
+  static DemoWitness start(Run run, String kind) {
     try {
-      return kind.equals(S3) ? bucket() : disk(directory.resolve("witness").toAbsolutePath());
+      return kind.equals(S3) ? bucket(run)
+          : disk(run.directory().resolve("witness").toAbsolutePath());
     } catch (Exception e) { // the server of buckets does not say which ones it throws
       throw CommandFailedException.failed("the witness cannot be started: " + e.getMessage(), e);
     }
   }
 
-  private static DemoWitness bucket() throws Exception {
-    S3Server server = new S3Server(0);
+  private static DemoWitness bucket(Run run) throws Exception {
+    S3Server server = run.own(new S3Server(0));
     S3Server.login();
     return new DemoWitness(Seat.parse("witness@s3://" + S3Server.BUCKET + "/demo=auxiliary"),
         Map.of("synod.s3.endpoint", server.endpoint(), "synod.s3.timeout", "1m"),
-        new SynodStarter(), () -> server.reads() + server.writes(), server);
+        new SynodStarter(), () -> server.reads() + server.writes());
   }
 
   private static DemoWitness disk(Path place) throws IOException {
@@ -55,15 +56,6 @@ record DemoWitness(
       }
     };
     return new DemoWitness(Seat.parse("witness@disk://" + place + "=auxiliary"), Map.of(),
-        new SynodStarter(counter), accesses::get, () -> {});
-  }
-
-  @Override
-  public void close() {
-    try {
-      server.close();
-    } catch (Exception e) {
-      throw new IllegalStateException("the bucket cannot be closed", e);
-    }
+        new SynodStarter(counter), accesses::get);
   }
 }

@@ -1,20 +1,21 @@
 package io.synod.tools.demo;
 
+import io.synod.api.host.GroupInfo;
 import io.synod.api.host.GroupSpec;
-import io.synod.api.host.HostChange;
-import io.synod.api.host.HostInfo;
+import io.synod.api.host.Host;
 import io.synod.api.model.NodeId;
-import io.synod.server.cli.CommandFailedException;
-import io.synod.server.cli.Progress;
+import io.synod.api.replication.ReadOutcome;
+import io.synod.testkit.cluster.HostCluster;
 import io.synod.testkit.cluster.Wait;
-import java.time.Duration;
+import io.synod.tools.scenario.Run;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
-import java.util.stream.IntStream;
 
 /** Runs many groups on five hosts, kills one, and drains another. For one thread; blocks. */
 final class HostsDemo {
@@ -22,88 +23,114 @@ final class HostsDemo {
   /** Both have a copy of the master, and the first probably leads it. */
   private static final int KILLED = 0;
   private static final int DRAINED = 1;
-  private static final Duration LIMIT = Duration.ofMinutes(3);
 
+  private final Run run;
   private final DemoPlan plan;
-  private final Consumer<String> say;
-  private final Progress progress;
-  private final DemoHosts hosts;
+  private final HostCluster hosts;
 
-  HostsDemo(DemoPlan plan, Consumer<String> say, Progress progress) {
+  /** Starts the hosts. */
+  HostsDemo(Run run, DemoPlan plan) throws Exception {
+    this.run = run;
     this.plan = plan;
-    this.say = say;
-    this.progress = progress;
-    this.hosts = new DemoHosts(plan);
+    Map<String, String> shared = plan.keys();
+    shared.remove("synod.variant");
+    shared.put("synod.cluster", DemoPlan.CLUSTER);
+    shared.put("synod.host.replace-after", "3s"); // nobody watches a demo for ten minutes
+    this.hosts = run.hosts(HOSTS, (host, keys) -> {
+      shared.forEach(host::set);
+      host.machines(group -> plan.machine());
+    });
+    hosts.contact(HOSTS - 1); // it is neither killed nor drained
   }
 
-  HostsReport run() throws InterruptedException {
-    try (hosts) {
-      hosts.start();
-      if (!Wait.until(LIMIT, RunningClients.TICK_MILLIS,
-          () -> hosts.last().hosts().stream().filter(HostInfo::live).count() == HOSTS)) {
-        throw CommandFailedException.failed("the hosts have not found each other");
-      }
-      say.accept(HOSTS + " hosts run over " + plan.clientTransport() + ", "
-          + (plan.durable() ? "files in " + plan.directory() : "nothing on disk"));
-      await("creating groups", IntStream.range(0, plan.groups()).mapToObj(i -> hosts.last()
-          .create(GroupSpec.named(DemoPlan.group(i)).variant(plan.variant().name()))
-          .toCompletableFuture()).toList());
-      say.accept(plan.groups() + " groups of " + plan.variant().name() + " have "
-          + hosts.groups().get(0).hosts().size() + " copies each");
-      try (RunningClients clients = new RunningClients(plan, hosts.addresses(), say, progress)) {
-        return serve(clients);
-      }
-    }
-  }
-
-  private void await(String what, List<? extends CompletableFuture<?>> changes)
-      throws InterruptedException {
-    CompletableFuture<Void> all =
-        CompletableFuture.allOf(changes.toArray(CompletableFuture<?>[]::new));
-    while (!all.isDone()) {
-      progress.show(what + ": " + changes.stream().filter(CompletableFuture::isDone).count()
-          + " of " + changes.size());
-      Wait.pause(RunningClients.TICK_MILLIS);
-    }
-    try {
-      all.join();
-    } catch (CompletionException e) {
-      throw CommandFailedException.failed(what + ": " + e.getCause().getMessage(), e);
-    }
-  }
-
-  private HostsReport serve(RunningClients clients) throws InterruptedException {
+  DemoReport play() throws InterruptedException {
+    run.say(HOSTS + " hosts run over " + plan.clientTransport() + ", "
+        + (plan.durable() ? "files in " + plan.directory() : "nothing on disk"));
+    run.show("creating groups");
+    hosts.create(plan.groupNames().stream()
+        .map(name -> GroupSpec.named(name).variant(plan.variant().name())).toList());
+    run.say(plan.groups() + " groups of " + plan.variant().name() + " have "
+        + groups().get(0).hosts().size() + " copies each");
     long third = TimeUnit.SECONDS.toMillis(plan.seconds()) / 3;
-    clients.begin();
-    clients.pass("serving", third);
-    long lost = hosts.copiesAt(KILLED);
+    CounterLoad load = new CounterLoad(run, plan, hosts.addresses());
+    load.begin();
+    load.pass("serving", third);
+
+    int lost = copiesAt(KILLED);
     long killed = System.nanoTime();
     hosts.kill(KILLED);
-    say.accept("killed " + DemoHosts.id(KILLED) + ", which had " + lost + " copies");
-    Optional<Long> replaced = awaitEmpty(clients, KILLED, killed);
-    clients.pass("serving", third);
-    long moved = hosts.copiesAt(DRAINED);
-    say.accept("draining " + DemoHosts.id(DRAINED) + ", which has " + moved + " copies");
+    run.say("killed " + HostCluster.id(KILLED) + ", which had " + lost + " copies");
+    Optional<Long> replaced = awaitEmpty(load, KILLED, killed);
+    load.pass("serving", third);
+
+    int moved = copiesAt(DRAINED);
+    run.say("draining " + HostCluster.id(DRAINED) + ", which has " + moved + " copies");
     long asked = System.nanoTime();
-    await("draining", List.of(hosts.last()
-        .change(new HostChange.Drain(NodeId.of(DemoHosts.id(DRAINED)))).toCompletableFuture()));
-    Optional<Long> drained = awaitEmpty(clients, DRAINED, asked);
-    clients.pass("serving", third);
-    return new HostsReport(clients.end(statistics -> hosts.states()),
-        new HostsReport.Emptied(lost, replaced), new HostsReport.Emptied(moved, drained));
+    hosts.drain(HostCluster.name(DRAINED));
+    Optional<Long> drained = awaitEmpty(load, DRAINED, asked);
+    load.pass("serving", third);
+
+    DemoReport report = load.check("copies", statistics -> states());
+    report.require(replaced.isPresent() && drained.isPresent());
+    report.checks.put("groups", plan.groups()).put("failoverMillis", null)
+        .put("slowestMillis", "slowest ms", report.statistics.micros(100) / 1_000)
+        .note("the longest wait for an answer, in any group")
+        .put("replacementMillis", "replacement ms", replaced.orElse(null))
+        .note("from the kill until other hosts had the " + lost + " lost copies")
+        .put("drainMillis", "drain ms", drained.orElse(null))
+        .note("until " + moved + " copies had moved, while their groups served");
+    return report;
   }
 
   /** The milliseconds until all copies of that host are elsewhere; empty if it takes too long. */
-  private Optional<Long> awaitEmpty(RunningClients clients, int host, long since)
+  private Optional<Long> awaitEmpty(CounterLoad load, int host, long since)
       throws InterruptedException {
-    String id = DemoHosts.id(host);
-    boolean empty = Wait.until(LIMIT, 0, () -> {
-      clients.pass(hosts.copiesAt(host) + " copies left at " + id, RunningClients.TICK_MILLIS);
-      return hosts.copiesAt(host) == 0;
+    String id = HostCluster.id(host);
+    boolean empty = Wait.until(HostCluster.LIMIT, 0, () -> {
+      load.pass(copiesAt(host) + " copies left at " + id, DemoLoad.TICK_MILLIS);
+      return copiesAt(host) == 0;
     });
-    say.accept(empty ? "the other hosts have all copies of " + id
-        : hosts.copiesAt(host) + " copies have not left " + id + " in " + LIMIT.toSeconds() + " s");
-    return Optional.of(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - since))
-        .filter(millis -> empty);
+    run.say(empty ? "the other hosts have all copies of " + id : copiesAt(host)
+        + " copies have not left " + id + " in " + HostCluster.LIMIT.toSeconds() + " s");
+    return empty ? Optional.of(Run.millisSince(since)) : Optional.empty();
+  }
+
+  private int copiesAt(int host) {
+    return hosts.at(HostCluster.name(host), plan.groupNames()).size();
+  }
+
+  private List<GroupInfo> groups() {
+    return plan.groupNames().stream().flatMap(name -> hosts.contact().group(name).stream())
+        .toList();
+  }
+
+  /** The first copies of all groups as one state, their second copies as another, and so on. */
+  private Map<String, Optional<byte[]>> states() throws InterruptedException {
+    List<GroupInfo> groups = groups();
+    Map<String, Optional<byte[]>> states = new LinkedHashMap<>();
+    for (int copy = 0; copy < groups.get(0).hosts().size(); copy++) {
+      List<CompletionStage<ReadOutcome>> reads = new ArrayList<>();
+      for (GroupInfo group : groups) {
+        reads.add(read(group.id().name(), group.hosts().get(copy)));
+      }
+      List<Ledger> ledgers = new ArrayList<>();
+      for (int i = 0; i < reads.size() && ledgers.size() == i; i++) {
+        AcknowledgedWritesCheck.state(reads.get(i)).map(Ledger::of).ifPresent(ledgers::add);
+      }
+      if (ledgers.size() == groups.size()) {
+        states.put("copy " + copy, Optional.of(Ledger.joined(ledgers).bytes()));
+      } else {
+        GroupInfo silent = groups.get(ledgers.size());
+        states.put(silent.id().name() + " at " + silent.hosts().get(copy), Optional.empty());
+      }
+    }
+    return states;
+  }
+
+  /** Each group has its own positions in the log, so this is a linearizable read at that copy. */
+  private CompletionStage<ReadOutcome> read(String group, NodeId at) {
+    Host host = hosts.host(at);
+    return host == null ? CompletableFuture.completedStage(new ReadOutcome.Unavailable("killed"))
+        : host.replica(group).thenCompose(node -> node.orElseThrow().read(LedgerMachine.readAll()));
   }
 }

@@ -16,22 +16,16 @@ record Replacement(
     return outcome instanceof ChangeOutcome.Active;
   }
 
-  /**
-   * The time from the request to the answer that the new era is active; null if it is not active.
-   */
-  Long millis() {
-    return active() ? TimeUnit.NANOSECONDS.toMillis(answered - asked) : null;
-  }
-
-  long worstStallMillis(ClientStatistics statistics) {
-    return statistics.worstStallMillis(asked, answered);
-  }
-
-  /**
-   * The longest stall in an equally long time before, or in the part of it without other events.
-   */
-  long stallBeforeMillis(ClientStatistics statistics) {
-    return statistics.worstStallMillis(Math.max(calmSince, asked - (answered - asked)), asked);
+  void addTo(DemoReport report) {
+    // In an equally long time before, or in the part of it without other events.
+    long before =
+        report.statistics.worstStallMillis(Math.max(calmSince, asked - (answered - asked)), asked);
+    Long millis = active() ? TimeUnit.NANOSECONDS.toMillis(answered - asked) : null;
+    report.require(active());
+    report.checks.put("reconfigurationMillis", "reconfiguration ms", millis).note(meaning())
+        .put("stallBeforeMillis", before);
+    report.worstStall(report.statistics.worstStallMillis(asked, answered),
+        "during the replacement; " + before + " in an equally long time before");
   }
 
   String meaning() {

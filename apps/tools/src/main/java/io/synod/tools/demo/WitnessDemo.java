@@ -3,16 +3,14 @@ package io.synod.tools.demo;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.server.cli.CommandFailedException;
-import io.synod.server.cli.Progress;
 import io.synod.testkit.cluster.Wait;
 import io.synod.tools.cluster.LocalCluster;
+import io.synod.tools.report.Row;
+import io.synod.tools.scenario.Run;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /**
  * Two nodes and a witness: kills the leader and restarts it, and counts the requests to the
@@ -23,71 +21,56 @@ final class WitnessDemo {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+  private final Run run;
   private final DemoPlan plan;
-  private final Consumer<String> say;
-  private final Progress progress;
-  private final List<WitnessReport.Phase> phases = new ArrayList<>();
-  private DemoWitness witness;
-  private LocalCluster cluster;
-  private ServedCluster served;
+  private final DemoWitness witness;
+  private final LocalCluster cluster;
+  private final CounterLoad load;
+  private final List<Row> phases = new ArrayList<>();
 
-  WitnessDemo(DemoPlan plan, Consumer<String> say, Progress progress) {
+  /** Starts the witness and the cluster. */
+  WitnessDemo(Run run, DemoPlan plan) throws InterruptedException {
+    this.run = run;
     this.plan = plan;
-    this.say = say;
-    this.progress = progress;
+    this.witness = DemoWitness.start(run, plan.witness());
+    this.cluster = plan.nodesIn(run).keys(witness.keys()).starter(witness.starter())
+        .witness(witness.seat()).start();
+    this.load = new CounterLoad(run, plan, cluster.addresses());
   }
 
-  WitnessReport run() throws InterruptedException {
-    try (DemoWitness started = DemoWitness.start(plan.witness(), plan.directory())) {
-      witness = started;
-      Map<String, String> keys = new LinkedHashMap<>(plan.keys());
-      keys.putAll(witness.keys());
-      try (LocalCluster opened = new LocalCluster(DemoPlan.CLUSTER, NODES, 0, plan.directory(),
-          keys, () -> new LedgerMachine(DemoLoad.COUNTERS, plan.clients()), witness.starter())) {
-        cluster = opened;
-        cluster.witness(witness.seat());
-        cluster.start();
-        int leader = cluster.awaitLeader();
-        say.accept("n1 and n2 run, " + LocalCluster.id(leader) + " leads; the witness is "
-            + witness.seat().acceptor());
-        try (ServedCluster clients = new ServedCluster(plan, cluster, say, progress)) {
-          served = clients;
-          return serve();
-        }
-      }
-    }
-  }
-
-  private WitnessReport serve() throws InterruptedException {
+  DemoReport play() throws InterruptedException {
+    run.say("n1 and n2 run, " + LocalCluster.id(cluster.awaitLeader()) + " leads; the witness is "
+        + witness.seat().acceptor());
     awaitIdleWitness();
     long part = TimeUnit.SECONDS.toMillis(plan.seconds()) / 3;
-    served.begin();
-    phase("both nodes run", () -> served.pass("both nodes run", part));
-    int killed = served.killLeader();
+    load.begin();
+    phase("both nodes run", () -> load.pass("both nodes run", part));
+    int killed = load.killLeader(cluster);
     String victim = LocalCluster.id(killed);
     String other = LocalCluster.id(1 - killed);
     long asked = System.nanoTime();
     phase(victim + " is down", () -> {
       awaitRole(killed, Role.LEARNER);
-      say.accept(other + " continues alone after " + since(asked)
+      run.say(other + " continues alone after " + Run.millisSince(asked)
           + " ms; it does not need the witness any more");
-      served.pass(victim + " is down", Math.max(0, part - since(asked)));
+      load.pass(victim + " is down", Math.max(0, part - Run.millisSince(asked)));
     });
     long restarted = System.nanoTime();
     cluster.start(killed);
     phase(victim + " comes back", () -> {
       awaitRole(killed, Role.ACCEPTOR);
-      say.accept(victim + " was restarted from its files, and votes again after "
-          + since(restarted) + " ms");
+      run.say(victim + " was restarted from its files, and votes again after "
+          + Run.millisSince(restarted) + " ms");
     });
     long back = System.nanoTime();
-    phase("both nodes run again", () -> served.pass("both nodes run", part));
-    CheckedRun run = served.end(List.of(0, 1));
-    return new WitnessReport(run, phases, run.statistics().worstStallMillis(asked, back));
-  }
-
-  private static long since(long nanos) {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanos);
+    phase("both nodes run again", () -> load.pass("both nodes run", part));
+    DemoReport report = load.check(cluster, List.of(0, 1));
+    report.require(report.statistics.failoverMillis() != null);
+    report.checks.put("reconfigurationMillis", null); // this demo replaces no member
+    report.worstStall(report.statistics.worstStallMillis(asked, back),
+        "from the kill until that node votes again");
+    report.phases(phases);
+    return report;
   }
 
   /** A part of the demo. */
@@ -96,11 +79,12 @@ final class WitnessDemo {
   }
 
   private void phase(String name, Part part) throws InterruptedException {
-    long commands = served.increments();
+    long commands = load.increments();
     long requests = witness.requests().getAsLong();
     part.run();
-    phases.add(new WitnessReport.Phase(name, served.increments() - commands,
-        witness.requests().getAsLong() - requests));
+    phases.add(new Row().put("name", "", name)
+        .put("commands", "increments", load.increments() - commands)
+        .put("requests", "requests to the witness", witness.requests().getAsLong() - requests));
   }
 
   /** The first leader may need the witness until the other node votes. */
@@ -108,18 +92,18 @@ final class WitnessDemo {
     long before = witness.requests().getAsLong();
     long since = System.nanoTime();
     while (System.nanoTime() - since < QUIET_NANOS) {
-      Wait.pause(ServedCluster.TICK_MILLIS);
+      Wait.pause(DemoLoad.TICK_MILLIS);
       long now = witness.requests().getAsLong();
       since = now == before ? since : System.nanoTime();
       before = now;
     }
-    say.accept(before + " requests to the witness for the start");
+    run.say(before + " requests to the witness for the start");
   }
 
   /** Waits until the configuration gives the killed node that role. */
   private void awaitRole(int killed, Role role) throws InterruptedException {
     NodeId id = NodeId.of(LocalCluster.id(killed));
-    if (!Wait.until(TIMEOUT, ServedCluster.TICK_MILLIS, () -> cluster.status(1 - killed)
+    if (!Wait.until(TIMEOUT, DemoLoad.TICK_MILLIS, () -> cluster.status(1 - killed)
         .flatMap(status -> status.configuration().member(id))
         .filter(member -> member.role() == role).isPresent())) {
       throw CommandFailedException.failed(

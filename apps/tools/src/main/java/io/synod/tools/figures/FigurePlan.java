@@ -1,6 +1,5 @@
 package io.synod.tools.figures;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -10,11 +9,9 @@ import java.util.concurrent.TimeUnit;
  * @param seconds of load for each point
  * @param rates broadcasts per second and process for figure 25, increasing
  * @param messages numbers of messages to retrieve for figure 27, increasing
- * @param directory for the files of the nodes
  */
 record FigurePlan(
-    List<Integer> processes, double seconds, List<Integer> rates, List<Integer> messages,
-    Path directory) {
+    List<Integer> processes, double seconds, List<Integer> rates, List<Integer> messages) {
   /** The size of a message, as in the paper. */
   static final int PAYLOAD = 1 << 10;
   /**

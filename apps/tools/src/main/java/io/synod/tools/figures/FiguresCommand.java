@@ -1,26 +1,27 @@
 package io.synod.tools.figures;
 
 import io.synod.server.cli.CommandFailedException;
-import io.synod.server.cli.ExitCodes;
-import io.synod.server.cli.JsonLine;
-import io.synod.server.cli.Progress;
 import io.synod.server.cli.Tool;
 import io.synod.tools.bench.PhysicalLimits;
 import io.synod.tools.cluster.Directories;
-import io.synod.tools.cluster.NodeLogs;
-import io.synod.tools.cluster.SynodStarter;
 import io.synod.tools.load.StolenTime;
+import io.synod.tools.report.Report;
+import io.synod.tools.report.Row;
+import io.synod.tools.scenario.DirectoryOption;
+import io.synod.tools.scenario.NumberOption;
+import io.synod.tools.scenario.Run;
+import io.synod.tools.scenario.ScenarioRunner;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code synod figures}. Runs on the command line's thread and blocks it until the measurements
@@ -44,7 +45,6 @@ public final class FiguresCommand implements Tool {
   private static final int FEWEST_PROCESSES = 2;
   private static final int MAX_PROCESSES = 10;
   private static final double LEAST_SECONDS = 0.1;
-  private static final double MAX_SECONDS = 3_600;
   private static final int MAX_RATE = 1_000_000;
   private static final int MAX_MESSAGES = 1_000_000;
 
@@ -60,10 +60,9 @@ public final class FiguresCommand implements Tool {
       description = "numbers of processes, each 2 to 10 (default: ${DEFAULT-VALUE})")
   private List<Integer> processes;
 
-  @Option(names = "--seconds", paramLabel = "S", defaultValue = "2",
-      description = "seconds of load for each point; the load first runs for half of this time to"
-          + " warm up (default: ${DEFAULT-VALUE})")
-  private double seconds;
+  @Mixin
+  private final NumberOption seconds = NumberOption.seconds(2, "seconds of load for each point; the"
+      + " load first runs for half of this time to warm up").fractionsFrom(LEAST_SECONDS);
 
   @Option(names = "--rates", paramLabel = "LIST", split = ",",
       defaultValue = "125,250,500,1000,2000,4000,8000,16000",
@@ -75,48 +74,59 @@ public final class FiguresCommand implements Tool {
       description = "numbers of messages to retrieve for figure 27 (default: ${DEFAULT-VALUE})")
   private List<Integer> messages;
 
-  @Option(names = "--directory", paramLabel = "DIR",
-      description = "where the nodes keep their files; they are deleted at the end (default: the"
-          + " system's temporary directory)")
-  private Path parent;
+  @Mixin
+  private final DirectoryOption directory = new DirectoryOption();
 
-  @Option(names = "--json", description = "prints one JSON object as the last line")
-  private boolean json;
-
-  @Spec
-  private CommandSpec spec;
+  @Mixin
+  private final ScenarioRunner runner = new ScenarioRunner();
 
   @Override
-  public Integer call() throws IOException, InterruptedException {
+  public Integer call() throws Exception {
     List<Figure> figures = figures();
     check();
-    NodeLogs.errorsOnly();
     prepare();
-    Path directory = Directories.temporary("--directory", parent, "synod-figures-");
-    FigurePlan plan = new FigurePlan(processes, seconds, rates, messages, directory);
-    try (Progress progress = Progress.onTerminal(false)) {
-      Report report = measure(plan, figures, progress);
-      progress.close();
-      print(report, report.write(out));
-      return ExitCodes.DONE;
-    } finally {
-      Directories.delete(directory);
-    }
+    return runner.run(directory, run -> measure(run, figures));
   }
 
-  private static Report measure(FigurePlan plan, List<Figure> figures, Progress progress)
-      throws IOException, InterruptedException {
+  private Report measure(Run run, List<Figure> figures) throws IOException, InterruptedException {
     StolenTime start = StolenTime.now();
     PhysicalLimits limits = new PhysicalLimits();
+    ClusterRunner clusters =
+        new ClusterRunner(run, new FigurePlan(processes, seconds.withFraction(), rates, messages));
+    clusters.warmUp();
     List<Plot> plots = new ArrayList<>();
-    try (ClusterRunner runner = new ClusterRunner(plan, new SynodStarter(), progress)) {
-      runner.warmUp();
-      for (Figure figure : figures) {
-        limits.measure(plan.directory(), FigurePlan.PAYLOAD);
-        plots.addAll(figure.measure(runner));
-      }
+    for (Figure figure : figures) {
+      limits.measure(run.directory(), FigurePlan.PAYLOAD);
+      plots.addAll(figure.measure(clusters));
     }
-    return new Report(plan, plots, limits, start);
+    Report report = new Report();
+    List<Path> files = new ArrayList<>();
+    Row shapes = new Row();
+    for (Plot plot : plots) {
+      files.addAll(plot.addTo(report, out));
+      shapes.put(plot.id(), plot.shape());
+    }
+    files.add(writeIndex(plots, conditions(limits) + " " + StolenTime.now().describeSince(start)));
+    return report.put("files", files.stream().map(Path::toString).toList()).put("shapes", shapes)
+        .line(conditions(limits)).line("wrote " + files.size() + " files to " + out);
+  }
+
+  private Path writeIndex(List<Plot> plots, String conditions) throws IOException {
+    Path file = out.resolve("README.md");
+    try (PrintWriter index = new PrintWriter(Files.newBufferedWriter(file))) {
+      index.printf("# Figures of \"Deconstructing Paxos\", measured again%n%n%s%n", conditions);
+      plots.forEach(plot -> plot.printMarkdown(index));
+    }
+    return file;
+  }
+
+  private String conditions(PhysicalLimits limits) {
+    return String.format(Locale.ROOT,
+        "All processes, clients, sockets and files in one JVM, messages of %,d bytes, %.1f s for a"
+            + " point; %d processors, one force %,.1f µs, one loopback round trip %,.1f µs,"
+            + " Java %s.",
+        FigurePlan.PAYLOAD, seconds.withFraction(), Runtime.getRuntime().availableProcessors(),
+        limits.forceMicros(), limits.roundTripMicros(), Runtime.version().feature());
   }
 
   private List<Figure> figures() {
@@ -132,20 +142,9 @@ public final class FiguresCommand implements Tool {
   }
 
   private void check() {
-    processes.forEach(n -> range("--processes", n, FEWEST_PROCESSES, MAX_PROCESSES));
-    rates.forEach(n -> range("--rates", n, 1, MAX_RATE));
-    messages.forEach(n -> range("--messages", n, 1, MAX_MESSAGES));
-    if (!(seconds >= LEAST_SECONDS && seconds <= MAX_SECONDS)) {
-      throw CommandFailedException.usage("--seconds " + seconds + ": expected a number from "
-          + LEAST_SECONDS + " to " + Math.round(MAX_SECONDS));
-    }
-  }
-
-  private static void range(String option, int value, int least, int most) {
-    if (value < least || value > most) {
-      throw CommandFailedException.usage(
-          option + " " + value + ": expected a number from " + least + " to " + most);
-    }
+    processes.forEach(n -> NumberOption.check("--processes", n, FEWEST_PROCESSES, MAX_PROCESSES));
+    rates.forEach(n -> NumberOption.check("--rates", n, 1, MAX_RATE));
+    messages.forEach(n -> NumberOption.check("--messages", n, 1, MAX_MESSAGES));
   }
 
   /** Checks the output directory before the measurements, so that a mistake does not waste them. */
@@ -154,17 +153,5 @@ public final class FiguresCommand implements Tool {
     if (!Files.isWritable(out)) {
       throw CommandFailedException.usage("--out " + out + ": the directory is not writable");
     }
-  }
-
-  private void print(Report report, List<Path> files) {
-    PrintWriter stdout = spec.commandLine().getOut();
-    if (json) {
-      new JsonLine().put("files", files.stream().map(Path::toString).toList())
-          .put("shapes", report.shapes()).print(stdout);
-      return;
-    }
-    report.print(stdout);
-    stdout.println("wrote " + files.size() + " files to " + out);
-    stdout.flush();
   }
 }

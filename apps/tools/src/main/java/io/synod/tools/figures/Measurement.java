@@ -3,17 +3,14 @@ package io.synod.tools.figures;
 import io.synod.api.node.Node;
 import io.synod.api.replication.Outcome;
 import io.synod.server.cli.CommandFailedException;
-import io.synod.tools.cluster.Directories;
+import io.synod.testkit.cluster.Wait;
 import io.synod.tools.cluster.LocalCluster;
-import io.synod.tools.cluster.NodeStarter;
 import io.synod.tools.load.ClosedLoop;
 import io.synod.tools.load.ClusterStateMachines;
-import java.io.IOException;
-import java.nio.file.Path;
+import io.synod.tools.scenario.Run;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -23,26 +20,16 @@ final class Measurement implements AutoCloseable {
   private static final int MUCH = 256;
 
   private final FigurePlan plan;
-  private final Path directory;
-  private final ScheduledExecutorService later;
+  private final Run run;
   private final ClusterStateMachines clusterStateMachines = new ClusterStateMachines();
   private final LocalCluster cluster;
   private final int processes;
 
-  Measurement(
-      FigurePlan plan, ClusterSetup setup, Path directory, ScheduledExecutorService later,
-      NodeStarter starter) {
+  Measurement(Run run, FigurePlan plan, ClusterSetup setup) throws InterruptedException {
+    this.run = run;
     this.plan = plan;
-    this.directory = directory;
-    this.later = later;
     this.processes = setup.processes();
-    this.cluster = new LocalCluster(
-        "figures", processes, 0, directory, setup.keys(), clusterStateMachines, starter);
-  }
-
-  void start() throws InterruptedException {
-    cluster.start();
-    cluster.awaitLeader();
+    this.cluster = run.nodes(processes).keys(setup.keys()).machines(clusterStateMachines).start();
   }
 
   /** Commands applied per second while these processes broadcast as much as they can. */
@@ -52,15 +39,10 @@ final class Measurement implements AutoCloseable {
 
   /** Commands applied per second while these processes keep this number outstanding in total. */
   Measured throughput(Broadcasters who, int outstanding) throws InterruptedException {
-    ClosedLoop load = new ClosedLoop(sender(who), outstanding, FigurePlan.PAYLOAD, later);
-    load.begin();
-    load.measure(plan.warmUpMillis());
-    double[] throughputs = new double[FigurePlan.STRETCHES];
-    for (int i = 0; i < throughputs.length; i++) {
-      throughputs[i] = load.measure(plan.stretchMillis()).throughput();
+    try (ClosedLoop load = new ClosedLoop(sender(who), outstanding, FigurePlan.PAYLOAD).begin()) {
+      load.measure(plan.warmUpMillis());
+      return repeat(() -> load.measure(plan.stretchMillis()).throughput());
     }
-    load.end();
-    return Measured.of(throughputs);
   }
 
   /** Commands applied per second while each process broadcasts at this rate per second. */
@@ -68,12 +50,18 @@ final class Measurement implements AutoCloseable {
     PacedLoad load = new PacedLoad(
         sender(Broadcasters.ALL), (long) broadcastsPerProcess * processes, FigurePlan.PAYLOAD);
     load.run(plan.warmUpMillis());
-    double[] throughputs = new double[FigurePlan.STRETCHES];
-    for (int i = 0; i < throughputs.length; i++) {
-      throughputs[i] = load.run(plan.stretchMillis());
-    }
+    Measured measured = repeat(() -> load.run(plan.stretchMillis()));
     load.end();
-    return Measured.of(throughputs);
+    return measured;
+  }
+
+  private static Measured repeat(Wait.Probe<Double, RuntimeException> step)
+      throws InterruptedException {
+    double[] values = new double[FigurePlan.STRETCHES];
+    for (int i = 0; i < values.length; i++) {
+      values[i] = step.get();
+    }
+    return Measured.of(values);
   }
 
   private Function<byte[], CompletionStage<Outcome>> sender(Broadcasters who)
@@ -110,11 +98,7 @@ final class Measurement implements AutoCloseable {
    * again.
    */
   Measured recoveryMillis() throws InterruptedException {
-    double[] millis = new double[FigurePlan.STRETCHES];
-    for (int i = 0; i < millis.length; i++) {
-      millis[i] = clusterStateMachines.restart(cluster, follower()) / 1e6;
-    }
-    return Measured.of(millis);
+    return repeat(() -> clusterStateMachines.restart(cluster, follower()) / 1e6);
   }
 
   private int follower() throws InterruptedException {
@@ -122,8 +106,7 @@ final class Measurement implements AutoCloseable {
   }
 
   @Override
-  public void close() throws IOException {
-    cluster.close();
-    Directories.delete(directory);
+  public void close() {
+    run.close();
   }
 }

@@ -1,10 +1,13 @@
 package io.synod.tools.figures;
 
-import io.synod.server.cli.Table;
 import io.synod.tools.report.Numbers;
 import io.synod.tools.report.Picture;
+import io.synod.tools.report.Report;
+import io.synod.tools.report.Row;
 import io.synod.tools.report.Series;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -34,22 +37,35 @@ record Plot(String id, String title, Axes axes, List<Curve> curves, String shape
     return "figure-" + id + "." + ending;
   }
 
-  Table table() {
-    return series().table(Numbers::whole);
+  /** Writes the CSV file, and adds the table and the chart to the report. Returns both files. */
+  List<Path> addTo(Report report, Path directory) throws IOException {
+    Series series = series();
+    Path png = directory.resolve(fileName("png"));
+    Picture.Style style =
+        axes.logarithmic() ? Picture.Style.LOGARITHMIC_CURVES : Picture.Style.CURVES;
+    report.line(heading() + " (" + axes.y() + ")").table(series.rows()).line(shape).line("")
+        .chart(png, new Picture(style, axes.y(), 900, 560), List.of(series), 1);
+    return List.of(Files.write(directory.resolve(fileName("csv")), series.csv()), png);
   }
 
-  void draw(Path file) throws IOException {
-    new Picture(axes.logarithmic() ? Picture.Style.LOGARITHMIC_CURVES : Picture.Style.CURVES,
-        axes.y(), 900, 560).write(file, series());
+  void printMarkdown(PrintWriter out) {
+    out.printf("%n## %s%n%n![%s](%s)%n%n", heading(), title, fileName("png"));
+    series().table().printMarkdown(out);
+    out.printf("%n%s%n", shape);
   }
 
   /** A row for each x of any curve. */
   Series series() {
-    Series series =
-        new Series(heading(), axes.x(), curves.stream().map(Curve::name).toArray(String[]::new));
-    curves.stream().flatMap(curve -> curve.points().stream()).map(Curve.Point::x).distinct()
-        .sorted().forEach(x -> series.add(Math.round(x),
-            curves.stream().mapToDouble(curve -> curve.at(x).orElse(Series.MISSING)).toArray()));
-    return series;
+    return new Series(heading(), curves.stream().flatMap(curve -> curve.points().stream())
+        .map(Curve.Point::x).distinct().sorted().map(this::row).toList());
+  }
+
+  private Row row(double x) {
+    Row row = new Row().show(axes.x(), (int) Math.round(x));
+    for (Curve curve : curves) {
+      curve.at(x).ifPresentOrElse(
+          y -> row.show(curve.name(), y).as(Numbers.whole(y)), () -> row.show(curve.name(), null));
+    }
+    return row;
   }
 }

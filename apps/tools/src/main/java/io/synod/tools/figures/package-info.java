@@ -3,7 +3,7 @@
  * {@code Figure} measures its curves, and says whether they have the shape that the paper
  * describes.
  *
- * <p>May use {@code cluster}, {@code load} and {@code report}, and the physical limits of
- * {@code bench}.
+ * <p>May use {@code scenario}, {@code cluster}, {@code load} and {@code report}, and the physical
+ * limits of {@code bench}.
  */
 package io.synod.tools.figures;

@@ -26,7 +26,7 @@ import org.HdrHistogram.Recorder;
  * Generates load: keeps a number of commands outstanding, and sends the next command when an answer
  * arrives, on the thread that delivers the answer. Its methods are for one thread, and block.
  */
-public final class ClosedLoop {
+public final class ClosedLoop implements AutoCloseable {
   private static final long MAX_MICROS = TimeUnit.MINUTES.toMicros(10);
   private static final int THREE_DIGITS = 3;
   private static final double NANOS_PER_MICRO = 1_000;
@@ -34,7 +34,13 @@ public final class ClosedLoop {
   private final Function<byte[], ? extends CompletionStage<?>> sender;
   private final int outstanding;
   private final byte[] command;
-  private final ScheduledExecutorService later;
+  /** Sends the commands that follow a failure or a pause. Its thread starts when it is needed. */
+  private final ScheduledExecutorService later =
+      Executors.newSingleThreadScheduledExecutor(task -> {
+        Thread daemon = new Thread(task, "bench-retries");
+        daemon.setDaemon(true);
+        return daemon;
+      });
   private final Recorder nanos =
       new Recorder(TimeUnit.MICROSECONDS.toNanos(MAX_MICROS), THREE_DIGITS);
   private final LongAdder failed = new LongAdder();
@@ -51,6 +57,14 @@ public final class ClosedLoop {
    */
   public record Stretch(
       double seconds, long cpuNanos, Histogram nanos, long failed, long longestGapNanos) {
+    /** Both as one measurement. */
+    public Stretch plus(Stretch other) {
+      Histogram both = nanos.copy();
+      both.add(other.nanos);
+      return new Stretch(seconds + other.seconds, cpuNanos + other.cpuNanos, both,
+          failed + other.failed, Math.max(longestGapNanos, other.longestGapNanos));
+    }
+
     /** Commands applied per second. */
     public double throughput() {
       return nanos.getTotalCount() / seconds;
@@ -59,6 +73,10 @@ public final class ClosedLoop {
     /** The latency that this percentage of the commands did not exceed. */
     public double micros(double percentile) {
       return nanos.getValueAtPercentile(percentile) / NANOS_PER_MICRO;
+    }
+
+    public double longestGapMillis() {
+      return longestGapNanos / 1e6;
     }
 
     /** Processor time of the whole process per command. */
@@ -72,25 +90,13 @@ public final class ClosedLoop {
    *
    * @param sender sends a command or query; any outcome except success counts as a failure
    * @param payload bytes of a command
-   * @param later retries failed commands: see {@link #retries}
    */
   public ClosedLoop(
-      Function<byte[], ? extends CompletionStage<?>> sender, int outstanding, int payload,
-      ScheduledExecutorService later) {
+      Function<byte[], ? extends CompletionStage<?>> sender, int outstanding, int payload) {
     this.sender = sender;
     this.outstanding = outstanding;
     this.command = new byte[payload];
-    this.later = later;
     this.ended = new CountDownLatch(outstanding);
-  }
-
-  /** The thread that retries failed commands. */
-  public static ScheduledExecutorService retries() {
-    return Executors.newSingleThreadScheduledExecutor(task -> {
-      Thread daemon = new Thread(task, "bench-retries");
-      daemon.setDaemon(true);
-      return daemon;
-    });
   }
 
   /** Sends commands to these nodes in turn. */
@@ -107,16 +113,33 @@ public final class ClosedLoop {
     return this;
   }
 
-  /** Sends the first commands. */
-  public void begin() {
+  /** The usual steps: begins, warms up, measures, and ends. */
+  public Stretch run(long warmUpMillis, long millis) throws InterruptedException {
+    try (ClosedLoop load = begin()) {
+      load.measure(warmUpMillis);
+      return load.measure(millis);
+    }
+  }
+
+  /** Sends the first commands. The caller measures each step, and closes this load. */
+  public ClosedLoop begin() {
     for (int i = 0; i < outstanding; i++) {
       new Slot().next();
     }
+    return this;
   }
 
   /** Measures for this time, from now on. */
   public Stretch measure(long millis) throws InterruptedException {
     return measure(millis, new CompletableFuture<>());
+  }
+
+  /** Measures for this time, at whose beginning another thread causes the event. */
+  public Stretch measureWith(Runnable event, long millis) throws InterruptedException {
+    CompletableFuture<Void> caused = CompletableFuture.runAsync(event, later);
+    Stretch measured = measure(millis);
+    caused.join();
+    return measured;
   }
 
   /** Measures until {@code until} completes, or until this time has passed. */
@@ -137,9 +160,16 @@ public final class ClosedLoop {
   }
 
   /** Sends nothing more and waits for the last answers. */
-  public void end() throws InterruptedException {
+  @Override
+  public void close() {
     ending = true;
-    ended.await(1, TimeUnit.MINUTES);
+    try {
+      ended.await(1, TimeUnit.MINUTES);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      later.shutdownNow();
+    }
   }
 
   /** The failures since the beginning, also those outside a measurement. */
@@ -156,7 +186,8 @@ public final class ClosedLoop {
     }
   }
 
-  static long cpuNanos() {
+  /** The processor time of this process so far. */
+  public static long cpuNanos() {
     return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getProcessCpuTime();
   }
 

@@ -41,13 +41,8 @@ public record Picture(Style style, String unit, int width, int height) {
     LOGARITHMIC_CURVES
   }
 
-  /** Draws one chart. */
-  public void write(Path file, Series series) throws IOException {
-    write(file, List.of(series), 1);
-  }
-
   /** Draws a grid with at most {@code across} charts in a row. */
-  public void write(Path file, List<Series> all, int across) throws IOException {
+  void write(Path file, List<Series> all, int across) throws IOException {
     System.setProperty("java.awt.headless", "true"); // Java reads it when it first draws
     int down = (all.size() + across - 1) / across;
     BufferedImage image = new BufferedImage(
@@ -84,7 +79,7 @@ public record Picture(Style style, String unit, int width, int height) {
     chart.getStyler().setStacked(style == Style.STACKED_BARS);
     if (style == Style.LABELLED_BARS) {
       chart.getStyler().setLabelsVisible(true)
-          .setXAxisLabelRotation(series.points().size() > UPRIGHT_LABELS ? 45 : 0)
+          .setXAxisLabelRotation(series.rows().size() > UPRIGHT_LABELS ? 45 : 0)
           .setLegendVisible(false);
     }
     return chart;
@@ -108,9 +103,9 @@ public record Picture(Style style, String unit, int width, int height) {
 
   private CategoryChart categories(Series series, List<String> drawn) {
     CategoryChart chart = new CategoryChart(width, height);
-    List<String> at = series.points().stream().map(point -> point.at().toString()).toList();
+    List<String> at = series.rows().stream().map(row -> at(row).toString()).toList();
     for (String name : drawn) {
-      chart.addSeries(name, at, figures(series.points(), series.columns().indexOf(name)));
+      chart.addSeries(name, at, figures(series.rows(), series.columns().indexOf(name)));
     }
     return chart;
   }
@@ -120,15 +115,23 @@ public record Picture(Style style, String unit, int width, int height) {
     chart.getStyler().setXAxisLogarithmic(style == Style.LOGARITHMIC_CURVES).setYAxisMin(0.0);
     for (String name : series.columns()) {
       int column = series.columns().indexOf(name);
-      List<Series.Point> measured =
-          series.points().stream().filter(point -> !point.figures().get(column).isNaN()).toList();
-      chart.addSeries(
-          name, measured.stream().map(Series.Point::at).toList(), figures(measured, column));
+      List<Row> measured =
+          series.rows().stream().filter(row -> !Double.isNaN(figure(row, column))).toList();
+      chart.addSeries(name, measured.stream().map(Picture::at).toList(), figures(measured, column));
     }
     return chart;
   }
 
-  private static List<Double> figures(List<Series.Point> points, int column) {
-    return points.stream().map(point -> point.figures().get(column)).toList();
+  private static Object at(Row row) {
+    return row.cells().get(0).value();
+  }
+
+  private static double figure(Row row, int column) {
+    return row.cells().get(1 + column).value() instanceof Number number
+        ? number.doubleValue() : Double.NaN;
+  }
+
+  private static List<Double> figures(List<Row> rows, int column) {
+    return rows.stream().map(row -> figure(row, column)).toList();
   }
 }

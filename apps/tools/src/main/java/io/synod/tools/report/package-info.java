@@ -1,6 +1,7 @@
 /**
- * What all measurements need to present their results. A {@code Series} holds them and becomes a
- * table, CSV or JSON; {@code Picture} draws it; {@code Numbers} has medians, rounding and formats.
+ * What all measurements need to present their results. A {@code Row} has named values, and a
+ * {@code Report} writes rows as tables, JSON and charts. {@code Samples} and {@code Numbers} have
+ * medians, rounding and formats.
  *
  * <p>May use {@code server.cli}, and no other package of the tools. Only this package draws.
  */

@@ -22,20 +22,20 @@ class ReportTest {
   private static final int SIDE = 300;
 
   private static Series series() {
-    Series series = new Series("title", "nodes", "a", "b");
-    series.add(3, 1_234.5, 2);
-    series.add(5, 7, Series.MISSING);
-    return series;
+    return new Series("title", List.of(
+        new Row().add("nodes", 3).add("a", 1_234.5).add("b", 2.0),
+        new Row().add("nodes", 5).add("a", 7.0).add("b", null)));
   }
 
   @Test
   void aTableHasARowForEachValueOfTheParameter() {
     StringWriter text = new StringWriter();
-    series().table(Numbers::whole).printMarkdown(new PrintWriter(text));
+    series().table().printMarkdown(new PrintWriter(text));
 
     assertThat(text.toString().lines()).containsExactly(
         "| nodes | a | b |", "| --- | --- | --- |", "| 3 | 1,235 | 2 |", "| 5 | 7 | - |");
-    assertThatIllegalArgumentException().isThrownBy(() -> series().add(7, 1));
+    assertThatIllegalArgumentException().isThrownBy(
+        () -> new Series("title", List.of(new Row().add("a", 1), new Row().add("b", 1))));
   }
 
   @ParameterizedTest

@@ -15,6 +15,8 @@ import io.synod.tools.bench.disk.JraftWrites;
 import io.synod.tools.bench.disk.SmallWrites;
 import io.synod.tools.cluster.NodeLogs;
 import io.synod.tools.load.ClosedLoop;
+import io.synod.tools.report.Row;
+import io.synod.tools.scenario.Fork;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,14 +51,12 @@ public final class DiskNode extends StateMachineAdapter implements StateMachine.
     options.setElectionTimeoutMs(ELECTION_MILLIS);
     Node node = JraftSystem.service(self, self.getPort(), options).start();
     replica.leads.await();
-    try (SmallWrites writes = new SmallWrites()) {
-      ClosedLoop.Stretch measured = writes.begin(command -> JraftSystem.submit(node, command))
-          .measure(TimeUnit.SECONDS.toMillis(Long.parseLong(args[2])));
-      if (measured.failed() == 0) {
-        System.out.println(JraftWrites.RESULT + measured.throughput());
-      } else {
-        System.err.println(measured.failed() + " writes have failed, as after a change of leader");
-      }
+    ClosedLoop.Stretch measured = SmallWrites.begin(command -> JraftSystem.submit(node, command))
+        .measure(TimeUnit.SECONDS.toMillis(Long.parseLong(args[2])));
+    if (measured.failed() == 0) {
+      Fork.send(new Row().put(JraftWrites.RESULT, measured.throughput()));
+    } else {
+      System.err.println(measured.failed() + " writes have failed, as after a change of leader");
     }
     Runtime.getRuntime().halt(0);
   }

@@ -17,31 +17,31 @@ final class ConsumerRun {
   private static final int PAIRS = 10;
   private static final int MILLIS_PER_SAMPLE = 10;
 
-  private final DiskRun run;
+  private final DiskRun disk;
   private final SynodClient leader;
   private final SynodClient consumer;
   private Position position = Position.START;
 
-  ConsumerRun(DiskRun run) throws InterruptedException {
-    this.run = run;
-    int node = run.cluster().awaitLeader();
-    this.leader = run.cluster().client(node);
-    this.consumer = run.cluster().client((node + 1) % run.cluster().size());
+  ConsumerRun(DiskRun disk) throws InterruptedException {
+    this.disk = disk;
+    int node = disk.cluster().awaitLeader();
+    this.leader = disk.cluster().client(node);
+    this.consumer = disk.cluster().client((node + 1) % disk.cluster().size());
   }
 
   void measure(long millis) throws InterruptedException {
-    run.progress().show("writing with and without a consumer");
-    ClosedLoop writes = run.beginWrites();
-    withConsumer(writes, millis / 2);
+    disk.run().show("writing with and without a consumer");
     double with = 0;
     double without = 0;
-    for (int pair = 0; pair < PAIRS; pair++) {
-      without += writes.measure(millis / PAIRS / 2).throughput();
-      with += withConsumer(writes, millis / PAIRS / 2);
+    try (ClosedLoop writes = disk.beginWrites()) {
+      withConsumer(writes, millis / 2);
+      for (int pair = 0; pair < PAIRS; pair++) {
+        without += writes.measure(millis / PAIRS / 2).throughput();
+        with += withConsumer(writes, millis / PAIRS / 2);
+      }
     }
-    writes.end();
-    run.results().put("writes with a consumer, times those without", with / Math.max(1, without));
-    run.progress().show("reading the log");
+    disk.results().add("writes with a consumer, times those without", with / Math.max(1, without));
+    disk.run().show("reading the log");
     old();
     fresh(millis / MILLIS_PER_SAMPLE);
   }
@@ -85,7 +85,7 @@ final class ConsumerRun {
     while (!end.before(position.firstUnread())) {
       entries += take(read());
     }
-    run.results().put("old entries/s", entries * 1e9 / (System.nanoTime() - began));
+    disk.results().add("old entries/s", entries * 1e9 / (System.nanoTime() - began));
   }
 
   private void fresh(long samples) {
@@ -102,8 +102,8 @@ final class ConsumerRun {
       sinceSubmit.recordValue(System.nanoTime() - submitted);
       sinceAnswer.recordValue(System.nanoTime() - answered);
     }
-    run.results().put("new entry after its answer, p99 ms", p99(sinceAnswer));
-    run.results().put("new entry after its submission, p99 ms", p99(sinceSubmit));
+    disk.results().add("new entry after its answer, p99 ms", p99(sinceAnswer));
+    disk.results().add("new entry after its submission, p99 ms", p99(sinceSubmit));
   }
 
   private static double p99(Histogram nanos) {

@@ -6,17 +6,17 @@ import io.synod.api.replication.ReadOutcome;
 import io.synod.client.SynodClient;
 import io.synod.replication.SnapshotPolicy;
 import io.synod.server.cli.CommandFailedException;
-import io.synod.server.cli.Progress;
 import io.synod.server.kv.KvCodec;
 import io.synod.server.kv.Operation;
 import io.synod.testkit.cluster.Wait;
 import io.synod.tools.cluster.ServerCluster;
 import io.synod.tools.load.ClosedLoop;
+import io.synod.tools.report.Row;
+import io.synod.tools.scenario.Run;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -27,8 +27,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Measurements on one cluster. For one thread; blocks. */
-record DiskRun(
-    ServerCluster cluster, SmallWrites load, Progress progress, Map<String, Double> results) {
+record DiskRun(Run run, ServerCluster cluster, Row results) {
   private static final String ELECTED = "this node leads now";
   private static final int LARGE_VALUE = 10_000;
   private static final int PER_MEGABYTE = 100;
@@ -36,22 +35,22 @@ record DiskRun(
   private static final long MAX_MILLIS = TimeUnit.MINUTES.toMillis(10);
 
   ClosedLoop beginWrites() throws InterruptedException {
-    return load.begin(cluster.client(cluster.awaitLeader())::submit);
+    return SmallWrites.begin(cluster.client(cluster.awaitLeader())::submit);
   }
 
   void writes(int seconds) throws InterruptedException {
-    progress.show("writing for " + seconds + " s");
+    run.show("writing for " + seconds + " s");
     long elections = cluster.logged(ELECTED).count();
-    ClosedLoop writes = beginWrites();
-    report("", writes.measure(TimeUnit.SECONDS.toMillis(seconds)), elections);
-    writes.end();
+    try (ClosedLoop writes = beginWrites()) {
+      report("", writes.measure(TimeUnit.SECONDS.toMillis(seconds)), elections);
+    }
   }
 
   private void report(String when, ClosedLoop.Stretch measured, long electionsBefore) {
-    results.put("writes/s" + when, measured.throughput());
-    results.put("longest gap" + when + ", ms", measured.longestGapNanos() / 1e6);
-    results.put("elections" + when, (double) cluster.logged(ELECTED).count() - electionsBefore);
-    results.put("pause for a snapshot" + when + ", at most ms",
+    results.add("writes/s" + when, measured.throughput());
+    results.add("longest gap" + when + ", ms", measured.longestGapMillis());
+    results.add("elections" + when, (double) cluster.logged(ELECTED).count() - electionsBefore);
+    results.add("pause for a snapshot" + when + ", at most ms",
         cluster.logged("paused this node for (\\d+) ms")
             .mapToDouble(found -> Long.parseLong(found.group(1))).max()
             .orElse(SnapshotPolicy.UNNOTICED_MILLIS));
@@ -73,7 +72,7 @@ record DiskRun(
     Queue<CompletionStage<Outcome>> open = new ArrayDeque<>();
     for (int i = 0; i < keys.size(); i++) {
       if (i % LOADING == 0) {
-        progress.show("writing " + (keys.size() - i) / PER_MEGABYTE + " MB more");
+        run.show("writing " + (keys.size() - i) / PER_MEGABYTE + " MB more");
       }
       open.add(client.submit(SmallWrites.set(keys.get(i), LARGE_VALUE)));
       while (open.size() > (i == keys.size() - 1 ? 0 : LOADING)) {
@@ -93,14 +92,14 @@ record DiskRun(
 
   /** From the start of a killed follower's process until it answers a linearizable read. */
   private void restart(int megabytes, byte[] key) throws IOException, InterruptedException {
-    progress.show("restarting a node with " + megabytes + " MB");
+    run.show("restarting a node with " + megabytes + " MB");
     int follower = (cluster.awaitLeader() + 1) % 3;
     read(follower, key);
     cluster.kill(List.of(follower));
     long began = System.nanoTime();
     cluster.listenAgain(follower);
     read(follower, key);
-    results.put("restart with " + megabytes + " MB, s", (System.nanoTime() - began) / 1e9);
+    results.add("restart with " + megabytes + " MB, s", Run.secondsSince(began));
   }
 
   private void read(int node, byte[] key) {
@@ -114,9 +113,9 @@ record DiskRun(
   }
 
   private void join() throws InterruptedException {
-    progress.show("adding a member under load");
+    run.show("adding a member under load");
     long elections = cluster.logged(ELECTED).count();
-    ClosedLoop writes = beginWrites();
+    ClosedLoop writes = run.own(beginWrites());
     long began = System.nanoTime();
     CompletableFuture<?> joined =
         cluster.change(cluster.awaitLeader(), new Change.Add(cluster.seat(3)));
@@ -128,15 +127,15 @@ record DiskRun(
     new Thread(copied, "bench-copy").start();
     ClosedLoop.Stretch measured = writes.measure(MAX_MILLIS, joined);
     report(" while a member joins", measured, elections);
-    writes.end();
+    writes.close();
     try {
       joined.get();
       long nanos = copied.get();
       // A small state arrives as log, without a snapshot.
       Pattern.compile("copying the snapshot .*\\((\\d+) bytes").matcher(cluster.process(3).err())
-          .results().forEach(copy ->
-              results.put("its copy, MB/s", Long.parseLong(copy.group(1)) * 1e3 / nanos));
-      results.put("until it is a member, s", measured.seconds());
+          .results().reduce((earlier, last) -> last).ifPresent(copy ->
+              results.add("its copy, MB/s", Long.parseLong(copy.group(1)) * 1e3 / nanos));
+      results.add("until it is a member, s", measured.seconds());
     } catch (ExecutionException e) {
       throw CommandFailedException.failed("the member has not joined: " + e.getCause(), e);
     }

@@ -7,25 +7,22 @@ import io.synod.tools.load.ClosedLoop;
 import java.nio.charset.StandardCharsets;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 
 /** The load of all systems: SET of random values at ten million random keys. */
-public final class SmallWrites implements AutoCloseable {
+public final class SmallWrites {
   static final long HEAP_BYTES = 256L << 20;
 
   private static final int OUTSTANDING = 1_024;
   private static final int VALUE_BYTES = 128;
   private static final int KEYS = 10_000_000;
 
-  private final ScheduledExecutorService later = ClosedLoop.retries();
+  private SmallWrites() {}
 
   /** Begins to submit commands of the key-value store. */
-  public ClosedLoop begin(Function<byte[], CompletionStage<Outcome>> submit) {
-    ClosedLoop load = new ClosedLoop(unused -> submit.apply(next()), OUTSTANDING, 1, later);
-    load.begin();
-    return load;
+  public static ClosedLoop begin(Function<byte[], CompletionStage<Outcome>> submit) {
+    return new ClosedLoop(unused -> submit.apply(next()), OUTSTANDING, 1).begin();
   }
 
   static byte[] next() {
@@ -41,10 +38,5 @@ public final class SmallWrites implements AutoCloseable {
     byte[] value = new byte[bytes];
     new SplittableRandom().nextBytes(value);
     return KvCodec.encode(Operation.SET, key, value);
-  }
-
-  @Override
-  public void close() {
-    later.shutdownNow();
   }
 }

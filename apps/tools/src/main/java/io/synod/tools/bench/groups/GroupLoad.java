@@ -2,41 +2,72 @@ package io.synod.tools.bench.groups;
 
 import io.synod.api.node.Node;
 import io.synod.api.replication.Outcome;
+import io.synod.api.replication.ReadOutcome;
+import io.synod.testkit.cluster.HostCluster;
 import io.synod.tools.load.ClosedLoop;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** Makes loads in which no group has more than one outstanding command. */
 final class GroupLoad {
   static final int PAYLOAD = 128;
 
-  private final ScheduledExecutorService later = ClosedLoop.retries();
-  private final byte[] command = command();
+  private GroupLoad() {}
 
   /** Without zeros, so that it differs from the unused part of a file. */
-  static byte[] command() {
+  private static byte[] command() {
     byte[] command = new byte[PAYLOAD];
     Arrays.fill(command, (byte) 'x');
     return command;
   }
 
-  ClosedLoop of(List<Node> groups, int outstanding) {
+  static ClosedLoop of(List<Node> groups, int outstanding) {
     return of(groups.size(), outstanding, (group, bytes) -> groups.get(group).submit(bytes));
   }
 
   /** Each command goes to the group that has been without one for the longest time. */
-  ClosedLoop of(
+  static ClosedLoop of(
       int groups, int outstanding, BiFunction<Integer, byte[], CompletionStage<Outcome>> submit) {
+    byte[] command = command();
     Queue<Integer> free = new ConcurrentLinkedQueue<>(IntStream.range(0, groups).boxed().toList());
     return new ClosedLoop(unused -> {
       Integer group = free.remove();
       return submit.apply(group, command).whenComplete((outcome, failure) -> free.add(group));
-    }, Math.min(groups, outstanding), 1, later);
+    }, Math.min(groups, outstanding), 1);
+  }
+
+  /** Gives each a command at once. Blocks until all are applied; returns how many were repeated. */
+  static long submitToEach(List<Node> nodes) throws Exception {
+    byte[] command = command();
+    return untilAll(nodes, node -> node.submit(command), Outcome.Applied.class);
+  }
+
+  static void readEach(List<Node> nodes) throws Exception {
+    untilAll(nodes, node -> node.read(new byte[0]), ReadOutcome.Answer.class);
+  }
+
+  private static <T> long untilAll(
+      List<Node> nodes, Function<Node, CompletionStage<T>> request, Class<? extends T> success)
+      throws Exception {
+    List<Node> open = new ArrayList<>(nodes);
+    LongAdder repeated = new LongAdder();
+    HostCluster.await("all groups answer", () -> {
+      List<T> outcomes = HostCluster.all(open.stream().map(request).toList());
+      List<Node> failed = IntStream.range(0, open.size())
+          .filter(i -> !success.isInstance(outcomes.get(i))).mapToObj(open::get).toList();
+      open.clear();
+      open.addAll(failed);
+      repeated.add(failed.size());
+      return failed.isEmpty();
+    });
+    return repeated.sum();
   }
 }

@@ -1,9 +1,9 @@
 package io.synod.tools.bench.groups;
 
-import io.synod.server.cli.ExitCodes;
-import io.synod.tools.cluster.NodeLogs;
-import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
+import io.synod.tools.report.Numbers;
+import io.synod.tools.report.Row;
+import io.synod.tools.scenario.Fork;
+import io.synod.tools.scenario.Run;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.ServiceLoader;
@@ -15,39 +15,31 @@ public final class PartProcess {
 
   private PartProcess() {}
 
-  /** Ends the process explicitly, because the other systems leave threads. */
   public static void main(String[] args) {
-    NodeLogs.errorsOnly();
-    int code = ExitCodes.FAILED;
-    try {
-      measure(Part.valueOf(args[0]), args[1], Long.parseLong(args[2]) * 1_000, Path.of(args[3]),
-          Stream.of(args).skip(4).map(Integer::valueOf).toList());
-      code = ExitCodes.DONE;
-    } catch (Exception | Error e) { // the command shows the last lines
-      PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
-      Stream.of(e.getStackTrace()).limit(6).forEach(err::println);
-      Stream.<Throwable>iterate(e, cause -> cause != null, Throwable::getCause)
-          .forEach(err::println);
-    } finally {
-      System.exit(code);
-    }
+    Fork.runAndExit(Path.of(args[3]), run -> measure(run, Part.valueOf(args[0]), args[1],
+        Long.parseLong(args[2]) * 1_000, Stream.of(args).skip(4).map(Integer::valueOf).toList()));
   }
 
-  private static void measure(Part part, String system, long millis, Path directory,
-      List<Integer> sizes) throws Exception {
-    Results results = new Results(new PrintWriter(System.out, true, StandardCharsets.UTF_8));
+  /** Sends one result for this number of groups. */
+  static void send(int groups, String what, double value) {
+    Fork.send(new Row().put(Numbers.whole(groups) + " groups: " + what, value));
+  }
+
+  private static void measure(Run run, Part part, String system, long millis, List<Integer> sizes)
+      throws Exception {
     switch (part) {
-      case throughput ->
-          new BusyGroups(results, millis).throughput(named(system), directory, sizes);
-      case single -> new BusyGroups(results, millis).single(directory);
-      case idle -> new IdleGroups(results, millis).measure(directory, sizes);
+      case throughput -> new BusyGroups(run, millis)
+          .throughput(system.equals(SYNOD) ? new SynodGroups(run) : named(system), sizes);
+      case single -> new BusyGroups(run, millis).single();
+      case idle -> new IdleGroups(run, millis).measure(sizes);
       default -> {
         for (int size : sizes) {
-          Path own = directory.resolve("" + size);
-          switch (part) {
-            case copies -> new BusyGroups(results, millis).copies(own, size);
-            case failure -> new LeavingHost(results).failure(own, size);
-            default -> new LeavingHost(results).drain(own, size);
+          try (Run own = run.part()) {
+            switch (part) {
+              case copies -> new BusyGroups(own, millis).copies(size);
+              case failure -> new LeavingHost(own).failure(size);
+              default -> new LeavingHost(own).drain(size);
+            }
           }
         }
       }
@@ -55,7 +47,7 @@ public final class PartProcess {
   }
 
   private static ManyGroups named(String system) {
-    return system.equals(SYNOD) ? new SynodGroups() : ServiceLoader.load(ManyGroups.class).stream()
+    return ServiceLoader.load(ManyGroups.class).stream()
         .map(ServiceLoader.Provider::get).filter(other -> other.name().equals(system))
         .findFirst().orElseThrow();
   }

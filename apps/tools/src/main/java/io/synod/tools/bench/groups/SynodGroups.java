@@ -1,17 +1,22 @@
 package io.synod.tools.bench.groups;
 
-import io.synod.api.host.GroupInfo;
 import io.synod.api.host.GroupSpec;
 import io.synod.api.node.Node;
 import io.synod.api.replication.Outcome;
+import io.synod.tools.scenario.Run;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /** This build among the compared systems. */
 final class SynodGroups implements ManyGroups {
-  private Hosts hosts;
+  private final Run run;
+  private CountedHosts hosts;
   private List<Node> leaders = List.of();
+
+  SynodGroups(Run run) {
+    this.run = run;
+  }
 
   @Override
   public String name() {
@@ -20,13 +25,12 @@ final class SynodGroups implements ManyGroups {
 
   @Override
   public void start(Path directory) throws Exception {
-    hosts = Hosts.start(SERVERS, directory);
+    hosts = new CountedHosts(run, SERVERS);
   }
 
   @Override
   public void grow(int groups) throws Exception {
-    leaders =
-        hosts.replicas(hosts.create(GroupSpec.named("g"), groups), GroupInfo::preferredLeader);
+    leaders = hosts.leaders(hosts.create(GroupSpec.named("g"), groups));
   }
 
   @Override

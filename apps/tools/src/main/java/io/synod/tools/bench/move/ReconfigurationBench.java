@@ -1,20 +1,20 @@
 package io.synod.tools.bench.move;
 
 import io.synod.server.cli.CommandFailedException;
-import io.synod.server.cli.Progress;
 import io.synod.tools.bench.BenchPlan;
 import io.synod.tools.bench.PhysicalLimits;
 import io.synod.tools.cluster.LocalCluster;
 import io.synod.tools.load.ClosedLoop;
+import io.synod.tools.report.Numbers;
+import io.synod.tools.report.Report;
+import io.synod.tools.report.Row;
+import io.synod.tools.scenario.Run;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
@@ -32,83 +32,114 @@ public final class ReconfigurationBench {
 
   private final BenchPlan plan;
   private final List<ReconfigurableSystem.Provider> systems;
-  private final Progress progress;
   private final PhysicalLimits limits = new PhysicalLimits();
-  private final Map<String, List<ReconfigurationResult>> moves = new LinkedHashMap<>();
-  private final Map<String, List<Double>> idleMillis = new LinkedHashMap<>();
+  private final Report report = new Report();
 
-  public ReconfigurationBench(BenchPlan plan, List<ReconfigurableSystem.Provider> systems,
-      Progress progress) {
+  /** The changes of one system under load, and how long those without load took. */
+  private record Changes(String system, List<Row> moves, List<Double> idleMillis) {}
+
+  public ReconfigurationBench(BenchPlan plan, List<ReconfigurableSystem.Provider> systems) {
     this.plan = plan;
     this.systems = List.copyOf(systems);
-    this.progress = progress;
   }
 
-  public List<ReconfigurationReport> run() throws IOException, InterruptedException {
-    limits.measure(plan.directory(), plan.payload());
-    ScheduledExecutorService later = ClosedLoop.retries();
-    try {
-      for (ReconfigurableSystem.Provider system : systems) {
-        measure(system, later);
-        limits.measure(plan.directory(), plan.payload());
-      }
-    } finally {
-      later.shutdownNow();
+  public Report measure(Run run) throws IOException, InterruptedException {
+    limits.measure(run.directory(), plan.payload());
+    List<Changes> all = new ArrayList<>();
+    for (ReconfigurableSystem.Provider system : systems) {
+      all.add(changes(run.part(), system));
+      limits.measure(run.directory(), plan.payload());
     }
-    return moves.entrySet().stream().map(e -> new ReconfigurationReport(
-        e.getKey(), plan, e.getValue(), idleMillis.get(e.getKey()), limits)).toList();
+    List<Row> results = new ArrayList<>();
+    for (Changes changes : all) {
+      Row summary = summary(changes);
+      results.add(summary);
+      report.table(changes.moves).line("").list(summary, "all moves", "result").line("");
+    }
+    return report.put("results", results);
   }
 
-  private void measure(ReconfigurableSystem.Provider provider, ScheduledExecutorService later)
+  private Changes changes(Run run, ReconfigurableSystem.Provider provider)
       throws IOException, InterruptedException {
-    String name = provider.name();
-    progress.show("warming up " + name);
-    try (ReconfigurableSystem system =
-        provider.start(plan.nodes(), Files.createTempDirectory(plan.directory(), name))) {
+    Changes changes = new Changes(provider.name(), new ArrayList<>(), new ArrayList<>());
+    run.show("warming up " + provider.name());
+    try (ReconfigurableSystem system = provider.start(plan.nodes(), run.directory())) {
       change(system, 0);
-      warmUp(system, later);
+      warmUp(system);
       for (int round = 1; round <= plan.rounds(); round++) {
-        progress.show("round " + round + ": " + name);
-        moves.computeIfAbsent(name, first -> new ArrayList<>())
-            .addAll(List.of(move(system, 0, later), move(system, plan.nodes(), later)));
-        idleMillis.computeIfAbsent(name, first -> new ArrayList<>())
-            .addAll(List.of(change(system, plan.nodes()), change(system, 0)));
+        run.show("round " + round + ": " + provider.name());
+        changes.moves.addAll(List.of(move(system, 0), move(system, plan.nodes())));
+        changes.idleMillis.addAll(List.of(change(system, plan.nodes()), change(system, 0)));
       }
     }
+    return changes;
+  }
+
+  private ClosedLoop beginLoad(ReconfigurableSystem system) throws InterruptedException {
+    return new ClosedLoop(system.sender(), plan.outstanding().get(0), plan.payload()).begin();
   }
 
   /** Both halves vote for a while, because acceptors and learners run different code. */
-  private void warmUp(ReconfigurableSystem system, ScheduledExecutorService later)
-      throws InterruptedException {
+  private void warmUp(ReconfigurableSystem system) throws InterruptedException {
     for (int to : List.of(plan.nodes(), 0)) {
-      ClosedLoop load =
-          new ClosedLoop(system.sender(), plan.outstanding().get(0), plan.payload(), later);
-      load.begin();
-      load.measure(TimeUnit.SECONDS.toMillis(plan.seconds()) * WARM_UP / 2);
-      change(system, to);
-      load.end();
+      try (ClosedLoop load = beginLoad(system)) {
+        load.measure(plan.millis() * WARM_UP / 2);
+        change(system, to);
+      }
     }
   }
 
   /** Moves the votes from the nodes that start at this index to the other half. */
-  private ReconfigurationResult move(ReconfigurableSystem system, int from,
-      ScheduledExecutorService later)
-      throws InterruptedException {
+  private Row move(ReconfigurableSystem system, int from) throws InterruptedException {
     int to = plan.nodes() - from;
-    long millis = TimeUnit.SECONDS.toMillis(plan.seconds());
-    ClosedLoop load = new ClosedLoop(
-        system.sender(), plan.outstanding().get(0), plan.payload(), later);
-    load.begin();
-    load.measure(plan.warmUpMillis());
-    ClosedLoop.Stretch before = load.measure(millis);
-    long asked = System.nanoTime();
-    CompletableFuture<Long> change = system.voters(to)
-        .thenApply(active -> System.nanoTime() - asked).toCompletableFuture();
-    ClosedLoop.Stretch during = load.measure(millis);
-    long nanos = await(change);
-    ClosedLoop.Stretch after = load.measure(millis);
-    load.end();
-    return new ReconfigurationResult(ids(from), ids(to), before, during, after, nanos);
+    try (ClosedLoop load = beginLoad(system)) {
+      load.measure(plan.warmUpMillis());
+      ClosedLoop.Stretch before = load.measure(plan.millis());
+      long asked = System.nanoTime();
+      CompletableFuture<Long> change = system.voters(to)
+          .thenApply(active -> System.nanoTime() - asked).toCompletableFuture();
+      ClosedLoop.Stretch during = load.measure(plan.millis());
+      long nanos = await(change);
+      ClosedLoop.Stretch after = load.measure(plan.millis());
+      report.require(during.throughput() > 0);
+      return new Row().put("from", ids(from)).put("to", "new voters", ids(to))
+          .put("gapBeforeMillis", "gap ms before", Numbers.hundredths(before.longestGapMillis()))
+          .put("gapDuringMillis", "with change", Numbers.hundredths(during.longestGapMillis()))
+          .put("gapAfterMillis", "after", Numbers.hundredths(after.longestGapMillis()))
+          .put("gapRatio", "ratio",
+              Numbers.hundredths(during.longestGapMillis() / before.longestGapMillis()))
+          .put("throughputBefore", "commands/s before", Math.round(before.throughput()))
+          .put("throughputDuring", "with change", Math.round(during.throughput()))
+          .put("throughputAfter", "after", Math.round(after.throughput()))
+          .put("dipPercent", "dip %",
+              Numbers.hundredths((1 - during.throughput() / before.throughput()) * 100))
+          .put("activeMillis", "active ms", Numbers.hundredths(nanos / 1e6))
+          .put("failed", "failed", before.failed() + during.failed() + after.failed());
+    }
+  }
+
+  private Row summary(Changes changes) {
+    List<Double> ratios = Row.column(changes.moves, "gapRatio");
+    List<Double> dips = Row.column(changes.moves, "dipPercent");
+    List<Double> active = Row.column(changes.moves, "activeMillis");
+    return plan.row(changes.system, plan.outstanding().get(0), plan.payload())
+        .put("moves", changes.moves)
+        .put("gapRatioMedian", "gap ratio, median", median(ratios))
+        .put("gapRatioWorst", "gap ratio, worst", Collections.max(ratios))
+        .put("dipPercentMedian", "throughput lower by %, median", median(dips))
+        .put("dipPercentWorst", "throughput lower by %, worst", Collections.max(dips))
+        .put("activeMillisMedian", "active after ms, median", median(active))
+        .put("activeMillisWorst", "active after ms, worst", Collections.max(active))
+        .put("idleActiveMillisMedian", "the same without load, median", median(changes.idleMillis))
+        .show("the same without load, worst", Collections.max(changes.idleMillis))
+        .put("leastActiveMillis", "two round trips and two forces, ms",
+            Numbers.hundredths(2 * limits.sum() / 1_000))
+        .put("forceMicros", "one force, µs", limits.forceMicros())
+        .put("roundTripMicros", "one round trip, µs", limits.roundTripMicros());
+  }
+
+  private static double median(List<Double> values) {
+    return Numbers.hundredths(Numbers.interpolatedMedian(values));
   }
 
   /** Returns the milliseconds until the change was active. */

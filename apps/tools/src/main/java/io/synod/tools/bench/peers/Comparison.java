@@ -1,19 +1,25 @@
 package io.synod.tools.bench.peers;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.synod.server.cli.CommandFailedException;
-import io.synod.server.cli.Progress;
-import io.synod.tools.cluster.Directories;
+import io.synod.tools.bench.BenchPlan;
+import io.synod.tools.load.StolenTime;
+import io.synod.tools.report.Numbers;
+import io.synod.tools.report.Picture;
+import io.synod.tools.report.Report;
+import io.synod.tools.report.Row;
+import io.synod.tools.report.Series;
+import io.synod.tools.scenario.Fork;
+import io.synod.tools.scenario.Run;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -24,26 +30,22 @@ public final class Comparison {
   /** The directory in which {@code ./synod} keeps the other systems that it has built. */
   private static final String BUILT = "synod.benchmarks";
   private static final int TIMEOUT_SECONDS = 180;
-  private static final String RESULT = "{\"sample\"";
-  private static final int SHOWN = 15;
+  private static final Picture PICTURE = new Picture(Picture.Style.BARS, "× Synod", 1_000, 560);
 
   private final Map<String, String> classPaths = new LinkedHashMap<>();
-  private final Map<Load, Map<String, List<Sample>>> samples = new LinkedHashMap<>();
+  /** A row for each round, by load and system; this build comes first. */
+  private final Map<Load, Map<String, List<Row>>> samples = new LinkedHashMap<>();
   private final Map<String, String> leftOut = new LinkedHashMap<>();
-  private final Setup setup;
-  private final Map<String, String> keys;
-  private final int seconds;
+  private final BenchPlan plan;
+  private final List<Load> loads;
+  private final Path plot;
 
-  /**
-   * Compares this build with the systems of these names, or with all that are built.
-   *
-   * @param keys the settings of this build that differ from the defaults
-   */
-  public Comparison(List<String> names, Setup setup, Map<String, String> keys, int seconds)
+  /** Compares this build with the systems of these names, or with all that are built. */
+  public Comparison(BenchPlan plan, List<String> names, List<Load> loads, Path plot)
       throws IOException {
-    this.setup = setup;
-    this.keys = Map.copyOf(keys);
-    this.seconds = seconds;
+    this.plan = plan;
+    this.loads = loads;
+    this.plot = plot;
     classPaths.put(SynodSystem.NAME, System.getProperty("java.class.path"));
     Map<String, String> built = built();
     for (String name : names.isEmpty() ? built.keySet() : names) {
@@ -73,53 +75,36 @@ public final class Comparison {
     return found;
   }
 
-  /** Measures each system under each load, in this number of rounds. */
-  public void run(List<Load> loads, int rounds, Progress progress)
-      throws IOException, InterruptedException {
+  /** Measures each system under each load, and reports the medians of all rounds. */
+  public Report measure(Run run) throws IOException, InterruptedException {
     List<String> order = new ArrayList<>(classPaths.keySet());
-    for (int round = 1; round <= rounds; round++) {
+    for (int round = 1; round <= plan.rounds(); round++) {
       for (String system : order) {
-        progress.show("round " + round + " of " + rounds + ": " + system);
-        List<Sample> lines = measure(system, loads);
-        for (int i = 0; i < lines.size(); i++) {
-          samples.computeIfAbsent(loads.get(i), l -> new LinkedHashMap<>())
-              .computeIfAbsent(system, s -> new ArrayList<>()).add(lines.get(i));
+        run.show("round " + round + " of " + plan.rounds() + ": " + system);
+        try (Run part = run.part()) {
+          measureRound(part, system);
         }
       }
       Collections.reverse(order); // no system always follows the same one
     }
+    return report();
   }
 
-  /** The results, one line for each load, in the same order; none if it is left out. */
-  private List<Sample> measure(String system, List<Load> loads)
-      throws IOException, InterruptedException {
-    Path files = Files.createTempDirectory(setup.directory(), system);
-    Path output = Files.createTempFile(setup.directory(), system, ".log");
-    Process process = new ProcessBuilder(command(system, loads, files))
-        .redirectErrorStream(true).redirectOutput(output.toFile()).start();
-    try {
-      long measuring = loads.size() * (seconds + 1L) * OneSystem.ATTEMPTS;
-      boolean ended = process.waitFor(measuring + TIMEOUT_SECONDS, TimeUnit.SECONDS);
-      List<String> lines = Files.readAllLines(output, StandardCharsets.UTF_8);
-      List<Sample> results = new ArrayList<>();
-      for (String line : lines) {
-        if (line.startsWith(OneSystem.LEFT_OUT)) {
-          leftOut.put(system, line.substring(OneSystem.LEFT_OUT.length()));
-          return List.of();
-        } else if (line.startsWith(RESULT)) {
-          results.add(new ObjectMapper().readerFor(Sample.class).at("/sample").readValue(line));
-        }
+  private void measureRound(Run run, String system) throws IOException, InterruptedException {
+    long measuring = loads.size() * (plan.seconds() + 1L) * OneSystem.ATTEMPTS;
+    Fork fork = Fork.run(run, command(system, run.part().directory()),
+        Duration.ofSeconds(measuring + TIMEOUT_SECONDS), row -> {});
+    for (int i = 0; i < loads.size(); i++) {
+      if (i == fork.rows().size()) {
+        throw CommandFailedException.failed(system
+            + (fork.exitCode().isPresent() ? " ended without a result" : " did not end")
+            + " under " + loads.get(i) + ": " + fork.lastWords());
+      } else if (fork.rows().get(i).fields().get(OneSystem.LEFT_OUT) instanceof String why) {
+        leftOut.put(system, why);
+        return;
       }
-      if (results.size() < loads.size()) {
-        throw CommandFailedException.failed(
-            system + (ended ? " ended without a result" : " did not end") + " under "
-                + loads.get(results.size()) + ": " + String.join(" | ",
-                    lines.subList(Math.max(0, lines.size() - SHOWN), lines.size())));
-      }
-      return results;
-    } finally {
-      process.destroyForcibly().waitFor();
-      Directories.delete(files);
+      samples.computeIfAbsent(loads.get(i), first -> new LinkedHashMap<>())
+          .computeIfAbsent(system, first -> new ArrayList<>()).add(fork.rows().get(i));
     }
   }
 
@@ -133,29 +118,65 @@ public final class Comparison {
         "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED");
   }
 
-  private List<String> command(String system, List<Load> loads, Path files) {
+  private List<String> command(String system, Path files) {
     List<String> command = new ArrayList<>(java());
-    keys.forEach((key, value) -> command.add("-D" + key + "=" + value));
+    plan.keys().forEach((key, value) -> command.add("-D" + key + "=" + value));
     command.addAll(List.of("-cp", classPaths.get(system), OneSystem.class.getName(), system,
-        "" + setup.nodes(), "" + seconds, files.toString(), "" + setup.durable(),
-        setup.deployment().text()));
+        "" + plan.nodes(), "" + plan.seconds(), files.toString(), "" + plan.durable(),
+        plan.deployment().text()));
     loads.forEach(load -> command.add(load.text()));
     return command;
   }
 
-  /** The systems that cannot be deployed as wanted, with the reason. */
-  public Map<String, String> leftOut() {
-    return Collections.unmodifiableMap(leftOut);
+  private Report report() {
+    List<Row> results = new ArrayList<>();
+    List<Row> againstBest = new ArrayList<>();
+    List<Row> bars = new ArrayList<>();
+    samples.forEach((load, systems) -> {
+      List<Row> rows = new ArrayList<>();
+      Row bar = new Row().show("commands outstanding × size", load);
+      systems.forEach((system, rounds) -> {
+        rows.add(medians(load, system, rounds));
+        bar.show(system,
+            median(rounds, "throughput") / median(systems.get(SynodSystem.NAME), "throughput"));
+      });
+      results.addAll(rows);
+      bars.add(bar);
+      if (rows.size() > 1) {
+        againstBest.add(new Row().show("load", load)
+            .show("throughput, × the best other", ratio(rows, "throughput", Math::max))
+            .show("p99, × the best other", ratio(rows, "p99Micros", Math::min))
+            .show("cpu, × the best other", ratio(rows, "cpuMicrosPerCommand", Math::min)));
+      }
+    });
+    Report report = Report.of(results).put("leftOut", leftOut)
+        .line("stolen: time that the host gave to other virtual machines; above "
+            + StolenTime.MAX_PERCENT + " %, repeat the run later")
+        .line("").table(againstBest).line("");
+    leftOut.forEach((name, why) -> report.line(name + " is left out: " + why));
+    Series series = new Series("Commands per second, as a multiple of Synod's", bars);
+    return report.chart(plot, PICTURE, List.of(series), 1).line("chart: " + plot);
   }
 
-  /** The medians of all rounds, by load and system; this build comes first. */
-  public Map<Load, Map<String, Sample>> medians() {
-    Map<Load, Map<String, Sample>> medians = new LinkedHashMap<>();
-    samples.forEach((load, systems) -> {
-      Map<String, Sample> row = new LinkedHashMap<>();
-      systems.forEach((system, all) -> row.put(system, Sample.median(all)));
-      medians.put(load, row);
-    });
-    return medians;
+  private Row medians(Load load, String system, List<Row> rounds) {
+    return plan.row(system, load.outstanding(), load.payload())
+        .put("throughput", "commands/s", Math.round(median(rounds, "throughput")))
+        .put("p50Micros", "p50 µs", median(rounds, "p50"))
+        .put("p99Micros", "p99 µs", median(rounds, "p99"))
+        .put("p999Micros", median(rounds, "p999"))
+        .put("cpuMicrosPerCommand", "cpu µs", median(rounds, "cpu"))
+        .put("stolenPercent", "stolen %", median(rounds, "stolen"))
+        .put("failed", "failed",
+            Row.column(rounds, "failed").stream().mapToLong(Double::longValue).sum());
+  }
+
+  private static double median(List<Row> rounds, String name) {
+    return Numbers.median(Row.column(rounds, name));
+  }
+
+  /** The value of the first system as a multiple of the best other one. */
+  private static double ratio(List<Row> systems, String name, BinaryOperator<Double> better) {
+    List<Double> values = Row.column(systems, name);
+    return values.get(0) / values.stream().skip(1).reduce(better).orElseThrow();
   }
 }

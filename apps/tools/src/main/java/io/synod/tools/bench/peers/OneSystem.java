@@ -1,27 +1,25 @@
 package io.synod.tools.bench.peers;
 
-import io.synod.server.cli.JsonLine;
 import io.synod.testkit.cluster.Wait;
-import io.synod.tools.cluster.NodeLogs;
 import io.synod.tools.cluster.Wiring;
 import io.synod.tools.load.ClosedLoop;
 import io.synod.tools.load.Deployment;
 import io.synod.tools.load.StolenTime;
-import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
+import io.synod.tools.report.Row;
+import io.synod.tools.scenario.Fork;
+import io.synod.tools.scenario.Run;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The process that measures one system under several loads and prints one line for each: {@code
+ * The process that measures one system under several loads and sends one row for each: {@code
  * OneSystem NAME NODES SECONDS DIRECTORY DURABLE DEPLOYMENT OUTSTANDINGxPAYLOAD...}.
  */
 public final class OneSystem {
@@ -30,12 +28,11 @@ public final class OneSystem {
   private static final long SETTLE_MILLIS = 1_000;
   private static final int APPLY_SECONDS = 60;
   static final int ATTEMPTS = 3;
-  /** Begins the only line if the system cannot be measured. */
-  static final String LEFT_OUT = "left out: ";
+  /** The only value of the only row, if the system cannot be measured. */
+  static final String LEFT_OUT = "left out";
 
   private final ComparedSystem system;
   private final Setup setup;
-  private final ScheduledExecutorService later = ClosedLoop.retries();
   private long answered;
 
   private OneSystem(ComparedSystem system, Setup setup) {
@@ -43,19 +40,20 @@ public final class OneSystem {
     this.setup = setup;
   }
 
-  /** Ends the process explicitly, because libraries may leave threads. */
-  public static void main(String[] args) throws Exception {
-    NodeLogs.errorsOnly();
+  public static void main(String[] args) {
+    Fork.runAndExit(Path.of(args[3]), run -> measureAll(run, args));
+  }
+
+  private static void measureAll(Run run, String[] args) throws Exception {
     int nodes = Integer.parseInt(args[1]);
     long millis = TimeUnit.SECONDS.toMillis(Integer.parseInt(args[2]));
     List<Load> loads = Stream.of(args).skip(6).map(Load::of).toList();
-    PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
     Setup setup = new Setup(
-        nodes, Path.of(args[3]), Boolean.parseBoolean(args[4]), Deployment.of(args[5]));
+        nodes, run.directory(), Boolean.parseBoolean(args[4]), Deployment.of(args[5]));
     ComparedSystem.Provider provider = provider(args[0]);
     Optional<String> lacks = provider.lacks(setup.deployment());
     if (lacks.isPresent()) {
-      out.println(LEFT_OUT + lacks.get());
+      Fork.send(new Row().put(LEFT_OUT, lacks.get()));
       return;
     }
     try (Wiring wiring = setup.deployment().wire(nodes, setup.directory());
@@ -65,12 +63,11 @@ public final class OneSystem {
         one.run(load, WARM_UP_MILLIS / loads.size());
       }
       for (Load load : loads) {
-        Sample measured = one.measure(load, millis);
+        Row measured = one.measure(load, millis);
         one.awaitEqual();
-        new JsonLine().put("sample", measured).print(out);
+        Fork.send(measured);
       }
     }
-    System.exit(0);
   }
 
   private static ComparedSystem.Provider provider(String name) {
@@ -81,26 +78,27 @@ public final class OneSystem {
   }
 
   /** The least disturbed attempt, whatever its result is. */
-  private Sample measure(Load load, long millis) throws InterruptedException {
-    Sample best = run(load, millis);
-    for (int i = 1; i < ATTEMPTS && best.stolenPercent() > StolenTime.MAX_PERCENT; i++) {
-      Sample next = run(load, millis);
-      best = next.stolenPercent() < best.stolenPercent() ? next : best;
+  private Row measure(Load load, long millis) throws InterruptedException {
+    Row best = run(load, millis);
+    for (int i = 1; i < ATTEMPTS && best.number("stolen") > StolenTime.MAX_PERCENT; i++) {
+      Row next = run(load, millis);
+      best = next.number("stolen") < best.number("stolen") ? next : best;
     }
     return best;
   }
 
-  private Sample run(Load load, long millis) throws InterruptedException {
-    ClosedLoop loop = new ClosedLoop(system::submit, load.outstanding(), load.payload(), later)
-        .thinking(setup.deployment().think());
-    loop.begin();
-    answered += loop.measure(SETTLE_MILLIS).nanos().getTotalCount();
-    StolenTime before = StolenTime.now();
-    ClosedLoop.Stretch measured = loop.measure(millis);
-    double stolen = StolenTime.now().percentSince(before);
-    answered += measured.nanos().getTotalCount();
-    loop.end();
-    return Sample.of(measured, stolen);
+  private Row run(Load load, long millis) throws InterruptedException {
+    try (ClosedLoop loop = new ClosedLoop(system::submit, load.outstanding(), load.payload())
+        .thinking(setup.deployment().think()).begin()) {
+      answered += loop.measure(SETTLE_MILLIS).nanos().getTotalCount();
+      StolenTime before = StolenTime.now();
+      ClosedLoop.Stretch measured = loop.measure(millis);
+      answered += measured.nanos().getTotalCount();
+      return new Row().put("stolen", StolenTime.now().percentSince(before))
+          .put("throughput", measured.throughput()).put("p50", measured.micros(50))
+          .put("p99", measured.micros(99)).put("p999", measured.micros(99.9))
+          .put("cpu", measured.cpuMicrosPerCommand()).put("failed", measured.failed());
+    }
   }
 
   /**

@@ -4,19 +4,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.management.OperatingSystemMXBean;
 import io.synod.api.membership.Change;
 import io.synod.api.replication.Outcome;
-import io.synod.server.cli.Progress;
 import io.synod.tools.cluster.ServerCluster;
 import io.synod.tools.load.ClosedLoop;
+import io.synod.tools.report.Row;
 import io.synod.tools.report.Series;
+import io.synod.tools.scenario.Run;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -38,51 +38,42 @@ final class LargeStateSeries {
   private static final int SNAPSHOT_ATTEMPTS = 120;
   private static final long MAX_MILLIS = TimeUnit.MINUTES.toMillis(10);
 
-  private final Path directory;
-  private final int seconds;
-  private final Progress progress;
-  private final ScheduledExecutorService later;
+  private final Run run;
+  private final long millis;
   private final long heapBytes = Math.min(LARGEST * PART_OF_HEAP, ManagementFactory
       .getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize() / PART_OF_MEMORY);
   private final int keys = (int) (heapBytes / PART_OF_HEAP / VALUE);
   private final AtomicInteger next = new AtomicInteger();
 
-  LargeStateSeries(
-      Path directory, int seconds, Progress progress, ScheduledExecutorService later) {
-    this.directory = directory;
-    this.seconds = seconds;
-    this.progress = progress;
-    this.later = later;
+  LargeStateSeries(Run run, long millis) {
+    this.run = run;
+    this.millis = millis;
   }
 
-  Series run() throws IOException, InterruptedException {
+  Series measure() throws IOException, InterruptedException {
     long megabytes = (long) keys * VALUE >> 20;
-    Series series = new Series("With " + megabytes + " MB of data", "meanwhile",
-        LoadSeries.P99, LoadSeries.THROUGHPUT, "longest gap ms", "took s");
-    try (ServerCluster cluster = ServerCluster.start(3, 1,
-        Files.createTempDirectory(directory, "state"), Map.of("synod.replication.max-data", "2G"),
-        heapBytes)) {
-      int leader = cluster.awaitLeader();
-      var setter = cluster.setter(leader);
-      Function<byte[], CompletionStage<Outcome>> set = value -> setter.apply(nextKey(), value);
-      fill(set);
-      // The first row must not include the snapshots that the filling has caused.
-      IntStream.range(0, 3).forEach(i -> snapshot(cluster, i, SNAPSHOT_ATTEMPTS).join());
-      ClosedLoop load = new ClosedLoop(set, OUTSTANDING, VALUE, later);
-      load.begin();
-      add(series, "nothing else", load.measure(TimeUnit.SECONDS.toMillis(seconds)));
-      progress.show("a snapshot of " + megabytes + " MB");
+    ServerCluster cluster =
+        run.servers(3, 1, Map.of("synod.replication.max-data", "2G"), heapBytes);
+    int leader = cluster.awaitLeader();
+    var setter = cluster.setter(leader);
+    Function<byte[], CompletionStage<Outcome>> set = value -> setter.apply(nextKey(), value);
+    fill(set);
+    // The first row must not include the snapshots that the filling has caused.
+    IntStream.range(0, 3).forEach(i -> snapshot(cluster, i, SNAPSHOT_ATTEMPTS).join());
+    List<Row> rows = new ArrayList<>();
+    try (ClosedLoop load = new ClosedLoop(set, OUTSTANDING, VALUE).begin()) {
+      rows.add(row("nothing else", load.measure(millis)));
+      run.show("a snapshot of " + megabytes + " MB");
       CompletableFuture<JsonNode> taken = snapshot(cluster, leader, SNAPSHOT_ATTEMPTS);
-      add(series, "snapshot", load.measure(MAX_MILLIS, taken));
+      rows.add(row("snapshot", load.measure(MAX_MILLIS, taken)));
       taken.join();
-      progress.show("a member that joins and fetches " + megabytes + " MB");
+      run.show("a member that joins and fetches " + megabytes + " MB");
       CompletableFuture<JsonNode> joined = cluster.change(leader, new Change.Add(cluster.seat(3)));
-      add(series, "new member", load.measure(MAX_MILLIS, joined));
+      rows.add(row("new member", load.measure(MAX_MILLIS, joined)));
       joined.join();
-      add(series, "nothing again", load.measure(TimeUnit.SECONDS.toMillis(seconds)));
-      load.end();
+      rows.add(row("nothing again", load.measure(millis)));
     }
-    return series;
+    return new Series("With " + megabytes + " MB of data", rows);
   }
 
   /** A node refuses the request while it writes another snapshot. */
@@ -101,19 +92,20 @@ final class LargeStateSeries {
         full.complete(null);
       }
       return set.apply(command);
-    }, LOADING, VALUE, later);
-    progress.show("writing " + keys + " keys");
-    load.begin();
-    load.measure(MAX_MILLIS, full);
-    load.end();
+    }, LOADING, VALUE);
+    run.show("writing " + keys + " keys");
+    try (load) {
+      load.begin().measure(MAX_MILLIS, full);
+    }
   }
 
   private byte[] nextKey() {
     return Integer.toString(next.getAndIncrement() % keys).getBytes(StandardCharsets.US_ASCII);
   }
 
-  private static void add(Series series, String what, ClosedLoop.Stretch measured) {
-    series.add(what, measured.micros(99), measured.throughput(),
-        measured.longestGapNanos() / 1e6, measured.seconds());
+  private static Row row(String what, ClosedLoop.Stretch measured) {
+    return new Row().add("meanwhile", what).add(LoadSeries.P99, measured.micros(99))
+        .add(LoadSeries.THROUGHPUT, measured.throughput())
+        .add("longest gap ms", measured.longestGapMillis()).add("took s", measured.seconds());
   }
 }

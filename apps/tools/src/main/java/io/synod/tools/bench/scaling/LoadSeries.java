@@ -1,29 +1,26 @@
 package io.synod.tools.bench.scaling;
 
 import io.synod.runtime.node.monitor.ProcessResources;
-import io.synod.server.cli.Progress;
 import io.synod.tools.cluster.LocalCluster;
-import io.synod.tools.cluster.SynodStarter;
 import io.synod.tools.load.ClosedLoop;
-import io.synod.tools.load.CountingMachine;
+import io.synod.tools.report.Row;
 import io.synod.tools.report.Series;
+import io.synod.tools.scenario.Run;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryUsage;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Measures commands submitted at the leader's node while one parameter changes. For one thread;
  * blocks.
  */
-final class LoadSeries {
+record LoadSeries(Run run, long millis) {
   static final String THROUGHPUT = "commands/s";
   static final String P99 = "p99 µs";
   static final String CPU = "cpu µs per command";
@@ -39,97 +36,64 @@ final class LoadSeries {
   private static final int STEP = 4;
   private static final int PARTS = 20;
 
-  private final Path directory;
-  private final int seconds;
-  private final Progress progress;
-  private final ScheduledExecutorService later;
-
-  LoadSeries(Path directory, int seconds, Progress progress, ScheduledExecutorService later) {
-    this.directory = directory;
-    this.seconds = seconds;
-    this.progress = progress;
-    this.later = later;
-  }
-
   /** Commands from 16 bytes to the largest size that is allowed by default. */
-  Series sizes() throws IOException, InterruptedException {
-    Series series = new Series("Size of a command", "bytes", "MB/s", P99, THROUGHPUT, CPU);
-    try (LocalCluster cluster = cluster(FEWEST_NODES)) {
-      for (int size = SMALLEST; size <= LARGEST; size *= STEP) {
-        progress.show("commands of " + size + " bytes");
-        // 1 MB outstanding, but enough commands to fill a batch.
-        int outstanding =
-            Math.max(FEWEST_OUTSTANDING, Math.min(MAX_OUTSTANDING, LARGEST / size));
-        ClosedLoop.Stretch measured = measure(cluster, outstanding, size);
-        series.add("" + size, measured.throughput() * size / MB, measured.micros(99),
-            measured.throughput(), measured.cpuMicrosPerCommand());
-      }
+  Series sizes() throws InterruptedException {
+    LocalCluster cluster = run.nodes(FEWEST_NODES).start();
+    List<Row> rows = new ArrayList<>();
+    for (int size = SMALLEST; size <= LARGEST; size *= STEP) {
+      run.show("commands of " + size + " bytes");
+      // 1 MB outstanding, but enough commands to fill a batch.
+      int outstanding = Math.max(FEWEST_OUTSTANDING, Math.min(MAX_OUTSTANDING, LARGEST / size));
+      ClosedLoop.Stretch measured = load(cluster, outstanding, size).run(millis / 2, millis);
+      rows.add(new Row().add("bytes", "" + size).add("MB/s", measured.throughput() * size / MB)
+          .add(P99, measured.micros(99)).add(THROUGHPUT, measured.throughput())
+          .add(CPU, measured.cpuMicrosPerCommand()));
     }
-    return series;
+    return new Series("Size of a command", rows);
   }
 
   /** Three to nine nodes, all in this process, so that they share its processors. */
   Series nodes() throws IOException, InterruptedException {
-    Series series = new Series("Number of nodes", "nodes", THROUGHPUT, "p50 µs of one command",
-        P99, CPU, "cpu µs per command and node");
+    List<Row> rows = new ArrayList<>();
     for (int nodes = FEWEST_NODES; nodes <= MAX_NODES; nodes += 2) {
-      progress.show(nodes + " nodes");
-      try (LocalCluster cluster = cluster(nodes)) {
-        ClosedLoop.Stretch many = measure(cluster, MAX_OUTSTANDING, PAYLOAD);
-        ClosedLoop.Stretch one = measure(cluster, 1, PAYLOAD);
-        series.add("" + nodes, many.throughput(),
-            one.micros(50), many.micros(99), many.cpuMicrosPerCommand(),
-            many.cpuMicrosPerCommand() / nodes);
+      run.show(nodes + " nodes");
+      try (Run part = run.part()) {
+        LocalCluster cluster = part.nodes(nodes).start();
+        ClosedLoop.Stretch many = load(cluster, MAX_OUTSTANDING, PAYLOAD).run(millis / 2, millis);
+        ClosedLoop.Stretch one = load(cluster, 1, PAYLOAD).run(millis / 2, millis);
+        rows.add(new Row().add("nodes", "" + nodes).add(THROUGHPUT, many.throughput())
+            .add("p50 µs of one command", one.micros(50)).add(P99, many.micros(99))
+            .add(CPU, many.cpuMicrosPerCommand())
+            .add("cpu µs per command and node", many.cpuMicrosPerCommand() / nodes));
       }
     }
-    return series;
+    return new Series("Number of nodes", rows);
   }
 
   /**
    * The same load for a long time, with snapshots, to show that neither memory nor disk use grows.
    */
-  Series time(int minutes) throws IOException, InterruptedException {
-    Series series = new Series("Time under load", "s", THROUGHPUT, "heap MB after collection",
-        P99, "disk MB");
-    long millis = TimeUnit.MINUTES.toMillis(minutes) / PARTS;
-    try (LocalCluster cluster = cluster(FEWEST_NODES)) {
-      ClosedLoop load = load(cluster, MAX_OUTSTANDING, PAYLOAD);
-      load.measure(TimeUnit.SECONDS.toMillis(seconds));
+  Series time(int minutes) throws InterruptedException {
+    LocalCluster cluster = run.nodes(FEWEST_NODES).start();
+    long each = TimeUnit.MINUTES.toMillis(minutes) / PARTS;
+    List<Row> rows = new ArrayList<>();
+    try (ClosedLoop load = load(cluster, MAX_OUTSTANDING, PAYLOAD).begin()) {
+      load.measure(millis);
       for (int part = 1; part <= PARTS; part++) {
-        progress.show("under load: part " + part + " of " + PARTS);
-        ClosedLoop.Stretch measured = load.measure(millis);
-        series.add("" + part * millis / 1_000, measured.throughput(), heapAfterCollection() / MB,
-            measured.micros(99),
-            new ProcessResources(directory, Optional::empty).dataBytes().orElse(0) / MB);
+        run.show("under load: part " + part + " of " + PARTS);
+        ClosedLoop.Stretch measured = load.measure(each);
+        rows.add(new Row().add("s", "" + part * each / 1_000).add(THROUGHPUT, measured.throughput())
+            .add("heap MB after collection", heapAfterCollection() / MB)
+            .add(P99, measured.micros(99)).add("disk MB",
+                new ProcessResources(run.directory(), Optional::empty).dataBytes().orElse(0) / MB));
       }
-      load.end();
     }
-    return series;
+    return new Series("Time under load", rows);
   }
 
-  private LocalCluster cluster(int nodes) throws IOException {
-    LocalCluster cluster = new LocalCluster("scaling", nodes, 0,
-        Files.createTempDirectory(directory, "nodes"), Map.of(), CountingMachine::new,
-        new SynodStarter());
-    cluster.start();
-    return cluster;
-  }
-
-  private ClosedLoop load(LocalCluster cluster, int outstanding, int bytes)
+  private static ClosedLoop load(LocalCluster cluster, int outstanding, int bytes)
       throws InterruptedException {
-    ClosedLoop load = new ClosedLoop(
-        cluster.node(cluster.awaitLeader())::submit, outstanding, bytes, later);
-    load.begin();
-    return load;
-  }
-
-  private ClosedLoop.Stretch measure(LocalCluster cluster, int outstanding, int bytes)
-      throws InterruptedException {
-    ClosedLoop load = load(cluster, outstanding, bytes);
-    load.measure(TimeUnit.SECONDS.toMillis(seconds) / 2);
-    ClosedLoop.Stretch measured = load.measure(TimeUnit.SECONDS.toMillis(seconds));
-    load.end();
-    return measured;
+    return new ClosedLoop(cluster.node(cluster.awaitLeader())::submit, outstanding, bytes);
   }
 
   /** The memory in use after the latest collection of each part of the heap. */

@@ -12,8 +12,8 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
-import io.synod.server.cli.JsonLine;
-import java.io.PrintWriter;
+import io.synod.tools.report.Row;
+import io.synod.tools.scenario.Fork;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,8 +24,8 @@ import org.HdrHistogram.Recorder;
 
 /**
  * The process with the Redis clients: {@code RedisClients PORT CONNECTIONS SECONDS}. Each
- * connection sends a {@code SET} of 128 bytes as soon as the previous one is answered. Prints one
- * line of JSON.
+ * connection sends a {@code SET} of 128 bytes as soon as the previous one is answered. Sends one
+ * row.
  */
 final class RedisClients {
   private static final int VALUE = 128;
@@ -68,10 +68,9 @@ final class RedisClients {
     }
     Histogram measured = nanos.getIntervalHistogram();
     double took = (System.nanoTime() - from) / 1e9;
-    new JsonLine().put("throughput", measured.getTotalCount() / took)
+    Fork.send(new Row().put("throughput", measured.getTotalCount() / took)
         .put("p50Micros", measured.getValueAtPercentile(50) / NANOS_PER_MICRO)
-        .put("p99Micros", measured.getValueAtPercentile(99) / NANOS_PER_MICRO)
-        .print(new PrintWriter(System.out, true, StandardCharsets.UTF_8));
+        .put("p99Micros", measured.getValueAtPercentile(99) / NANOS_PER_MICRO));
     return 0;
   }
 

@@ -1,26 +1,21 @@
 package io.synod.tools.bench.scaling;
 
-import io.synod.server.cli.ExitCodes;
-import io.synod.server.cli.JsonLine;
-import io.synod.server.cli.Progress;
-import io.synod.tools.cluster.Directories;
-import io.synod.tools.cluster.NodeLogs;
-import io.synod.tools.load.ClosedLoop;
-import io.synod.tools.load.StolenTime;
-import io.synod.tools.report.Numbers;
 import io.synod.tools.report.Picture;
+import io.synod.tools.report.Report;
+import io.synod.tools.report.Row;
 import io.synod.tools.report.Series;
+import io.synod.tools.scenario.DirectoryOption;
+import io.synod.tools.scenario.NumberOption;
+import io.synod.tools.scenario.Run;
+import io.synod.tools.scenario.ScenarioRunner;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ScheduledExecutorService;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * {@code synod bench scaling}. Runs on the command line's thread and blocks it until the
@@ -42,9 +37,9 @@ public final class ScalingCommand implements Callable<Integer> {
       description = "series to measure, from: ${COMPLETION-CANDIDATES} (default: all)")
   private List<What> only = List.of(What.values());
 
-  @Option(names = "--seconds", paramLabel = "S", defaultValue = "5",
-      description = "seconds of each measurement (default: ${DEFAULT-VALUE})")
-  private int seconds;
+  @Mixin
+  private final NumberOption seconds =
+      NumberOption.seconds(5, "seconds of each measurement").range(0, NumberOption.UNLIMITED);
 
   @Option(names = "--minutes", paramLabel = "M", defaultValue = "10",
       description = "minutes under load for 'time' (default: ${DEFAULT-VALUE})")
@@ -54,53 +49,34 @@ public final class ScalingCommand implements Callable<Integer> {
       description = "file for the charts (default: ${DEFAULT-VALUE})")
   private Path plot;
 
-  @Option(names = "--directory", paramLabel = "DIR",
-      description = "where the nodes keep their files; they are deleted at the end (default: the"
-          + " system's temporary directory)")
-  private Path parent;
+  @Mixin
+  private final DirectoryOption directory = new DirectoryOption();
 
-  @Option(names = "--json", description = "prints one JSON object as the last line")
-  private boolean json;
-
-  @Spec
-  private CommandSpec spec;
+  @Mixin
+  private final ScenarioRunner runner = new ScenarioRunner();
 
   @Override
-  public Integer call() throws IOException, InterruptedException {
-    NodeLogs.errorsOnly();
-    StolenTime start = StolenTime.now();
-    Path directory = Directories.temporary("--directory", parent, "synod-scaling-");
+  public Integer call() throws Exception {
+    return runner.run(directory, this::measure);
+  }
+
+  private Report measure(Run run) throws IOException, InterruptedException {
     List<Series> measured = new ArrayList<>();
-    ScheduledExecutorService later = ClosedLoop.retries();
-    try (Progress progress = Progress.onTerminal(false)) {
-      LoadSeries load = new LoadSeries(directory, seconds, progress, later);
-      for (What what : only) {
+    for (What what : only) {
+      try (Run part = run.part()) {
+        LoadSeries load = new LoadSeries(part, seconds.millis());
         measured.add(switch (what) {
           case sizes -> load.sizes();
           case nodes -> load.nodes();
-          case connections -> new ConnectionSeries(directory, seconds, progress).run();
+          case connections -> new ConnectionSeries(part, seconds.get()).measure();
           case time -> load.time(minutes);
-          case state -> new LargeStateSeries(directory, seconds, progress, later).run();
+          case state -> new LargeStateSeries(part, seconds.millis()).measure();
         });
       }
-    } finally {
-      later.shutdownNow();
-      Directories.delete(directory);
     }
-    PICTURE.write(plot, measured, 2);
-    PrintWriter out = spec.commandLine().getOut();
-    if (json) {
-      new JsonLine().put("results", measured.stream().map(Series::fields).toList()).print(out);
-    } else {
-      for (Series series : measured) {
-        out.println(series.title());
-        series.table(figure -> Numbers.text(figure, figure >= 100 ? 0 : 1)).print(out);
-        out.println();
-      }
-      out.println("charts: " + plot);
-      out.println(StolenTime.now().describeSince(start));
-      out.flush();
-    }
-    return ExitCodes.DONE;
+    Report report = new Report().put("results", measured.stream()
+        .map(each -> new Row().put("title", each.title()).put("points", each.rows())).toList());
+    measured.forEach(series -> report.line(series.title()).table(series.rows()).line(""));
+    return report.chart(plot, PICTURE, measured, 2).line("charts: " + plot);
   }
 }
