@@ -92,4 +92,13 @@ class ArchitectureRulesTest {
   private static String report(ArchRule rule) {
     return String.join("\n", rule.evaluate(SAMPLES).getFailureReport().getDetails());
   }
+
+  @Test
+  void aCycleOfImportsIsFoundWithoutTheClassesThatUseIt() {
+    assertThat(LayerRules.inImportCycles(List.of(
+        new SourceFile("m/src/main/java/a/Hen.java", "import b.Egg.Shell;\n"),
+        new SourceFile("m/src/main/java/b/Egg.java", "import static a.Hen.lay;\n"),
+        new SourceFile("m/src/main/java/c/Farm.java", "import a.Hen;\n"))))
+        .containsExactly("a.Hen", "b.Egg");
+  }
 }

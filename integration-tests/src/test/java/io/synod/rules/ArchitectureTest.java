@@ -57,6 +57,11 @@ class ArchitectureTest {
   }
 
   @Test
+  void noImportsLeadBackToTheirFile() throws IOException {
+    assertThat(LayerRules.inImportCycles(SourceTree.read(SourceTree.root()))).isEmpty();
+  }
+
+  @Test
   void everyPackageSaysWhatItMayUse() throws IOException {
     assertThat(LayerRules.withoutMayUse(SourceTree.read(SourceTree.root())))
         .as("files without a paragraph that begins with '<p>May use'").isEmpty();

@@ -14,6 +14,10 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Which module or package may use which, over the packages below one root. */
@@ -77,6 +81,25 @@ final class LayerRules {
         // This stable type draws the diagram of a failure, and a diagram repeats the run.
         .ignoreDependency(name(simulator + "SimulatedCluster"),
             resideInAPackage(root + ".testkit.diagram"));
+  }
+
+  /** The main classes that are on a cycle of imports, or between two cycles. */
+  static Set<String> inImportCycles(List<SourceFile> files) {
+    Map<String, List<String>> imports = new TreeMap<>();
+    Pattern line = Pattern.compile("(?m)^import (?:static )?([a-z0-9.]+[A-Z]\\w*)");
+    files.stream().filter(SourceFile::isMainJava).forEach(file -> {
+      String name = file.packageName() + "." + file.name().replace(".java", "");
+      imports.put(name, line.matcher(file.text()).results().map(found -> found.group(1))
+          .filter(other -> !other.equals(name)).toList());
+    });
+    int before;
+    do {
+      before = imports.size();
+      imports.values().removeIf(used -> used.stream().noneMatch(imports::containsKey));
+      imports.keySet().retainAll(
+          imports.values().stream().flatMap(List::stream).collect(Collectors.toSet()));
+    } while (imports.size() < before);
+    return imports.keySet();
   }
 
   /** The packages of main code whose description does not say what they may use. */

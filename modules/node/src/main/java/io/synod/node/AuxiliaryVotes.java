@@ -1,11 +1,14 @@
 package io.synod.node;
 
+import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.message.BroadcastMessage.NodeProgress;
 import io.synod.api.model.Era;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Member;
 import io.synod.api.model.Role;
-import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.plugin.NodeContext;
+import io.synod.api.reconfig.ConfigurationSource;
+import io.synod.api.register.LocalAcceptor;
 import io.synod.reconfig.change.ActiveConfiguration;
 import io.synod.replication.SnapshotPolicy;
 import io.synod.retransmission.Schedule;
@@ -17,13 +20,20 @@ import java.util.TreeMap;
  * logs are, and deletes the votes that all main acceptors have there. Loop thread only.
  */
 final class AuxiliaryVotes {
-  private final ProtocolStack layers;
+  private final NodeContext context;
+  private final ConfigurationSource configurations;
+  private final LocalAcceptor acceptor;
+  private final TotalOrderBroadcast broadcast;
   private final ActiveConfiguration eras;
   private final SnapshotPolicy policy;
   private boolean asking;
 
-  AuxiliaryVotes(ProtocolStack layers, ActiveConfiguration eras, SnapshotPolicy policy) {
-    this.layers = layers;
+  AuxiliaryVotes(NodeContext context, ConfigurationSource configurations, LocalAcceptor acceptor,
+      TotalOrderBroadcast broadcast, ActiveConfiguration eras, SnapshotPolicy policy) {
+    this.context = context;
+    this.configurations = configurations;
+    this.acceptor = acceptor;
+    this.broadcast = broadcast;
     this.eras = eras;
     this.policy = policy;
   }
@@ -34,23 +44,23 @@ final class AuxiliaryVotes {
       asking = true;
       for (Member keeper : keepers()) {
         eras.ask(keeper.id());
-        layers.broadcast().reportTo(keeper.id()); // it answers with the active era, if that is new
+        broadcast.reportTo(keeper.id()); // it answers with the active era, if that is new
       }
-      Schedule.FORGET_VOTES.next(layers.context().timers(), this::forget);
+      Schedule.FORGET_VOTES.next(context.timers(), this::forget);
     }
   }
 
   private boolean isNeeded() {
-    return layers.acceptor().hasVotes()
-        && layers.configurations().activeConfiguration().isAuxiliary(layers.context().self())
-        && !layers.configurations().learners().contains(layers.context().self());
+    return acceptor.hasVotes()
+        && configurations.activeConfiguration().isAuxiliary(context.self())
+        && !configurations.learners().contains(context.self());
   }
 
   private void forget() {
     asking = false;
     InstanceId everywhere = keepers().stream().map(this::logOf).min(InstanceId::compareTo)
         .orElse(InstanceId.NONE);
-    if (isNeeded() && layers.acceptor().forgetVotesUpTo(everywhere)) {
+    if (isNeeded() && acceptor.forgetVotesUpTo(everywhere)) {
       policy.compact();
     }
     check();
@@ -58,15 +68,15 @@ final class AuxiliaryVotes {
 
   /** The main acceptors of the active era and of later ones. */
   private List<Member> keepers() {
-    Era active = layers.configurations().active();
-    return new TreeMap<>(layers.configurations().eras().configurations()).tailMap(active).values()
+    Era active = configurations.active();
+    return new TreeMap<>(configurations.eras().configurations()).tailMap(active).values()
         .stream().flatMap(configuration -> configuration.members().stream())
         .filter(member -> member.role() == Role.ACCEPTOR).distinct().toList();
   }
 
   private InstanceId logOf(Member keeper) {
-    return layers.broadcast().progressOf(keeper.id())
-        .filter(report -> report.active().equals(layers.configurations().active()))
+    return broadcast.progressOf(keeper.id())
+        .filter(report -> report.active().equals(configurations.active()))
         .map(NodeProgress::decided).orElse(InstanceId.NONE);
   }
 }

@@ -1,5 +1,6 @@
 package io.synod.node;
 
+import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.message.BroadcastMessage.Decided;
 import io.synod.api.message.RegisterMessage.Accept;
 import io.synod.api.message.RegisterMessage.RelayedAccept;
@@ -8,7 +9,8 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
-import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.plugin.NodeContext;
+import io.synod.api.register.LocalAcceptor;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -22,12 +24,16 @@ public final class ChainMember {
   /** Every release that reads this log format reads a {@link RelayedAccept}. */
   static final int SINCE_FORMAT = 4;
 
-  private final ProtocolStack layers;
+  private final NodeContext context;
+  private final LocalAcceptor acceptor;
+  private final TotalOrderBroadcast broadcast;
   /** The leader's last decision, if its last 2a came along the chain; otherwise null. */
   private Decided announced;
 
-  public ChainMember(ProtocolStack layers) {
-    this.layers = layers;
+  public ChainMember(NodeContext context, LocalAcceptor acceptor, TotalOrderBroadcast broadcast) {
+    this.context = context;
+    this.acceptor = acceptor;
+    this.broadcast = broadcast;
   }
 
   /**
@@ -41,7 +47,7 @@ public final class ChainMember {
     Ballot ballot = accept.ballot();
     List<NodeId> onward = relayed.onward();
     boolean isOfLeader = from.equals(ballot.proposer());
-    boolean isValid = layers.acceptor().currentBallot()
+    boolean isValid = acceptor.currentBallot()
         .filter(stored -> stored.ballot().equals(ballot))
         .map(stored -> stored.configuration().members().stream()
             .filter(member -> member.role() == Role.ACCEPTOR).map(Member::id).toList())
@@ -54,14 +60,14 @@ public final class ChainMember {
       return;
     }
     if (!onward.isEmpty()) {
-      layers.context().effects()
+      context.effects()
           .sendNow(onward.get(0), new RelayedAccept(accept, onward.subList(1, onward.size())));
     }
     announce(new Decided(ballot, accept.decided()));
     vote.accept(new Accept(ballot, accept.first(), accept.values(), heldOf(announced.upTo())));
-    layers.broadcast().onDecisions(ballot.proposer(), ballot, heldOf(announced.upTo()));
+    broadcast.onDecisions(ballot.proposer(), ballot, heldOf(announced.upTo()));
     if (heldOf(accept.last()).equals(accept.last())) {
-      layers.broadcast().onValuesRelayed();
+      broadcast.onValuesRelayed();
     }
   }
 
@@ -91,9 +97,9 @@ public final class ChainMember {
 
   /** How far this node has all values up to that one, decided or voted for. */
   private InstanceId heldOf(InstanceId last) {
-    InstanceId upTo = layers.broadcast().decided();
+    InstanceId upTo = broadcast.decided();
     while (upTo.before(last)
-        && layers.acceptor().voteIn(announced.ballot(), upTo.next()) != null) {
+        && acceptor.voteIn(announced.ballot(), upTo.next()) != null) {
       upTo = upTo.next();
     }
     return upTo.before(last) ? upTo : last;

@@ -1,11 +1,12 @@
 package io.synod.node;
 
+import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
-import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.register.PassiveAcceptors;
 import io.synod.node.peers.AbsentProcesses;
 import io.synod.node.peers.Peers;
@@ -28,7 +29,8 @@ final class DurablePrefix {
   private static final long RECORD_NANOS = 4 * Durations.ROUND_TRIP;
 
   private final NodeContext context;
-  private final ProtocolStack layers;
+  private final ConfigurationSource configurations;
+  private final TotalOrderBroadcast broadcast;
   private final ActiveConfiguration eras;
   private final AbsentProcesses absent;
   private final FailureDetector detector;
@@ -38,10 +40,12 @@ final class DurablePrefix {
   private boolean changed;
   private boolean waiting;
 
-  DurablePrefix(ProtocolStack layers, Peers peers, PassiveAcceptors passives) {
-    this.context = layers.context();
+  DurablePrefix(NodeContext context, ConfigurationSource configurations,
+      TotalOrderBroadcast broadcast, Peers peers, PassiveAcceptors passives) {
+    this.context = context;
     this.passiveAcceptors = passives;
-    this.layers = layers;
+    this.configurations = configurations;
+    this.broadcast = broadcast;
     this.eras = peers.eras();
     this.absent = peers.absent();
     this.detector = peers.detector();
@@ -59,7 +63,7 @@ final class DurablePrefix {
    */
   void beforeVotes(NodeId from, Ballot ballot, InstanceId first, InstanceId decided) {
     if (isNeeded()) {
-      layers.broadcast()
+      broadcast
           .onDecisions(from, ballot, decided.before(first) ? decided : first.plus(-1));
       record();
     }
@@ -73,7 +77,7 @@ final class DurablePrefix {
     if (!isNeeded()) {
       return;
     }
-    if (!waiting && own.before(layers.broadcast().decided())) {
+    if (!waiting && own.before(broadcast.decided())) {
       waiting = true;
       TimerKind.DEADLINE.after(context.timers(), RECORD_NANOS, () -> {
         waiting = false;
@@ -88,8 +92,8 @@ final class DurablePrefix {
 
   /** Votes on disk are not enough: after a restart, the node must know that they were chosen. */
   private void record() {
-    layers.broadcast().markDecided();
-    InstanceId decided = layers.broadcast().decided();
+    broadcast.markDecided();
+    InstanceId decided = broadcast.decided();
     if (!asked && own.before(decided)) {
       asked = true;
       context.effects().afterSync(() -> durable(decided));
@@ -104,7 +108,7 @@ final class DurablePrefix {
 
   private void tell() {
     Configuration latest =
-        layers.configurations().configuration(layers.configurations().current());
+        configurations.configuration(configurations.current());
     List<InstanceId> prefixes = latest.learners().stream().map(this::prefix).sorted().toList();
     // Only a leader reads votes. If they were kept for an absent learner, a full witness would stop
     // the machine that continues alone. This node counts: a change that it lacks may let it lead.

@@ -12,8 +12,8 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.node.peers.Peers;
 import io.synod.node.settings.SettingsAgreement;
-import io.synod.node.status.Health;
 import io.synod.node.status.MemberView;
+import io.synod.node.status.StatusParts;
 import io.synod.node.store.StoreChecks;
 import io.synod.node.store.StoreStatus;
 import io.synod.reconfig.automatic.AutomaticReconfigurer;
@@ -45,7 +45,7 @@ public final class MemberChanges {
   private final AutomaticReconfigurer automatic;
 
   MemberChanges(ProtocolStack layers, Replication replication, Peers peers, StoreChecks store,
-      SettingsAgreement settings, Health health, LayerEventQueue events) {
+      SettingsAgreement settings, StatusParts health, LayerEventQueue events) {
     this.context = layers.context();
     this.peers = peers;
     this.store = store;
@@ -56,9 +56,11 @@ public final class MemberChanges {
         id -> formats.peerReads(id, MemberInspection.FORMAT));
     this.coordinator = new ReconfigurationCoordinator(
         context, layers, peers.eras(), inspection, peers.absent()::isLeftBehind);
-    this.server = new ReconfigurationServer(context, layers, coordinator);
+    this.server = new ReconfigurationServer(context, layers.configurations(), layers.broadcast(),
+        coordinator);
     this.client =
-        new ReconfigurationClient(context, layers, peers.eras(), health.diagnosis()::problem);
+        new ReconfigurationClient(context, layers.configurations(), layers.election(),
+            layers.broadcast(), peers.eras(), health.diagnosis()::problem);
     this.automatic = new AutomaticReconfigurer(
         context, layers, peers.eras(), coordinator, peers.detector());
     coordinator.inspection().formats(() -> formats.logHas(3), id -> formats.peerReads(id, 3));

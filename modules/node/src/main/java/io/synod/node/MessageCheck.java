@@ -1,6 +1,7 @@
 package io.synod.node;
 
 import io.synod.api.broadcast.Batch;
+import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.message.BroadcastMessage.Decided;
 import io.synod.api.message.BroadcastMessage.Decisions;
 import io.synod.api.message.BroadcastMessage.NodeProgress;
@@ -22,11 +23,13 @@ import io.synod.api.model.Era;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Phase1c;
+import io.synod.api.model.QuorumSystem;
 import io.synod.api.model.Reconfigure;
 import io.synod.api.model.Value;
 import io.synod.api.model.Vote;
 import io.synod.api.plugin.NodeContext;
-import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.reconfig.ConfigurationSource;
+import io.synod.api.register.LocalAcceptor;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.log.EntryCheck;
 import io.synod.replication.log.LogEntry;
@@ -37,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 
 /**
@@ -55,7 +59,10 @@ final class MessageCheck {
   private static final long MAX_ERAS_AHEAD = 1L << 20;
 
   private final NodeContext context;
-  private final ProtocolStack layers;
+  private final ConfigurationSource configurations;
+  private final Function<Configuration, QuorumSystem> quorums;
+  private final LocalAcceptor acceptor;
+  private final TotalOrderBroadcast broadcast;
   private final IntSupplier format;
   private final long maxCommand;
   private final Map<NodeId, Long> rejected = new TreeMap<>();
@@ -63,10 +70,15 @@ final class MessageCheck {
   private long highest;
 
   /** {@code format} returns the version of the log format. */
-  MessageCheck(ProtocolStack layers, IntSupplier format) {
+  MessageCheck(NodeContext context, ConfigurationSource configurations,
+      Function<Configuration, QuorumSystem> quorums, LocalAcceptor acceptor,
+      TotalOrderBroadcast broadcast, IntSupplier format) {
     this.format = format;
-    this.context = layers.context();
-    this.layers = layers;
+    this.context = context;
+    this.configurations = configurations;
+    this.quorums = quorums;
+    this.acceptor = acceptor;
+    this.broadcast = broadcast;
     this.maxCommand = context.settings().get(ReplicationSettings.MAX_COMMAND);
   }
 
@@ -132,7 +144,7 @@ final class MessageCheck {
   }
 
   private Optional<String> ballot(Ballot ballot) {
-    highest = Math.max(highest, layers.acceptor().promised().n());
+    highest = Math.max(highest, acceptor.promised().n());
     boolean far = highest == 0 ? ballot.n() > HIGHEST_BALLOT
         : ballot.n() - highest > MAX_BALLOTS_AHEAD;
     if (far) {
@@ -200,7 +212,7 @@ final class MessageCheck {
   }
 
   private Optional<String> instance(InstanceId instance) {
-    return instance.minus(layers.broadcast().decided()) <= MAX_INSTANCES_AHEAD
+    return instance.minus(broadcast.decided()) <= MAX_INSTANCES_AHEAD
         ? Optional.empty()
         : Optional.of("its instance " + instance + " is far above all that this node has seen");
   }
@@ -232,18 +244,18 @@ final class MessageCheck {
   }
 
   private boolean isKnown(Era era) {
-    return era.compareTo(layers.configurations().active()) <= 0
-        || layers.configurations().known(era).isPresent();
+    return era.compareTo(configurations.active()) <= 0
+        || configurations.known(era).isPresent();
   }
 
   /** Refuses an invalid configuration, and one that differs from the known one of that era. */
   private Optional<String> configuration(Era era, Configuration configuration) {
-    Optional<Configuration> known = layers.configurations().known(era);
+    Optional<Configuration> known = configurations.known(era);
     if (known.isPresent() && known.get().equals(configuration)) {
       return Optional.empty();
     } else if (known.isPresent() && !era.equals(Era.ZERO)) {
       return Optional.of("era " + era + " has another configuration here");
-    } else if (era.number() - layers.configurations().latestDecided().number() > MAX_ERAS_AHEAD) {
+    } else if (era.number() - configurations.latestDecided().number() > MAX_ERAS_AHEAD) {
       return Optional.of("era " + era + " is far above all that this node has seen");
     }
     return configuration.validationError().or(() -> quorums(configuration));
@@ -251,7 +263,7 @@ final class MessageCheck {
 
   /** Values that one set of quorums has chosen must not be read with another one. */
   private Optional<String> otherFounders(Phase1c phase1c) {
-    return layers.configurations().known(Era.ZERO)
+    return configurations.known(Era.ZERO)
         .filter(own -> phase1c.era().equals(Era.ZERO) && !own.sameQuorums(phase1c.configuration()))
         .map(own -> "era 0 has the members " + own.ids() + " and the quorum " + own.quorum()
             + " here, but other members, roles or quorums there");
@@ -259,7 +271,7 @@ final class MessageCheck {
 
   private Optional<String> quorums(Configuration configuration) {
     try {
-      return layers.quorums().apply(configuration).acceptors().equals(configuration.acceptors())
+      return quorums.apply(configuration).acceptors().equals(configuration.acceptors())
           ? Optional.empty() : Optional.of("its quorums are not those of its acceptors");
     } catch (IllegalArgumentException e) {
       return Optional.of(e.getMessage());

@@ -42,8 +42,8 @@ import io.synod.node.peers.ConnectedPeers;
 import io.synod.node.peers.Peers;
 import io.synod.node.plugin.PluginHost;
 import io.synod.node.settings.SettingsAgreement;
-import io.synod.node.status.Health;
 import io.synod.node.status.PassiveFailures;
+import io.synod.node.status.StatusParts;
 import io.synod.node.status.StatusReport;
 import io.synod.node.store.StoreChecks;
 import io.synod.node.store.StoreStatus;
@@ -67,7 +67,7 @@ public final class NodeCore implements MessageHandler {
   private final Peers peers;
   private final RegisterMessages register;
   private final SettingsAgreement settings;
-  private final Health health;
+  private final StatusParts health;
   private final MemberChanges members;
   private final PluginHost plugins;
   private final LinkWatch links;
@@ -90,7 +90,7 @@ public final class NodeCore implements MessageHandler {
     register = new RegisterMessages(layers, store, peers, around.passives());
     settings = new SettingsAgreement(
         layers, election, replication.formats(), store, peers.detector(), around.settings());
-    health = new Health(layers, replica, store, peers, settings, around.passives());
+    health = new StatusParts(layers, replica, store, peers, settings, around.passives());
     members = new MemberChanges(layers, replication, peers, store, settings, health, events);
     members.coordinator().explainSilenceWith(
         id -> around.passives().failure(id).or(() -> peers.connected().incompatibility(id)));
@@ -101,7 +101,8 @@ public final class NodeCore implements MessageHandler {
     state = new NodeState(layers, replication, store, peers.eras(), plugins, settings);
     report = new StatusReport(
         layers, replica, state.snapshots(), health.diagnosis(), store, state::epoch);
-    check = new MessageCheck(layers, replica::format);
+    check = new MessageCheck(layers.context(), layers.configurations(), layers.quorums(),
+        layers.acceptor(), layers.broadcast(), replica::format);
     connect();
     collect(health.diagnosis().concerns(), around);
   }

@@ -1,11 +1,14 @@
 package io.synod.node;
 
+import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.effect.Snapshots;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Invariant;
 import io.synod.api.model.KnownConfigurations;
 import io.synod.api.model.Value;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.register.LocalAcceptor;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.SnapshotContent;
@@ -31,7 +34,10 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
   /** The entry that skips a command is found in time if it follows within this many bytes. */
   private static final long LEAST_READ_AHEAD = 4L << 20;
 
-  private final ProtocolStack layers;
+  private final ConfigurationSource configurations;
+  private final LocalAcceptor acceptor;
+  private final TotalOrderBroadcast broadcast;
+  private final Snapshots snapshots;
   private final NodeContext context;
   private final Replica replica;
   private final LogDigests digests;
@@ -49,7 +55,10 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
 
   NodeState(ProtocolStack layers, Replication replication, StoreChecks store,
       ActiveConfiguration tracker, PluginHost plugins, SettingsAgreement settings) {
-    this.layers = layers;
+    this.configurations = layers.configurations();
+    this.acceptor = layers.acceptor();
+    this.broadcast = layers.broadcast();
+    this.snapshots = layers.snapshots();
     this.context = layers.context();
     this.replica = replication.replica();
     this.digests = replication.digests();
@@ -59,7 +68,8 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
     this.plugins = plugins;
     this.settings = settings;
     this.policy = new SnapshotPolicy(context, layers.snapshots(), this);
-    this.auxiliaryVotes = new AuxiliaryVotes(layers, tracker, policy);
+    this.auxiliaryVotes = new AuxiliaryVotes(layers.context(), layers.configurations(),
+        layers.acceptor(), layers.broadcast(), tracker, policy);
   }
 
   /** Decides when a snapshot is taken. */
@@ -88,17 +98,17 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
     settings.recover(record);
     time.recover(record);
     plugins.recover(record);
-    layers.configurations().recover(record);
-    layers.acceptor().recover(record);
-    layers.broadcast().recover(record);
-    replica.applyBeyond(Math.max(LEAST_READ_AHEAD, layers.snapshots().logMemory() / 4));
+    configurations.recover(record);
+    acceptor.recover(record);
+    broadcast.recover(record);
+    replica.applyBeyond(Math.max(LEAST_READ_AHEAD, snapshots.logMemory() / 4));
   }
 
   /** Restores the newest snapshot, if there is one, before the first value is applied. */
   private void restoreOnce() {
     if (!restored) {
       restored = true;
-      layers.snapshots().newest().ifPresent(newest -> layers.snapshots()
+      snapshots.newest().ifPresent(newest -> snapshots
           .restoreLatest(content -> firstEras = Optional.of(read(content, newest.last()))));
     }
   }
@@ -111,7 +121,7 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
   }
 
   private InstanceId saved() {
-    return layers.snapshots().newest().map(SnapshotInfo::last).orElse(InstanceId.NONE);
+    return snapshots.newest().map(SnapshotInfo::last).orElse(InstanceId.NONE);
   }
 
   /** Counts this start, and returns its number. */
@@ -131,7 +141,7 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
    * @param restored runs before the checkpoint of that snapshot is written
    */
   void install(InstanceId last, Runnable restored) {
-    layers.snapshots().restoreReceived(content -> {
+    snapshots.restoreReceived(content -> {
       tracker.restored(read(content, last));
       Invariant.check(replica.applied().equals(last), "snapshot restored %s, expected %s",
           replica.applied(), last);
@@ -152,13 +162,13 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
 
   @Override
   public boolean hasGap() {
-    return saved().next().before(layers.broadcast().firstIndex())
-        && !layers.snapshots().archive().has(saved().next());
+    return saved().next().before(broadcast.firstIndex())
+        && !snapshots.archive().has(saved().next());
   }
 
   @Override
   public boolean quiet() {
-    return replica.applied().equals(layers.broadcast().decided());
+    return replica.applied().equals(broadcast.decided());
   }
 
   @Override
@@ -168,12 +178,12 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
 
   @Override
   public DurableRecord.Checkpoint checkpoint() {
-    layers.broadcast().markDecided();
+    broadcast.markDecided();
     time.checkpoint();
-    return layers.acceptor().checkpoint(new LocalAcceptor.CheckpointContext(
+    return acceptor.checkpoint(new LocalAcceptor.CheckpointContext(
         epoch, store.isFirstStore(), store.seenStores(),
-        layers.configurations().eras(),
-        layers.broadcast().highestDecidedBallot(), replica.applied()));
+        configurations.eras(),
+        broadcast.highestDecidedBallot(), replica.applied()));
   }
 
   @Override
@@ -185,7 +195,7 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
 
   @Override
   public SnapshotContent content() {
-    return content(layers.configurations().asOfSnapshot());
+    return content(configurations.asOfSnapshot());
   }
 
   /** The first snapshot of a new cluster, which has these eras. */
@@ -200,6 +210,6 @@ final class NodeState implements SnapshotPolicy.SnapshotSource {
 
   @Override
   public void taken(InstanceId last) {
-    layers.broadcast().snapshotTaken(last);
+    broadcast.snapshotTaken(last);
   }
 }

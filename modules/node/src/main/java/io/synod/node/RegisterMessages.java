@@ -1,5 +1,7 @@
 package io.synod.node;
 
+import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.consensus.RoundBasedConsensus;
 import io.synod.api.message.BroadcastMessage.Decided;
 import io.synod.api.message.RegisterMessage.Accept;
 import io.synod.api.message.RegisterMessage.Accepted;
@@ -8,14 +10,19 @@ import io.synod.api.message.RegisterMessage.Reply;
 import io.synod.api.message.RegisterMessage.Request;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.register.LocalAcceptor;
 import io.synod.api.register.PassiveAcceptors;
+import io.synod.api.register.RoundBasedRegister;
 import io.synod.node.peers.Peers;
 import io.synod.node.store.StoreChecks;
 import io.synod.node.store.StoreStatus;
 
 /** Passes the messages of phases 1 and 2 to the acceptor and to the proposer's register. */
 final class RegisterMessages {
-  private final ProtocolStack layers;
+  private final LocalAcceptor acceptor;
+  private final RoundBasedRegister register;
+  private final RoundBasedConsensus consensus;
+  private final TotalOrderBroadcast broadcast;
   private final StoreChecks store;
   private final FollowerVoteCounter votes;
   private final DurablePrefix durablePrefix;
@@ -23,12 +30,16 @@ final class RegisterMessages {
 
   RegisterMessages(ProtocolStack layers, StoreChecks store, Peers peers,
       PassiveAcceptors passives) {
-    this.layers = layers;
+    this.acceptor = layers.acceptor();
+    this.register = layers.register();
+    this.consensus = layers.consensus();
+    this.broadcast = layers.broadcast();
     this.store = store;
     this.votes = new FollowerVoteCounter(layers.context().self(),
         layers.acceptor()::currentBallot, layers.broadcast(), layers.quorums());
-    this.durablePrefix = new DurablePrefix(layers, peers, passives);
-    this.chain = new ChainMember(layers);
+    this.durablePrefix = new DurablePrefix(layers.context(), layers.configurations(),
+        layers.broadcast(), peers, passives);
+    this.chain = new ChainMember(layers.context(), layers.acceptor(), layers.broadcast());
     layers.broadcast().limitUndecided(() -> Math.min(layers.register().room(), passives.room()));
   }
 
@@ -55,23 +66,23 @@ final class RegisterMessages {
   }
 
   void onDecided(NodeId from, Decided decided) {
-    layers.broadcast().onMessage(from, chain.arrived(from, decided));
+    broadcast.onMessage(from, chain.arrived(from, decided));
   }
 
   private void answer(NodeId from, Request request) {
     if (request instanceof Accept accept) {
       durablePrefix.beforeVotes(from, accept.ballot(), accept.first(), accept.decided());
     }
-    layers.acceptor().onRequest(from, request);
-    layers.consensus().onBallotSeen(layers.acceptor().promised());
+    acceptor.onRequest(from, request);
+    consensus.onBallotSeen(acceptor.promised());
     if (request instanceof Accept accept) {
-      layers.broadcast().onDecisions(from, accept.ballot(), accept.decided());
+      broadcast.onDecisions(from, accept.ballot(), accept.decided());
     }
   }
 
   /** A 1b, a 2b or another answer of an acceptor. */
   void onReply(NodeId from, Reply reply) {
-    layers.register().onReply(from, reply);
+    register.onReply(from, reply);
     store.answered(from, reply);
     if (reply instanceof Accepted accepted) {
       votes.onAccepted(from, accepted);

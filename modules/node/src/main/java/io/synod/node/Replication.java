@@ -1,5 +1,6 @@
 package io.synod.node;
 
+import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.message.BroadcastMessage.Decided;
 import io.synod.api.message.BroadcastMessage.FetchDecisions;
 import io.synod.api.message.BroadcastMessage.NodeProgress;
@@ -11,6 +12,7 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Value;
+import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.replication.Limits;
 import io.synod.node.time.LogTime;
@@ -31,7 +33,8 @@ import java.util.function.Predicate;
  * Loop thread only, unless a method says otherwise.
  */
 public final class Replication {
-  private final ProtocolStack layers;
+  private final NodeContext context;
+  private final TotalOrderBroadcast broadcast;
   private final LogDigests digests;
   private final Replica replica;
   private final AppliedLog applied;
@@ -43,7 +46,8 @@ public final class Replication {
   /** {@code hasLostStore} says whether a member has started with a new store. */
   Replication(ProtocolStack layers, Predicate<Member> hasLostStore,
       Function<Limits, Optional<String>> refusedLimits) {
-    this.layers = layers;
+    this.context = layers.context();
+    this.broadcast = layers.broadcast();
     this.digests = new LogDigests(layers.context().settings());
     this.replica = new Replica(layers.context(), layers.broadcast(), layers.machine(),
         () -> time().nowMillis(), layers.configurations()::learners);
@@ -85,7 +89,7 @@ public final class Replication {
    * command that the others have skipped.
    */
   void observe(NodeId from, Message message) {
-    if (message instanceof StartBallot m && !from.equals(layers.context().self())) {
+    if (message instanceof StartBallot m && !from.equals(context.self())) {
       replica.onProposing(m.ballot());
     } else if (message instanceof Decided m) { // learners get no 1c
       replica.onProposing(m.ballot());
@@ -130,7 +134,7 @@ public final class Replication {
 
   /** The fencing token of this node, if it leads and has applied what earlier leaders decided. */
   public Optional<Long> leaderToken() {
-    return layers.broadcast().leadingSince().map(replica::leaderToken);
+    return broadcast.leadingSince().map(replica::leaderToken);
   }
 
   Replica replica() {

@@ -1,10 +1,13 @@
 package io.synod.reconfig.automatic;
 
+import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.consensus.RoundBasedConsensus;
 import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Role;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.reconfig.change.ActiveConfiguration;
 import io.synod.reconfig.change.ChangeRequest;
 import io.synod.reconfig.change.ChangeRequest.Kind;
@@ -24,7 +27,9 @@ public final class AutomaticReconfigurer {
   private static final long PAUSE_NANOS = Duration.ofSeconds(1).toNanos();
 
   private final NodeContext context;
-  private final ProtocolStack layers;
+  private final ConfigurationSource configurations;
+  private final RoundBasedConsensus consensus;
+  private final TotalOrderBroadcast broadcast;
   private final ReconfigurationCoordinator coordinator;
   private final FailureDetector detector;
   private final RollCall rollCall;
@@ -45,7 +50,9 @@ public final class AutomaticReconfigurer {
       NodeContext context, ProtocolStack layers, ActiveConfiguration tracker,
       ReconfigurationCoordinator coordinator, FailureDetector detector) {
     this.context = context;
-    this.layers = layers;
+    this.configurations = layers.configurations();
+    this.consensus = layers.consensus();
+    this.broadcast = layers.broadcast();
     this.coordinator = coordinator;
     this.detector = detector;
     this.rollCall = new RollCall(detector, tracker, layers.register());
@@ -59,7 +66,7 @@ public final class AutomaticReconfigurer {
   /** The configuration may have changed: starts the periodic check if it is needed. */
   public void check() {
     if (!checking && (latest.timeout() > 0 || latest.rejoins())
-        && layers.configurations().activeConfiguration().mayLead(context.self())) {
+        && configurations.activeConfiguration().mayLead(context.self())) {
       checking = true;
       Schedule.CHECK_MEMBERS.next(context.timers(), this::tick);
     }
@@ -67,7 +74,7 @@ public final class AutomaticReconfigurer {
 
   /** Whether a leader may suspend this node. */
   public boolean maySuspendThisNode() {
-    return latest.failover() != Failover.NONE && layers.configurations().activeConfiguration()
+    return latest.failover() != Failover.NONE && configurations.activeConfiguration()
         .member(context.self()).filter(self -> self.role() == Role.ACCEPTOR).isPresent();
   }
 
@@ -76,7 +83,7 @@ public final class AutomaticReconfigurer {
     isNewLeader = false;
     pendingNanos = latest.isPending() ? pendingNanos + FailureDetector.ROLL_CALL_NANOS : 0;
     rollCall.take(latest.last(), latest.timeout());
-    returning.onRollCall(layers.broadcast().decided());
+    returning.onRollCall(broadcast.decided());
     startIfDue();
     check();
     if (!checking) {
@@ -89,8 +96,8 @@ public final class AutomaticReconfigurer {
    * reaches the same acceptor could depose it, again and again. So does one whose writes wait.
    */
   public void endOfTurn() {
-    if (checking && layers.broadcast().leading()) {
-      Ballot ballot = layers.consensus().ballot().orElse(ledIn);
+    if (checking && broadcast.leading()) {
+      Ballot ballot = consensus.ballot().orElse(ledIn);
       if (!ballot.sameLeader(ledIn)) {
         ledIn = ballot;
         isNewLeader = true;
@@ -108,7 +115,7 @@ public final class AutomaticReconfigurer {
     started.filter(request -> !due.equals(Optional.of(request.change)))
         .ifPresent(coordinator::cancel);
     due.filter(change -> coordinator.canStart(change.kind(), change.wanted())).ifPresent(change -> {
-      if (change.kind() == Kind.SUSPEND && layers.configurations().decidedByLog()) {
+      if (change.kind() == Kind.SUSPEND && configurations.decidedByLog()) {
         startWhenQuorumAnswers();
       } else {
         start(change);
@@ -123,7 +130,7 @@ public final class AutomaticReconfigurer {
   private void startWhenQuorumAnswers() {
     if (!confirming) {
       confirming = true;
-      layers.broadcast().readIndex(index -> {
+      broadcast.readIndex(index -> {
         confirming = false;
         due().filter(change -> index >= 0 && coordinator.canStart(change.kind(), change.wanted()))
             .ifPresent(this::start);
@@ -138,7 +145,7 @@ public final class AutomaticReconfigurer {
   }
 
   private Optional<Due> due() {
-    if (!layers.broadcast().leading() || !latest.era().equals(layers.configurations().current())
+    if (!broadcast.leading() || !latest.era().equals(configurations.current())
         || detector.awaitsFounders(latest.timeout())) {
       return Optional.empty();
     }

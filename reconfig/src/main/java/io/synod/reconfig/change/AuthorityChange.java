@@ -1,10 +1,11 @@
 package io.synod.reconfig.change;
 
+import io.synod.api.consensus.RoundBasedConsensus;
 import io.synod.api.model.Authority;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
 import io.synod.api.plugin.NodeContext;
-import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.retransmission.Durations;
 import io.synod.retransmission.TimerKind;
 import java.util.Optional;
@@ -48,7 +49,8 @@ import java.util.Optional;
  */
 final class AuthorityChange {
   private final NodeContext context;
-  private final ProtocolStack layers;
+  private final ConfigurationSource configurations;
+  private final RoundBasedConsensus consensus;
   private final MasterInspection inspection;
   private final Configuration wanted;
   private final Ballot ballot;
@@ -73,20 +75,20 @@ final class AuthorityChange {
   record Impossible(String why) implements Step {}
 
   /** Begins at once, in the current ballot. */
-  AuthorityChange(
-      NodeContext context, ProtocolStack layers, MasterInspection inspection,
-      Configuration wanted) {
+  AuthorityChange(NodeContext context, ConfigurationSource configurations,
+      RoundBasedConsensus consensus, MasterInspection inspection, Configuration wanted) {
     this.context = context;
-    this.layers = layers;
+    this.configurations = configurations;
+    this.consensus = consensus;
     this.inspection = inspection;
     this.wanted = wanted;
-    this.ballot = layers.consensus().ballot().orElseThrow();
+    this.ballot = consensus.ballot().orElseThrow();
     boolean enters = wanted.authority().equals(Optional.of(Authority.MASTER));
     inspect(Ballot.BOTTOM, enters ? this::beginRegistering : () -> step = new Ready());
   }
 
   Step step() {
-    return layers.consensus().ballot().filter(ballot::sameLeader).isPresent()
+    return consensus.ballot().filter(ballot::sameLeader).isPresent()
         ? step : new Superseded();
   }
 
@@ -114,9 +116,9 @@ final class AuthorityChange {
       return;
     }
     TimerKind.RETRANSMISSION.after(context.timers(), Durations.RESEND, this::register);
-    layers.configurations().prepareMaster(ballot, reply -> {
+    configurations.prepareMaster(ballot, reply -> {
       if (!reply.highest().sameLeader(ballot)) {
-        layers.consensus().onBallotSeen(reply.highest()); // of a node that once tried to lead
+        consensus.onBallotSeen(reply.highest()); // of a node that once tried to lead
       } else if (step instanceof Registering) {
         inspect(ballot, () -> step = new Ready());
       }

@@ -4,9 +4,10 @@ import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.QuorumSystem;
 import io.synod.api.model.Role;
 import io.synod.api.plugin.NodeContext;
-import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.retransmission.Schedule;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -24,7 +26,8 @@ final class DecidedChanges {
   private static final long ASK_NANOS = Schedule.ADVANCE_CHANGE.nanos();
 
   private final NodeContext context;
-  private final ProtocolStack layers;
+  private final ConfigurationSource configurations;
+  private final Function<Configuration, QuorumSystem> quorums;
   private final ActiveConfiguration tracker;
   private final Predicate<NodeId> hasLog;
   private final List<Decided> changes = new ArrayList<>();
@@ -37,11 +40,13 @@ final class DecidedChanges {
   /** A change and its outcome. */
   record Finished(Decided change, ChangeOutcome outcome) {}
 
-  DecidedChanges(NodeContext context, ProtocolStack layers, ActiveConfiguration tracker,
+  DecidedChanges(NodeContext context, ConfigurationSource configurations,
+      Function<Configuration, QuorumSystem> quorums, ActiveConfiguration tracker,
       Predicate<NodeId> hasLog) {
     this.hasLog = hasLog;
     this.context = context;
-    this.layers = layers;
+    this.configurations = configurations;
+    this.quorums = quorums;
     this.tracker = tracker;
   }
 
@@ -77,16 +82,16 @@ final class DecidedChanges {
   }
 
   private Optional<ChangeOutcome> outcome(Decided change) {
-    Era era = Era.max(change.era(), layers.configurations().active());
+    Era era = Era.max(change.era(), configurations.active());
     Configuration inForce =
-        era.equals(change.era()) ? change.target() : layers.configurations().configuration(era);
+        era.equals(change.era()) ? change.target() : configurations.configuration(era);
     Set<NodeId> recorded = recorded(era, inForce);
     boolean mainIsAway = inForce.members().stream()
         .anyMatch(m -> m.role() == Role.ACCEPTOR && !tracker.detector().isAlive(m.id()));
     if (!mainIsAway) {
       recorded.removeAll(inForce.auxiliaries()); // they may be faster, but are no copies
     }
-    if (layers.quorums().apply(inForce).isWriteQuorum(recorded)) {
+    if (quorums.apply(inForce).isWriteQuorum(recorded)) {
       return Optional.of(
           new ChangeOutcome.Active(change.era(), change.target(), safeToStop(change)));
     } else if (context.clock().nanos() - change.deadline() >= 0) {
@@ -96,7 +101,7 @@ final class DecidedChanges {
       ask(() -> inForce.acceptors().stream()
           .filter(id -> !recorded.contains(id) && !id.equals(context.self()))
           .forEach(tracker::ask));
-    } else if (mainIsAway && layers.configurations().active().equals(era)) {
+    } else if (mainIsAway && configurations.active().equals(era)) {
       ask(() -> tracker.askAuxiliaries(recorded));
     }
     return Optional.empty();
@@ -122,8 +127,8 @@ final class DecidedChanges {
    * auxiliary has no copy, and the copy of a suspended member may be incomplete.
    */
   private List<NodeId> safeToStop(Decided change) {
-    Configuration last = layers.configurations().configuration(
-        Era.max(layers.configurations().active(), layers.configurations().latestDecided()));
+    Configuration last = configurations.configuration(
+        Era.max(configurations.active(), configurations.latestDecided()));
     Set<NodeId> copies = recorded(change.era(), change.target());
     copies.removeAll(change.target().auxiliaries());
     copies.removeIf(id -> last.member(id)
@@ -133,7 +138,7 @@ final class DecidedChanges {
       // Passive acceptors stand for the logs of these processes.
       change.target().passive().forEach(member -> copies.remove(member.id()));
     }
-    if (!layers.quorums().apply(change.target()).isWriteQuorum(copies)) {
+    if (!quorums.apply(change.target()).isWriteQuorum(copies)) {
       return List.of();
     }
     return change.before().ids().stream()

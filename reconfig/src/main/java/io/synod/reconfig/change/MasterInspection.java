@@ -1,5 +1,6 @@
 package io.synod.reconfig.change;
 
+import io.synod.api.election.WeakLeaderElection;
 import io.synod.api.message.ReconfigMessage.InspectMaster;
 import io.synod.api.message.ReconfigMessage.MasterInspected;
 import io.synod.api.model.Authority;
@@ -7,7 +8,6 @@ import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
-import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.retransmission.Durations;
 import io.synod.retransmission.Schedule;
@@ -32,7 +32,8 @@ public final class MasterInspection {
   private static final int MAX_TROUBLE_LENGTH = 1000;
 
   private final NodeContext context;
-  private final ProtocolStack layers;
+  private final ConfigurationSource configurations;
+  private final WeakLeaderElection election;
   private final Map<Long, Round> rounds = new TreeMap<>();
   private BooleanSupplier logHasFormat = () -> false;
   private Predicate<NodeId> peerHasFormat = id -> false;
@@ -42,9 +43,11 @@ public final class MasterInspection {
       Ballot registered, Map<NodeId, String> troubles, long deadline,
       Consumer<List<String>> then) {}
 
-  MasterInspection(NodeContext context, ProtocolStack layers) {
+  MasterInspection(NodeContext context, ConfigurationSource configurations,
+      WeakLeaderElection election) {
     this.context = context;
-    this.layers = layers;
+    this.configurations = configurations;
+    this.election = election;
   }
 
   /** Whether the log, and whether a peer, has log format 3. Set once, before the start. */
@@ -63,15 +66,14 @@ public final class MasterInspection {
 
   /** The same, and the nodes must find {@code registered} at the master. */
   void check(Configuration wanted, Ballot registered, Consumer<List<String>> then) {
-    ConfigurationSource eras = layers.configurations();
-    Configuration before = eras.configuration(eras.current());
+    Configuration before = configurations.configuration(configurations.current());
     if (wanted.authority().equals(before.authority())) {
       then.accept(List.of());
       return;
     }
     List<NodeId> asked = wanted.authority().equals(Optional.of(Authority.MASTER))
         ? before.ids().stream().filter(wanted::mayLead).toList()
-        : List.of(layers.election().leader().orElse(context.self()));
+        : List.of(election.leader().orElse(context.self()));
     Map<NodeId, String> troubles = new TreeMap<>();
     asked.forEach(id -> troubles.put(id, "no answer; is it running?"));
     long number = context.random().nextLong();
@@ -94,7 +96,7 @@ public final class MasterInspection {
     List<String> reasons = new ArrayList<>();
     // An auxiliary has no log. The leader checks again.
     if (!logHasFormat.getAsBoolean()
-        && !layers.configurations().activeConfiguration().isAuxiliary(context.self())) {
+        && !configurations.activeConfiguration().isAuxiliary(context.self())) {
       reasons.add("a change of synod.reconfig needs log format 3, which the cluster gets when all"
           + " its nodes run, with a release that has it (see docs/compatibility.md)");
     } else {
@@ -110,7 +112,7 @@ public final class MasterInspection {
 
   /** Another node asks this one. */
   public void onQuestion(NodeId from, InspectMaster question) {
-    layers.configurations().inspectMaster(question.registered(), trouble -> context.effects()
+    configurations.inspectMaster(question.registered(), trouble -> context.effects()
         .sendNow(from, new MasterInspected(question.number(), trouble.orElse(""))));
   }
 

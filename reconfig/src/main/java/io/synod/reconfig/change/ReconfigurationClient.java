@@ -1,5 +1,7 @@
 package io.synod.reconfig.change;
 
+import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.election.WeakLeaderElection;
 import io.synod.api.membership.Cancellation;
 import io.synod.api.membership.Change;
 import io.synod.api.membership.ChangeOutcome;
@@ -14,7 +16,7 @@ import io.synod.api.model.Era;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
-import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.reconfig.ChangeSettings;
 import io.synod.retransmission.Durations;
 import io.synod.retransmission.PeriodicTask;
@@ -51,7 +53,9 @@ public final class ReconfigurationClient {
   private static final long CANCEL_NANOS = Durations.ELECTION;
 
   private final NodeContext context;
-  private final ProtocolStack layers;
+  private final ConfigurationSource configurations;
+  private final WeakLeaderElection election;
+  private final TotalOrderBroadcast broadcast;
   private final ActiveConfiguration tracker;
   private final Supplier<Optional<String>> problem;
   private final Map<Long, Ask> asks = new LinkedHashMap<>();
@@ -117,14 +121,16 @@ public final class ReconfigurationClient {
   public record Elsewhere(NodeId asked, PendingChange change) {}
 
   /** {@code problem} returns why there is no leader or no quorum, as far as this node can tell. */
-  public ReconfigurationClient(
-      NodeContext context, ProtocolStack layers, ActiveConfiguration tracker,
+  public ReconfigurationClient(NodeContext context, ConfigurationSource configurations,
+      WeakLeaderElection election, TotalOrderBroadcast broadcast, ActiveConfiguration tracker,
       Supplier<Optional<String>> problem) {
     this.context = context;
     this.following = Schedule.FOLLOW_CHANGES.asLongAs(
         () -> !asks.isEmpty() || !cancels.isEmpty(), context.timers(), this::tick);
     this.tracker = tracker;
-    this.layers = layers;
+    this.configurations = configurations;
+    this.election = election;
+    this.broadcast = broadcast;
     this.problem = problem;
   }
 
@@ -180,8 +186,8 @@ public final class ReconfigurationClient {
    * in that era.
    */
   private void begin(Ask ask) {
-    Era era = ask.given.orElse(layers.configurations().current());
-    Configuration before = layers.configurations().configuration(layers.configurations().current());
+    Era era = ask.given.orElse(configurations.current());
+    Configuration before = configurations.configuration(configurations.current());
     try {
       Configuration wanted = ask.change.apply(before);
       Optional<String> error = tracker.refused(wanted);
@@ -203,9 +209,9 @@ public final class ReconfigurationClient {
    * it asks all members that may lead; only the leader acts on the message.
    */
   private void toLeader(Message message) {
-    Configuration active = layers.configurations().activeConfiguration();
-    Optional<NodeId> leader = layers.broadcast().leading()
-        ? Optional.of(context.self()) : layers.election().leader();
+    Configuration active = configurations.activeConfiguration();
+    Optional<NodeId> leader = broadcast.leading()
+        ? Optional.of(context.self()) : election.leader();
     List<NodeId> receivers = leader.isEmpty() && active.isAuxiliary(context.self())
         ? active.ids().stream().filter(active::mayLead).toList() : leader.stream().toList();
     receivers.forEach(id -> context.effects().sendNow(id, message));
@@ -213,7 +219,7 @@ public final class ReconfigurationClient {
 
   private void send(Ask ask) {
     toLeader(ask.message);
-    if (layers.configurations().activeConfiguration().member(context.self()).isEmpty()) {
+    if (configurations.activeConfiguration().member(context.self()).isEmpty()) {
       // The change has removed this node, so it may not learn who leads now.
       mayKnowOutcome(ask).forEach(id -> context.effects().sendNow(id, ask.message));
     }
@@ -246,7 +252,7 @@ public final class ReconfigurationClient {
    * request itself tells where to send it.
    */
   private void tryNewAddressOfLeader(Ask ask) {
-    layers.election().leader().flatMap(ask.message.wanted()::member)
+    election.leader().flatMap(ask.message.wanted()::member)
         .filter(leader -> ask.message.wanted().validationError().isEmpty())
         .ifPresent(leader -> redirect(ask, leader));
   }
@@ -282,7 +288,7 @@ public final class ReconfigurationClient {
     asks.remove(ask.message.number());
     if (ask.redirect.isPresent() && !(outcome instanceof ChangeOutcome.Active)) {
       tracker.useAddresses(
-          layers.configurations().configuration(layers.configurations().current()).members());
+          configurations.configuration(configurations.current()).members());
     }
     ask.listener.done(outcome);
     events.accept(new PendingChanged());
@@ -306,7 +312,7 @@ public final class ReconfigurationClient {
   }
 
   private void conclude(NodeId leader, Ask ask, ChangeOutcome outcome) {
-    boolean outdated = ask.message.expected().compareTo(layers.configurations().current()) < 0;
+    boolean outdated = ask.message.expected().compareTo(configurations.current()) < 0;
     if (!(outcome instanceof ChangeOutcome.Refused refused)) {
       end(ask, outcome);
     } else if (!List.of(leader).containsAll(ask.proposers) || ask.released() && !outdated) {
@@ -347,7 +353,7 @@ public final class ReconfigurationClient {
   /** A leader tries the new addresses of the others, but cannot try its own. */
   private boolean isAtWantedAddress(NodeId leader, Ask ask) {
     Optional<Member> moved = ask.message.wanted().member(leader)
-        .filter(wanted -> layers.configurations().activeConfiguration().member(leader)
+        .filter(wanted -> configurations.activeConfiguration().member(leader)
             .filter(now -> !now.acceptor().equals(wanted.acceptor())).isPresent());
     moved.ifPresent(member -> redirect(ask, member));
     return moved.isEmpty() || ask.redirect.map(this::isReached).orElse(true);

@@ -2,8 +2,11 @@ package io.synod.reconfig.change;
 
 import static io.synod.retransmission.FailureDetector.GONE_NANOS;
 
+import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.broadcast.TotalOrderBroadcast.SubmitResult;
+import io.synod.api.consensus.RoundBasedConsensus;
 import io.synod.api.effect.Timers;
+import io.synod.api.election.WeakLeaderElection;
 import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
@@ -52,7 +55,10 @@ public final class ReconfigurationCoordinator {
   private static final String AUTOMATIC = "waiting for an automatic change of roles: ";
 
   private final NodeContext context;
-  private final ProtocolStack layers;
+  private final ConfigurationSource configurations;
+  private final RoundBasedConsensus consensus;
+  private final WeakLeaderElection election;
+  private final TotalOrderBroadcast broadcast;
   private final ActiveConfiguration tracker;
   private Function<NodeId, Optional<String>> whySilent = id -> Optional.empty();
   private final DecidedChanges decided;
@@ -92,8 +98,8 @@ public final class ReconfigurationCoordinator {
     private long answeredAt;
 
     Change(Configuration wanted, Era expected, ChangeRequest request) {
-      this.joiningMembers = new JoiningMembers(layers.broadcast(), tracker,
-          layers.configurations().known(expected).orElse(wanted), wanted, this::since);
+      this.joiningMembers = new JoiningMembers(broadcast, tracker,
+          configurations.known(expected).orElse(wanted), wanted, this::since);
       this.expected = expected;
       this.makes = expected.next();
       this.begun = context.clock().nanos();
@@ -101,7 +107,7 @@ public final class ReconfigurationCoordinator {
       this.deadline = begun
           + context.settings().nanos(ChangeSettings.MEMBERSHIP_TIMEOUT);
       this.request = request;
-      this.before = layers.configurations().known(expected).orElse(wanted);
+      this.before = configurations.known(expected).orElse(wanted);
     }
 
     long since() {
@@ -120,10 +126,14 @@ public final class ReconfigurationCoordinator {
     this.members = members;
     this.leftBehind = leftBehind;
     this.context = context;
-    this.layers = layers;
+    this.configurations = layers.configurations();
+    this.consensus = layers.consensus();
+    this.election = layers.election();
+    this.broadcast = layers.broadcast();
     this.tracker = tracker;
-    this.decided = new DecidedChanges(context, layers, tracker, this::answers);
-    this.inspection = new MasterInspection(context, layers);
+    this.decided = new DecidedChanges(context, layers.configurations(), layers.quorums(), tracker,
+        this::answers);
+    this.inspection = new MasterInspection(context, layers.configurations(), layers.election());
   }
 
   /** Checks the master before the authority changes. */
@@ -138,7 +148,7 @@ public final class ReconfigurationCoordinator {
 
   /** The known eras and their configurations. */
   public KnownConfigurations eras() {
-    return layers.configurations().eras();
+    return configurations.eras();
   }
 
   /** Whether a decided change waits until its members have reported that it is active. */
@@ -171,14 +181,14 @@ public final class ReconfigurationCoordinator {
    */
   public void change(Era expected, Configuration asked, ChangeRequest request) {
     Configuration wanted =
-        Suspension.carriedOver(layers.configurations().known(expected).orElse(asked), asked);
+        Suspension.carriedOver(configurations.known(expected).orElse(asked), asked);
     if (runningYieldsTo(request.kind())) {
       Change yields = running;
       release(yields);
       yields.request.postponed(AUTOMATIC + "an acceptor has failed");
     }
-    if (!layers.broadcast().leading()) {
-      request.done(new ChangeOutcome.NotLeader(layers.election().leader()));
+    if (!broadcast.leading()) {
+      request.done(new ChangeOutcome.NotLeader(election.leader()));
     } else if (mustWaitForAutomaticChange(wanted)) {
       request.postponed(AUTOMATIC + doing().orElseThrow());
     } else {
@@ -233,13 +243,13 @@ public final class ReconfigurationCoordinator {
 
   /** Whether the last era may be followed by that configuration now. */
   private boolean mayFollow(Configuration wanted) {
-    ConfigurationSource eras = layers.configurations();
-    return !eras.decidedByLog() || eras.current().equals(eras.active())
-        || layers.consensus().mayReplacePendingEra(wanted);
+    return !configurations.decidedByLog()
+        || configurations.current().equals(configurations.active())
+        || consensus.mayReplacePendingEra(wanted);
   }
 
   private Optional<String> refusal(Era expected, Configuration wanted) {
-    Era latest = layers.configurations().current();
+    Era latest = configurations.current();
     if (running != null) {
       return Optional.of(ANOTHER + running.doing
           + (running.stage instanceof Preparing ? "; 'members cancel' cancels it" : ""));
@@ -255,14 +265,13 @@ public final class ReconfigurationCoordinator {
 
   /** Also if automation has suspended or restored members since. */
   private boolean isDecided(Era expected, Configuration wanted) {
-    ConfigurationSource eras = layers.configurations();
-    Optional<Configuration> made = eras.known(expected.next());
-    return expected.compareTo(eras.current()) < 0
+    Optional<Configuration> made = configurations.known(expected.next());
+    return expected.compareTo(configurations.current()) < 0
         && made.filter(wanted::sameMembers).isPresent()
         && Suspension.lifted(made.get()).sameMembers(Suspension.lifted(wanted))
-        && Suspension.lifted(eras.configuration(eras.current()))
+        && Suspension.lifted(configurations.configuration(configurations.current()))
             .sameMembers(Suspension.lifted(wanted))
-        && namesPresentStores(eras.known(expected), made.get(), wanted);
+        && namesPresentStores(configurations.known(expected), made.get(), wanted);
   }
 
   /**
@@ -277,8 +286,7 @@ public final class ReconfigurationCoordinator {
   }
 
   private Optional<String> validationError(Configuration wanted) {
-    ConfigurationSource eras = layers.configurations();
-    return members.ownRefusal(eras.configuration(eras.current()), wanted);
+    return members.ownRefusal(configurations.configuration(configurations.current()), wanted);
   }
 
   /** A node has reported its progress, or this node has recorded an era. */
@@ -326,15 +334,15 @@ public final class ReconfigurationCoordinator {
         && isDecided(change.expected, change.joiningMembers.wanted())) {
       // possibly by an earlier leader
       change.stage =
-          new Proposed(layers.configurations().configuration(change.makes), Ballot.BOTTOM);
+          new Proposed(configurations.configuration(change.makes), Ballot.BOTTOM);
     }
     if (!(change.stage instanceof Proposed proposed)) {
       prepare(change);
-    } else if (layers.configurations().current().compareTo(change.makes) >= 0) {
+    } else if (configurations.current().compareTo(change.makes) >= 0) {
       onDecided(change, proposed.target());
-    } else if (layers.consensus().ballot().filter(proposed.ballot()::sameLeader).isEmpty()) {
+    } else if (consensus.ballot().filter(proposed.ballot()::sameLeader).isEmpty()) {
       // The proposal may be lost. The request is repeated at the next leader, also at this node.
-      end(change, new ChangeOutcome.NotLeader(layers.election().leader()));
+      end(change, new ChangeOutcome.NotLeader(election.leader()));
     } else if (change.overdue()) {
       end(change, new ChangeOutcome.Indeterminate("not in time: " + change.doing
           + "; see whether it becomes active"));
@@ -342,8 +350,8 @@ public final class ReconfigurationCoordinator {
   }
 
   private void prepare(Change change) {
-    if (!layers.broadcast().leading()) {
-      end(change, new ChangeOutcome.NotLeader(layers.election().leader()));
+    if (!broadcast.leading()) {
+      end(change, new ChangeOutcome.NotLeader(election.leader()));
       return;
     }
     String awaited = change.request.waitsFor();
@@ -398,7 +406,8 @@ public final class ReconfigurationCoordinator {
   private void prepareAuthority(Change change) {
     Configuration wanted = change.joiningMembers.wanted();
     if (change.authority.isEmpty() && !wanted.authority().equals(change.before.authority())) {
-      change.authority = Optional.of(new AuthorityChange(context, layers, inspection, wanted));
+      change.authority = Optional.of(new AuthorityChange(context, configurations, consensus,
+          inspection, wanted));
     }
     AuthorityChange.Step step =
         change.authority.map(AuthorityChange::step).orElseGet(AuthorityChange.Ready::new);
@@ -407,7 +416,7 @@ public final class ReconfigurationCoordinator {
     } else if (step instanceof AuthorityChange.Impossible impossible) {
       end(change, new ChangeOutcome.Refused(impossible.why() + "; nothing was changed"));
     } else if (step instanceof AuthorityChange.Superseded) {
-      end(change, new ChangeOutcome.NotLeader(layers.election().leader()));
+      end(change, new ChangeOutcome.NotLeader(election.leader()));
     } else {
       change.doing = "checking the configuration master";
     }
@@ -480,7 +489,7 @@ public final class ReconfigurationCoordinator {
     }
     List<NodeId> staying = new ArrayList<>(change.before.ids());
     staying.removeIf(id -> !wanted.mayLead(id) || !change.before.mayLead(id)
-        || !layers.configurations().activeConfiguration().mayLead(id)
+        || !configurations.activeConfiguration().mayLead(id)
         || !answers(id) || tracker.isWithoutVote(change.before.member(id).orElseThrow()));
     return staying.stream().max((a, b) -> tracker.decided(a).compareTo(tracker.decided(b)));
   }
@@ -488,23 +497,23 @@ public final class ReconfigurationCoordinator {
   private void transferLeadership(Change change, NodeId successor) {
     context.log().info("handing leadership to " + successor + ", because the change removes"
         + " this node");
-    layers.election().transferTo(successor);
+    election.transferTo(successor);
     end(change, new ChangeOutcome.NotLeader(Optional.of(successor)));
   }
 
   private void propose(Change change) {
     Configuration target = change.joiningMembers.resolved();
-    Era expected = layers.configurations().current();
+    Era expected = configurations.current();
     if (!expected.next().equals(change.makes)) {
       end(change, new ChangeOutcome.Refused(
           "another change was decided first, as era " + expected));
       return;
     }
     tracker.reachable(target);
-    SubmitResult result = layers.broadcast().reconfigure(new Reconfigure(expected, target));
+    SubmitResult result = broadcast.reconfigure(new Reconfigure(expected, target));
     if (result == SubmitResult.ACCEPTED) {
-      change.stage = new Proposed(target, layers.consensus().ballot().orElseThrow());
-      change.doing = "era " + change.makes + (layers.configurations().decidedByLog()
+      change.stage = new Proposed(target, consensus.ballot().orElseThrow());
+      change.doing = "era " + change.makes + (configurations.decidedByLog()
           ? " is proposed" : " waits for the configuration master");
     } else if (change.overdue()) {
       end(change, new ChangeOutcome.Refused("another change did not end in time"));
@@ -512,7 +521,7 @@ public final class ReconfigurationCoordinator {
   }
 
   private void onDecided(Change change, Configuration target) {
-    Optional<Configuration> made = layers.configurations().known(change.makes);
+    Optional<Configuration> made = configurations.known(change.makes);
     if (made.isEmpty()) {
       end(change, new ChangeOutcome.Indeterminate("later changes have followed era " + change.makes
           + "; 'members list' shows what is active"));
@@ -538,9 +547,9 @@ public final class ReconfigurationCoordinator {
 
   /** A later leader that finds the proposal in a vote takes its addresses from there. */
   private boolean mayBeDecided(Change change) {
-    return change.stage instanceof Proposed proposed && layers.configurations().known(change.makes)
+    return change.stage instanceof Proposed proposed && configurations.known(change.makes)
         .map(proposed.target()::equals).orElseGet(
-            () -> layers.consensus().ballot().filter(proposed.ballot()::sameLeader).isPresent());
+            () -> consensus.ballot().filter(proposed.ballot()::sameLeader).isPresent());
   }
 
   private void end(Change change, ChangeOutcome outcome) {

@@ -1,11 +1,12 @@
 package io.synod.reconfig.change;
 
+import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.message.ReconfigMessage.ChangeSignal;
 import io.synod.api.message.ReconfigMessage.RequestReconfiguration;
 import io.synod.api.message.ReconfigMessage.Signal;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
-import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.reconfig.ConfigurationSource;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -18,16 +19,18 @@ public final class ReconfigurationServer {
   private static final int MAX_REMEMBERED = 64;
 
   private final NodeContext context;
-  private final ProtocolStack layers;
+  private final ConfigurationSource configurations;
+  private final TotalOrderBroadcast broadcast;
   private final ReconfigurationCoordinator reconfiguration;
   private final Map<Key, RemoteRequest> served = new LinkedHashMap<>();
 
   private record Key(NodeId requester, long number) {}
 
-  public ReconfigurationServer(NodeContext context, ProtocolStack layers,
-      ReconfigurationCoordinator reconfiguration) {
+  public ReconfigurationServer(NodeContext context, ConfigurationSource configurations,
+      TotalOrderBroadcast broadcast, ReconfigurationCoordinator reconfiguration) {
     this.context = context;
-    this.layers = layers;
+    this.configurations = configurations;
+    this.broadcast = broadcast;
     this.reconfiguration = reconfiguration;
   }
 
@@ -38,7 +41,8 @@ public final class ReconfigurationServer {
     Key key = new Key(from, ask.number());
     RemoteRequest request = served.get(key);
     if (request == null) {
-      request = new RemoteRequest(context, layers, reconfiguration, from, ask.number());
+      request = new RemoteRequest(context, configurations, broadcast, reconfiguration, from,
+          ask.number());
       remember(key, request);
       reconfiguration.change(ask.expected(), ask.wanted(), request);
     } else {

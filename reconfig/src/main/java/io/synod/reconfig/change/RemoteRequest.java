@@ -1,12 +1,13 @@
 package io.synod.reconfig.change;
 
+import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.message.ReconfigMessage.ChangeSignal;
 import io.synod.api.message.ReconfigMessage.ReconfigurationProgress;
 import io.synod.api.message.ReconfigMessage.Signal;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
-import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.retransmission.Durations;
 import io.synod.retransmission.TimerKind;
 import java.util.Optional;
@@ -22,7 +23,8 @@ final class RemoteRequest implements ChangeRequest {
   private static final long SILENT_NANOS = 2 * CONFIRM_NANOS;
 
   private final NodeContext context;
-  private final ProtocolStack layers;
+  private final ConfigurationSource configurations;
+  private final TotalOrderBroadcast broadcast;
   private final ReconfigurationCoordinator coordinator;
   private final NodeId requester;
   private final long number;
@@ -35,11 +37,12 @@ final class RemoteRequest implements ChangeRequest {
   private boolean wanted;
   private long readyAt;
 
-  RemoteRequest(
-      NodeContext context, ProtocolStack layers, ReconfigurationCoordinator coordinator,
-      NodeId requester, long number) {
+  RemoteRequest(NodeContext context, ConfigurationSource configurations,
+      TotalOrderBroadcast broadcast, ReconfigurationCoordinator coordinator, NodeId requester,
+      long number) {
     this.context = context;
-    this.layers = layers;
+    this.configurations = configurations;
+    this.broadcast = broadcast;
     this.coordinator = coordinator;
     this.requester = requester;
     this.number = number;
@@ -51,7 +54,7 @@ final class RemoteRequest implements ChangeRequest {
   @Override
   public String waitsFor() {
     long now = context.clock().nanos();
-    if (layers.configurations().decidedByLog()) {
+    if (configurations.decidedByLog()) {
       confirm(now);
       if (confirmedAt == null || now - confirmedAt > SILENT_NANOS) {
         return now - begunAt < CONFIRM_NANOS
@@ -68,7 +71,7 @@ final class RemoteRequest implements ChangeRequest {
       return;
     }
     confirming = true;
-    layers.broadcast().readIndex(index -> {
+    broadcast.readIndex(index -> {
       confirming = false;
       if (index >= 0) {
         confirmedAt = now;

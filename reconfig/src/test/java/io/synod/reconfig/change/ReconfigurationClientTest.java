@@ -61,8 +61,9 @@ class ReconfigurationClientTest {
     ProtocolStack layers = new ProtocolStack(
         context, true, true, Majorities.of(context), configurations, null, null,
         BallotOnly.of(() -> Ballot.BOTTOM), new FakeElection(), broadcast, null, null);
-    client = new ReconfigurationClient(context, layers, tracker, () -> Optional.of("n2 is silent"));
-    server = new ReconfigurationServer(context, layers,
+    client = new ReconfigurationClient(context, layers.configurations(), layers.election(),
+        layers.broadcast(), tracker, () -> Optional.of("n2 is silent"));
+    server = new ReconfigurationServer(context, layers.configurations(), layers.broadcast(),
         Coordinators.of(context, layers, tracker));
   }
 

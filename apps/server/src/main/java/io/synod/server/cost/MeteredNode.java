@@ -102,7 +102,7 @@ final class MeteredNode implements Effects {
     layers = new ProtocolStack(context, given.register().stable(), durable, given.quorums(), eras,
         acceptor, register, consensus, null, broadcast, null, snapshots);
     votes = new FollowerVoteCounter(self.id(), acceptor::currentBallot, broadcast, given.quorums());
-    chain = new ChainMember(layers);
+    chain = new ChainMember(layers.context(), layers.acceptor(), layers.broadcast());
     links.relaysThrough(peer -> true);
   }
 

@@ -1,5 +1,7 @@
 package io.synod.host.replica;
 
+import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.election.WeakLeaderElection;
 import io.synod.api.membership.Change;
 import io.synod.api.membership.ChangeOutcome;
 import io.synod.api.membership.Seat;
@@ -9,7 +11,8 @@ import io.synod.api.model.Era;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
-import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.plugin.NodeContext;
+import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.host.directory.Copy;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Order;
@@ -47,7 +50,10 @@ final class GroupKeeper {
   private static final long MAX_LAG = 1_000;
 
   private final NodeCore core;
-  private final ProtocolStack layers;
+  private final NodeContext context;
+  private final ConfigurationSource configurations;
+  private final WeakLeaderElection election;
+  private final TotalOrderBroadcast broadcast;
   private final HostLink host;
   private GroupEntry entry;
   /** The last era that was found to be as this entry wants it, or null. */
@@ -63,9 +69,13 @@ final class GroupKeeper {
   private long refusals;
   private String lastRefusal = "";
 
-  GroupKeeper(NodeCore core, ProtocolStack layers, HostLink host, GroupEntry entry) {
+  GroupKeeper(NodeCore core, NodeContext context, ConfigurationSource configurations,
+      WeakLeaderElection election, TotalOrderBroadcast broadcast, HostLink host, GroupEntry entry) {
     this.core = core;
-    this.layers = layers;
+    this.context = context;
+    this.configurations = configurations;
+    this.election = election;
+    this.broadcast = broadcast;
     this.host = host;
     this.entry = entry;
     this.nextTry = now();
@@ -82,42 +92,42 @@ final class GroupKeeper {
 
   /** Whether the node must stay awake for a change of members. */
   boolean isMoving() {
-    return waiting || layers.broadcast().leading()
+    return waiting || broadcast.leading()
         && (entry.layout().moving() || withoutVoteSince.isPresent() || !isOnTarget());
   }
 
   /** Why a new shape is not reached, or empty. An earlier release would take it for a failure. */
   String obstacle() {
-    return entry.revision().isPresent() && layers.broadcast().leading() && !isOnTarget()
+    return entry.revision().isPresent() && broadcast.leading() && !isOnTarget()
         ? lastRefusal : "";
   }
 
   /** The replica that should lead in the place of this one, if its host seems fit. */
   Optional<NodeId> successor() {
     Copy preferred = entry.layout().preferred();
-    return layers.broadcast().leading() && host.liveness().isSteady(preferred.host())
+    return broadcast.leading() && host.liveness().isSteady(preferred.host())
         && !entry.restarting().equals(Optional.of(preferred))
-        ? Optional.of(preferred.id()).filter(id -> !id.equals(layers.context().self()))
+        ? Optional.of(preferred.id()).filter(id -> !id.equals(context.self()))
         : Optional.empty();
   }
 
   /** Called regularly while the node is awake. */
   void check(Predicate<NodeId> reachable) {
-    if (waiting || now() - nextTry < 0 || !layers.broadcast().leading()) {
+    if (waiting || now() - nextTry < 0 || !broadcast.leading()) {
       return;
     }
     Optional<Member> emptied = emptiedMember(reachable);
     if (!isOnTarget()) {
       confirmAndChange();
     } else if (emptied.isPresent()) {
-      change(layers.configurations().current(), entry,
+      change(configurations.current(), entry,
           new Change.Replace(emptied.get().id(), Seat.of(emptied.get()))::applyTo);
     } else if (entry.layout().moving()) {
       settleIfCopied();
     } else if (now() - nextTransfer >= 0) {
-      InstanceId decided = layers.broadcast().decided();
+      InstanceId decided = broadcast.decided();
       InstanceId recent = decided.plus(-Math.min(MAX_LAG, decided.minus(InstanceId.NONE)));
-      successor().filter(reachable).filter(layers.election().candidates()::contains)
+      successor().filter(reachable).filter(election.candidates()::contains)
           .filter(id -> has(id, recent))
           .ifPresent(id -> {
             core.succession().prefer(id);
@@ -131,7 +141,7 @@ final class GroupKeeper {
    * with an old copy from before the replica was made, or was emptied before it first registered.
    */
   private Optional<Member> emptiedMember(Predicate<NodeId> reachable) {
-    Optional<Member> found = layers.configurations().activeConfiguration().members().stream()
+    Optional<Member> found = configurations.activeConfiguration().members().stream()
         .filter(member -> member.role().votes() && reachable.test(member.id())
             && !core.members().votes(member.id())).findFirst();
     withoutVoteSince =
@@ -141,14 +151,14 @@ final class GroupKeeper {
   }
 
   private Configuration lastEra() {
-    return layers.configurations().configuration(layers.configurations().current());
+    return configurations.configuration(configurations.current());
   }
 
   /** Suspended members are no difference: the group gives them their votes back by itself. */
   private boolean isOnTarget() {
     Configuration last = lastEra();
     if (!last.equals(onTarget)) {
-      Configuration wanted = entry.wantedAfter(last, layers.configurations().decidedByLog());
+      Configuration wanted = entry.wantedAfter(last, configurations.decidedByLog());
       if (!wanted.ids().equals(last.ids()) || !wanted.members(last.members()).equals(last)) {
         return false;
       }
@@ -158,14 +168,14 @@ final class GroupKeeper {
   }
 
   private void confirmAndChange() {
-    Era era = layers.configurations().current();
+    Era era = configurations.current();
     GroupEntry target = entry;
     waiting = true;
     host.ask(HostMessage.Call.Kind.QUERY, new Order.Confirm(target.id(), target.target()),
         answer -> {
           if (answer.status() == HostMessage.Answer.Status.DONE) {
             change(era, target,
-                last -> target.wantedAfter(last, layers.configurations().decidedByLog(last)));
+                last -> target.wantedAfter(last, configurations.decidedByLog(last)));
           } else {
             done(Durations.RESEND_MAX);
           }
@@ -192,7 +202,7 @@ final class GroupKeeper {
           ? "the change is refused, and tried again: " + last.reason() : "";
       if (outcome instanceof ChangeOutcome.Refused refused && refusals >= USUAL_REFUSALS
           && Long.bitCount(refusals) == 1) {
-        layers.context().log().warn("the move to " + entry.layout().hosts() + " is tried again: "
+        context.log().warn("the move to " + entry.layout().hosts() + " is tried again: "
             + refused.reason());
       }
     }
@@ -203,28 +213,28 @@ final class GroupKeeper {
    * recorded it, and has the log up to then on its disk.
    */
   private void settleIfCopied() {
-    Era era = layers.configurations().current();
-    if (!era.equals(layers.configurations().active())) {
+    Era era = configurations.current();
+    if (!era.equals(configurations.active())) {
       return;
     }
     if (reached.filter(seen -> seen.getKey().equals(era)).isEmpty()) {
-      reached = Optional.of(Map.entry(era, layers.broadcast().decided()));
+      reached = Optional.of(Map.entry(era, broadcast.decided()));
     }
     InstanceId upTo = reached.orElseThrow().getValue();
     Configuration members = lastEra();
     if (members.learners().stream().allMatch(id -> !Suspension.of(members, id) && has(id, upTo))) {
       Order settle = new Order.Settle(entry.id(), entry.target());
       waiting = true;
-      layers.broadcast().markDecided();
-      layers.context().effects().afterSync(() -> host.ask(HostMessage.Call.Kind.COMMAND, settle,
+      broadcast.markDecided();
+      context.effects().afterSync(() -> host.ask(HostMessage.Call.Kind.COMMAND, settle,
           answer -> done(answer.status() == HostMessage.Answer.Status.DONE
               ? Durations.RESEND_MAX : SETTLE_AGAIN_NANOS)));
     }
   }
 
   private boolean has(NodeId id, InstanceId upTo) {
-    return id.equals(layers.context().self()) || layers.broadcast().progressOf(id)
-        .filter(report -> report.active().equals(layers.configurations().active())
+    return id.equals(context.self()) || broadcast.progressOf(id)
+        .filter(report -> report.active().equals(configurations.active())
             && !report.decided().before(upTo)).isPresent();
   }
 
@@ -234,6 +244,6 @@ final class GroupKeeper {
   }
 
   private long now() {
-    return layers.context().clock().nanos();
+    return context.clock().nanos();
   }
 }

@@ -90,8 +90,10 @@ public final class HostedReplica implements MessageHandler {
     plugins.serves(election, broadcast);
     layers = node.layers();
     activity = node.runsInHost(new ForNode());
-    keeper = new GroupKeeper(node, layers, host, entry);
-    variant = new VariantKeeper(node, activity, layers, host, entry, running);
+    keeper = new GroupKeeper(node, layers.context(), layers.configurations(), layers.election(),
+        layers.broadcast(), host, entry);
+    variant = new VariantKeeper(node, activity, layers.context(), layers.configurations(),
+        layers.broadcast(), host, entry, running);
     activity.hurry();
   }
 

@@ -1,9 +1,11 @@
 package io.synod.host.replica;
 
+import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.message.HostMessage;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
-import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.plugin.NodeContext;
+import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Order;
 import io.synod.host.directory.ResolvedVariant;
@@ -27,7 +29,9 @@ final class VariantKeeper {
 
   private final NodeCore core;
   private final Activity activity;
-  private final ProtocolStack layers;
+  private final NodeContext context;
+  private final ConfigurationSource configurations;
+  private final TotalOrderBroadcast broadcast;
   private final HostLink host;
   private final Function<Configuration, ResolvedVariant> running;
   private GroupEntry entry;
@@ -42,11 +46,14 @@ final class VariantKeeper {
 
   private record Draining(long since) implements Stage {}
 
-  VariantKeeper(NodeCore core, Activity activity, ProtocolStack layers, HostLink host,
+  VariantKeeper(NodeCore core, Activity activity, NodeContext context,
+      ConfigurationSource configurations, TotalOrderBroadcast broadcast, HostLink host,
       GroupEntry entry, Function<Configuration, ResolvedVariant> running) {
     this.core = core;
     this.activity = activity;
-    this.layers = layers;
+    this.context = context;
+    this.configurations = configurations;
+    this.broadcast = broadcast;
     this.host = host;
     this.entry = entry;
     this.running = running;
@@ -63,19 +70,19 @@ final class VariantKeeper {
 
   /** Only a leader surely knows the last era. */
   void resolve() {
-    if (isIdle() && layers.broadcast().leading()) {
+    if (isIdle() && broadcast.leading()) {
       ask(new Order.Resolve(entry.id(), running()));
     }
   }
 
   private ResolvedVariant running() {
-    return running.apply(layers.configurations().configuration(layers.configurations().current()));
+    return running.apply(configurations.configuration(configurations.current()));
   }
 
   /** Whether the node must stay awake for its restart. */
   boolean hasTurn() {
     return stage instanceof Draining
-        || entry.restarting().filter(copy -> copy.id().equals(layers.context().self())).isPresent();
+        || entry.restarting().filter(copy -> copy.id().equals(context.self())).isPresent();
   }
 
   /** Called regularly while the node is awake. */
@@ -103,8 +110,8 @@ final class VariantKeeper {
 
   /** A restart is a short failure, so the group must have no other. */
   private boolean isWhole() {
-    Configuration active = layers.configurations().activeConfiguration();
-    NodeId self = layers.context().self();
+    Configuration active = configurations.activeConfiguration();
+    NodeId self = context.self();
     return entry.layout().hosts().stream().allMatch(host.liveness()::answers)
         && (active.isAuxiliary(self) // it is not told of each era
             || active.ids().stream().noneMatch(id -> Suspension.of(active, id))
@@ -122,6 +129,6 @@ final class VariantKeeper {
   }
 
   private long now() {
-    return layers.context().clock().nanos();
+    return context.clock().nanos();
   }
 }

@@ -1,8 +1,9 @@
 package io.synod.node.settings;
 
 import io.synod.api.model.Configuration;
-import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Quorums;
+import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.reconfig.rules.ConfigurationRules;
 import io.synod.reconfig.rules.QuorumTraits;
 import java.util.Optional;
@@ -13,20 +14,23 @@ import java.util.Optional;
  * because only a running cluster can change its quorums.
  */
 final class ActiveQuorums {
-  private final ProtocolStack layers;
+  private final NodeContext context;
+  private final ConfigurationSource configurations;
   private final ConfigurationRules rules;
   private final boolean hosted;
   private Configuration checked;
   private Optional<String> warning = Optional.empty();
 
-  ActiveQuorums(ProtocolStack layers, ConfigurationRules rules, boolean hosted) {
+  ActiveQuorums(NodeContext context, ConfigurationSource configurations, ConfigurationRules rules,
+      boolean hosted) {
     this.rules = rules;
     this.hosted = hosted;
-    this.layers = layers;
+    this.context = context;
+    this.configurations = configurations;
   }
 
   Optional<String> warning() {
-    Configuration active = layers.configurations().activeConfiguration();
+    Configuration active = configurations.activeConfiguration();
     if (!active.equals(checked)) {
       checked = active;
       warning = QuorumTraits.error(rules.quorums(), active)
@@ -39,7 +43,7 @@ final class ActiveQuorums {
   }
 
   private Optional<String> ignoredKeys(String decided) {
-    String ofFile = layers.context().initialConfiguration().quorum();
+    String ofFile = context.initialConfiguration().quorum();
     boolean ignored = !ofFile.equals(decided) && (hasKeys(ofFile)
         || hasKeys(decided) && Quorums.name(ofFile).equals(Quorums.name(decided)));
     return !ignored ? Optional.empty() : Optional.of("the keys of this node ask for the quorums "

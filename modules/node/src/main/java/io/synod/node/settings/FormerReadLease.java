@@ -4,7 +4,8 @@ import io.synod.api.message.Message;
 import io.synod.api.message.RegisterMessage.Prepare;
 import io.synod.api.message.RegisterMessage.StartBallot;
 import io.synod.api.model.NodeId;
-import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.plugin.NodeContext;
+import io.synod.api.register.LocalAcceptor;
 import io.synod.retransmission.TimerKind;
 import java.time.Duration;
 
@@ -14,23 +15,25 @@ import java.time.Duration;
  * only.
  */
 final class FormerReadLease {
-  private final ProtocolStack layers;
+  private final NodeContext context;
+  private final LocalAcceptor acceptor;
   private boolean mayLast;
 
-  FormerReadLease(ProtocolStack layers) {
-    this.layers = layers;
+  FormerReadLease(NodeContext context, LocalAcceptor acceptor) {
+    this.context = context;
+    this.acceptor = acceptor;
   }
 
   /** A longer duration is on disk before the first grant, a shorter one after the wait. */
   void start(StoredSettings stored, Duration now) {
     Duration former = stored.get(NodeSettings.READ_LEASE).map(Duration::parse).orElse(now);
-    mayLast = former.compareTo(now) > 0 && layers.acceptor().currentBallot().isPresent();
+    mayLast = former.compareTo(now) > 0 && acceptor.currentBallot().isPresent();
     Runnable over = () -> {
       mayLast = false;
       stored.put(NodeSettings.READ_LEASE, now.toString());
     };
     if (mayLast) {
-      TimerKind.DEADLINE.after(layers.context().timers(), former.toNanos(), over);
+      TimerKind.DEADLINE.after(context.timers(), former.toNanos(), over);
     } else {
       over.run();
     }
@@ -39,6 +42,6 @@ final class FormerReadLease {
   /** Whether the acceptor must ignore the request; only its highest promise can hold a lease. */
   boolean keepsOut(NodeId from, Message request) {
     return mayLast && (request instanceof Prepare || request instanceof StartBallot)
-        && !from.equals(layers.acceptor().promised().proposer());
+        && !from.equals(acceptor.promised().proposer());
   }
 }

@@ -5,7 +5,7 @@ import io.synod.api.model.Configuration;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
-import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.replication.log.LogFormatUpgrade;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ public final class PeerSettings {
   /** A key with different values here and at a peer. */
   record Difference(String key, String own, NodeId peer, String theirs) {}
 
-  private final ProtocolStack layers;
+  private final ConfigurationSource configurations;
   private final NodeContext context;
   private final LogFormatUpgrade formats;
   private final Predicate<NodeId> hears;
@@ -40,12 +40,12 @@ public final class PeerSettings {
   private final Set<NodeId> ofEarlierRelease = new TreeSet<>();
 
   /** {@code own} makes the message with this node's settings, as a question or as an answer. */
-  PeerSettings(
-      ProtocolStack layers, LogFormatUpgrade formats, Predicate<NodeId> hears,
-      Map<String, String> ownValues, Function<Boolean, RunningSettings> own) {
+  PeerSettings(NodeContext context, ConfigurationSource configurations, LogFormatUpgrade formats,
+      Predicate<NodeId> hears, Map<String, String> ownValues,
+      Function<Boolean, RunningSettings> own) {
     this.ownValues = ownValues;
-    this.layers = layers;
-    this.context = layers.context();
+    this.configurations = configurations;
+    this.context = context;
     this.formats = formats;
     this.hears = hears;
     this.own = own;
@@ -59,7 +59,7 @@ public final class PeerSettings {
 
   /** Called every second. Auxiliaries stay idle, unless they are in contact anyway. */
   void repeat() {
-    Configuration active = layers.configurations().activeConfiguration();
+    Configuration active = configurations.activeConfiguration();
     for (NodeId peer : others()) {
       boolean idle = active.isAuxiliary(peer) || active.isAuxiliary(context.self());
       if (!idle || !answered.contains(peer) && !ofEarlierRelease.contains(peer)
@@ -130,7 +130,7 @@ public final class PeerSettings {
   }
 
   private List<NodeId> others() {
-    return layers.configurations().activeConfiguration().members().stream()
+    return configurations.activeConfiguration().members().stream()
         .filter(Member::isProcess).map(Member::id).filter(id -> !id.equals(context.self()))
         .toList();
   }

@@ -1,5 +1,6 @@
 package io.synod.node.settings;
 
+import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.election.LeaderSupport;
 import io.synod.api.membership.MemberSetup;
 import io.synod.api.message.Message;
@@ -10,9 +11,11 @@ import io.synod.api.message.StoreCheckMessage.RunningSettings;
 import io.synod.api.message.StoreCheckMessage.SettingsMessage;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.QuorumSystem;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.plugin.Slot;
+import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.storage.DurableRecord;
 import io.synod.node.finding.Concerns;
 import io.synod.node.finding.MemberText;
@@ -33,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -45,7 +49,10 @@ public final class SettingsAgreement {
   private static final String OVER = "the members have the same settings again";
   private static final int MAX_SHOWN_LENGTH = 200;
 
-  private final ProtocolStack layers;
+  private final ConfigurationSource configurations;
+  private final Function<Configuration, QuorumSystem> quorums;
+  private final TotalOrderBroadcast broadcast;
+  private final boolean stable;
   private final NodeContext context;
   private final CommonElection election;
   private final LogFormatUpgrade formats;
@@ -64,15 +71,20 @@ public final class SettingsAgreement {
       ProtocolStack layers, CommonElection election, LogFormatUpgrade formats, StoreChecks store,
       FailureDetector detector, Optional<NodeSettings> settings) {
     this.own = settings.orElse(null);
-    this.layers = layers;
+    this.configurations = layers.configurations();
+    this.quorums = layers.quorums();
+    this.broadcast = layers.broadcast();
+    this.stable = layers.stable();
     this.context = layers.context();
     this.election = election;
     this.formats = formats;
     this.store = store;
-    this.stored = new StoredSettings(layers);
-    this.formerLease = new FormerReadLease(layers);
-    this.peers = new PeerSettings(layers, formats, detector::hears,
-        settings.map(NodeSettings::values).orElse(Collections.emptySortedMap()), this::message);
+    this.stored = new StoredSettings(layers.context(), layers.configurations(), layers.acceptor(),
+        layers.stable());
+    this.formerLease = new FormerReadLease(layers.context(), layers.acceptor());
+    this.peers = new PeerSettings(layers.context(), layers.configurations(), formats,
+        detector::hears, settings.map(NodeSettings::values).orElse(Collections.emptySortedMap()),
+        this::message);
     this.ignored = new IgnoredKeys(context);
     this.rules = new ConfigurationRules(layers.quorums(), settings.map(NodeSettings::traits)
         .orElseGet(() -> NodeTraits.of(Collections.emptyMap(), context.settings()))
@@ -90,7 +102,8 @@ public final class SettingsAgreement {
   public void reportTo(Concerns concerns) {
     if (own != null) {
       concerns.warning(this::warning, OVER, Durations.REMINDER);
-      concerns.warning(new ActiveQuorums(layers, rules, !own.listsMembers())::warning,
+      concerns.warning(new ActiveQuorums(context, configurations, rules,
+          !own.listsMembers())::warning,
           "the quorums are as they should be");
       concerns.cause(this::warning);
       concerns.cause(this::notCompared);
@@ -98,7 +111,7 @@ public final class SettingsAgreement {
   }
 
   private LeaderSupport support(Configuration era) {
-    return LeaderSupport.of(layers.quorums(), layers.configurations().decidedByLog(era)).apply(era);
+    return LeaderSupport.of(quorums, configurations.decidedByLog(era)).apply(era);
   }
 
   /** Asks nothing, because the answer could wait behind a large message. */
@@ -123,11 +136,11 @@ public final class SettingsAgreement {
 
   public void start() {
     if (own != null) {
-      if (layers.stable()) {
+      if (stable) {
         formerLease.start(stored, own.readLease());
       }
       if (own.listsMembers()) {
-        ignored.members(layers.configurations().activeConfiguration());
+        ignored.members(configurations.activeConfiguration());
       }
       peers.tellAll();
     }
@@ -139,7 +152,7 @@ public final class SettingsAgreement {
       return;
     }
     if (own.listsMembers()) { // a replica in a host has no file that could be behind
-      ignored.quorumAndMode(layers.configurations().activeConfiguration());
+      ignored.quorumAndMode(configurations.activeConfiguration());
       stored.decidedReconfig().ifPresent(decided ->
           ignored.compare(NodeSettings.RECONFIG, own.values().get(NodeSettings.RECONFIG), decided));
     }
@@ -153,7 +166,7 @@ public final class SettingsAgreement {
    */
   public void endOfTurn() {
     if (own != null && !stored.isRecorded()
-        && (stored.wasUsed() ? layers.broadcast().leading() : store.isFirstStore())) {
+        && (stored.wasUsed() ? broadcast.leading() : store.isFirstStore())) {
       record();
     }
   }
@@ -237,7 +250,7 @@ public final class SettingsAgreement {
   }
 
   private boolean takesPartInElections(NodeId id) {
-    return !layers.configurations().activeConfiguration().isAuxiliary(id);
+    return !configurations.activeConfiguration().isAuxiliary(id);
   }
 
   /** Whether this message of a peer, or of this node, must be ignored for the sake of leases. */

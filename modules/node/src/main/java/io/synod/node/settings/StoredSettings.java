@@ -3,7 +3,8 @@ package io.synod.node.settings;
 import io.synod.api.model.Authority;
 import io.synod.api.model.Era;
 import io.synod.api.plugin.NodeContext;
-import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.reconfig.ConfigurationSource;
+import io.synod.api.register.LocalAcceptor;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.DurableRecord.StoredSetting;
 import io.synod.node.store.StoreRefusedException;
@@ -20,14 +21,19 @@ import java.util.TreeMap;
 final class StoredSettings {
   private static final String UNCHANGED = ". Its data is unchanged: ";
 
-  private final ProtocolStack layers;
+  private final ConfigurationSource configurations;
+  private final LocalAcceptor acceptor;
+  private final boolean stable;
   private final NodeContext context;
   private final JournalClues clues = new JournalClues();
   private final Map<String, String> stored = new TreeMap<>();
 
-  StoredSettings(ProtocolStack layers) {
-    this.layers = layers;
-    this.context = layers.context();
+  StoredSettings(NodeContext context, ConfigurationSource configurations, LocalAcceptor acceptor,
+      boolean stable) {
+    this.configurations = configurations;
+    this.acceptor = acceptor;
+    this.stable = stable;
+    this.context = context;
   }
 
   void recover(DurableRecord record) {
@@ -61,7 +67,7 @@ final class StoredSettings {
 
   /** The source of configurations that the active era names; the file then has no effect. */
   Optional<String> decidedReconfig() {
-    return layers.configurations().activeConfiguration().authority().map(Authority::label);
+    return configurations.activeConfiguration().authority().map(Authority::label);
   }
 
   private void refuseOtherRegister(String register) {
@@ -71,7 +77,7 @@ final class StoredSettings {
     }
     Optional<String> other = Optional.ofNullable(stored.get(NodeSettings.REGISTER))
         .filter(name -> !name.equals(register))
-        .or(() -> clues.stable().filter(stable -> stable != layers.stable())
+        .or(() -> clues.stable().filter(stable -> stable != stable)
             .map(stable -> stable ? "stable" : "volatile"));
     if (other.isPresent()) {
       throw new StoreRefusedException(context.self() + " has " + NodeSettings.REGISTER + " = "
@@ -83,7 +89,7 @@ final class StoredSettings {
 
   /** Refuses what the journal or the master contradicts; false if that cannot be told now. */
   private boolean fitsOlderStore(NodeSettings own, String reconfig) {
-    boolean byLog = layers.configurations().decidedByLog();
+    boolean byLog = configurations.decidedByLog();
     if (clues.changedByLog()) {
       refuseIf(!byLog, reconfig, "the cluster uses log: its log has changed the members");
       return true;
@@ -93,16 +99,16 @@ final class StoredSettings {
       refuseIf(byLog, reconfig, "the cluster uses master: the master has its key (if that key is"
           + " another cluster's, remove synod.master.servers)");
       return true;
-    } else if (hasKey.isPresent() && layers.acceptor().currentBallot().isPresent()) {
+    } else if (hasKey.isPresent() && acceptor.currentBallot().isPresent()) {
       refuseIf(!byLog, reconfig, "its store has voted, and the master has no key of this cluster:"
           + " so the cluster uses log, unless the master has lost its data");
       return true;
     }
     // Vertical Paxos and the quorum `all` go together, unless an operator has chosen otherwise.
-    String quorum = layers.configurations().activeConfiguration().quorum();
+    String quorum = configurations.activeConfiguration().quorum();
     String ofFile = context.initialConfiguration().quorum();
     boolean otherVariant = !quorum.equals(ofFile) && (byLog ? quorum.equals("all")
-        : layers.configurations().active().equals(Era.ZERO));
+        : configurations.active().equals(Era.ZERO));
     refuseIf(otherVariant, reconfig, "its store has the quorum " + quorum + " and not " + ofFile
         + ", so it seems to be of another variant (if it is not, set synod.quorum = " + quorum
         + ")");

@@ -1,8 +1,10 @@
 package io.synod.node.status;
 
+import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.message.BroadcastMessage.NodeProgress;
 import io.synod.api.model.NodeId;
-import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.plugin.NodeContext;
+import io.synod.api.reconfig.ConfigurationSource;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Optional;
@@ -18,14 +20,19 @@ final class Backlog {
   /** The number of reports that are kept, one for each second. */
   private static final int HISTORY = 5;
 
-  private final ProtocolStack layers;
+  private final NodeContext context;
+  private final ConfigurationSource configurations;
+  private final TotalOrderBroadcast broadcast;
   private final Predicate<NodeId> heard;
   private final ArrayDeque<Report> reports = new ArrayDeque<>();
 
   private record Report(NodeId of, NodeProgress progress) {}
 
-  Backlog(ProtocolStack layers, Predicate<NodeId> heard) {
-    this.layers = layers;
+  Backlog(NodeContext context, ConfigurationSource configurations, TotalOrderBroadcast broadcast,
+      Predicate<NodeId> heard) {
+    this.context = context;
+    this.configurations = configurations;
+    this.broadcast = broadcast;
     this.heard = heard;
   }
 
@@ -44,31 +51,31 @@ final class Backlog {
 
   /** What this node lacks; empty if it keeps up. */
   Optional<String> behind(NodeId leader) {
-    if (!isSelf(leader) && layers.broadcast().progressOf(leader).isEmpty()) {
+    if (!isSelf(leader) && broadcast.progressOf(leader).isEmpty()) {
       return Optional.of("this node has no report of the leader " + leader + " yet");
     }
     return best(Optional.of(leader)).filter(now -> lacks(reports.isEmpty() ? now : reports.peek()))
-        .map(now -> "this node catches up: it has " + layers.broadcast().decided()
-            + " log entries and era " + layers.configurations().active() + ", " + now.of() + " has "
+        .map(now -> "this node catches up: it has " + broadcast.decided()
+            + " log entries and era " + configurations.active() + ", " + now.of() + " has "
             + now.progress().decided() + " and era " + now.progress().active()
             + ". If this lasts, check its disk and network");
   }
 
   private boolean lacks(Report due) {
-    return layers.broadcast().decided().before(due.progress().decided())
-        || layers.configurations().active().compareTo(due.progress().active()) < 0;
+    return broadcast.decided().before(due.progress().decided())
+        || configurations.active().compareTo(due.progress().active()) < 0;
   }
 
   /** The most advanced of the others that answer. The leader may be of an unknown era. */
   private Optional<Report> best(Optional<NodeId> leader) {
-    return Stream.concat(layers.configurations().learners().stream(), leader.stream())
+    return Stream.concat(configurations.learners().stream(), leader.stream())
         .filter(id -> !isSelf(id) && heard.test(id))
-        .flatMap(id -> layers.broadcast().progressOf(id).map(last -> new Report(id, last)).stream())
+        .flatMap(id -> broadcast.progressOf(id).map(last -> new Report(id, last)).stream())
         .max(Comparator.comparing((Report report) -> report.progress().active())
             .thenComparing(report -> report.progress().decided()));
   }
 
   private boolean isSelf(NodeId id) {
-    return id.equals(layers.context().self());
+    return id.equals(context.self());
   }
 }

@@ -1,5 +1,6 @@
 package io.synod.node.status;
 
+import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.membership.MembershipStatus;
 import io.synod.api.membership.MembershipStatus.MemberStatus;
 import io.synod.api.message.BroadcastMessage.NodeProgress;
@@ -11,7 +12,7 @@ import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
 import io.synod.api.plugin.NodeContext;
-import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.node.finding.MemberText;
 import io.synod.node.peers.ConnectedPeers;
 import io.synod.node.peers.MemberDisks;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -35,7 +37,9 @@ import java.util.function.Predicate;
  */
 public final class MemberView {
   private final NodeContext context;
-  private final ProtocolStack layers;
+  private final ConfigurationSource configurations;
+  private final Function<Configuration, QuorumSystem> quorums;
+  private final TotalOrderBroadcast broadcast;
   private final ActiveConfiguration eras;
   private final StoreChecks store;
   private final ConnectedPeers peers;
@@ -44,9 +48,13 @@ public final class MemberView {
   private final SettingsAgreement settings;
   private final PresentTolerance tolerance;
 
-  MemberView(ProtocolStack layers, Peers peers, StoreChecks store, SettingsAgreement settings) {
-    this.context = layers.context();
-    this.layers = layers;
+  MemberView(NodeContext context, ConfigurationSource configurations,
+      Function<Configuration, QuorumSystem> quorums, TotalOrderBroadcast broadcast, Peers peers,
+      StoreChecks store, SettingsAgreement settings) {
+    this.context = context;
+    this.configurations = configurations;
+    this.quorums = quorums;
+    this.broadcast = broadcast;
     this.eras = peers.eras();
     this.store = store;
     this.peers = peers.connected();
@@ -63,7 +71,7 @@ public final class MemberView {
   }
 
   public Configuration active() {
-    return layers.configurations().activeConfiguration();
+    return configurations.activeConfiguration();
   }
 
   /** Why this node cannot talk to some of these, although they run. */
@@ -92,10 +100,10 @@ public final class MemberView {
   }
 
   boolean isQuorum(Configuration active, Predicate<MemberStatus> wanted) {
-    QuorumSystem quorums = layers.quorums().apply(active);
+    QuorumSystem system = quorums.apply(active);
     Set<NodeId> acceptors = new TreeSet<>(active.acceptors());
     acceptors.removeIf(id -> !wanted.test(statusOf(id)));
-    return quorums.isReadQuorum(acceptors) && quorums.isWriteQuorum(acceptors);
+    return system.isReadQuorum(acceptors) && system.isWriteQuorum(acceptors);
   }
 
   /** The missing acceptors, with the reasons. */
@@ -113,7 +121,7 @@ public final class MemberView {
   }
 
   private String why(Member member, MemberStatus status) {
-    if (status.isHeard() && layers.broadcast().decided().equals(InstanceId.NONE)) {
+    if (status.isHeard() && broadcast.decided().equals(InstanceId.NONE)) {
       return "its store is new and must first meet the other initial members";
     } else if (status.isHeard()) {
       return "its store has no vote: '" + MemberText.replaceByItself(member) + "' gives it one";
@@ -127,11 +135,11 @@ public final class MemberView {
     boolean votes = votes(id);
     if (id.equals(context.self())) {
       return new MemberStatus(id, Optional.of(context.incarnation()),
-          Optional.of(layers.broadcast().decided()), Optional.of(layers.configurations().active()),
+          Optional.of(broadcast.decided()), Optional.of(configurations.active()),
           Optional.of(Duration.ZERO), votes, false, disks.of(id),
           false, settings.setupOf(id));
     }
-    Optional<NodeProgress> report = layers.broadcast().progressOf(id);
+    Optional<NodeProgress> report = broadcast.progressOf(id);
     Optional<Duration> silence = detector.silence(id);
     return new MemberStatus(id, report.map(NodeProgress::incarnation),
         report.map(NodeProgress::decided), report.map(NodeProgress::active), silence, votes,
@@ -158,10 +166,10 @@ public final class MemberView {
 
   /** The state of all members, of the pending change and of the nodes in {@code concerned}. */
   public MembershipStatus status(Optional<String> change, Set<NodeId> concerned) {
-    KnownConfigurations known = layers.configurations().eras();
+    KnownConfigurations known = configurations.eras();
     Era decided = known.latestDecided();
     Optional<Configuration> pending = decided.compareTo(known.active()) > 0
-        ? layers.configurations().known(decided) : Optional.empty();
+        ? configurations.known(decided) : Optional.empty();
     TreeSet<NodeId> ids = new TreeSet<>(active().ids());
     pending.ifPresent(p -> ids.addAll(p.ids()));
     ids.addAll(concerned);

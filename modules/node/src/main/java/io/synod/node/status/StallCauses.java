@@ -1,5 +1,8 @@
 package io.synod.node.status;
 
+import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.consensus.RoundBasedConsensus;
+import io.synod.api.election.WeakLeaderElection;
 import io.synod.api.membership.DiskState;
 import io.synod.api.membership.MembershipStatus.MemberStatus;
 import io.synod.api.message.RegisterMessage.Accepted;
@@ -10,7 +13,10 @@ import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.reconfig.ConfigurationSource;
+import io.synod.api.register.LocalAcceptor;
 import io.synod.api.register.PassiveAcceptors;
+import io.synod.api.register.RoundBasedRegister;
 import io.synod.node.finding.MemberText;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.retransmission.LinkWatch;
@@ -34,7 +40,12 @@ final class StallCauses {
   private static final int HISTORY = 4;
 
   private final NodeContext context;
-  private final ProtocolStack layers;
+  private final ConfigurationSource configurations;
+  private final LocalAcceptor acceptor;
+  private final RoundBasedRegister register;
+  private final RoundBasedConsensus consensus;
+  private final WeakLeaderElection election;
+  private final TotalOrderBroadcast broadcast;
   private final MemberView members;
   private final Supplier<InstanceId> applied;
   private final Map<NodeId, Accepted> lastVotes = new LinkedHashMap<>();
@@ -47,7 +58,12 @@ final class StallCauses {
       PassiveAcceptors passives) {
     this.passives = passives;
     this.context = layers.context();
-    this.layers = layers;
+    this.configurations = layers.configurations();
+    this.acceptor = layers.acceptor();
+    this.register = layers.register();
+    this.consensus = layers.consensus();
+    this.election = layers.election();
+    this.broadcast = layers.broadcast();
     this.members = members;
     this.applied = applied;
   }
@@ -58,7 +74,7 @@ final class StallCauses {
 
   /** Called every second. */
   void check() {
-    history.add(new Sample(layers.acceptor().promised(), layers.broadcast().decided()));
+    history.add(new Sample(acceptor.promised(), broadcast.decided()));
     if (history.size() > HISTORY) {
       history.remove();
     }
@@ -67,7 +83,7 @@ final class StallCauses {
   /** Whether the others seem to decide commands, only not for this node. */
   boolean othersGoOn() {
     boolean grows = !history.isEmpty()
-        && history.peek().decided().before(layers.broadcast().decided());
+        && history.peek().decided().before(broadcast.decided());
     return otherLeader().isPresent() && duel().isEmpty() && (grows || behind().isPresent());
   }
 
@@ -82,12 +98,12 @@ final class StallCauses {
   }
 
   private Optional<NodeId> otherLeader() {
-    return layers.election().leader()
-        .filter(id -> !id.equals(context.self()) && !layers.broadcast().leading());
+    return election.leader()
+        .filter(id -> !id.equals(context.self()) && !broadcast.leading());
   }
 
   private String leader() {
-    if (layers.broadcast().leading()) {
+    if (broadcast.leading()) {
       return "this node leads";
     }
     return otherLeader().map(id -> "the leader is " + id + ": see its /ready, and check the"
@@ -119,11 +135,11 @@ final class StallCauses {
   }
 
   private Optional<String> pendingEra() {
-    Era era = layers.configurations().latestDecided();
-    if (era.compareTo(layers.configurations().active()) <= 0) {
+    Era era = configurations.latestDecided();
+    if (era.compareTo(configurations.active()) <= 0) {
       return Optional.empty();
     }
-    List<NodeId> silent = layers.configurations().known(era).stream()
+    List<NodeId> silent = configurations.known(era).stream()
         .flatMap(pending -> pending.learners().stream())
         .filter(id -> !members.statusOf(id).isHeard()).toList();
     return Optional.of("the change to era " + era + " is decided, but not active"
@@ -132,11 +148,11 @@ final class StallCauses {
   }
 
   private Optional<String> notVoted() {
-    if (!layers.broadcast().leading() || layers.consensus().inFlight() == 0) {
+    if (!broadcast.leading() || consensus.inFlight() == 0) {
       return Optional.empty();
     }
-    InstanceId next = layers.broadcast().decided().next();
-    List<NodeId> late = layers.configurations().known(layers.consensus().era()).stream()
+    InstanceId next = broadcast.decided().next();
+    List<NodeId> late = configurations.known(consensus.era()).stream()
         .flatMap(era -> era.acceptors().stream())
         .filter(id -> !lastVotes.containsKey(id) || lastVotes.get(id).upTo().before(next)).toList();
     return late.isEmpty() ? Optional.empty()
@@ -144,13 +160,13 @@ final class StallCauses {
   }
 
   private Optional<String> noRoom() {
-    if (layers.register().room() - layers.consensus().inFlightBytes()
+    if (register.room() - consensus.inFlightBytes()
         < context.settings().get(ReplicationSettings.MAX_COMMAND)) {
       return Optional.of("the auxiliaries are full: start the main acceptor that they replace, or"
           + " make it a learner with 'synod members replace'");
     }
-    long room = passives.room() - layers.consensus().inFlightBytes();
-    boolean full = layers.broadcast().leading()
+    long room = passives.room() - consensus.inFlightBytes();
+    boolean full = broadcast.leading()
         && room < context.settings().get(ReplicationSettings.MAX_COMMAND);
     return !full ? Optional.empty() : Optional.of("a passive acceptor is full: it has space for "
         + Math.max(0, room) + " more bytes until the members have stored what it holds");
@@ -166,14 +182,14 @@ final class StallCauses {
   }
 
   private Optional<String> behind() {
-    InstanceId own = layers.broadcast().decided();
+    InstanceId own = broadcast.decided();
     return otherLeader().flatMap(id -> members.statusOf(id).decided()).filter(own::before)
         .map(theirs -> "this node is " + theirs.minus(own) + " log entries behind the leader");
   }
 
   private Optional<String> notApplied() {
     InstanceId done = applied.get();
-    return !done.before(layers.broadcast().decided()) ? Optional.empty()
+    return !done.before(broadcast.decided()) ? Optional.empty()
         : Optional.of("instance " + done.next() + " is decided, but not applied (see the log)");
   }
 

@@ -1,11 +1,16 @@
 package io.synod.node.status;
 
+import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.effect.Snapshots;
+import io.synod.api.election.WeakLeaderElection;
 import io.synod.api.membership.MembershipStatus;
 import io.synod.api.model.ClusterId;
 import io.synod.api.model.InstanceId;
 import io.synod.api.node.NodeStatus;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.reconfig.ConfigurationSource;
+import io.synod.api.register.LocalAcceptor;
 import io.synod.api.storage.SnapshotInfo;
 import io.synod.node.store.StoreChecks;
 import io.synod.node.store.StoreStatus;
@@ -17,7 +22,12 @@ import java.util.function.LongSupplier;
 
 /** Collects from the layers what a node reports about itself. */
 public final class StatusReport {
-  private final ProtocolStack layers;
+  private final NodeContext context;
+  private final ConfigurationSource configurations;
+  private final LocalAcceptor acceptor;
+  private final WeakLeaderElection election;
+  private final TotalOrderBroadcast broadcast;
+  private final Snapshots snapshots;
   private final Replica machine;
   private final SnapshotPolicy policy;
   private final Diagnosis diagnosis;
@@ -29,14 +39,19 @@ public final class StatusReport {
       Diagnosis diagnosis, StoreChecks store, LongSupplier epoch) {
     this.store = store;
     this.epoch = epoch;
-    this.layers = layers;
+    this.context = layers.context();
+    this.configurations = layers.configurations();
+    this.acceptor = layers.acceptor();
+    this.election = layers.election();
+    this.broadcast = layers.broadcast();
+    this.snapshots = layers.snapshots();
     this.machine = machine;
     this.policy = policy;
     this.diagnosis = diagnosis;
   }
 
   private Optional<SnapshotInfo> snapshot() {
-    return layers.snapshots().newest();
+    return snapshots.newest();
   }
 
   public ClusterId cluster() {
@@ -55,12 +70,9 @@ public final class StatusReport {
 
   /** The current state of the node. */
   public NodeStatus status() {
-    NodeContext context = layers.context();
-    var configurations = layers.configurations();
-    var broadcast = layers.broadcast();
     return new NodeStatus(
-        context.self(), context.incarnation(), epoch.getAsLong(), layers.election().leader(),
-        broadcast.leading(), votes(), layers.acceptor().promised(), configurations.active(),
+        context.self(), context.incarnation(), epoch.getAsLong(), election.leader(),
+        broadcast.leading(), votes(), acceptor.promised(), configurations.active(),
         configurations.activeConfiguration(), broadcast.decided(),
         machine.applied(), machine.commands(), broadcast.firstIndex(),
         snapshot().map(SnapshotInfo::last).orElse(InstanceId.NONE), policy.problem(),
@@ -71,7 +83,7 @@ public final class StatusReport {
   /** The data for a plan of a change. */
   public PlanInput planInput(MembershipStatus members) {
     return new PlanInput(
-        members, layers.broadcast().decided(), layers.broadcast().firstIndex(),
+        members, broadcast.decided(), broadcast.firstIndex(),
         snapshot().map(SnapshotInfo::last).orElse(InstanceId.NONE),
         snapshot().map(SnapshotInfo::length).orElse(0L), policy.bytes(),
         machine.format());

@@ -4,6 +4,7 @@ import static io.synod.node.time.LogClock.MILLI;
 
 import io.synod.api.broadcast.Batch;
 import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.consensus.RoundBasedConsensus;
 import io.synod.api.message.ReplicationMessage.RequestTime;
 import io.synod.api.message.ReplicationMessage.TimeReply;
 import io.synod.api.model.Member;
@@ -11,6 +12,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.model.Value;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.register.LocalAcceptor;
 import io.synod.api.storage.DurableRecord;
 import io.synod.retransmission.Durations;
 import io.synod.retransmission.Schedule;
@@ -33,7 +35,9 @@ public final class LogTime implements TotalOrderBroadcast.TimeSource {
   private static final long LOST_MILLIS = 250;
 
   private final NodeContext context;
-  private final ProtocolStack layers;
+  private final LocalAcceptor acceptor;
+  private final RoundBasedConsensus consensus;
+  private final TotalOrderBroadcast broadcast;
   private final LongSupplier deliveredMillis;
   private final LogClock clock = new LogClock();
   private final Replicas replicas;
@@ -58,15 +62,19 @@ public final class LogTime implements TotalOrderBroadcast.TimeSource {
   public LogTime(
       ProtocolStack layers, LongSupplier deliveredMillis, Predicate<Member> hasLostStore) {
     this.context = layers.context();
-    this.layers = layers;
+    this.acceptor = layers.acceptor();
+    this.consensus = layers.consensus();
+    this.broadcast = layers.broadcast();
     this.deliveredMillis = deliveredMillis;
-    this.replicas = new Replicas(layers);
+    this.replicas = new Replicas(layers.configurations(), layers.quorums());
     this.offset = new StoredOffset(context, clock);
     this.peers = new PeerClocks(context, replicas, clock, offset);
-    this.roundTrips = new RoundTrips(layers);
+    this.roundTrips = new RoundTrips(layers.context(), layers.configurations(), layers.quorums(),
+        layers.election(), layers.broadcast());
     this.afterRestart = new TimeAfterRestart(context, replicas, clock, offset, peers, hasLostStore);
     this.comparison = new ClockComparison(context, replicas, clock, peers);
-    this.deadlines = new MachineDeadlines(layers, clock, deliveredMillis);
+    this.deadlines = new MachineDeadlines(layers.context(), layers.broadcast(), layers.machine(),
+        clock, deliveredMillis);
   }
 
   public void recover(DurableRecord record) {
@@ -113,7 +121,7 @@ public final class LogTime implements TotalOrderBroadcast.TimeSource {
     // behind. Its entries may replace the undecided ones of this node, while a later entry of this
     // node is still chosen after them. So that entry must be close to the decided time.
     boolean known = knowsTime(first, now)
-        && !(isFarAhead(now) && layers.consensus().inFlight() > 0
+        && !(isFarAhead(now) && consensus.inFlight() > 0
         && !replicas.active().passive().isEmpty());
     return known ? clock.write(now) : UNKNOWN;
   }
@@ -134,7 +142,7 @@ public final class LogTime implements TotalOrderBroadcast.TimeSource {
   @Override
   public boolean couldJump() {
     long now = now();
-    boolean readsAgain = layers.consensus().mayReadAgain();
+    boolean readsAgain = consensus.mayReadAgain();
     return knowsTime(true, now)
         && (isBehind(now) || readsAgain && deliveredMillis.getAsLong() != 0 && isFarAhead(now));
   }
@@ -163,7 +171,7 @@ public final class LogTime implements TotalOrderBroadcast.TimeSource {
   }
 
   private long newestMillis() {
-    Value newest = layers.acceptor().newest();
+    Value newest = acceptor.newest();
     return newest != null && newest.kind() == Value.Kind.BATCH
         ? Batch.timeMillis(newest) : deliveredMillis.getAsLong();
   }
@@ -173,13 +181,13 @@ public final class LogTime implements TotalOrderBroadcast.TimeSource {
    * must not go back to the entry before it, whose writer may have had another time.
    */
   private boolean awaitsDelivery() {
-    return layers.broadcast().delivered().before(layers.broadcast().decided());
+    return broadcast.delivered().before(broadcast.decided());
   }
 
   public void endOfTurn() {
     long now = now();
     long delivered = deliveredMillis.getAsLong();
-    if (layers.broadcast().leading() && delivered <= clock.entryMillis()) {
+    if (broadcast.leading() && delivered <= clock.entryMillis()) {
       clock.decided(delivered);
     } else if (!awaitsDelivery() || newestMillis() > clock.entryMillis()) {
       readNewestEntry(now);
@@ -213,7 +221,7 @@ public final class LogTime implements TotalOrderBroadcast.TimeSource {
    * also if nobody writes: deadlines may have passed.
    */
   private boolean hasAllEntries() {
-    return layers.broadcast().leading() && layers.consensus().inFlight() == 0 && !awaitsDelivery();
+    return broadcast.leading() && consensus.inFlight() == 0 && !awaitsDelivery();
   }
 
   /** If such a replica had to lead alone, it could only trust its wall clock. */

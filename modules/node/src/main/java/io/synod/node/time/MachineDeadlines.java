@@ -1,7 +1,8 @@
 package io.synod.node.time;
 
+import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.plugin.NodeContext;
-import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.replication.StateMachine;
 import io.synod.replication.apply.UserCode;
 import java.time.Duration;
 import java.util.OptionalLong;
@@ -19,22 +20,25 @@ final class MachineDeadlines {
   private static final long OVERDUE_MILLIS = 250;
 
   private final NodeContext context;
-  private final ProtocolStack layers;
+  private final TotalOrderBroadcast broadcast;
+  private final StateMachine machine;
   private final LogClock clock;
   private final LongSupplier deliveredMillis;
   private boolean failed;
   private long failedNanos;
 
-  MachineDeadlines(ProtocolStack layers, LogClock clock, LongSupplier deliveredMillis) {
-    this.context = layers.context();
-    this.layers = layers;
+  MachineDeadlines(NodeContext context, TotalOrderBroadcast broadcast, StateMachine machine,
+      LogClock clock, LongSupplier deliveredMillis) {
+    this.context = context;
+    this.broadcast = broadcast;
+    this.machine = machine;
     this.clock = clock;
     this.deliveredMillis = deliveredMillis;
   }
 
   void proposeIfDue(long now) {
-    if (layers.broadcast().leading() && next() <= clock.read(now)) {
-      layers.broadcast().proposeLogTime();
+    if (broadcast.leading() && next() <= clock.read(now)) {
+      broadcast.proposeLogTime();
     }
   }
 
@@ -59,7 +63,7 @@ final class MachineDeadlines {
       return NONE;
     }
     try {
-      long due = layers.machine().nextDeadlineMillis(logMillis).orElse(NONE);
+      long due = machine.nextDeadlineMillis(logMillis).orElse(NONE);
       failed = false;
       return due > logMillis ? due : NONE;
     } catch (Throwable thrown) { // user code may throw anything

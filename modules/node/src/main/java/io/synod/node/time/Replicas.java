@@ -3,17 +3,19 @@ package io.synod.node.time;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.NodeId;
-import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.model.QuorumSystem;
+import io.synod.api.reconfig.ConfigurationSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /** The members that keep the state machine. Only their clocks count. */
-record Replicas(ProtocolStack layers) {
+record Replicas(ConfigurationSource configurations, Function<Configuration, QuorumSystem> quorums) {
   Configuration active() {
-    return layers.configurations().activeConfiguration();
+    return configurations.activeConfiguration();
   }
 
   List<NodeId> all() {
@@ -26,13 +28,13 @@ record Replicas(ProtocolStack layers) {
 
   Set<NodeId> presentAndFormer() {
     Set<NodeId> both = new TreeSet<>(all());
-    eraBefore().flatMap(layers.configurations()::known)
+    eraBefore().flatMap(configurations::known)
         .ifPresent(configuration -> both.addAll(configuration.learners()));
     return both;
   }
 
   Optional<Era> eraBefore() {
-    long active = layers.configurations().active().number();
+    long active = configurations.active().number();
     return active == 0 ? Optional.empty() : Optional.of(new Era(active - 1));
   }
 
@@ -41,6 +43,6 @@ record Replicas(ProtocolStack layers) {
     Set<NodeId> there = new TreeSet<>(active().acceptors());
     there.removeAll(all());
     there.addAll(answered);
-    return layers.quorums().apply(active()).isReadQuorum(there);
+    return quorums.apply(active()).isReadQuorum(there);
   }
 }

@@ -1,13 +1,17 @@
 package io.synod.node.time;
 
+import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.election.WeakLeaderElection;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.QuorumSystem;
-import io.synod.api.plugin.ProtocolStack;
+import io.synod.api.plugin.NodeContext;
+import io.synod.api.reconfig.ConfigurationSource;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * The time that the network needs to a write quorum and back, from the answers about the time.
@@ -17,20 +21,30 @@ final class RoundTrips {
   private static final int SAMPLES = 5;
   private static final long UNKNOWN = Long.MAX_VALUE;
 
-  private final ProtocolStack layers;
+  private final NodeContext context;
+  private final ConfigurationSource configurations;
+  private final Function<Configuration, QuorumSystem> quorums;
+  private final WeakLeaderElection election;
+  private final TotalOrderBroadcast broadcast;
   private final Map<NodeId, ArrayDeque<Long>> samples = new TreeMap<>();
   private Configuration members;
-  private QuorumSystem quorums;
+  private QuorumSystem system;
 
-  RoundTrips(ProtocolStack layers) {
-    this.layers = layers;
+  RoundTrips(NodeContext context, ConfigurationSource configurations,
+      Function<Configuration, QuorumSystem> quorums, WeakLeaderElection election,
+      TotalOrderBroadcast broadcast) {
+    this.context = context;
+    this.configurations = configurations;
+    this.quorums = quorums;
+    this.election = election;
+    this.broadcast = broadcast;
   }
 
   /** Takes an answer, and tells the broadcast the new estimate. */
   void add(NodeId from, PeerTime answer) {
-    if (!layers.configurations().activeConfiguration().equals(members)) {
-      members = layers.configurations().activeConfiguration();
-      quorums = layers.quorums().apply(members);
+    if (!configurations.activeConfiguration().equals(members)) {
+      members = configurations.activeConfiguration();
+      system = quorums.apply(members);
       samples.keySet().retainAll(members.acceptors());
     }
     if (answer.arrivedWithin(PeerTime.FRESH_NANOS) && members.acceptors().contains(from)) {
@@ -41,17 +55,17 @@ final class RoundTrips {
       }
     }
     // The watermark is the highest number that a write quorum reaches, so near must be high.
-    long nanos = UNKNOWN - quorums.quorumWatermark(
-        quorums.acceptors().stream().mapToLong(id -> UNKNOWN - to(id)).toArray());
-    layers.broadcast().onRoundTrip(nanos == UNKNOWN ? 0 : nanos);
+    long nanos = UNKNOWN - system.quorumWatermark(
+        system.acceptors().stream().mapToLong(id -> UNKNOWN - to(id)).toArray());
+    broadcast.onRoundTrip(nanos == UNKNOWN ? 0 : nanos);
   }
 
   /** A near member that has failed must not hide the distance to the others. */
   private long to(NodeId id) {
-    if (id.equals(layers.context().self())) {
+    if (id.equals(context.self())) {
       return 0;
     }
-    return samples.containsKey(id) && !layers.election().suspected().contains(id)
+    return samples.containsKey(id) && !election.suspected().contains(id)
         ? Collections.min(samples.get(id)) : UNKNOWN;
   }
 }

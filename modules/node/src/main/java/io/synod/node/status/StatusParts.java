@@ -11,23 +11,26 @@ import io.synod.node.store.StoreChecks;
 import io.synod.replication.Replica;
 
 /** Puts together what a node says about itself and its members. Loop thread only. */
-public final class Health {
+public final class StatusParts {
   private final MemberView members;
   private final StallCauses stallCauses;
   private final Diagnosis diagnosis;
   private final MasterWatch master;
 
-  public Health(ProtocolStack layers, Replica replica, StoreChecks store, Peers peers,
+  public StatusParts(ProtocolStack layers, Replica replica, StoreChecks store, Peers peers,
       SettingsAgreement settings, PassiveAcceptors passives) {
-    this.members = new MemberView(layers, peers, store, settings);
+    this.members = new MemberView(layers.context(), layers.configurations(), layers.quorums(),
+        layers.broadcast(), peers, store, settings);
     this.stallCauses = new StallCauses(layers, members, replica::applied, passives);
     Diagnosis.Sources sources = new Diagnosis.Sources(
         new OwnVote(layers.context(), layers.configurations(), layers.acceptor(), store, members),
-        peers.disks(), stallCauses, new Backlog(layers, peers.detector()::hears),
+        peers.disks(), stallCauses, new Backlog(layers.context(), layers.configurations(),
+            layers.broadcast(), peers.detector()::hears),
         new Risks(members, () -> !layers.configurations().decidedByLog()));
     this.diagnosis = new Diagnosis(layers.context(), layers.election(), layers.broadcast(), replica,
         peers.detector(), members, sources);
-    this.master = new MasterWatch(layers, store, members);
+    this.master = new MasterWatch(layers.context(), layers.configurations(), layers.acceptor(),
+        layers.election(), layers.broadcast(), store, members);
   }
 
   public void start() {
