@@ -1,7 +1,6 @@
 package io.synod.retransmission;
 
 import io.synod.api.broadcast.TotalOrderBroadcast;
-import io.synod.api.effect.Clock;
 import io.synod.api.membership.MembershipStatus.MemberStatus;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
@@ -17,39 +16,51 @@ import java.util.function.Function;
  *
  * <p>Any <em>message</em> shows that a process runs. A <em>report</em> of progress waits for the
  * sender's disk, so it shows that the replica works. Passive acceptors report through their proxy.
+ *
+ * <p>The rule for suspending a member is {@link #failure}:
+ *
+ * <ol>
+ *   <li>A member fails when its voting store has sent no report for one time-out, or has answered
+ *       no request for five.
+ *   <li>If writes wait for it, it fails as soon as it has been suspected for 100 ms and no follower
+ *       hears it.
+ *   <li>That shortcut applies only if it {@link #isDown} or {@link #wasSteady}.
+ * </ol>
  */
 public final class FailureDetector {
   /** The period in which a node that may suspend members looks at each of them. */
   public static final long ROLL_CALL_NANOS = Schedule.CHECK_MEMBERS.nanos();
   /** Nothing waits for a peer that has not reported for this time. */
-  public static final long GONE_NANOS = Duration.ofSeconds(10).toNanos();
+  public static final long GONE_NANOS = Durations.PATIENCE;
   /** A member that reports but does not vote may only be slow, so it has this many time-outs. */
   public static final int MUTE_TIMEOUTS = 5;
-  static final long TURN_NANOS = Duration.ofMillis(50).toNanos();
+  /** No more of a pause of this node counts towards a suspension. */
+  static final long OWN_PAUSE_NANOS = 2 * ROLL_CALL_NANOS;
 
   /** Shorter than the interval of reports, so that two nodes do not answer each other forever. */
-  private static final long ANSWER_NANOS = Duration.ofMillis(50).toNanos();
-  private static final long LINK_NANOS = Duration.ofMillis(120).toNanos();
+  private static final long ANSWER_NANOS = Durations.REPORT / 2;
   /** Longer than the time between two heartbeats, and shorter than the time-out of elections. */
-  private static final long TALKING_NANOS = Duration.ofMillis(150).toNanos();
+  private static final long TALKING_NANOS = 3 * Durations.HEARTBEAT;
+  /** Just below that time-out: a busy machine has such pauses before it has longer ones. */
+  private static final long DROPOUT_NANOS = 5 * Durations.HEARTBEAT;
   /** A member that has not reported for this time is asked: its interval may be longer. */
   private static final long ASK_NANOS = 3 * ROLL_CALL_NANOS;
   /** Several reports, so that a busy machine or a slow link does not count as a failure. */
-  private static final long FRESH_NANOS = Duration.ofSeconds(1).toNanos();
+  private static final long FRESH_NANOS = 10 * Durations.REPORT;
+  /** Two seconds. A process also needs that long after its start to connect and load its code. */
   private static final long SILENT_NANOS = MemberStatus.SILENT.toNanos();
-  /** A busy replica in a host reports news only every three seconds. */
-  private static final long SLOW_NANOS = 3 * SILENT_NANOS;
+  /** A busy replica in a host reports news only once in a round. */
+  private static final long SLOW_NANOS = 2 * Schedule.BUSY_ROUND_NANOS;
   /** An auxiliary process reports only on request, and is left alone for this time. */
-  private static final long AUXILIARY_NANOS = Duration.ofMinutes(1).toNanos();
-  /** An alarm that was false is not believed for this time. */
-  private static final long DOUBT_NANOS = Duration.ofMinutes(5).toNanos();
+  private static final long AUXILIARY_NANOS = Durations.SELDOM;
+  /** A dropout is remembered for this time. */
+  private static final long DOUBT_NANOS = 5 * Durations.SELDOM;
   /** Initial members that answer have this many time-outs to meet each other. */
   private static final int FOUNDING_TIMEOUTS = 10;
   /** Nothing shows that a member would vote again. It gets another try after this many. */
   private static final int RETRY_TIMEOUTS = 30;
 
   private final NodeId self;
-  private final Clock clock;
   private final PeerRecords records;
   private final Function<NodeId, OptionalLong> sinceReport;
 
@@ -64,7 +75,6 @@ public final class FailureDetector {
   FailureDetector(
       NodeContext context, PeerRecords records, Function<NodeId, OptionalLong> sinceReport) {
     this.self = context.self();
-    this.clock = context.clock();
     this.records = records;
     this.sinceReport = sinceReport;
   }
@@ -89,10 +99,6 @@ public final class FailureDetector {
   /** Whether its heartbeats arrive right now. */
   public boolean isTalking(NodeId peer) {
     return heardWithin(peer, TALKING_NANOS) && !isDown(peer);
-  }
-
-  boolean isOnLink(NodeId peer) {
-    return heardWithin(peer, LINK_NANOS);
   }
 
   /** Whether a message to it now would be an answer. */
@@ -197,9 +203,27 @@ public final class FailureDetector {
   private boolean seemsFailed(NodeId member) {
     PeerFacts.Alarms alarms = records.about(member).alarms();
     return alarms.suspected().hasLasted(ROLL_CALL_NANOS) && !alarms.heardByFollower().holds()
-        && alarms.wronglyRefused().age() >= DOUBT_NANOS
-        && (isDown(member)
-            || alarms.pauses().value().filter(seen -> seen.isUnusual(clock.nanos())).isPresent());
+        && (isDown(member) || wasSteady(records.about(member)));
+  }
+
+  /** Whether silence is unusual for it: it was heard beyond its start, and had no dropout. */
+  private static boolean wasSteady(PeerFacts facts) {
+    return facts.alarms().started().age() - facts.message().age() >= SILENT_NANOS
+        && facts.alarms().dropout().age() >= DOUBT_NANOS;
+  }
+
+  /** Whether a message that arrives now ends a dropout. Pauses are normal just after a start. */
+  static boolean hasPaused(PeerFacts facts) {
+    return facts.message().age() >= DROPOUT_NANOS && facts.alarms().started().age() >= SILENT_NANOS;
+  }
+
+  /** Whether it has reported since the last roll call. */
+  public boolean answersRollCall(NodeId member) {
+    return reportAge(member) <= sinceRollCall(records.about(member).attendance());
+  }
+
+  static long sinceRollCall(PeerFacts.Attendance attendance) {
+    return Math.min(attendance.called().age(), OWN_PAUSE_NANOS);
   }
 
   /** Whether it has answered the last roll call with its voting store, and raises no alarm. */
@@ -213,14 +237,10 @@ public final class FailureDetector {
     return records.about(member).attendance().away().hasLasted(ASK_NANOS);
   }
 
-  public boolean answersRollCalls(NodeId member) {
-    return reportAge(member) <= 2 * ASK_NANOS;
-  }
-
   /** Whether it may have its vote back, once it has caught up. */
   public boolean isBack(NodeId member, long timeout) {
     PeerFacts.Attendance attendance = records.about(member).attendance();
-    return attendance.called().hasHappened() && answersRollCalls(member) && !seemsFailed(member)
+    return attendance.called().hasHappened() && isFresh(member) && !seemsFailed(member)
         && attendance.failedToVote().age() >= RETRY_TIMEOUTS * timeout;
   }
 

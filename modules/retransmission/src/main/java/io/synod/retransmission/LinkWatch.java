@@ -171,7 +171,7 @@ public final class LinkWatch implements Links {
   private boolean isSending(NodeId peer) {
     Link link = link(peer);
     return link.receiving().age() <= BUSY_NANOS
-        || link.sentLarge().age() <= FIRST_SIGN_NANOS && detector.isOnLink(peer);
+        || link.sentLarge().age() <= FIRST_SIGN_NANOS && detector.isTalking(peer);
   }
 
   @Override

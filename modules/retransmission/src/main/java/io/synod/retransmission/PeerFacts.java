@@ -26,9 +26,11 @@ record PeerFacts(
    * @param wronglyRefused when it was heard after that without a restart
    * @param suspected by the election, or because of a refusal
    * @param heardByFollower while it is suspected here
+   * @param started its first message since its start, or since that of this node
+   * @param dropout when it was last heard again after a pause or a refusal
    */
   record Alarms(Moment refused, Moment wronglyRefused, Spell suspected, Spell heardByFollower,
-      Moment.With<Pauses> pauses) {}
+      Moment started, Moment dropout) {}
 
   /**
    * What the roll calls have found.
@@ -59,11 +61,11 @@ record PeerFacts(
   record Link(Moment arriving, Moment receiving, Moment sentLarge, Moment probed, Moment echoed) {}
 
   /** Whatever counts towards a suspension is measured in the time in which this node has run. */
-  static PeerFacts none(LongSupplier real, LongSupplier turns, LongSupplier running) {
+  static PeerFacts none(LongSupplier real, LongSupplier running) {
     return new PeerFacts(
         new Moment(real), new Moment.With<>(real), new Moment.With<>(real), new Moment.With<>(real),
-        new Alarms(new Moment(real), new Moment(real), new Spell(turns), new Spell(turns),
-            new Moment.With<>(real)),
+        new Alarms(new Moment(real), new Moment(real), new Spell(running), new Spell(running),
+            new Moment(real), new Moment(real)),
         new Attendance(new Moment(running), new Spell(running), new Spell(running),
             new Spell(running), new Moment(running)),
         new Link(new Moment(real), new Moment(real), new Moment(real), new Moment(real),

@@ -25,8 +25,7 @@ public final class PeerRecords {
   private final long startedAt;
   private final Map<NodeId, PeerFacts> table = new LinkedHashMap<>();
   private Predicate<NodeId> vouched = peer -> false;
-  private long turnNanos;
-  private long turnAt;
+  /** The time in which this node has run, as of {@link #countedAt}. */
   private long runningNanos;
   private long countedAt;
 
@@ -44,7 +43,7 @@ public final class PeerRecords {
   PeerFacts about(NodeId peer) {
     PeerFacts facts = table.get(peer);
     if (facts == null) {
-      facts = PeerFacts.none(clock::nanos, () -> turnNanos, () -> runningNanos);
+      facts = PeerFacts.none(clock::nanos, () -> runningNanos);
       table.put(peer, facts);
     }
     return facts;
@@ -74,17 +73,18 @@ public final class PeerRecords {
   public void heard(NodeId peer, Message message) {
     PeerFacts facts = about(peer);
     PeerFacts.Alarms alarms = facts.alarms();
-    facts.message().mark();
-    if (alarms.refused().hasHappened()) {
-      alarms.refused().forget();
-      alarms.wronglyRefused().mark();
-    }
-    if (message instanceof Recovered || !alarms.pauses().hasHappened()) {
+    if (message instanceof Recovered || !alarms.started().hasHappened()) {
+      alarms.started().mark();
       alarms.wronglyRefused().forget();
-      alarms.pauses().mark(new Pauses(clock.nanos()));
-    } else {
-      alarms.pauses().value().orElseThrow().heard(clock.nanos());
+      alarms.dropout().forget();
+    } else if (alarms.refused().hasHappened()) {
+      alarms.wronglyRefused().mark();
+      alarms.dropout().mark();
+    } else if (FailureDetector.hasPaused(facts)) {
+      alarms.dropout().mark();
     }
+    alarms.refused().forget();
+    facts.message().mark();
   }
 
   public void reported(NodeId peer, NodeProgress progress) {
@@ -126,8 +126,7 @@ public final class PeerRecords {
   /** Of the {@code replicas}, these are the {@code suspects} now. Other peers raise no alarms. */
   public void suspected(
       Collection<NodeId> replicas, Set<NodeId> suspects, Predicate<NodeId> heardByFollower) {
-    turnNanos += Math.min(clock.nanos() - turnAt, FailureDetector.TURN_NANOS);
-    turnAt = clock.nanos();
+    countRunningTime();
     for (NodeId peer : suspects) {
       about(peer).alarms().suspected().observe(true, 0);
       about(peer).alarms().heardByFollower().observe(heardByFollower.test(peer), 0);
@@ -136,13 +135,23 @@ public final class PeerRecords {
     forAllBut(replicas, facts -> facts.alarms().refused().forget());
   }
 
-  /** Begins a roll call of these members; returns the time that it covers. */
-  public long beginRollCall(Collection<NodeId> members) {
-    long passed = Math.min(clock.nanos() - countedAt, 2 * FailureDetector.ROLL_CALL_NANOS);
-    countedAt = clock.nanos();
-    runningNanos += passed;
+  /**
+   * The one place that discounts this node's own pauses. Messages may wait unhandled after one, so
+   * each suspicion begins again.
+   */
+  private void countRunningTime() {
+    long step = clock.nanos() - countedAt;
+    countedAt += step;
+    runningNanos += Math.min(step, FailureDetector.OWN_PAUSE_NANOS);
+    if (step > FailureDetector.OWN_PAUSE_NANOS) {
+      table.values().forEach(facts -> facts.alarms().suspected().end());
+    }
+  }
+
+  /** Begins a roll call of these members. */
+  public void beginRollCall(Collection<NodeId> members) {
+    countRunningTime();
     keepAttendanceOf(members);
-    return passed;
   }
 
   /** Forgets what roll calls have found about all others. */
@@ -151,8 +160,9 @@ public final class PeerRecords {
   }
 
   /** What a roll call has found; see {@link PeerFacts.Attendance}. */
-  public void called(NodeId member, long passed, boolean away, boolean mute, boolean founding) {
+  public void called(NodeId member, boolean away, boolean mute, boolean founding) {
     PeerFacts.Attendance attendance = about(member).attendance();
+    long passed = FailureDetector.sinceRollCall(attendance);
     attendance.called().mark();
     attendance.away().observe(away, passed);
     attendance.mute().observe(mute, passed);

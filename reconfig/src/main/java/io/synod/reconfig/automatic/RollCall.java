@@ -20,14 +20,14 @@ record RollCall(
     FailureDetector detector, ActiveConfiguration tracker, RoundBasedRegister register) {
   void take(Configuration configuration, long timeout) {
     PeerRecords records = detector.records();
-    long passed = records.beginRollCall(configuration.ids());
+    records.beginRollCall(configuration.ids());
     Set<NodeId> unanswered = register.silentAcceptors();
     for (Member member : configuration.members()) {
       NodeId id = member.id();
-      boolean away = !detector.hasReportedSince(id, passed)
+      boolean away = !detector.answersRollCall(id)
           || member.role().votes() && tracker.isWithoutVote(member);
-      boolean founding = tracker.isFounding(id) && detector.answersRollCalls(id);
-      records.called(id, passed, away, unanswered.contains(id), founding);
+      boolean founding = tracker.isFounding(id) && detector.isFresh(id);
+      records.called(id, away, unanswered.contains(id), founding);
       if (detector.failure(id, timeout, false)
           .equals(Optional.of(FailureDetector.Failure.DOES_NOT_VOTE))) {
         records.failedToVote(id);
