@@ -41,11 +41,11 @@ public record GroupStatus(
   /** Later releases may add kinds. */
   @MayGrow
   public enum Health {
-    /** All copies run. */
+    /** All copies are {@linkplain io.synod.api.node.Health ready}. */
     HEALTHY,
-    /** Some copies do not run, but probably enough. */
+    /** Some copies are not ready, but probably enough are. */
     DEGRADED,
-    /** Too few copies run to take commands. */
+    /** Too few copies are ready to take commands. */
     UNAVAILABLE
   }
 }

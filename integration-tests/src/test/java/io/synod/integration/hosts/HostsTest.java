@@ -109,8 +109,9 @@ class HostsTest {
     List<String> groups =
         hosts.create(Collections.nCopies(8, "multi-paxos").toArray(String[]::new));
     groups.subList(1, 8).forEach(group -> hosts.replica(group).submit(new byte[0]));
-    Overview overview = hosts.until(
-        all -> all.groups().stream().filter(group -> !group.problems().isEmpty()).count() == 7);
+    Overview overview = hosts.until(all -> all.groups().stream()
+        .filter(group -> group.problems().toString().matches(".*(is broken|is stuck).*"))
+        .count() == 7);
     hosts.assertCountTo(1, List.of("g0"));
     released.complete(null);
     assertThat(overview.groups().get(1).problems().toString()).contains("the counter is broken");
@@ -262,5 +263,16 @@ class HostsTest {
     hosts.untilAll(GroupStatus::resting);
     hosts.stop(1, 2, 3);
     hosts.assertCountTo(1, List.of("a", "b"));
+  }
+
+  @Test
+  @Tag("slow")
+  void theOverviewShowsTheProblemOfAReplicaThatIsAwake() throws Exception {
+    hosts.start(1, 2, 3);
+    Node replica = join(hosts.host(1).replica(hosts.create("multi-paxos").get(0))).orElseThrow();
+    hosts.stop(2, 3);
+    replica.submit(new byte[0]);
+    hosts.untilAll(group -> !group.resting() && join(replica.status()).problem()
+        .filter(problem -> group.problems().contains("the copy at n1: " + problem)).isPresent());
   }
 }

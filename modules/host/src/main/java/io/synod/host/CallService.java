@@ -56,10 +56,9 @@ final class CallService {
     int[] problems = new int[1];
     return Wire.encode(replicas.all(), (all, out) -> Wire.list(all, (replica, to) -> {
       ReplicaReport report = replica.lastReport();
-      boolean tooMany = !report.problem().isEmpty() && problems[0]++ >= MAX_PROBLEMS;
+      boolean tooMany = !report.text().isEmpty() && problems[0]++ >= MAX_PROBLEMS;
       to.writeLong(replica.copy().number());
-      (tooMany ? new ReplicaReport(report.state(), report.resting(), "see the log of the host")
-          : report).writeTo(to);
+      (tooMany ? report.saying("see the log of the host") : report).writeTo(to);
     }, out));
   }
 
@@ -84,14 +83,14 @@ final class CallService {
 
   void reported(LocalReplica replica) {
     ReplicaReport report = replica.lastReport();
-    if (report.hasLeader() || !report.problem().isEmpty()) {
+    if (report.hasLeader() || report.hasGivenUp()) {
       // On a busy machine a first step may be so slow that it counts as stuck.
       HostMessage.Answer.Status failure = replica.running().filter(loop -> loop.isStuck())
           .isPresent() ? HostMessage.Answer.Status.UNKNOWN : HostMessage.Answer.Status.REFUSED;
       Optional.ofNullable(awaiting.remove(replica.copy().number())).orElseGet(TreeMap::new)
           .forEach((host, call) -> network.accept(host, report.hasLeader() ? done(call, new byte[0])
               : Calls.answer(call, failure,
-                  "its copy at " + context.self() + " says: " + report.problem())));
+                  "its copy at " + context.self() + " says: " + report.text())));
     }
   }
 

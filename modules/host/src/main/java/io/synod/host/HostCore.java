@@ -237,7 +237,7 @@ public final class HostCore {
     } else {
       request.failed(new IllegalStateException(best.get().isWaiting()
           ? registration.problem().orElseThrow() : "the replica of " + group + " at "
-              + context.self() + " has stopped: " + best.get().lastReport().problem()));
+              + context.self() + " has stopped: " + best.get().lastReport().text()));
     }
   }
 

@@ -62,18 +62,24 @@ final class Overviews {
     boolean resting = true;
     for (Copy copy : copies) {
       ReplicaReport report = report(copy);
-      if (!report.problem().isEmpty()) {
-        problems.add("the copy at " + copy.host() + ": " + report.problem());
+      if (!report.text().isEmpty()) {
+        problems.add("the copy at " + copy.host() + ": " + report.text());
       }
       resting &= report.resting();
       leader = report.state() == ReplicaReport.State.LEADING ? Optional.of(copy.host()) : leader;
     }
-    GroupStatus.Health health = copies.stream().allMatch(this::works) ? GroupStatus.Health.HEALTHY
+    GroupStatus.Health health = isComplete(group.layout()) ? GroupStatus.Health.HEALTHY
         : judge.mayWork(group, this::works)
             ? GroupStatus.Health.DEGRADED : GroupStatus.Health.UNAVAILABLE;
     return new GroupStatus(group.info(), health, leader, resting, problems,
         group.shape().resolved().map(ResolvedVariant::keys).orElseGet(TreeMap::new),
         hasUnknownVoters(group) ? OptionalInt.empty() : judge.tolerates(group, this::works));
+  }
+
+  /** In a move, a copy that is not a member yet, or not any more, is no fault. */
+  private boolean isComplete(Layout layout) {
+    return layout.all().stream().filter(this::works).count() >= layout.copies().size()
+        && layout.all().stream().map(this::report).noneMatch(ReplicaReport::hasGivenUp);
   }
 
   /** The directory knows neither how far a change is, nor who is suspended without a master. */
@@ -86,7 +92,7 @@ final class Overviews {
   }
 
   private boolean works(Copy copy) {
-    return report(copy).works();
+    return report(copy).health().isReady();
   }
 
   private ReplicaReport report(Copy copy) {
@@ -95,6 +101,8 @@ final class Overviews {
     } else if (!reports.containsKey(copy.host())) {
       return ReplicaReport.stopped("the host is down");
     }
-    return reports.get(copy.host()).getOrDefault(copy.number(), ReplicaReport.WAITING);
+    return Optional.ofNullable(reports.get(copy.host()).get(copy.number()))
+        .filter(report -> report.state() != ReplicaReport.State.WAITING)
+        .orElseGet(() -> ReplicaReport.stopped("the host has not started it yet"));
   }
 }

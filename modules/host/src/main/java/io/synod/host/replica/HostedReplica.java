@@ -12,6 +12,7 @@ import io.synod.api.message.RegisterMessage;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
+import io.synod.api.node.Health;
 import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.reconfig.CompareAndSetRegister;
@@ -169,7 +170,7 @@ public final class HostedReplica implements MessageHandler {
     Liveness hosts = host.liveness();
     Optional<NodeId> leader = layers.election().leader();
     boolean elects = layers.configurations().decidedByLog();
-    if (!reported.works() || keeper.successor().isPresent() || peers.any(
+    if (reported.hasGivenUp() || keeper.successor().isPresent() || peers.any(
         peer -> peer.isAbsent() ? hosts.answers(peer.copy().host())
             : elects && peer.hasFailed(hosts) && leader.equals(Optional.of(peer.id())))) {
       activity.wake();
@@ -197,7 +198,7 @@ public final class HostedReplica implements MessageHandler {
       activity.wake();
     }
     if (!activity.isAsleep() && (reported.resting() || reported.state() != state())) {
-      report(false, "");
+      reportAwake();
     }
   }
 
@@ -223,17 +224,15 @@ public final class HostedReplica implements MessageHandler {
     keeper.check(this::isReachable);
     variant.check(state() != ReplicaReport.State.LEADERLESS);
     remindAuxiliaries();
-    if (!reported.equals(new ReplicaReport(reported.state(), false, keeper.obstacle()))
-        && !reported.resting()) {
-      report(false, keeper.obstacle());
-    }
     if (keeper.isMoving() || variant.hasTurn()) {
       activity.hurry();
     }
     activity.endOfRound();
     if (activity.isIdle()) {
       peers.retain(layers.configurations().activeConfiguration().ids()::contains);
-      report(true, activity.sleep().orElse(""));
+      report(true, new Health(activity.sleep(), Optional.empty()));
+    } else {
+      reportAwake();
     }
   }
 
@@ -263,9 +262,17 @@ public final class HostedReplica implements MessageHandler {
     return activity.lacksLeader() ? ReplicaReport.State.LEADERLESS : ReplicaReport.State.FOLLOWING;
   }
 
-  private void report(boolean resting, String problem) {
-    reported = new ReplicaReport(state(), resting, problem);
-    host.report(reported);
+  private void reportAwake() {
+    report(false, new Health(
+        core.report().problem(), Optional.of(keeper.obstacle()).filter(text -> !text.isEmpty())));
+  }
+
+  private void report(boolean resting, Health health) {
+    ReplicaReport now = new ReplicaReport(state(), resting, health);
+    if (!now.equals(reported)) {
+      reported = now;
+      host.report(now);
+    }
   }
 
   /** As {@link NodeCore#beforeDeletion}. */

@@ -1,34 +1,56 @@
 package io.synod.host.replica;
 
+import io.synod.api.node.Health;
 import io.synod.host.directory.Wire;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.util.Optional;
 
 /**
  * How a replica is.
  *
- * @param problem why it has stopped, or rests although it cannot serve. While it is awake, why the
- *     group does not reach its new shape. Otherwise empty
+ * @param health that of its node. The problem may also be why it has stopped, or what it has left
+ *     undone when it fell asleep. The warning says why its group does not reach its new shape
  */
-public record ReplicaReport(State state, boolean resting, String problem) {
-  public static final ReplicaReport WAITING = new ReplicaReport(State.WAITING, true, "");
-  public static final ReplicaReport STARTING = new ReplicaReport(State.LEADERLESS, false, "");
-  private static final int MAX_PROBLEM = 1_000;
+public record ReplicaReport(State state, boolean resting, Health health) {
+  public static final ReplicaReport WAITING = new ReplicaReport(State.WAITING, true, Health.GOOD);
+  public static final ReplicaReport STARTING =
+      new ReplicaReport(State.LEADERLESS, false, Health.failing("it is starting"));
+  private static final int MAX_TEXT = 1_000;
+  /** The message has room for one text. */
+  private static final String WARNING = "warning: ";
 
   /** WAITING is before the start. An auxiliary counts as FOLLOWING. */
   public enum State { WAITING, LEADERLESS, FOLLOWING, LEADING, STOPPED }
 
   public ReplicaReport {
-    problem = problem.length() > MAX_PROBLEM ? problem.substring(0, MAX_PROBLEM) + "…" : problem;
+    health = new Health(health.problem().map(ReplicaReport::shortened),
+        health.warning().map(ReplicaReport::shortened));
+  }
+
+  private static String shortened(String text) {
+    return text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) + "…" : text;
   }
 
   public static ReplicaReport stopped(String why) {
-    return new ReplicaReport(State.STOPPED, true, why);
+    return new ReplicaReport(State.STOPPED, true, Health.failing(why));
   }
 
-  public boolean works() {
-    return problem.isEmpty() || !resting;
+  /** Whether it has a problem that it no longer tries to solve. */
+  public boolean hasGivenUp() {
+    return resting && !health.isReady();
+  }
+
+  /** The problem, or else the warning; empty without both. */
+  public String text() {
+    return health.problem().or(health::warning).orElse("");
+  }
+
+  /** The same with another {@link #text}, if it has one. */
+  public ReplicaReport saying(String text) {
+    return new ReplicaReport(state, resting,
+        new Health(health.problem().map(own -> text), health.warning().map(own -> text)));
   }
 
   public boolean hasLeader() {
@@ -38,10 +60,17 @@ public record ReplicaReport(State state, boolean resting, String problem) {
   public void writeTo(DataOutputStream out) throws IOException {
     Wire.constant(state, out);
     out.writeBoolean(resting);
-    out.writeUTF(problem);
+    out.writeUTF(health.problem().or(() -> health.warning().map(WARNING::concat)).orElse(""));
   }
 
   public static ReplicaReport readFrom(DataInputStream in) throws IOException {
-    return new ReplicaReport(Wire.constant(in, State.class), in.readBoolean(), in.readUTF());
+    State state = Wire.constant(in, State.class);
+    boolean resting = in.readBoolean();
+    String text = in.readUTF();
+    if (!resting && text.startsWith(WARNING)) {
+      return new ReplicaReport(state, false,
+          new Health(Optional.empty(), Optional.of(text.substring(WARNING.length()))));
+    }
+    return new ReplicaReport(state, resting, text.isEmpty() ? Health.GOOD : Health.failing(text));
   }
 }

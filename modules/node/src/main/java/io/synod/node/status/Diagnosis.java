@@ -20,9 +20,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Determines why this node has no vote or the service makes no progress, as far as this node can
- * tell. Requests without an answer are a problem by themselves; what else the node knows explains
- * it, or shows it earlier. The status, the log and clients show the same answer. Loop thread only.
+ * Is this replica healthy? It is, unless {@link #knownProblem} finds a reason, disks are full, or
+ * requests get no answer. The status, the log, clients and the host all show this answer. Loop
+ * thread only.
  */
 public final class Diagnosis {
   /** An election on busy machines is shorter than this. */

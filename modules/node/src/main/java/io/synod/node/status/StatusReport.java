@@ -68,6 +68,11 @@ public final class StatusReport {
     return diagnosis.outage();
   }
 
+  /** Only the problem of the {@link #status}, which costs less. */
+  public Optional<String> problem() {
+    return diagnosis.problem();
+  }
+
   /** The current state of the node. */
   public NodeStatus status() {
     return new NodeStatus(

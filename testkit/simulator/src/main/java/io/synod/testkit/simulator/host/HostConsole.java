@@ -25,7 +25,7 @@ record HostConsole(HostWorld world, Patience time) {
   }
 
   boolean isReady(SimulatedHost host) {
-    return overview(host).filter(view -> view.problems().isEmpty()).isPresent();
+    return overview(host).filter(view -> view.health().isReady()).isPresent();
   }
 
   void awaitReady(SimulatedHost host, String after) {

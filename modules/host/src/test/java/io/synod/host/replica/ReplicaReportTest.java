@@ -1,0 +1,22 @@
+package io.synod.host.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.api.node.Health;
+import io.synod.host.directory.Wire;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** A report has one text on the wire, and still tells a problem from a warning. */
+class ReplicaReportTest {
+  @Test
+  void theHealthOfAnAwakeReplicaReachesOtherHosts() {
+    Health warned = new Health(Optional.empty(), Optional.of("the change waits"));
+    for (Health health : List.of(Health.GOOD, Health.failing("no leader"), warned)) {
+      ReplicaReport report = new ReplicaReport(ReplicaReport.State.FOLLOWING, false, health);
+      assertThat(Wire.decode(Wire.encode(report, ReplicaReport::writeTo), ReplicaReport::readFrom))
+          .isEqualTo(report);
+    }
+  }
+}
