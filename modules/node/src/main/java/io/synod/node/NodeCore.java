@@ -80,7 +80,9 @@ public final class NodeCore implements MessageHandler {
   public NodeCore(ProtocolStack selected, Surroundings around) {
     NodeContext context = selected.context();
     CommonElection election = new CommonElection(context, selected.election());
-    layers = election.replaces(selected);
+    layers = new ProtocolStack(context, selected.stable(), selected.durable(), selected.quorums(),
+        selected.configurations(), selected.acceptor(), selected.register(), selected.consensus(),
+        election, selected.broadcast(), selected.machine(), selected.snapshots());
     Questions questions = new Questions();
     replication = new Replication(layers, questions::hasLostStore, around.refusedLimits());
     Replica replica = replication.replica();
@@ -216,7 +218,7 @@ public final class NodeCore implements MessageHandler {
       register.onRequest(from, m);
     } else if (message instanceof Reply m) {
       register.onReply(from, m);
-      health.onReply(from, m);
+      peers.detector().records().replied(from, m);
     } else if (message instanceof RelayedAccept m) {
       register.onRelayed(from, m);
     } else if (message instanceof BroadcastMessage.Decided m) {

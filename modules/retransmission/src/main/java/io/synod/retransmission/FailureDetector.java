@@ -2,6 +2,7 @@ package io.synod.retransmission;
 
 import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.membership.MembershipStatus.MemberStatus;
+import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import java.time.Duration;
@@ -131,6 +132,11 @@ public final class FailureDetector {
   /** Whether it has reported since an event, such as a request, that was so long ago. */
   public boolean hasReportedSince(NodeId peer, long nanosAgo) {
     return reportAge(peer) <= nanosAgo;
+  }
+
+  /** Whether its last vote reaches that instance. */
+  public boolean hasVotedFor(NodeId acceptor, InstanceId instance) {
+    return records.about(acceptor).vote().value().filter(to -> !to.before(instance)).isPresent();
   }
 
   /** Whether to give up on it, after having waited for that time. */

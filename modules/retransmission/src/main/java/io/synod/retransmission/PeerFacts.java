@@ -10,12 +10,14 @@ import java.util.function.LongSupplier;
  *
  * @param message its last message of any kind
  * @param report its last report of progress, which has waited for its disk
+ * @param vote the last instance of its last vote that this node has got
  * @param owed a prefix of the log that this node had on disk then, and the peer has not reported
  * @param fitness its last report that it is fit to lead
  */
 record PeerFacts(
-    Moment message, Moment.With<NodeProgress> report, Moment.With<InstanceId> owed,
-    Moment.With<Streak> fitness, Alarms alarms, Attendance attendance, Link link) {
+    Moment message, Moment.With<NodeProgress> report, Moment.With<InstanceId> vote,
+    Moment.With<InstanceId> owed, Moment.With<Streak> fitness, Alarms alarms,
+    Attendance attendance, Link link) {
   /** Reports without a gap: the number of the last, and the time from the first to the last. */
   record Streak(long number, long nanos) {}
 
@@ -64,6 +66,7 @@ record PeerFacts(
   static PeerFacts none(LongSupplier real, LongSupplier running) {
     return new PeerFacts(
         new Moment(real), new Moment.With<>(real), new Moment.With<>(real), new Moment.With<>(real),
+        new Moment.With<>(real),
         new Alarms(new Moment(real), new Moment(real), new Spell(running), new Spell(running),
             new Moment(real), new Moment(real)),
         new Attendance(new Moment(running), new Spell(running), new Spell(running),

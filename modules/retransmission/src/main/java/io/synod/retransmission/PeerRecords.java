@@ -4,6 +4,7 @@ import io.synod.api.effect.Clock;
 import io.synod.api.message.BroadcastMessage.NodeProgress;
 import io.synod.api.message.ElectionMessage.Recovered;
 import io.synod.api.message.Message;
+import io.synod.api.message.RegisterMessage;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
@@ -89,6 +90,13 @@ public final class PeerRecords {
 
   public void reported(NodeId peer, NodeProgress progress) {
     about(peer).report().mark(progress);
+  }
+
+  /** Its acceptor has answered. */
+  public void replied(NodeId peer, RegisterMessage.Reply reply) {
+    if (reply instanceof RegisterMessage.Accepted accepted) {
+      about(peer).vote().mark(accepted.upTo());
+    }
   }
 
   public Optional<NodeProgress> lastReport(NodeId peer) {

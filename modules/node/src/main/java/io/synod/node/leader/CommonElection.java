@@ -10,7 +10,6 @@ import io.synod.api.message.StoreCheckMessage.CommonHeartbeat;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
-import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.storage.DurableRecord;
 import io.synod.retransmission.Durations;
 import io.synod.retransmission.LinkWatch;
@@ -66,13 +65,6 @@ public final class CommonElection implements WeakLeaderElection {
     this.own = own;
     this.members = context.initialConfiguration();
     this.quietUntil = context.clock().nanos();
-  }
-
-  /** These layers with this election in the place of the configured one. */
-  public ProtocolStack replaces(ProtocolStack layers) {
-    return new ProtocolStack(layers.context(), layers.stable(), layers.durable(), layers.quorums(),
-        layers.configurations(), layers.acceptor(), layers.register(), layers.consensus(), this,
-        layers.broadcast(), layers.machine(), layers.snapshots());
   }
 
   /** Sets what creates the common election, and which peers can read its messages. */

@@ -5,7 +5,6 @@ import io.synod.api.consensus.RoundBasedConsensus;
 import io.synod.api.election.WeakLeaderElection;
 import io.synod.api.membership.DiskState;
 import io.synod.api.membership.MembershipStatus.MemberStatus;
-import io.synod.api.message.RegisterMessage.Accepted;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
@@ -19,13 +18,12 @@ import io.synod.api.register.PassiveAcceptors;
 import io.synod.api.register.RoundBasedRegister;
 import io.synod.node.finding.MemberText;
 import io.synod.replication.limits.ReplicationSettings;
+import io.synod.retransmission.FailureDetector;
 import io.synod.retransmission.LinkWatch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -48,14 +46,15 @@ final class StallCauses {
   private final TotalOrderBroadcast broadcast;
   private final MemberView members;
   private final Supplier<InstanceId> applied;
-  private final Map<NodeId, Accepted> lastVotes = new LinkedHashMap<>();
+  private final FailureDetector detector;
   private final ArrayDeque<Sample> history = new ArrayDeque<>();
   private final PassiveAcceptors passives;
 
   private record Sample(Ballot promised, InstanceId decided) {}
 
-  StallCauses(ProtocolStack layers, MemberView members, Supplier<InstanceId> applied,
-      PassiveAcceptors passives) {
+  StallCauses(ProtocolStack layers, MemberView members, FailureDetector detector,
+      Supplier<InstanceId> applied, PassiveAcceptors passives) {
+    this.detector = detector;
     this.passives = passives;
     this.context = layers.context();
     this.configurations = layers.configurations();
@@ -66,10 +65,6 @@ final class StallCauses {
     this.broadcast = layers.broadcast();
     this.members = members;
     this.applied = applied;
-  }
-
-  void voted(NodeId acceptor, Accepted vote) {
-    lastVotes.put(acceptor, vote);
   }
 
   /** Called every second. */
@@ -141,7 +136,7 @@ final class StallCauses {
     }
     List<NodeId> silent = configurations.known(era).stream()
         .flatMap(pending -> pending.learners().stream())
-        .filter(id -> !members.statusOf(id).isHeard()).toList();
+        .filter(id -> !detector.isAlive(id)).toList();
     return Optional.of("the change to era " + era + " is decided, but not active"
         + (silent.isEmpty() ? " (see 'synod members list')"
             : ", and " + MemberText.names(silent) + " of its members does not answer"));
@@ -154,7 +149,7 @@ final class StallCauses {
     InstanceId next = broadcast.decided().next();
     List<NodeId> late = configurations.known(consensus.era()).stream()
         .flatMap(era -> era.acceptors().stream())
-        .filter(id -> !lastVotes.containsKey(id) || lastVotes.get(id).upTo().before(next)).toList();
+        .filter(id -> !detector.hasVotedFor(id, next)).toList();
     return late.isEmpty() ? Optional.empty()
         : Optional.of("these acceptors have not voted for instance " + next + ": " + late);
   }

@@ -1,8 +1,5 @@
 package io.synod.node.status;
 
-import io.synod.api.message.RegisterMessage.Accepted;
-import io.synod.api.message.RegisterMessage.Reply;
-import io.synod.api.model.NodeId;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.register.PassiveAcceptors;
 import io.synod.node.peers.Peers;
@@ -13,7 +10,6 @@ import io.synod.replication.Replica;
 /** Puts together what a node says about itself and its members. Loop thread only. */
 public final class StatusParts {
   private final MemberView members;
-  private final StallCauses stallCauses;
   private final Diagnosis diagnosis;
   private final MasterWatch master;
 
@@ -21,7 +17,8 @@ public final class StatusParts {
       SettingsAgreement settings, PassiveAcceptors passives) {
     this.members = new MemberView(layers.context(), layers.configurations(), layers.quorums(),
         layers.broadcast(), peers, store, settings);
-    this.stallCauses = new StallCauses(layers, members, replica::applied, passives);
+    StallCauses stallCauses =
+        new StallCauses(layers, members, peers.detector(), replica::applied, passives);
     Diagnosis.Sources sources = new Diagnosis.Sources(
         new OwnVote(layers.context(), layers.configurations(), layers.acceptor(), store, members),
         peers.disks(), stallCauses, new Backlog(layers.context(), layers.configurations(),
@@ -35,12 +32,6 @@ public final class StatusParts {
 
   public void start() {
     master.start(diagnosis.concerns());
-  }
-
-  public void onReply(NodeId from, Reply reply) {
-    if (reply instanceof Accepted accepted) {
-      stallCauses.voted(from, accepted);
-    }
   }
 
   public MemberView members() {
