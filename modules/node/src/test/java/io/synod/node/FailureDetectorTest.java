@@ -68,6 +68,12 @@ class FailureDetectorTest {
   }
 
   @Test
+  void aMemberThatWasNeverHeardGetsTheWholeTimeOutToo() {
+    assertThat(afterRollCalls(9, false)).isEmpty();
+    assertThat(afterRollCalls(1, false)).contains(Failure.SILENT);
+  }
+
+  @Test
   void aMemberThatDoesNotVoteFailsAfterFiveTimeOutsAndWaitsThirty() {
     broadcast.heard(N2, 0, STORE, Era.ZERO);
     afterRollCalls(1, false);

@@ -229,7 +229,8 @@ public final class FailureDetector {
   }
 
   static long sinceRollCall(PeerFacts.Attendance attendance) {
-    return Math.min(attendance.called().age(), OWN_PAUSE_NANOS);
+    Moment called = attendance.called();
+    return called.hasHappened() ? Math.min(called.age(), OWN_PAUSE_NANOS) : ROLL_CALL_NANOS;
   }
 
   /** Whether it has answered the last roll call with its voting store, and raises no alarm. */
