@@ -78,7 +78,7 @@ class HostsTest {
     assertRefused(host.create(GroupSpec.named("x").variant("raft")), "no variant is named 'raft'");
     assertRefused(host.create(GroupSpec.named("x").passives(List.of("d@disk:///d"))), "allowed");
     assertRefused(host.change(new HostChange.Delete("x")), "no group is named x");
-    assertRefused(host.change(new HostChange.Drain(name(9))), "no host is named h9");
+    assertRefused(host.change(new HostChange.Drain(name(9))), "no host is named n9");
     assertRefused(host.change(new HostChange.Remove(name(1))), "still runs");
     join(host.change(new HostChange.Delete("g1")));
     assertRefused(host.change(new HostChange.Move("g1", name(1), name(1))), "g1 is deleted");

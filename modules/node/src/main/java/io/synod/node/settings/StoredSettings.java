@@ -77,7 +77,7 @@ final class StoredSettings {
     }
     Optional<String> other = Optional.ofNullable(stored.get(NodeSettings.REGISTER))
         .filter(name -> !name.equals(register))
-        .or(() -> clues.stable().filter(stable -> stable != stable)
+        .or(() -> clues.stable().filter(written -> written != stable)
             .map(stable -> stable ? "stable" : "volatile"));
     if (other.isPresent()) {
       throw new StoreRefusedException(context.self() + " has " + NodeSettings.REGISTER + " = "
