@@ -1,7 +1,9 @@
 package io.synod.node;
 
 import io.synod.api.broadcast.TotalOrderBroadcast;
+import io.synod.api.consensus.RoundBasedConsensus;
 import io.synod.api.effect.Timers;
+import io.synod.api.election.WeakLeaderElection;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
@@ -58,7 +60,11 @@ public final class Activity {
   }
 
   private final Host host;
-  private final ProtocolStack layers;
+  private final NodeContext context;
+  private final ConfigurationSource eras;
+  private final RoundBasedConsensus consensus;
+  private final WeakLeaderElection election;
+  private final TotalOrderBroadcast log;
   private final Replication replication;
   private final MemberChanges members;
   private final Diagnosis diagnosis;
@@ -71,7 +77,11 @@ public final class Activity {
   Activity(ProtocolStack layers, Replication replication, MemberChanges members,
       Diagnosis diagnosis, Host host) {
     this.host = host;
-    this.layers = layers;
+    this.context = layers.context();
+    this.eras = layers.configurations();
+    this.consensus = layers.consensus();
+    this.election = layers.election();
+    this.log = layers.broadcast();
     this.replication = replication;
     this.members = members;
     this.diagnosis = diagnosis;
@@ -118,20 +128,19 @@ public final class Activity {
       wake();
     }
     host.pace(needsTimers() || now() - hurriedAt < HURRY_NANOS ? Pace.QUICK : Pace.STEADY);
-    checked = layers.broadcast().decided();
+    checked = log.decided();
   }
 
   /** Whether only a timer can help the node on. */
   private boolean needsTimers() {
-    boolean stalled = checked.equals(layers.broadcast().decided())
-        && (hasRequests() || layers.consensus().inFlight() > 0);
+    boolean stalled = checked.equals(log.decided())
+        && (hasRequests() || consensus.inFlight() > 0);
     return lacksLeader() || stalled && !host.reachesAll() || owesVote()
         || untilDeadline() < Schedule.STEADY_ROUND_NANOS;
   }
 
   /** Followers set it too, because the leader may fail. An unsettled node wakes to try again. */
   private void setAlarm(boolean settled) {
-    NodeContext context = layers.context();
     long period = Schedule.REPORT_IN_SLEEP.nanos();
     long report = period + context.random().nextLong(period / 4);
     long deadline = settled ? untilDeadline() : report;
@@ -140,17 +149,17 @@ public final class Activity {
     } else {
       alarm = Schedule.REPORT_IN_SLEEP.next(context.timers(), report, () -> {
         setAlarm(settled);
-        layers.broadcast().report();
+        log.report();
       });
     }
   }
 
   /** Whether it neither leads nor follows. An auxiliary need not know the leader. */
   public boolean lacksLeader() {
-    NodeId self = layers.context().self();
-    return !layers.broadcast().leading()
-        && layers.election().leader().filter(leader -> !leader.equals(self)).isEmpty()
-        && !layers.configurations().activeConfiguration().isAuxiliary(self);
+    NodeId self = context.self();
+    return !log.leading()
+        && election.leader().filter(leader -> !leader.equals(self)).isEmpty()
+        && !eras.activeConfiguration().isAuxiliary(self);
   }
 
   /** Whether somebody waits for a command, a read or a change of members. */
@@ -168,13 +177,11 @@ public final class Activity {
   }
 
   private Optional<String> behind() {
-    TotalOrderBroadcast log = layers.broadcast();
-    ConfigurationSource eras = layers.configurations();
-    if (eras.activeConfiguration().isAuxiliary(layers.context().self())) {
+    if (eras.activeConfiguration().isAuxiliary(context.self())) {
       return Optional.empty(); // it hears only what a quorum needs it for
     } else if (!eras.current().equals(eras.active())) {
       return Optional.of("era " + eras.current() + " is not active yet");
-    } else if (!log.delivered().equals(log.decided()) || layers.consensus().inFlight() > 0) {
+    } else if (!log.delivered().equals(log.decided()) || consensus.inFlight() > 0) {
       return Optional.of("not all commands are applied");
     }
     return eras.learners().stream().filter(host::reaches).filter(id -> !isLevel(id)).findFirst()
@@ -183,18 +190,17 @@ public final class Activity {
 
   /** Whether that member votes as it should, and has reported the log and the era of this node. */
   private boolean isLevel(NodeId member) {
-    ConfigurationSource eras = layers.configurations();
-    return member.equals(layers.context().self())
+    return member.equals(context.self())
         || !Suspension.of(eras.activeConfiguration(), member)
-        && layers.broadcast().progressOf(member).filter(
-            report -> report.decided().equals(layers.broadcast().decided())
+        && log.progressOf(member).filter(
+            report -> report.decided().equals(log.decided())
                 && report.active().equals(eras.active())).isPresent();
   }
 
   /** Whether this node leads, and a suspended member that can be reached waits for its vote. */
   private boolean owesVote() {
-    Configuration active = layers.configurations().activeConfiguration();
-    return layers.broadcast().leading()
+    Configuration active = eras.activeConfiguration();
+    return log.leading()
         && active.ids().stream().anyMatch(id -> Suspension.of(active, id) && host.reaches(id));
   }
 
@@ -204,6 +210,6 @@ public final class Activity {
   }
 
   private long now() {
-    return layers.context().clock().nanos();
+    return context.clock().nanos();
   }
 }

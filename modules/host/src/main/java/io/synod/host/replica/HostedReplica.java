@@ -1,8 +1,10 @@
 package io.synod.host.replica;
 
+import io.synod.api.broadcast.TotalOrderBroadcast;
 import io.synod.api.effect.Clock;
 import io.synod.api.effect.MessageHandler;
 import io.synod.api.effect.Timers;
+import io.synod.api.election.WeakLeaderElection;
 import io.synod.api.host.GroupId;
 import io.synod.api.message.BroadcastMessage;
 import io.synod.api.message.HostMessage;
@@ -13,8 +15,8 @@ import io.synod.api.model.Configuration;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Health;
+import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Plugin;
-import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.reconfig.CompareAndSetRegister;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.api.replication.ReplicatedStateMachine;
@@ -43,7 +45,10 @@ public final class HostedReplica implements MessageHandler {
   private final PluginAdapter plugins;
   private final PeerReplicas peers = new PeerReplicas();
   private NodeCore core;
-  private ProtocolStack layers;
+  private NodeContext context;
+  private ConfigurationSource eras;
+  private WeakLeaderElection election;
+  private TotalOrderBroadcast log;
   private Activity activity;
   private GroupKeeper keeper;
   private VariantKeeper variant;
@@ -85,16 +90,17 @@ public final class HostedReplica implements MessageHandler {
    *
    * @param running what the node runs in an era with that configuration
    */
-  public void started(NodeCore node, Plugin election, Plugin broadcast, GroupEntry entry,
-      Function<Configuration, ResolvedVariant> running) {
+  public void started(NodeCore node, Plugin electionPlugin, Plugin broadcastPlugin,
+      GroupEntry entry, Function<Configuration, ResolvedVariant> running) {
     core = node;
-    plugins.serves(election, broadcast);
-    layers = node.layers();
+    plugins.serves(electionPlugin, broadcastPlugin);
+    context = node.layers().context();
+    eras = node.layers().configurations();
+    election = node.layers().election();
+    log = node.layers().broadcast();
     activity = node.runsInHost(new ForNode());
-    keeper = new GroupKeeper(node, layers.context(), layers.configurations(), layers.election(),
-        layers.broadcast(), host, entry);
-    variant = new VariantKeeper(node, activity, layers.context(), layers.configurations(),
-        layers.broadcast(), host, entry, running);
+    keeper = new GroupKeeper(node, context, eras, election, log, host, entry);
+    variant = new VariantKeeper(node, activity, context, eras, log, host, entry, running);
     activity.hurry();
   }
 
@@ -133,7 +139,7 @@ public final class HostedReplica implements MessageHandler {
     PeerReplica peer = peers.at(from, envelope.from());
     note(peer.heard(envelope.message(), envelope.run()));
     if (envelope.message() instanceof ReconfigMessage.Notice notice && notice.withoutVote()
-        && layers.broadcast().leading()) {
+        && log.leading()) {
       activity.wake();
     }
     watcher.accept(peer.id(), envelope.message());
@@ -168,8 +174,8 @@ public final class HostedReplica implements MessageHandler {
    */
   public void onLiveness() {
     Liveness hosts = host.liveness();
-    Optional<NodeId> leader = layers.election().leader();
-    boolean elects = layers.configurations().decidedByLog();
+    Optional<NodeId> leader = election.leader();
+    boolean elects = eras.decidedByLog();
     if (reported.hasGivenUp() || keeper.successor().isPresent() || peers.any(
         peer -> peer.isAbsent() ? hosts.answers(peer.copy().host())
             : elects && peer.hasFailed(hosts) && leader.equals(Optional.of(peer.id())))) {
@@ -192,8 +198,8 @@ public final class HostedReplica implements MessageHandler {
       tellFailures();
     }
     core.endOfTurn();
-    if (!decided.equals(layers.broadcast().decided())) {
-      decided = layers.broadcast().decided();
+    if (!decided.equals(log.decided())) {
+      decided = log.decided();
       timers.onDecision();
       activity.wake();
     }
@@ -229,7 +235,7 @@ public final class HostedReplica implements MessageHandler {
     }
     activity.endOfRound();
     if (activity.isIdle()) {
-      peers.retain(layers.configurations().activeConfiguration().ids()::contains);
+      peers.retain(eras.activeConfiguration().ids()::contains);
       report(true, new Health(activity.sleep(), Optional.empty()));
     } else {
       reportAwake();
@@ -238,14 +244,13 @@ public final class HostedReplica implements MessageHandler {
 
   /** One that was down during a move knows only members that are gone, and gets no reports. */
   private void remindAuxiliaries() {
-    ConfigurationSource eras = layers.configurations();
     for (NodeId id : eras.activeConfiguration().auxiliaries()) {
-      boolean outdated = isReachable(id) && layers.broadcast().progressOf(id)
+      boolean outdated = isReachable(id) && log.progressOf(id)
           .filter(report -> report.active().compareTo(eras.active()) < 0).isPresent();
       boolean unheard = peers.named(id).filter(
           peer -> peer.isAbsent() && host.liveness().answers(peer.copy().host())).isPresent();
-      if (outdated || unheard && layers.broadcast().leading()) {
-        layers.context().effects().sendNow(
+      if (outdated || unheard && log.leading()) {
+        context.effects().sendNow(
             id, new ReconfigMessage.ConfigurationActive(eras.active(), eras.activeConfiguration()));
       }
     }
@@ -256,7 +261,7 @@ public final class HostedReplica implements MessageHandler {
   }
 
   private ReplicaReport.State state() {
-    if (layers.broadcast().leading()) {
+    if (log.leading()) {
       return ReplicaReport.State.LEADING;
     }
     return activity.lacksLeader() ? ReplicaReport.State.LEADERLESS : ReplicaReport.State.FOLLOWING;
