@@ -272,7 +272,8 @@ class HostsTest {
     Node replica = join(hosts.host(1).replica(hosts.create("multi-paxos").get(0))).orElseThrow();
     hosts.stop(2, 3);
     replica.submit(new byte[0]);
-    hosts.untilAll(group -> !group.resting() && join(replica.status()).problem()
-        .filter(problem -> group.problems().contains("the copy at n1: " + problem)).isPresent());
+    hosts.until(all -> !all.groups().get(0).resting() && join(replica.status()).problem()
+        .map(problem -> "the copy at n1: " + problem)
+        .filter(all.groups().get(0).problems()::contains).isPresent());
   }
 }
