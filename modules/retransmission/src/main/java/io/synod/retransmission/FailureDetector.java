@@ -40,8 +40,8 @@ public final class FailureDetector {
 
   /** Shorter than the interval of reports, so that two nodes do not answer each other forever. */
   private static final long ANSWER_NANOS = Durations.REPORT / 2;
-  /** Longer than the time between two heartbeats, and shorter than the time-out of elections. */
-  private static final long TALKING_NANOS = 3 * Durations.HEARTBEAT;
+  /** One heartbeat may be lost, and the next one late. Shorter than the time-out of elections. */
+  private static final long TALKING_NANOS = 2 * Durations.HEARTBEAT + 4 * Durations.ROUND_TRIP;
   /** Just below that time-out: a busy machine has such pauses before it has longer ones. */
   private static final long DROPOUT_NANOS = 5 * Durations.HEARTBEAT;
   /** A member that has not reported for this time is asked: its interval may be longer. */
