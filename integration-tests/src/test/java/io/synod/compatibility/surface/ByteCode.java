@@ -39,7 +39,8 @@ final class ByteCode {
     /** A lambda may fill a map of the method around it. */
     boolean buildsMapsOrLists() {
       return name().startsWith("lambda$") || Type.getReturnType(method.desc).getClassName()
-          .matches("java\\.util\\.\\w*(Map|List)|.*\\.JsonLine");
+          .matches("java\\.util\\.\\w*(Map|List)|.*\\.JsonLine")
+          || String.valueOf(method.signature).matches(".*\\).*CompletionStage<Ljava/util/Map<.*");
     }
 
     /** Also the lambdas and the references to methods. */
