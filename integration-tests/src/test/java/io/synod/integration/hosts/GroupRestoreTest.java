@@ -54,7 +54,7 @@ class GroupRestoreTest {
     try (Node node = Synod.node().set("synod.node", "n1")
         .set("synod.members", "n1@" + NodeAddresses.free(1).get(0).listen())
         .set("synod.storage.file.segment", "256K")
-        .set("synod.data", directory.resolve("n1").toString()).stateMachine(machine).start()) {
+        .set("synod.data", directory.resolve("single").toString()).stateMachine(machine).start()) {
       commands.accept(node);
       return backup(node);
     }

@@ -16,6 +16,7 @@ import io.synod.api.model.Era;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
+import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.reconfig.ChangeSettings;
 import io.synod.retransmission.Durations;
@@ -132,6 +133,13 @@ public final class ReconfigurationClient {
     this.election = election;
     this.broadcast = broadcast;
     this.problem = problem;
+  }
+
+  /** @deprecated Use the constructor that takes the three layers. */
+  @Deprecated
+  public ReconfigurationClient(NodeContext context, ProtocolStack layers,
+      ActiveConfiguration tracker, Supplier<Optional<String>> problem) {
+    this(context, layers.configurations(), layers.election(), layers.broadcast(), tracker, problem);
   }
 
   /** Sets the receiver of the events. Set once, before the start. */
