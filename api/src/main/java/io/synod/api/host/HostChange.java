@@ -108,6 +108,6 @@ public sealed interface HostChange {
   /** Lets a drained host have copies again. */
   record Resume(NodeId host) implements HostChange {}
 
-  /** Forgets a host that is drained and stopped. It joins again if it is started. */
+  /** Forgets a host that is drained and stopped. It can join again only with an empty store. */
   record Remove(NodeId host) implements HostChange {}
 }

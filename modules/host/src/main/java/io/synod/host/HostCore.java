@@ -166,6 +166,7 @@ public final class HostCore {
   }
 
   private void onChanges(Changes changes) {
+    registration.stopIfRemoved();
     context.environment().defined(records.entries().constants());
     for (GroupEntry changed : changes.groups()) {
       GroupEntry group = records.entries().last(changed.id().name()).orElseThrow();

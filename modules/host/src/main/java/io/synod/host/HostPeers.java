@@ -215,12 +215,21 @@ final class HostPeers {
     return peer.silence >= timeout;
   }
 
+  /**
+   * A silent host may have moved to the address in this host's file, or that file may be out of
+   * date. So both addresses get their turn, each long enough for a connection and an answer.
+   */
+  private PeerAddress addressToCall(NodeId name, Peer peer) {
+    long turn = peer.silence / (2 * timeout + context.environment().longestPause().toNanos());
+    return turn % 2 == 0 ? peer.address : context.founders().getOrDefault(name, peer.address);
+  }
+
   private void publish() {
     Map<NodeId, PeerAddress> addresses = new TreeMap<>();
     Map<NodeId, Liveness.Presence> hosts = new TreeMap<>();
     hosts.put(context.self(), new Liveness.Up(run, true, true));
     peers.forEach((name, peer) -> {
-      addresses.put(name, peer.address);
+      addresses.put(name, addressToCall(name, peer));
       hosts.put(name, isDown(peer) ? new Liveness.Down() : peer.last == null
           ? new Liveness.Expected()
           : new Liveness.Up(peer.last.run(), peer.last.hearsYou(), peer.untilSteady <= 0));

@@ -47,6 +47,7 @@ final class Registration {
   }
 
   private void register(HostRecords.Mark mark, Consumer<HostMessage.Answer> then) {
+    stopIfRemoved();
     Order order = new Order.Register(context.profile(), mark.number(), mark.token(),
         records.entries().version(), List.copyOf(context.founders().keySet()));
     calls.master(HostMessage.Call.Kind.COMMAND, order, given -> {
@@ -57,6 +58,17 @@ final class Registration {
           answer.status() == HostMessage.Answer.Status.UNKNOWN ? Calls.reason(answer) : lastFailure;
       then.accept(answer);
     });
+  }
+
+  /**
+   * The master registers no host that does not know its own last entry. So a removed one finds out
+   * here before it can join, whatever release the master runs.
+   */
+  void stopIfRemoved() {
+    if (records.entries().isRemoved(context.self(), context.profile().store())) {
+      throw new HostStoppedException(context.self() + " was removed from its cluster. To add it"
+          + " again, start it with an empty directory", null);
+    }
   }
 
   private void onAnswer(HostMessage.Answer answer) {
@@ -119,7 +131,7 @@ final class Registration {
     }
     return records.entries().host(context.self()).map(HostEntry::profile)
         .filter(context.profile()::equals).isPresent() ? Optional.empty()
-        : Optional.of("the master has removed " + context.self() + ", or another process has"
-            + " started under its name. Stop that one, and start this host again");
+        : Optional.of("another process has started under the name " + context.self()
+            + ". Stop that one, and start this host again");
   }
 }

@@ -102,7 +102,8 @@ final class HostChanges {
     @Override
     void make(HostConnection host) {
       host.change(change());
-      host.print(object().put("host", name), name + " is removed; it joins again if it is started");
+      host.print(object().put("host", name),
+          name + " is removed; to add it again, start it with an empty directory");
     }
   }
 }

@@ -59,6 +59,11 @@ public final class Entries {
     return hosts.containsKey(name) && host(name).isEmpty();
   }
 
+  /** Whether that host was removed with this very store. With another one it is a new host. */
+  public boolean isRemoved(NodeId name, long store) {
+    return isRemoved(name) && hosts.get(name).profile().store() == store;
+  }
+
   /** By name, with the master, and without those that are deleted. */
   public List<GroupEntry> groups() {
     return groups.values().stream().filter(group -> !group.isDeleted()).toList();
