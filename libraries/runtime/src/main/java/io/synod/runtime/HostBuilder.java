@@ -15,6 +15,7 @@ import io.synod.api.transport.TransportException;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.host.HostInputs;
 import io.synod.runtime.host.HostProcess;
+import io.synod.runtime.host.StoppedHosts;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -151,8 +152,25 @@ public final class HostBuilder {
    * @throws TransportException when the address is in use or cannot be bound
    */
   public Host start() throws InvalidConfigurationException, StorageException, TransportException {
-    Objects.requireNonNull(machines, "call machines(…) before start()");
-    return HostProcess.start(new HostInputs(keys.forHost(), machines, List.copyOf(observers),
-        executor, new TreeMap<>(labels), onReplica));
+    return HostProcess.start(inputs("start()"));
+  }
+
+  /**
+   * Opens the data directories of stopped hosts of one cluster, to recover their groups. Starts no
+   * host. Give this builder the keys, plugins and state machines of any of those hosts. Blocks.
+   *
+   * @throws InvalidConfigurationException with every error found
+   * @throws StorageException if a directory is in use, has a damaged journal, is not that of a
+   *     host, or belongs to another cluster than the others
+   */
+  public StoppedHosts readStopped(List<Path> directories)
+      throws InvalidConfigurationException, StorageException {
+    return inputs("readStopped(…)").readStopped(directories);
+  }
+
+  private HostInputs inputs(String method) throws InvalidConfigurationException {
+    Objects.requireNonNull(machines, "call machines(…) before " + method);
+    return new HostInputs(keys.forHost(), machines, List.copyOf(observers), executor,
+        new TreeMap<>(labels), onReplica);
   }
 }

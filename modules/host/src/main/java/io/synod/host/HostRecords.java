@@ -19,15 +19,12 @@ import java.util.TreeMap;
  * What a host stores about itself: its copy of the directory, the replicas that it has created, and
  * its mark. Each record can be replayed twice, so a checkpoint simply writes all of them again.
  */
-final class HostRecords {
+public final class HostRecords {
   private static final FixedLimit LEAST_REWRITE = new FixedLimit(1 << 20, 1 << 10);
   private static final FixedLimit GROUPS_PER_RECORD = new FixedLimit(1_000, 1);
 
   private final HostContext context;
-  private final Entries entries = new Entries();
-  private final SortedMap<Long, Created> created = new TreeMap<>();
-  private Mark mark = new Mark(0, 0);
-  private Optional<String> oldCopy = Optional.empty();
+  private final Content content = new Content();
   /** So many changes are in the journal, but not in the entries. */
   private int merging;
   private long bytes;
@@ -39,41 +36,70 @@ final class HostRecords {
   /** {@code token} is that of a start which the master has not confirmed; otherwise 0. */
   record Mark(long number, long token) {}
 
+  /** What the records say. */
+  public static final class Content {
+    private final Entries entries = new Entries();
+    private final SortedMap<Long, Created> created = new TreeMap<>();
+    private Mark mark = new Mark(0, 0);
+    private Optional<String> oldCopy = Optional.empty();
+
+    /** Reads the own journal of a host, and returns its size. */
+    public long replay(Journal journal) throws StorageException {
+      long[] bytes = new long[1];
+      journal.replay((position, record) -> {
+        bytes[0] += record.remaining();
+        try {
+          Wire.decode(Wire.of(record), this::read).run();
+        } catch (IllegalArgumentException e) {
+          throw new StorageException("a record of the host cannot be read: " + e.getMessage(), e);
+        }
+      });
+      return bytes[0];
+    }
+
+    private Runnable read(DataInputStream in) throws IOException {
+      int tag = in.readUnsignedByte();
+      if (tag == 'D') {
+        Changes changes = Changes.readFrom(in);
+        return () -> entries.merge(changes);
+      } else if (tag == 'C') {
+        Created replica = new Created(in.readLong(), in.readUTF(), new Incarnation(in.readLong()));
+        return () -> created.put(replica.number(), replica);
+      } else if (tag == 'E') {
+        long number = in.readLong();
+        return () -> created.remove(number);
+      } else if (tag == 'M') {
+        Mark found = new Mark(in.readLong(), in.readLong());
+        return () -> mark = found;
+      } else if (tag == 'O') {
+        String why = in.readUTF();
+        return () -> oldCopy = Optional.of(why);
+      }
+      throw new IOException("no record has the tag " + tag);
+    }
+
+    public Entries entries() {
+      return entries;
+    }
+
+    /** Empty unless the replica with that number has a store here. */
+    public Optional<Incarnation> storeOf(long number) {
+      return Optional.ofNullable(created.get(number)).map(Created::incarnation);
+    }
+
+    /** Whether the host has found out that it has forgotten votes. */
+    public boolean isOldCopy() {
+      return oldCopy.isPresent();
+    }
+  }
+
   HostRecords(HostContext context) {
     this.context = context;
     this.rewriteAt = LEAST_REWRITE.in(context.settings());
   }
 
   void replay() throws StorageException {
-    context.journal().replay((position, record) -> {
-      bytes += record.remaining();
-      try {
-        Wire.decode(Wire.of(record), this::read).run();
-      } catch (IllegalArgumentException e) {
-        throw new StorageException("a record of the host cannot be read: " + e.getMessage(), e);
-      }
-    });
-  }
-
-  private Runnable read(DataInputStream in) throws IOException {
-    int tag = in.readUnsignedByte();
-    if (tag == 'D') {
-      Changes changes = Changes.readFrom(in);
-      return () -> entries.merge(changes);
-    } else if (tag == 'C') {
-      Created replica = new Created(in.readLong(), in.readUTF(), new Incarnation(in.readLong()));
-      return () -> created.put(replica.number(), replica);
-    } else if (tag == 'E') {
-      long number = in.readLong();
-      return () -> created.remove(number);
-    } else if (tag == 'M') {
-      Mark found = new Mark(in.readLong(), in.readLong());
-      return () -> mark = found;
-    } else if (tag == 'O') {
-      String why = in.readUTF();
-      return () -> oldCopy = Optional.of(why);
-    }
-    throw new IOException("no record has the tag " + tag);
+    bytes = content.replay(context.journal());
   }
 
   private static <T> byte[] record(char tag, T value, Wire.Writer<T> writer) {
@@ -99,19 +125,19 @@ final class HostRecords {
   }
 
   Entries entries() {
-    return entries;
+    return content.entries;
   }
 
   SortedMap<Long, Created> created() {
-    return Collections.unmodifiableSortedMap(created);
+    return Collections.unmodifiableSortedMap(content.created);
   }
 
   Mark mark() {
-    return mark;
+    return content.mark;
   }
 
   Optional<String> oldCopy() {
-    return oldCopy;
+    return content.oldCopy;
   }
 
   /** The entries change when that is durable: a removed replica must never be started again. */
@@ -119,7 +145,7 @@ final class HostRecords {
     append(record('D', changes, Changes::writeTo));
     merging++;
     afterSync(() -> {
-      entries.merge(changes);
+      content.entries.merge(changes);
       merging--;
       rewriteIfLong();
       then.run();
@@ -127,43 +153,43 @@ final class HostRecords {
   }
 
   void add(Created replica, Runnable then) {
-    created.put(replica.number(), replica);
+    content.created.put(replica.number(), replica);
     append(record(replica));
     afterSync(then);
   }
 
   void erased(long number) {
-    created.remove(number);
+    content.created.remove(number);
     append(record('E', number, (same, out) -> out.writeLong(same)));
   }
 
   void mark(Mark next, Runnable then) {
-    mark = next;
+    content.mark = next;
     append(record(next));
     rewriteIfLong();
     afterSync(then);
   }
 
   void oldCopy(String why, Runnable then) {
-    oldCopy = Optional.of(why);
+    content.oldCopy = Optional.of(why);
     append(record('O', why, (same, out) -> out.writeUTF(same)));
     afterSync(then);
   }
 
   private void rewriteIfLong() {
-    if (bytes < rewriteAt || merging > 0 || oldCopy.isPresent()) {
+    if (bytes < rewriteAt || merging > 0 || content.oldCopy.isPresent()) {
       return;
     }
     try {
       bytes = 0;
-      long checkpoint = context.journal().appendCheckpoint(ByteBuffer.wrap(record(mark)));
+      long checkpoint = context.journal().appendCheckpoint(ByteBuffer.wrap(record(content.mark)));
       long version = -1;
-      while (version < entries.version()) {
-        Changes page = entries.after(version, GROUPS_PER_RECORD.in(context.settings()));
+      while (version < content.entries.version()) {
+        Changes page = content.entries.after(version, GROUPS_PER_RECORD.in(context.settings()));
         append(record('D', page, Changes::writeTo));
         version = page.version();
       }
-      created.values().forEach(replica -> append(record(replica)));
+      content.created.values().forEach(replica -> append(record(replica)));
       rewriteAt = Math.max(LEAST_REWRITE.in(context.settings()), 2 * bytes);
       afterSync(() -> drop(checkpoint));
     } catch (StorageException e) {

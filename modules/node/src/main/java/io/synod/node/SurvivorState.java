@@ -60,14 +60,30 @@ public final class SurvivorState {
     }
   }
 
+  /** All records are replayed: applies only the decided values. Instead of {@link #replay}. */
+  public Survivors.Store store() {
+    core.start(false);
+    return new Survivors.Store(
+        layers.context().self(), layers.context().incarnation(), core.state().checkpoint());
+  }
+
   /** All records are replayed: applies all values. Called once. */
   public Found replay() {
+    return applyAll(store().content().votes());
+  }
+
+  /** The same with these votes for undecided instances, in place of its own. */
+  public Found replay(List<Vote> votes) {
     core.start(false);
+    return applyAll(votes);
+  }
+
+  private Found applyAll(List<Vote> votes) {
     InstanceId decided = layers.broadcast().decided();
     InstanceId applied = core.state().applied();
     Invariant.check(applied.equals(decided), "applied up to %s of %s", applied, decided);
     Map<InstanceId, Value> voted = new TreeMap<>();
-    for (Vote vote : core.state().checkpoint().votes()) {
+    for (Vote vote : votes) {
       voted.put(vote.instance(), vote.value());
     }
     last = decided;
@@ -103,6 +119,11 @@ public final class SurvivorState {
   /** A snapshot up to the last instance; it contains {@code alone} as the last configuration. */
   public SnapshotContent snapshot(Configuration alone) {
     return core.state().contentOfNewCluster(eras(alone));
+  }
+
+  /** A snapshot up to the last instance, for a backup. */
+  public SnapshotContent snapshot() {
+    return core.state().content();
   }
 
   /** The only record in the first store of the new cluster; it belongs to the snapshot. */

@@ -7,8 +7,8 @@ import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Quorums;
 import io.synod.api.plugin.Settings;
 import io.synod.api.plugin.Slot;
-import io.synod.host.ReplicaPlan;
 import io.synod.host.ShapeRules;
+import io.synod.host.directory.Copy;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.ResolvedVariant;
 import io.synod.host.directory.Shape;
@@ -67,8 +67,8 @@ final class GroupConfigs {
     this.keys = new VariantKeys(host.catalog());
   }
 
-  HostedNode.Composition of(ReplicaPlan plan) throws InvalidConfigurationException {
-    GroupEntry group = plan.group();
+  HostedNode.Composition of(GroupEntry group, Copy copy) throws InvalidConfigurationException {
+    Shape shape = group.shapeOf(copy);
     Shape founding = group.founding().first(group.founders().size());
     // A restored group begins with one copy, which the quorums of its variant may not fit.
     Configuration first = founding.resolved().isEmpty() || !founding.equals(group.founding())
@@ -76,13 +76,13 @@ final class GroupConfigs {
         : new Configuration(founding.members(group.founders()), founding.resolved().get().quorum(),
             founding.resolved().get().mode());
     HostedNode.Composition common =
-        shared(plan.shape().resolved().isEmpty() ? founding : plan.shape(), founding);
+        shared(shape.resolved().isEmpty() ? founding : shape, founding);
     NodeConfig like = common.config();
-    Settings settings = inherited.of(plan, like.settings());
+    Settings settings = inherited.of(group, like.settings());
     if (group.tokenFloor() > 0) {
       settings = settings.with(TokenFloor.FIRST, group.tokenFloor());
     }
-    NodeConfig config = new NodeConfig(plan.copy().id(),
+    NodeConfig config = new NodeConfig(copy.id(),
         group.id().name() + "." + group.id().generation(), Collections.emptySortedMap(),
         first.members(founding.members(group.founders())), like.listen(), like.data(),
         like.variant(), settings, like.modules(), like.quorums(), like.passives(), like.values(),

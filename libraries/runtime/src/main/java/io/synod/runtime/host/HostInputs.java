@@ -4,7 +4,9 @@ import io.synod.api.host.GroupId;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeObserver;
 import io.synod.api.replication.StateMachine;
+import io.synod.api.storage.StorageException;
 import io.synod.runtime.wiring.HostAssembly;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -20,4 +22,9 @@ import java.util.function.Function;
  */
 public record HostInputs(HostAssembly assembly, Function<GroupId, StateMachine> machines,
     List<Function<GroupId, NodeObserver>> observers, Optional<Executor> executor,
-    SortedMap<String, String> labels, BiConsumer<GroupId, Node> onReplica) {}
+    SortedMap<String, String> labels, BiConsumer<GroupId, Node> onReplica) {
+  /** Opens the directories of hosts that have run with such inputs. */
+  public StoppedHosts readStopped(List<Path> directories) throws StorageException {
+    return new StoppedHosts(this, directories);
+  }
+}

@@ -6,7 +6,7 @@ import io.synod.api.plugin.Quorums;
 import io.synod.api.plugin.Setting;
 import io.synod.api.plugin.Settings;
 import io.synod.api.plugin.Slot;
-import io.synod.host.ReplicaPlan;
+import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.ResolvedVariant;
 import io.synod.replication.limits.ReplicationSettings;
 import io.synod.replication.limits.SkippedCommand;
@@ -98,10 +98,10 @@ final class InheritedKeys {
   }
 
   /** The settings of one replica. Nearly all replicas of a shape share the same object. */
-  Settings of(ReplicaPlan plan, Settings shared) {
-    String skipped = SkippedCommand.positionsIn(host.settings(), HostedNode.skipName(plan));
+  Settings of(GroupEntry group, Settings shared) {
+    String skipped = SkippedCommand.positionsIn(host.settings(), HostedNode.skipName(group));
     Settings own = skipped.isEmpty() ? shared : shared.with(ReplicationSettings.SKIP, skipped);
-    return plan.group().isMaster() ? ofMaster(own) : own;
+    return group.isMaster() ? ofMaster(own) : own;
   }
 
   /** Limits that are meant for the application must not keep the master from working. */

@@ -131,7 +131,7 @@ final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
 
   @Override
   public HostedNode.Composition composition(ReplicaPlan plan) throws InvalidConfigurationException {
-    return configs.of(plan);
+    return configs.of(plan.group(), plan.copy());
   }
 
   @Override

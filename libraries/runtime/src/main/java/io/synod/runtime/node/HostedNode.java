@@ -17,6 +17,7 @@ import io.synod.api.transport.Transport;
 import io.synod.callbacks.CallbackExecutor;
 import io.synod.host.HostContext;
 import io.synod.host.ReplicaPlan;
+import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.ResolvedVariant;
 import io.synod.host.replica.HostedReplica;
 import io.synod.replication.apply.ApplyFailedException;
@@ -126,8 +127,8 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
   }
 
   /** How {@code synod.replication.skip} names this life of the group. */
-  public static String skipName(ReplicaPlan plan) {
-    return SkippedCommand.group(plan.group().id().name(), plan.group().token());
+  public static String skipName(GroupEntry group) {
+    return SkippedCommand.group(group.id().name(), group.token());
   }
 
   /** Returns at once. {@code then} runs last, when the replica has closed everything. */
@@ -135,8 +136,8 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     Transport network = new ReplicaTransport(replica, plan.link());
     threads.callbacks().watchdog().add(threads.loop());
     threads.loop().start(this, network, () -> boot(network), failure -> {
-      ended(failure.map(cause ->
-          cause instanceof ApplyFailedException failed ? failed.in(skipName(plan)) : cause));
+      ended(failure.map(cause -> cause instanceof ApplyFailedException failed
+          ? failed.in(skipName(plan.group())) : cause));
       then.run();
     });
   }
@@ -220,7 +221,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
   public String current() {
     String current = turn == null ? "" : turn.current();
     return current.isEmpty() ? ""
-        : current + "To skip it, write " + skipName(plan) + ": before its position. ";
+        : current + "To skip it, write " + skipName(plan.group()) + ": before its position. ";
   }
 
   @Override

@@ -26,7 +26,7 @@ public final class ScratchCopy implements AutoCloseable {
 
   private final Disk disk;
   private final Path original;
-  private Optional<DirectoryLock> lock = Optional.empty();
+  private final List<DirectoryLock> locks = new ArrayList<>();
   private Optional<Path> copy = Optional.empty();
 
   private ScratchCopy(Disk disk, Path original) {
@@ -37,10 +37,15 @@ public final class ScratchCopy implements AutoCloseable {
   /** Copies the files of that storage. Refuses the store of a running node. */
   public static ScratchCopy of(Disk disk, Plugins.StoragePlugin storage, Path directory)
       throws StorageException {
-    Staging.refuseUnfinished(directory);
+    return of(disk, storage, directory, List.of(directory));
+  }
+
+  /** The same for these stores inside the directory. They keep their places in the copy. */
+  public static ScratchCopy of(Disk disk, Plugins.StoragePlugin storage, Path directory,
+      List<Path> stores) throws StorageException {
     ScratchCopy scratch = new ScratchCopy(disk, directory);
     try {
-      scratch.fill(storage);
+      scratch.fill(storage, stores);
       return scratch;
     } catch (IOException e) {
       scratch.close();
@@ -49,22 +54,33 @@ public final class ScratchCopy implements AutoCloseable {
     }
   }
 
-  private void fill(Plugins.StoragePlugin storage) throws IOException {
-    Path lockFile = original.resolve(LOCK);
-    if (IdentityFile.owner(original).isPresent() && Files.isWritable(lockFile)) {
-      lock = Optional.of(DirectoryLock.take(original.toRealPath()));
+  private List<Path> lockedEntries(Plugins.StoragePlugin storage, Path store) throws IOException {
+    Staging.refuseUnfinished(store);
+    Path lockFile = store.resolve(LOCK);
+    boolean locked = IdentityFile.owner(store).isPresent() && Files.isWritable(lockFile);
+    if (locked) {
+      locks.add(DirectoryLock.take(store.toRealPath()));
     }
     // Reading the locked file would release the lock.
-    List<Path> entries = FileTrees.list(original).stream()
+    return FileTrees.list(store).stream()
         .filter(entry -> StoreOwners.mayBelongTo(storage, entry.getFileName().toString()))
-        .filter(entry -> lock.isEmpty() || !entry.equals(lockFile)).toList();
+        .filter(entry -> !locked || !entry.equals(lockFile)).toList();
+  }
+
+  private void fill(Plugins.StoragePlugin storage, List<Path> stores) throws IOException {
+    List<Path> entries = new ArrayList<>();
+    for (Path store : stores) {
+      entries.addAll(lockedEntries(storage, store));
+    }
     long bytes = 0;
     for (Path entry : entries) {
       bytes += sizeIfUnused(entry);
     }
     copy = Optional.of(Files.createTempDirectory(placeFor(bytes), "synod-copy").toRealPath());
     for (Path entry : entries) {
-      FileTrees.copy(entry, directory().resolve(entry.getFileName().toString()));
+      Path target = directory().resolve(original.relativize(entry));
+      Files.createDirectories(target.getParent());
+      FileTrees.copy(entry, target);
     }
     if (Files.isDirectory(stateFiles(original))) {
       Path links = Files.createDirectories(stateFiles(directory()));
@@ -136,7 +152,7 @@ public final class ScratchCopy implements AutoCloseable {
   /** Deletes the copy. */
   @Override
   public void close() {
-    lock.ifPresent(DirectoryLock::close);
+    locks.forEach(DirectoryLock::close);
     try {
       if (copy.isPresent()) {
         disk.deleteTree(copy.get());

@@ -10,6 +10,7 @@ import io.synod.api.storage.StorageException;
 import io.synod.api.transport.Transport;
 import io.synod.codec.ClusterLabel;
 import io.synod.node.LayerPlugins;
+import io.synod.node.NoEffects;
 import io.synod.runtime.config.HeapShare;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.wiring.SlotModule.InUse;
@@ -38,6 +39,13 @@ public final class ReplicaFactory {
       storage.close();
       throw e;
     }
+  }
+
+  /** The layers over a store that is only read. They send nothing. */
+  public ProtocolStack reading(NodeConfig config, NodeEnvironment environment, Storage storage)
+      throws StorageException {
+    return layers(
+        config, environment, storage, context(config, environment, storage, new NoEffects()));
   }
 
   static NodeContext context(

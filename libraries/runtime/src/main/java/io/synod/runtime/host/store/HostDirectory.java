@@ -40,6 +40,30 @@ record HostDirectory(Path root) {
     return root.resolve("identity");
   }
 
+  private Path retired() {
+    return root.resolve("retired");
+  }
+
+  /** Durably keeps the host from starting, because its groups go on in another cluster. */
+  void retire(Disk disk) throws StorageException {
+    try {
+      if (!Files.exists(retired())) {
+        disk.create(retired()).close();
+      }
+      disk.forceDirectory(root);
+    } catch (IOException e) {
+      throw FileErrorMessages.unwritable(root, e);
+    }
+  }
+
+  void refuseIfRetired() throws StorageException {
+    if (Files.exists(retired())) {
+      throw new StorageException("the groups in " + root + " were recovered for a new cluster, so"
+          + " this host must not serve them again. Start it with an empty directory. Only if the"
+          + " new cluster will never be used, delete " + retired());
+    }
+  }
+
   private Path newIdentity() {
     return root.resolve("identity.tmp");
   }

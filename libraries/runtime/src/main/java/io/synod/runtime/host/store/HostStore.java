@@ -56,6 +56,7 @@ public final class HostStore implements AutoCloseable {
     plugin = config.module(Slot.STORAGE, Plugins.StoragePlugin.class);
     settings = HeapShare.limited(config);
     directory = new HostDirectory(config.data());
+    directory.refuseIfRetired();
     try {
       StoreIdentity wanted = new StoreIdentity(
           config.cluster(), config.node(), Incarnation.random(new SecureRandom()));
@@ -154,7 +155,7 @@ public final class HostStore implements AutoCloseable {
    */
   public Storage replica(long number, StoreIdentity identity, boolean fresh)
       throws StorageException {
-    Journal view = journal.view(ofReplica(number));
+    Journal view = journalOf(number);
     try {
       return new ReplicaStorage(identity, fresh, durable(), main.growth(),
           main.filesDirectory().map(any -> directory.replica(number)), view,
@@ -163,6 +164,10 @@ public final class HostStore implements AutoCloseable {
       view.close();
       throw e;
     }
+  }
+
+  Journal journalOf(long number) throws StorageException {
+    return journal.view(ofReplica(number));
   }
 
   private SnapshotStore openSnapshots(long number, StoreIdentity identity) throws StorageException {

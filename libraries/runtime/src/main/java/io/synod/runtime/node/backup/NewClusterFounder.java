@@ -8,6 +8,7 @@ import io.synod.api.model.KnownConfigurations;
 import io.synod.api.model.Member;
 import io.synod.api.model.Role;
 import io.synod.api.plugin.Plugins;
+import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.plugin.Slot;
 import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.Storage;
@@ -27,7 +28,6 @@ import io.synod.runtime.store.ScratchCopy;
 import io.synod.runtime.wiring.AssembledNode;
 import io.synod.runtime.wiring.NodeAssembly;
 import io.synod.serving.snapshot.StatePlace;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -49,7 +49,6 @@ public final class NewClusterFounder implements AutoCloseable {
   private final ReadOnlyEnvironment environment;
   private final AssembledNode assembled;
   private final SurvivorState survivorState;
-  private final MessageCodec codec = new KryoCodec();
   private final SurvivorState.Found found;
 
   private NewClusterFounder(NodeConfig config, ScratchCopy copy, ReadOnlyEnvironment environment,
@@ -59,8 +58,7 @@ public final class NewClusterFounder implements AutoCloseable {
     this.copy = copy;
     this.environment = environment;
     this.assembled = assembled;
-    this.survivorState = new SurvivorState(assembled.layers());
-    assembled.storage().journal().replay(this::recover);
+    this.survivorState = recovered(assembled.layers(), assembled.storage(), config.data());
     this.found = survivorState.replay();
     refuseUnlessKeepsState();
   }
@@ -102,20 +100,27 @@ public final class NewClusterFounder implements AutoCloseable {
   }
 
   /** The new cluster will have no other copy of these files. */
-  private static StatePlace verified(StateMachine machine, Storage storage)
+  static StatePlace verified(StateMachine machine, Storage storage)
       throws StorageException {
     StatePlace place = SnapshotThread.placeOf(machine, storage);
     place.verify();
     return place;
   }
 
-  private void recover(long position, ByteBuffer bytes) throws StorageException {
-    try {
-      survivorState.recover(codec.decodeRecord(bytes));
-    } catch (MessageCodec.MalformedException e) {
-      throw new StorageException("the record at position " + position + " of the journal in "
-          + config.data() + " has invalid content: " + e.getMessage(), e);
-    }
+  /** Gives the layers all records of the store, which operators know as {@code directory}. */
+  static SurvivorState recovered(ProtocolStack layers, Storage storage, Path directory)
+      throws StorageException {
+    SurvivorState state = new SurvivorState(layers);
+    MessageCodec codec = new KryoCodec();
+    storage.journal().replay((position, bytes) -> {
+      try {
+        state.recover(codec.decodeRecord(bytes));
+      } catch (MessageCodec.MalformedException e) {
+        throw new StorageException("the record at position " + position + " of the journal in "
+            + directory + " has invalid content: " + e.getMessage(), e);
+      }
+    });
+    return state;
   }
 
   private void refuseUnlessKeepsState() throws StorageException {

@@ -8,6 +8,7 @@ import io.synod.api.effect.Timers;
 import io.synod.api.model.InstanceId;
 import io.synod.api.reconfig.CompareAndSetRegister;
 import io.synod.api.replication.StateMachine;
+import io.synod.api.storage.SnapshotContent;
 import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
@@ -21,8 +22,10 @@ import io.synod.runtime.wiring.NodeEnvironment;
 import io.synod.serving.snapshot.StatePlace;
 import io.synod.serving.space.DiskSpace;
 import java.io.IOException;
+import java.io.InputStream;
 import java.security.SecureRandom;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -94,6 +97,23 @@ public final class ReadOnlyEnvironment implements NodeEnvironment {
   /** Starts the first snapshot of a new store, with the files of the present state. */
   public SnapshotStore.Sink firstSnapshot(Storage storage, InstanceId last) throws IOException {
     return place.begin().finish().create(SnapshotThread.placeOf(machine, storage), last);
+  }
+
+  /**
+   * The present state as a backup has it. This adds a snapshot to the store that is read, which
+   * must therefore be a temporary copy.
+   */
+  public InputStream whole(InstanceId last, Supplier<SnapshotContent> state) throws IOException {
+    if (place.store().newest().filter(newest -> newest.last().equals(last)).isEmpty()) {
+      SnapshotContent content = state.get();
+      try (SnapshotStore.Sink sink = place.begin().finish().create(place, last)) {
+        content.writeTo(sink.stream());
+        sink.commit();
+      } finally {
+        content.release();
+      }
+    }
+    return place.openWhole(damage -> {}); // the stream throws it, too
   }
 
   public void close() {
