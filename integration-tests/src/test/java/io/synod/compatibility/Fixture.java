@@ -28,6 +28,7 @@ interface Fixture {
         new ValuesFixture(), new DiskStateFixture(), new HostFixture(), new GuardsFixture()));
     all.add(new ShardsFixture());
     all.add(new ChangedGroupFixture());
+    all.add(new HostBackupFixture());
     all.addAll(AcceptorFixture.all());
     return all;
   }

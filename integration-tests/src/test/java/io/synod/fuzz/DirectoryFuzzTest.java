@@ -1,5 +1,7 @@
 package io.synod.fuzz;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.synod.api.host.GroupId;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.ConsensusMode;
@@ -14,10 +16,13 @@ import io.synod.host.directory.Order;
 import io.synod.host.directory.ResolvedVariant;
 import io.synod.host.directory.Shape;
 import io.synod.reconfig.master.MasterState;
+import io.synod.runtime.host.backup.BackupIndex;
+import io.synod.runtime.host.backup.Restoration;
 import io.synod.testkit.fuzz.Fuzz;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -70,5 +75,18 @@ class DirectoryFuzzTest {
     after(7).snapshot().writeTo(snapshot);
     new Fuzz(1, List.of(snapshot.toByteArray())).check(5_000,
         bytes -> after(0).restore(new ByteArrayInputStream(bytes)), IOException.class);
+  }
+
+  @Test
+  void anyIndexOfABackupAndAnyRequestToRestoreIsReadOrRefused() throws Exception {
+    Shape shape = new Shape("v", List.of(Role.ACCEPTOR), List.of(), true).with(VARIANT);
+    BackupIndex index = new BackupIndex(
+        new TreeMap<>(Map.of("k", "v")), List.of(new BackupIndex.Group("g", shape, 7)), List.of());
+    new Fuzz(1, List.of(index.encode())).check(2_000,
+        bytes -> assertThat(BackupIndex.decode(bytes)).isEqualTo(index), IOException.class);
+    byte[] request = new Restoration("g", 7, Optional.of(shape), Optional.of("v"), 1)
+        .before(InputStream.nullInputStream()).readAllBytes();
+    new Fuzz(1, List.of(request)).check(2_000,
+        bytes -> Restoration.take(new ByteArrayInputStream(bytes)), IllegalArgumentException.class);
   }
 }

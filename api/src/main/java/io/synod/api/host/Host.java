@@ -3,10 +3,12 @@ package io.synod.api.host;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 
 /**
  * A process that runs replicas of many groups, with one port, one directory and one certificate.
@@ -40,6 +42,36 @@ public interface Host extends AutoCloseable {
    * the whole state, or serves nothing and must be deleted.
    */
   CompletionStage<GroupId> restore(GroupSpec group, InputStream backup);
+
+  /**
+   * Saves all groups of the cluster, wherever their replicas are, into a new directory of this
+   * machine. The backup has the variant and the number of copies of each group, and every command
+   * that was acknowledged before this call. Each group is saved at a moment of its own. The
+   * directory appears only if all groups are saved. The default refuses; the hosts of Synod
+   * implement it.
+   *
+   * @param progress gets a line for each group, on the thread for callbacks
+   * @return warnings for the operator
+   */
+  default CompletionStage<List<String>> backupAll(Path directory, Consumer<String> progress) {
+    return CompletableFuture.failedStage(
+        new IllegalArgumentException("this host cannot save all groups"));
+  }
+
+  /**
+   * Creates all groups of a {@link #backupAll}, and completes when they have all their replicas. No
+   * group answers before it has its data. After any failure, repeat the call: the groups that were
+   * made of this backup stay as they are. Refuses if another group has one of the names, so do not
+   * {@link #create} them first. The default refuses; the hosts of Synod implement it.
+   *
+   * @param progress gets a line for each step of each group, on the thread for callbacks
+   * @return warnings for the operator, as about a group with passive acceptors or without a disk,
+   *     which comes back as {@code multi-paxos}
+   */
+  default CompletionStage<List<String>> restoreAll(Path directory, Consumer<String> progress) {
+    return CompletableFuture.failedStage(
+        new IllegalArgumentException("this host cannot restore all groups"));
+  }
 
   /**
    * Completes when the master has stored the change durably, and this host knows of it. Copies move

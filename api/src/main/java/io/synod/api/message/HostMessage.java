@@ -51,7 +51,9 @@ public sealed interface HostMessage extends Message {
       /** Asks whether the receiver no longer has a certain replica. */
       GONE,
       /** Asks a certain replica of the receiver whether its group may be deleted. */
-      CONSENT
+      CONSENT,
+      /** Asks for a piece of a stream of the receiver, such as the backup of a group. */
+      RELAY
     }
 
     @Override

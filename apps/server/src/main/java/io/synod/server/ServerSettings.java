@@ -29,6 +29,10 @@ public final class ServerSettings {
       "the number of copies with which shards are created; 0: two for vertical-paxos, otherwise"
           + " three, or fewer in a cluster of fewer hosts");
 
+  /** Whether a new cluster of hosts waits for a backup. */
+  public static final Setting<Boolean> KV_RESTORE = Setting.flag("synod.kv.restore", false,
+      "for new hosts that get their data from 'synod restore': they create no empty shards, and"
+          + " each key gets an error until its shard is restored");
   /** The address for Redis clients. */
   public static final Setting<String> RESP_LISTEN = Setting.text("synod.resp.listen",
       "127.0.0.1:6371", "host:port for Redis clients; empty: no Redis port");
@@ -117,6 +121,6 @@ public final class ServerSettings {
         RESP_MAX_OUTSTANDING, RESP_MAX_OUTPUT, RESP_MAX_MEMORY, RESP_TIMEOUT, RESP_STALL_TIMEOUT,
         RESP_IDLE_TIMEOUT, RESP_PASSWORD, USERS, ADMIN_LISTEN, ADMIN_TOKEN,
         ADMIN_HOSTS, ADMIN_MAX_CONNECTIONS, ADMIN_STALL_TIMEOUT, KV_STATE, KV_SHARDS,
-        KV_SHARD_VARIANT, KV_SHARD_COPIES);
+        KV_SHARD_VARIANT, KV_SHARD_COPIES, KV_RESTORE);
   }
 }

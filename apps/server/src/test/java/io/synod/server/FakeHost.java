@@ -13,6 +13,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
 import io.synod.api.transport.PeerAddress;
 import io.synod.runtime.host.ServerHost;
+import io.synod.runtime.host.backup.HostedGroups;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -86,6 +87,11 @@ public class FakeHost implements ServerHost {
       String name, Optional<String> variant, int copies, InputStream backup) {
     GroupSpec usual = GroupSpec.named(name).copies(copies);
     return restore(variant.map(usual::variant).orElse(usual), backup);
+  }
+
+  @Override
+  public HostedGroups groups() {
+    throw new IllegalStateException("this host has no data");
   }
 
   @Override

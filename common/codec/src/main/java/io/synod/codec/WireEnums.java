@@ -60,7 +60,7 @@ final class WireEnums<E extends Enum<E>> {
   static final WireEnums<HostMessage.Call.Kind> CALLS = new WireEnums<>(List.of(
       HostMessage.Call.Kind.COMMAND, HostMessage.Call.Kind.QUERY, HostMessage.Call.Kind.LOCAL_QUERY,
       HostMessage.Call.Kind.REPORT, HostMessage.Call.Kind.AWAIT, HostMessage.Call.Kind.GONE,
-      HostMessage.Call.Kind.CONSENT));
+      HostMessage.Call.Kind.CONSENT, HostMessage.Call.Kind.RELAY));
 
   static final WireEnums<HostMessage.Answer.Status> ANSWERS = new WireEnums<>(List.of(
       HostMessage.Answer.Status.DONE, HostMessage.Answer.Status.REFUSED,

@@ -49,6 +49,10 @@ class OperatorPagesTest extends PageTest {
     shell.runUntil("redis-cli -p 6361 cluster info", "cluster_state:ok");
     shell.run(commands.subList(3, commands.size()));
     shell.runUntil("redis-cli -c -p 6364 get greeting", "hello");
+    assertThat(shell.run(Section.BACKUP_OF_HOSTS.commands())).contains("16 of 16");
+    shell.run("kill -9 $(jobs -p); wait");
+    assertThat(shell.run(Section.RESTORE_OF_HOSTS.commands())).contains("All 4 groups");
+    shell.runUntil("redis-cli -c -p 6362 get greeting", "hello");
   }
 
   @Test

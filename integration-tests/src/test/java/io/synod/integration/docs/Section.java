@@ -66,6 +66,8 @@ enum Section {
   HOSTS("docs/hosts.md", "## Run three hosts"),
   NEW_HOST("docs/hosts.md", "## Add a host"),
   SHARDS("docs/redis.md", "## Shards"),
+  BACKUP_OF_HOSTS("docs/host-backups.md", "## Back up all groups"),
+  RESTORE_OF_HOSTS("docs/host-backups.md", "## Restore all groups"),
   TYPED("docs/typed.md", "## Run it"),
   ABD("docs/variants.md", "## abd"),
   OWN_EXPLAIN("docs/own-variant.md", "## Explain it"),

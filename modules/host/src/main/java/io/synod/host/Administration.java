@@ -110,13 +110,16 @@ public final class Administration {
         exists.map(entry -> entry.shape().roles().size()).orElse(Math.max(1, serving)),
         entries.hostsBefore(Wire.VARIANTS).isEmpty()));
     List<NodeId> first = spec.hosts();
-    if (group.restored() && first.isEmpty()) {
+    List<NodeId> live = List.copyOf(hosts.get().live());
+    if (group.restored() && first.isEmpty() && shape.roles().size() == 1) {
+      live = List.of(context.self()); // naming its only host would pin it there
+    } else if (group.restored() && first.isEmpty()) {
       first = List.of(context.self());
     } else if (group.restored() && !first.get(0).equals(context.self())) {
       throw new IllegalArgumentException("a restored group begins at the host that has the backup,"
           + " so " + context.self() + " must be its first host");
     }
-    return new Order.Create(spec.name(), shape, first, List.copyOf(hosts.get().live()),
+    return new Order.Create(spec.name(), shape, first, live,
         group.token(), group.restored(), tokenFloor(group));
   }
 

@@ -48,6 +48,7 @@ final class CallService {
       case GONE -> network.accept(from, named(call).isEmpty() ? done(call.number(), new byte[0])
           : unknown(call.number(), context.self() + " still has it"));
       case CONSENT -> consent(from, call);
+      case RELAY -> relay(from, call);
       default -> toMaster(from, call);
     }
   }
@@ -106,7 +107,23 @@ final class CallService {
     }
   }
 
-  /** For the loop of a replica. */
+  private void relay(NodeId from, HostMessage.Call call) {
+    Consumer<HostMessage.Answer> reply = replyTo(from);
+    context.environment().relayed(from, call.bytes(), new Request<>() {
+      @Override
+      public void done(byte[] bytes) {
+        reply.accept(CallService.done(call.number(), bytes));
+      }
+
+      @Override
+      public void failed(RuntimeException why) {
+        reply.accept(
+            Calls.answer(call.number(), HostMessage.Answer.Status.REFUSED, why.getMessage()));
+      }
+    });
+  }
+
+  /** For other threads than the loop of the host. */
   private Consumer<HostMessage.Answer> replyTo(NodeId host) {
     return answer -> context.environment().post(() -> network.accept(host, answer));
   }

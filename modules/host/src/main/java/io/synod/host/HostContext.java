@@ -81,6 +81,11 @@ public record HostContext(
     /** Deletes the records and files of a replica that does not run; then calls back, anywhere. */
     void erase(long number, Runnable then);
 
+    /** Answers {@link HostCore#relay} of that host, on any thread. */
+    default void relayed(NodeId from, byte[] call, Request<byte[]> answer) {
+      answer.failed(new IllegalArgumentException("this host relays nothing"));
+    }
+
     /** The host's copy of the directory has this entry now. */
     default void changed(GroupEntry group) {}
 

@@ -213,6 +213,16 @@ public final class HostCore {
     return administration;
   }
 
+  /** Gives these bytes to the environment of another host, if its release can take them. */
+  public void relay(NodeId host, byte[] call, Consumer<HostMessage.Answer> then) {
+    if (records.entries().host(host).filter(known -> known.profile().relays()).isPresent()) {
+      calls.host(host, HostMessage.Call.Kind.RELAY, call, then);
+    } else {
+      then.accept(Calls.answer(0, HostMessage.Answer.Status.REFUSED, "that host has not started"
+          + " with this release: upgrade it, or ask it directly with --group"));
+    }
+  }
+
   /** Starts the replica of that group, if it is here and waits; gives the one to use. */
   public void replica(String group, Request<Optional<HostContext.Running>> request) {
     if (registration.isConfirmed()

@@ -43,9 +43,8 @@ record AdminApi(Served served, ServerMetrics metrics) {
       case READY -> with.apply(request -> served.health().thenApply(AdminApi::readiness));
 
       case SNAPSHOT -> with.apply(atReplica((node, request) -> snapshot(node)));
-      case VERIFY -> with.apply(atReplica((node, request) -> VerifyApi.verify(node)));
-      case BACKUP -> routes.stream(route.path(),
-          request -> served.replica(served.checked(request)).thenCompose(Node::backup));
+      case VERIFY -> with.apply(request -> served.verify(request).thenApply(VerifyApi::answer));
+      case BACKUP -> routes.stream(route.path(), request -> served.backup(served.checked(request)));
       case LIMITS -> with.apply(atReplica(LimitsApi::new, LimitsApi::show));
       case CHANGE_LIMITS -> with.apply(atReplica(LimitsApi::new, LimitsApi::change));
       case MEMBERS -> with.apply(atReplica(MembersApi::new, MembersApi::list));
@@ -62,6 +61,9 @@ record AdminApi(Served served, ServerMetrics metrics) {
       case CHANGE -> with.apply(host()::change);
       case PLAN -> with.apply(host().plans()::plan);
       case RESTORE -> routes.upload(route.path(), host()::restore);
+      case BACKUP_INDEX -> routes.stream(route.path(), host().backups()::index);
+      case RESTORE_SETTLE -> with.apply(host().backups()::settle);
+      case RESTORE_PART -> routes.upload(route.path(), host().backups()::restore);
     };
   }
 

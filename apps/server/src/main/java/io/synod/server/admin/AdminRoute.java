@@ -36,6 +36,12 @@ public enum AdminRoute {
       "with `?group=a`, and optionally `variant` and `copies`: creates a group from the backup in"
           + " the body, which has the type `application/octet-stream`"),
 
+  BACKUP_INDEX(Scope.HOSTS, Form.POST, "/backup/index",
+      "for `synod backup`: the [index](formats.md#backups) of all groups"),
+  RESTORE_SETTLE(Scope.HOSTS, Form.POST, "/restore/settle", "for `synod restore`: deletes what an"
+      + " interrupted restore has left of a group, and returns its `stage`"),
+  RESTORE_PART(Scope.HOSTS, Form.POST, "/restore/part",
+      "for `synod restore`: creates a group with its former shape, at any host"),
   SNAPSHOT(Scope.REPLICA, Form.POST, "/snapshot",
       "takes a snapshot, and returns its `instance`, `bytes` and `millis`; 409 if that fails"),
   VERIFY(Scope.REPLICA, Form.POST, "/verify",
@@ -60,6 +66,8 @@ public enum AdminRoute {
 
   /** The most groups in one answer. */
   public static final int MAX_PAGE = 10_000;
+  /** How a host of any release refuses a request for a replica that names no group. */
+  public static final String MANY_GROUPS = "this is a host of many groups";
 
   /** What a request concerns. */
   public enum Scope {

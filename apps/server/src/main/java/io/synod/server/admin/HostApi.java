@@ -6,6 +6,7 @@ import io.synod.api.host.GroupInfo;
 import io.synod.api.host.GroupSpec;
 import io.synod.api.node.Health;
 import io.synod.api.node.Node;
+import io.synod.api.replication.StateComparison;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.host.ServerHost;
 import io.synod.runtime.node.monitor.CertificateWatch;
@@ -34,11 +35,13 @@ final class HostApi implements Served {
 
   private final ServerHost host;
   private final RecentOverview recent;
+  private final HostBackups backups;
   private final CertificateWatch certificate;
   private volatile Executor port;
 
   HostApi(ServerHost host, NodeConfig config, Supplier<Health> ports, ServerMetrics metrics) {
     this.host = host;
+    this.backups = new HostBackups(host, config.settings());
     this.certificate = new CertificateWatch(config);
     this.recent = new RecentOverview(host::overview, this::onPort, System::nanoTime, overview ->
         new HostView(host.name(), overview, ports.get(), config.data().toFile(), certificate));
@@ -82,6 +85,20 @@ final class HostApi implements Served {
     return recent.get().thenApply(HostView::status);
   }
 
+  HostBackups backups() {
+    return backups;
+  }
+
+  @Override
+  public CompletionStage<InputStream> backup(AdminRequest request) {
+    return backups.backup(named(request).id().name());
+  }
+
+  @Override
+  public CompletionStage<StateComparison> verify(AdminRequest request) {
+    return backups.verify(named(request).id().name());
+  }
+
   HostPlans plans() {
     return new HostPlans(host, recent);
   }
@@ -92,8 +109,13 @@ final class HostApi implements Served {
 
   private static String name(AdminRequest request) {
     return GroupId.checkedName(request.optional(GROUP).orElseThrow(() ->
-        new IllegalArgumentException("this is a host of many groups: name one with --group, or"
+        new IllegalArgumentException(AdminRoute.MANY_GROUPS + ": name one with --group, or"
             + " as in " + request.path() + "?group=a")));
+  }
+
+  private GroupInfo named(AdminRequest request) {
+    String name = name(request);
+    return host.group(name).orElseThrow(() -> new IllegalArgumentException(unknown(name)));
   }
 
   private static String unknown(String name) {
@@ -103,8 +125,7 @@ final class HostApi implements Served {
   @Override
   public CompletionStage<Node> replica(AdminRequest request) {
     String name = name(request);
-    GroupInfo group =
-        host.group(name).orElseThrow(() -> new IllegalArgumentException(unknown(name)));
+    GroupInfo group = named(request);
     return Answers.within(Answers.SOON_SECONDS, "host", host.replica(name)).thenApply(found ->
         found.orElseThrow(() -> new IllegalArgumentException(group.hosts().contains(host.name())
             ? "the copy of " + name + " at " + host.name() + " cannot be used directly"

@@ -2,8 +2,10 @@ package io.synod.server.admin;
 
 import io.synod.api.node.Health;
 import io.synod.api.node.Node;
+import io.synod.api.replication.StateComparison;
 import io.synod.server.http.AdminRequest;
 import io.synod.server.http.EventStream;
+import java.io.InputStream;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -32,6 +34,16 @@ sealed interface Served permits NodeApi, HostApi {
 
   /** The replica that the request concerns. */
   CompletionStage<Node> replica(AdminRequest request);
+
+  /** The backup of the node, or of the group that the request names. */
+  default CompletionStage<InputStream> backup(AdminRequest request) {
+    return replica(request).thenCompose(Node::backup);
+  }
+
+  /** Compares the replicas of the node, or of the group that the request names. */
+  default CompletionStage<StateComparison> verify(AdminRequest request) {
+    return replica(request).thenCompose(Node::verify);
+  }
 
   /** The port is about to listen. */
   void start(EventStream events);

@@ -1,21 +1,19 @@
 package io.synod.server.admin;
 
 import io.synod.api.model.NodeId;
-import io.synod.api.node.Node;
 import io.synod.api.replication.StateComparison;
 import io.synod.server.http.AdminResponse;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
-import java.util.concurrent.CompletionStage;
 
 /** Answers {@code /verify}. A comparison that was made has the code 200, whatever it shows. */
 final class VerifyApi {
   private VerifyApi() {}
 
-  static CompletionStage<AdminResponse> verify(Node node) {
-    return node.verify().thenApply(result -> AdminResponse.ok(fields(result)));
+  static AdminResponse answer(StateComparison result) {
+    return AdminResponse.ok(fields(result));
   }
 
   private static Map<String, Object> fields(StateComparison result) {

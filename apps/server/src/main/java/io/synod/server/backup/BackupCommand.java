@@ -1,29 +1,35 @@
 package io.synod.server.backup;
 
-import io.synod.files.OwnerOnlyFiles;
+import io.synod.files.Disk;
 import io.synod.files.UserDisk;
+import io.synod.runtime.host.backup.BackupFile;
+import io.synod.runtime.host.backup.BackupIndex;
+import io.synod.runtime.host.backup.Blocking;
+import io.synod.runtime.host.backup.ClusterBackup;
 import io.synod.runtime.node.BackupHeader;
 import io.synod.server.admin.client.AdminConnection;
 import io.synod.server.admin.client.GroupOption;
+import io.synod.server.admin.client.RemoteGroups;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.IoErrors;
 import io.synod.server.cli.JsonLine;
 import io.synod.server.cli.Progress;
-import io.synod.server.cli.Sizes;
 import io.synod.server.cli.Table;
-import java.io.FilterOutputStream;
+import io.synod.server.command.ConfigurationLoader;
+import io.synod.server.shards.ShardKeeper;
+import io.synod.server.shards.Shards;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.channels.Channels;
+import java.io.PrintWriter;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.zip.GZIPOutputStream;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -37,11 +43,10 @@ import picocli.CommandLine.Spec;
       "The backup contains every write that was acknowledged before the command started. The file",
       "is compressed, and only its owner can read it. 'synod restore' creates a new cluster from"
       + " it.",
-      "The command fails if the node does not answer for a minute."},
+      "At a host it saves all groups into a directory of that name, unless --group names one.",
+        "The command fails if the node does not answer for a minute."},
     footer = {"", "Example: synod backup --server 127.0.0.1:8371 monday.gz"})
 public final class BackupCommand implements Callable<Integer> {
-  private static final int SHOWN_EACH = 16 << 20;
-
   @Spec
   private CommandSpec spec;
 
@@ -51,7 +56,7 @@ public final class BackupCommand implements Callable<Integer> {
   @Mixin
   private GroupOption group;
 
-  @Parameters(paramLabel = "FILE", description = "the file to write, which must not exist")
+  @Parameters(paramLabel = "FILE", description = "the file or directory, which must not exist")
   private Path file;
 
   @Option(names = "--json", description = "prints one JSON object as the last line")
@@ -63,12 +68,20 @@ public final class BackupCommand implements Callable<Integer> {
       throw CommandFailedException.usage(file + " exists: choose another name");
     }
     Path part = file.resolveSibling(file.getFileName() + ".part");
+    if (!group.isGiven() && Files.isDirectory(part)) { // an earlier attempt at a host has left it
+      return saveAllGroups();
+    }
     try {
       copy(part);
-      BackupHeader header = checked(part);
+      BackupHeader header = BackupFile.check(part).header();
       new UserDisk().moveDurably(part, file);
       report(header);
       return ExitCodes.DONE;
+    } catch (CommandFailedException e) {
+      if (RemoteGroups.areNeeded(e)) {
+        return saveAllGroups();
+      }
+      throw e;
     } catch (IOException e) {
       throw CommandFailedException.failed("the backup from " + admin.server() + " is not complete: "
           + IoErrors.reason(e) + "; what has arrived is in " + (Files.exists(file) ? file : part),
@@ -78,11 +91,9 @@ public final class BackupCommand implements Callable<Integer> {
 
   private void copy(Path part) throws IOException {
     FileChannel channel = create(part);
-    try (channel; Progress progress = Progress.onTerminal(json)) {
-      GZIPOutputStream gzip = new GZIPOutputStream(Channels.newOutputStream(channel), 64 << 10);
-      admin.client().download(group.path("/backup"), new Counted(gzip, progress));
-      gzip.finish();
-      channel.force(true);
+    try (Progress progress = Progress.onTerminal(json)) {
+      BackupFile.write(
+          channel, out -> admin.client().download(group.path("/backup"), progress.counting(out)));
     } catch (CommandFailedException e) { // the node has sent no data
       Files.deleteIfExists(part);
       throw e;
@@ -92,18 +103,42 @@ public final class BackupCommand implements Callable<Integer> {
   private FileChannel create(Path part) {
     try {
       Files.deleteIfExists(part);
-      return FileChannel.open(part, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-          OwnerOnlyFiles.file());
+      return BackupFile.create(part);
     } catch (IOException e) {
       throw CommandFailedException.usage("cannot create " + file + ": " + IoErrors.reason(e), e);
     }
   }
 
-  /** Only a file that can be restored gets the name. */
-  private static BackupHeader checked(Path part) throws IOException {
-    try (InputStream in = Files.newInputStream(part)) {
-      return BackupHeader.check(in);
+  private int saveAllGroups() {
+    PrintWriter out = spec.commandLine().getOut();
+    BackupIndex index;
+    long bytes = 0;
+    try (Progress progress = Progress.onTerminal(json)) {
+      index = new ClusterBackup(new RemoteGroups(admin.client(), progress), file)
+          .write(progress.steps(out, json));
+      for (Path saved : Disk.list(file)) {
+        bytes += Files.size(saved);
+      }
+    } catch (IllegalArgumentException e) {
+      throw CommandFailedException.usage(e.getMessage(), e);
+    } catch (IOException e) {
+      throw CommandFailedException.failed(
+          "the backup from " + admin.server() + " is not complete: " + Blocking.reason(e), e);
     }
+    List<String> warnings = new ArrayList<>(index.warnings());
+    Set<String> names =
+        index.groups().stream().map(BackupIndex.Group::name).collect(Collectors.toSet());
+    IntStream.range(0, ShardKeeper.stored(index.constants()).map(Shards::count).orElse(0))
+        .mapToObj(Shards::name).filter(name -> !names.contains(name))
+        .forEach(name -> warnings.add(name + " does not exist, so the backup lacks its keys"));
+    ConfigurationLoader.warn(warnings, spec.commandLine().getErr());
+    if (json) {
+      new JsonLine().put("groups", names.size()).put("bytes", bytes).put("warnings", warnings)
+          .print(out);
+    } else {
+      new Table("groups", "bytes", "directory").row(names.size(), bytes, file).print(out);
+    }
+    return ExitCodes.DONE;
   }
 
   private void report(BackupHeader header) throws IOException {
@@ -114,26 +149,6 @@ public final class BackupCommand implements Callable<Integer> {
     } else {
       new Table("cluster", "up to instance", "bytes", "file")
           .row(header.cluster(), header.last(), bytes, file).print(spec.commandLine().getOut());
-    }
-  }
-
-  /** Shows how much has arrived. */
-  private static final class Counted extends FilterOutputStream {
-    private final Progress progress;
-    private long bytes;
-
-    Counted(OutputStream to, Progress progress) {
-      super(to);
-      this.progress = progress;
-    }
-
-    @Override
-    public void write(byte[] from, int offset, int count) throws IOException {
-      out.write(from, offset, count);
-      if (bytes / SHOWN_EACH != (bytes + count) / SHOWN_EACH) {
-        progress.show(Sizes.text(bytes + count));
-      }
-      bytes += count;
     }
   }
 }

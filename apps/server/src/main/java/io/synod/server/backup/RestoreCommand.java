@@ -6,6 +6,7 @@ import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.node.BackupHeader;
 import io.synod.runtime.node.BackupRestorer;
 import io.synod.runtime.node.backup.NoBackupException;
+import io.synod.server.ServerSettings;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.IoErrors;
@@ -21,23 +22,27 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code synod restore}: creates the first member of a new cluster from a backup. */
+/** {@code synod restore}: gives a new cluster the data of a backup. */
 @Command(name = "restore", sortOptions = false, mixinStandardHelpOptions = true,
-    description = {"Creates the first member of a new cluster from a backup.",
-      "Writes the data to synod.data, which must be empty. In the configuration, synod.cluster",
-      "must differ from the old name, and synod.members must name only this node. Then start",
-      "the node; it serves the data at once. Add the other nodes with 'synod members add'."},
+    description = {"Gives a new cluster the data of a backup: its first node, or running hosts.",
+        "--config writes the data to synod.data, which must be empty. In the file, synod.cluster",
+        "must differ from the old name, and synod.members must name only this node. Then start",
+        "the node; it serves the data at once. Add the other nodes with 'synod members add'.",
+        "--server restores all groups into hosts that have started with synod.kv.restore = true.",
+        "They may have any number of shards, and the backup may be that of a single node. If the",
+        "command is interrupted, run it again."},
     footer = {"", "Example: synod restore --config n1.properties monday.gz"})
 public final class RestoreCommand implements Callable<Integer> {
   @Spec
   private CommandSpec spec;
 
-  @Option(names = "--config", required = true, paramLabel = "FILE",
+  @Option(names = "--config", paramLabel = "FILE",
       description = "the configuration file of the new node")
   private Path config;
 
@@ -45,8 +50,11 @@ public final class RestoreCommand implements Callable<Integer> {
       description = "overrides a key of the file; may be repeated")
   private Map<String, String> overrides = new LinkedHashMap<>();
 
+  @Mixin
+  private HostsRestore hosts;
+
   @Parameters(paramLabel = "BACKUP",
-      description = "a file that 'synod backup' has written, or the answer of POST /backup")
+      description = "what 'synod backup' has written, or the answer of POST /backup")
   private Path backup;
 
   @Option(names = "--json", description = "prints one JSON object as the last line")
@@ -54,14 +62,16 @@ public final class RestoreCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    NodeConfig node = ConfigurationLoader.required(config, overrides);
-    ConfigurationLoader.warn(node.warnings(), spec.commandLine().getErr());
-    if (Files.isDirectory(backup)) {
-      throw CommandFailedException.usage(
-          "cannot read the backup " + backup + ": it is a directory");
+    if (hosts.isWanted() ? config != null || !overrides.isEmpty() : config == null) {
+      throw CommandFailedException.usage("give either --config for the first node of a cluster, or"
+          + " --server for running hosts, each only with its own options");
     }
-    try (InputStream in = Files.newInputStream(backup)) {
-      report(node, BackupRestorer.restore(node, KeyValueMachine.of(node.settings()), in));
+    try {
+      if (hosts.isWanted()) {
+        hosts.run(backup, spec.commandLine(), json);
+      } else {
+        restoreNode();
+      }
       return ExitCodes.DONE;
     } catch (InvalidConfigurationException e) {
       throw CommandFailedException.usage(e.getMessage(), e);
@@ -72,6 +82,22 @@ public final class RestoreCommand implements Callable<Integer> {
     } catch (IOException e) {
       throw CommandFailedException.usage(
           "cannot read the backup " + backup + ": " + IoErrors.reason(e), e);
+    }
+  }
+
+  private void restoreNode() throws IOException, InvalidConfigurationException {
+    NodeConfig node = ConfigurationLoader.required(config, overrides);
+    ConfigurationLoader.warn(node.warnings(), spec.commandLine().getErr());
+    String intoHosts = "start the new hosts with " + ServerSettings.KV_RESTORE.key()
+        + " = true, and give the admin port of one with --server instead of --config";
+    if (ServerSettings.isHost(node.settings())) {
+      throw CommandFailedException.usage(config + " is the file of a host: " + intoHosts);
+    } else if (Files.isDirectory(backup)) {
+      throw CommandFailedException.usage("cannot read the backup " + backup + ": it is a directory."
+          + " For the backup of all groups, " + intoHosts);
+    }
+    try (InputStream in = Files.newInputStream(backup)) {
+      report(node, BackupRestorer.restore(node, KeyValueMachine.of(node.settings()), in));
     }
   }
 

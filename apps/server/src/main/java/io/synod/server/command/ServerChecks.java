@@ -38,6 +38,10 @@ final class ServerChecks {
     }
     (ServerSettings.isHost(settings) ? SkippedCommand.errorAtHost(settings)
         : SkippedCommand.errorAtNode(settings)).ifPresent(checks.errors::add);
+    if (settings.get(ServerSettings.KV_RESTORE) && !ServerSettings.isHost(settings)) {
+      checks.errors.add(ServerSettings.KV_RESTORE.key() + " needs " + ServerSettings.KV_SHARDS.key()
+          + ": remove it, and restore a single node first, with 'synod restore --config'");
+    }
     return checks.errors;
   }
 

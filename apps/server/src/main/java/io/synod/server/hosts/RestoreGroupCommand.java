@@ -45,7 +45,8 @@ final class RestoreGroupCommand implements Callable<Integer> {
     HostConnection host = HostConnection.of(spec);
     HostConnection.checked(() -> GroupSpec.named(name).copies(shape.copies(0)));
     if (Files.isDirectory(backup)) {
-      throw CommandFailedException.usage("cannot read " + backup + ": it is a directory");
+      throw CommandFailedException.usage("cannot read " + backup + ": it is a directory. Name one"
+          + " of its files, or restore all groups with 'synod restore --server'");
     }
     String variant =
         spec.commandLine().getParseResult().hasMatchedOption("--variant") ? shape.variant() : null;

@@ -1,6 +1,9 @@
 package io.synod.server.kv;
 
 import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -147,6 +150,23 @@ final class IdempotencyTable {
     if (after != null) {
       deadlines.add(new Deadline(after.until, name));
     }
+  }
+
+  /** Adds what another shard remembers of a client, whose numbers rise across all shards. */
+  void merge(ByteArrayKey name, Client other) {
+    Client own = Objects.requireNonNullElse(clients.get(name), other);
+    TreeMap<Long, byte[]> replies = new TreeMap<>();
+    for (Client client : List.of(own, other)) {
+      for (int i = 0; i < client.sequences.length; i++) {
+        replies.put(client.sequences[i], client.replies[i]);
+      }
+    }
+    while (replies.size() > REMEMBERED) {
+      replies.pollFirstEntry();
+    }
+    restore(name, new Client(Math.max(own.until, other.until),
+        replies.keySet().stream().mapToLong(Long::longValue).toArray(),
+        replies.values().toArray(byte[][]::new)));
   }
 
   ShardedMap<Client> clients() {

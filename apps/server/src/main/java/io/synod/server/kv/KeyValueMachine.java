@@ -12,7 +12,6 @@ import io.synod.server.ServerSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -25,7 +24,6 @@ import java.util.OptionalLong;
  */
 public sealed class KeyValueMachine implements StateMachine, Partition permits KeyValuesOnDisk {
   private static final int LARGE_PART_OF_HEAP = 8;
-  private static final int REPLACED = 0xfffd;
 
   private KeyValueStore store = new KeyValueStore();
   private IdempotencyTable once = new IdempotencyTable();
@@ -53,9 +51,8 @@ public sealed class KeyValueMachine implements StateMachine, Partition permits K
   public void requireOwn(BackupHeader backup) throws StorageException {
     Optional<String> refusal = range.flatMap(own -> own.refusal(backup, each -> {
       store.entries().forEach((key, entry) -> each.accept(key.content()));
-      // A name that was no UTF-8 has lost its bytes, and with them its slot.
-      store.leases().grants().keySet().stream().filter(name -> name.indexOf(REPLACED) < 0)
-          .forEach(resource -> each.accept(resource.getBytes(StandardCharsets.UTF_8)));
+      store.leases().grants().keySet()
+          .forEach(resource -> LeaseCommands.key(resource).ifPresent(each));
     }));
     if (refusal.isPresent()) {
       throw new StorageException(refusal.get());
@@ -122,6 +119,10 @@ public sealed class KeyValueMachine implements StateMachine, Partition permits K
 
   final KeyValueStore store() {
     return store;
+  }
+
+  final IdempotencyTable once() {
+    return once;
   }
 
   final void use(KeyValueStore newStore, IdempotencyTable newOnce) {

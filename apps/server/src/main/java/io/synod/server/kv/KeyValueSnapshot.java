@@ -3,9 +3,16 @@ package io.synod.server.kv;
 import io.synod.api.lease.LeaseTable;
 import io.synod.api.storage.SnapshotContent;
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.SequenceInputStream;
+import java.nio.ByteBuffer;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -63,9 +70,7 @@ final class KeyValueSnapshot implements SnapshotContent {
     for (Map<ByteArrayKey, Entry> shard : entries.shards()) {
       if (shard != null) {
         for (Map.Entry<ByteArrayKey, Entry> entry : shard.entrySet()) {
-          writeBytes(out, entry.getKey().content());
-          writeBytes(out, entry.getValue().value());
-          out.writeLong(entry.getValue().deadline());
+          writeEntry(out, entry.getKey(), entry.getValue());
         }
       }
     }
@@ -76,6 +81,23 @@ final class KeyValueSnapshot implements SnapshotContent {
     }
     out.writeLong(magic);
     out.flush();
+  }
+
+  static void writeEntry(DataOutputStream out, ByteArrayKey key, Entry entry) throws IOException {
+    writeBytes(out, key.content());
+    writeBytes(out, entry.value());
+    out.writeLong(entry.deadline());
+  }
+
+  /** The snapshot of a state without keys, but with so many that {@link #writeEntry} wrote. */
+  InputStream with(int count, InputStream written) throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    writeTo(out);
+    byte[] bytes = out.toByteArray();
+    int head = ByteBuffer.wrap(bytes).position(2 * Long.BYTES).putInt(count).position();
+    return new SequenceInputStream(Collections.enumeration(List.of(
+        new ByteArrayInputStream(bytes, 0, head), written,
+        new ByteArrayInputStream(bytes, head, bytes.length - head))));
   }
 
   private void writeClients(DataOutputStream out) throws IOException {

@@ -6,6 +6,7 @@ import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.function.BiConsumer;
 
 /** Reads a snapshot of {@link KeyValueSnapshot} into a new state; rejects anything else. */
 final class KeyValueSnapshotReader {
@@ -30,6 +31,11 @@ final class KeyValueSnapshotReader {
   }
 
   void readAll() throws IOException {
+    readAll(store::restoreEntry);
+  }
+
+  /** The keys go to {@code entries} instead of the store. */
+  void readAll(BiConsumer<ByteArrayKey, Entry> entries) throws IOException {
     long magic = in.readLong();
     boolean hasChanges = magic == KeyValueSnapshot.MAGIC_WITH_CHANGES;
     long later = magic - KeyValueSnapshot.MAGIC_WITH_CHANGES; // the last byte is the version
@@ -44,7 +50,7 @@ final class KeyValueSnapshotReader {
     for (int i = 0; i < count; i++) {
       ByteArrayKey key = new ByteArrayKey(readBytes());
       byte[] value = readBytes();
-      store.restoreEntry(key, Entry.of(value, in.readLong()));
+      entries.accept(key, Entry.of(value, in.readLong()));
     }
     int clients = length();
     for (int i = 0; i < clients; i++) {

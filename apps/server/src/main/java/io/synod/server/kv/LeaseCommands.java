@@ -15,6 +15,7 @@ import java.util.Optional;
 final class LeaseCommands {
   private static final int ALL = 3;
   private static final int HOLDER_FIELDS = 4;
+  private static final int REPLACED = 0xfffd;
 
   private LeaseCommands() {}
 
@@ -58,6 +59,12 @@ final class LeaseCommands {
     out.integer(grant.token());
     out.integer(store.left(grant.untilMillis()));
     out.integer(bit(grant.revoked()));
+  }
+
+  /** The name that the client gave. One that was no UTF-8 has lost its bytes, and so its slot. */
+  static Optional<byte[]> key(String resource) {
+    return Optional.of(resource).filter(name -> name.indexOf(REPLACED) < 0)
+        .map(name -> name.getBytes(StandardCharsets.UTF_8));
   }
 
   private static long bit(boolean yes) {

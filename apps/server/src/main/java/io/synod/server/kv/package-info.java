@@ -4,6 +4,6 @@
  * shards, so that a snapshot never delays the loop. Nothing here reads a clock: keys expire by the
  * log's time.
  *
- * <p>May use the API and {@code legacy} only.
+ * <p>May use the API, {@code legacy}, and the backups of the runtime.
  */
 package io.synod.server.kv;

@@ -8,6 +8,8 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** The slots of one shard. It checks that a backup has these, and no others. */
@@ -40,12 +42,27 @@ public record ShardSlots(Shards shards, int shard) implements KeyRange {
       return Optional.of("this cluster has only " + shards.count() + " shards, so no client would"
           + " find the keys. Restore it in a cluster with its own number of shards");
     }
-    return contradiction(backup, keys).map(found -> "it is " + name() + ", but the backup " + found
-        + ". Restore each backup to the shard that it was made of, in a cluster with the same"
-        + " synod.kv.shards; that of a single node fits a cluster with one shard");
+    return contradiction(backup, () -> {
+      BitSet used = new BitSet(Shards.SLOTS);
+      keys.accept(key -> used.set(slotOf(key)));
+      return used;
+    }).map(found -> "it is " + name() + ", but the backup " + found + ". Restore each backup to the"
+        + " shard that it was made of, in a cluster with the same synod.kv.shards. For another"
+        + " number, give the backups of all shards, or that of a single node, to 'synod restore'");
   }
 
-  private Optional<String> contradiction(BackupHeader backup, Consumer<Consumer<byte[]>> keys) {
+  public static int slotOf(byte[] key) {
+    return KeySlots.of(Unpooled.wrappedBuffer(key), 0, key.length);
+  }
+
+  /** The shards of the cluster, if that text is the {@link #name} of one of them. */
+  public static Optional<Shards> shardsIn(String name) {
+    return Pattern.compile(" of ([1-9][0-9]{0,3}) ").matcher(name).results().findFirst()
+        .map(found -> new Shards(Integer.parseInt(found.group(1))));
+  }
+
+  /** What shows that a backup with keys in these slots is not of this shard. */
+  public Optional<String> contradiction(BackupHeader backup, Supplier<BitSet> slots) {
     if (!backup.part().isEmpty() && !backup.part().equals(name())) {
       return Optional.of("is of " + backup.part());
     }
@@ -57,8 +74,7 @@ public record ShardSlots(Shards shards, int shard) implements KeyRange {
     } else if (!backup.part().isEmpty()) {
       return Optional.empty();
     }
-    BitSet used = new BitSet(Shards.SLOTS);
-    keys.accept(key -> used.set(KeySlots.of(Unpooled.wrappedBuffer(key), 0, key.length)));
+    BitSet used = slots.get();
     if (!hasAll(used)) {
       return Optional.of("has keys from slot " + used.nextSetBit(0) + " to " + (used.length() - 1));
     }

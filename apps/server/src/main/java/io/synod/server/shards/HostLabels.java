@@ -16,6 +16,7 @@ public final class HostLabels {
   public static final String REDIS = "redis";
   public static final String ADMIN = "admin";
   static final String SHARDS = "shards";
+  static final String RESTORE = "restore";
   private static final Set<String> ALL_INTERFACES = Set.of("0.0.0.0", "::", "[::]");
 
   private HostLabels() {}
@@ -24,6 +25,9 @@ public final class HostLabels {
   public static Map<String, String> of(NodeConfig config) {
     Map<String, String> labels = new TreeMap<>();
     labels.put(SHARDS, config.get(ServerSettings.KV_SHARDS).toString());
+    if (config.get(ServerSettings.KV_RESTORE)) {
+      labels.put(RESTORE, "true");
+    }
     reachable(config, ServerSettings.RESP_LISTEN).ifPresent(at -> labels.put(REDIS, "" + at));
     reachable(config, ServerSettings.ADMIN_LISTEN).ifPresent(at -> labels.put(ADMIN, "" + at));
     return labels;

@@ -11,6 +11,7 @@ import io.synod.security.SafeLog;
 import io.synod.server.ServerSettings;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -21,11 +22,13 @@ import java.util.stream.IntStream;
 /**
  * Makes sure that this host has the number of shards that the master stores, and creates those that
  * have never existed. One that is deleted stays away until an operator restores or creates it.
- * Works in the background. Thread-safe.
+ * In a cluster that was founded for a restore, all do. Works in the background. Thread-safe.
  */
 public final class ShardKeeper {
   private static final SafeLog LOG = SafeLog.of(ShardKeeper.class);
   private static final String KEY = ServerSettings.KV_SHARDS.key();
+  /** Also a constant of the master, so that no host creates shards, whatever its file says. */
+  private static final String RESTORE = ServerSettings.KV_RESTORE.key();
   private static final String REPAIR =
       ": restore its backup with 'synod groups restore', or begin empty with 'synod groups create'";
   private static final int PAUSE_MILLIS = 1_000;
@@ -51,6 +54,11 @@ public final class ShardKeeper {
     this.host = host;
     this.settings = settings;
     this.count = settings.get(ServerSettings.KV_SHARDS);
+  }
+
+  /** The shards of a cluster whose master has these constants, once it has stored their number. */
+  public static Optional<Shards> stored(Map<String, String> constants) {
+    return Optional.ofNullable(constants.get(KEY)).map(Integer::parseInt).map(Shards::new);
   }
 
   /** The stage completes when the host has stopped, and fails if it has to stop. */
@@ -83,12 +91,24 @@ public final class ShardKeeper {
 
   /** Why that shard does not exist, and what to do. */
   public String absence(int shard) {
+    if (awaitsRestore() && !hasExisted(shard)) {
+      return Shards.name(shard) + " waits for its data: run 'synod restore'" + problem();
+    }
     return Shards.name(shard) + (isDeleted(shard) ? " is deleted" + REPAIR
         : " does not exist" + problem());
   }
 
-  /** Names the shards that are deleted, if there are any. */
+  private boolean awaitsRestore() {
+    return settings.get(ServerSettings.KV_RESTORE) || host.constant(RESTORE).isPresent();
+  }
+
+  /** Says which shards wait for a restore or are deleted, if there are any. */
   public Optional<String> warning() {
+    long waiting = IntStream.range(0, count).filter(shard -> !hasExisted(shard)).count();
+    if (awaitsRestore() && waiting > 0) {
+      return Optional.of(waiting + " of " + count + " shards wait for their data, and serve no key:"
+          + " run 'synod restore --server'");
+    }
     return IntStream.range(0, count).filter(this::isDeleted).mapToObj(Shards::name)
         .reduce((one, other) -> one + ", " + other)
         .map(names -> "no key of a deleted shard is served (" + names + ")" + REPAIR);
@@ -134,8 +154,18 @@ public final class ShardKeeper {
         return CompletableFuture.completedFuture(null);
       }
       host.hosts().stream().filter(HostInfo::live).forEach(this::compareWith);
-      return create(IntStream.of(count - 1));
+      return awaitsRestore() ? reserve() : create(IntStream.of(count - 1));
     }).thenRun(this::compare);
+  }
+
+  /** In this order: a host that finds only the number would create the shards. */
+  private CompletionStage<Void> reserve() {
+    return host.define(RESTORE, "true").thenCompose(stored -> {
+      if (!stored) {
+        throw new IllegalStateException("start all hosts of synod.members, with this release");
+      }
+      return store();
+    }).thenAccept(stored -> {});
   }
 
   /** False while some hosts run a release that cannot store the number. */
@@ -175,6 +205,10 @@ public final class ShardKeeper {
 
   private void compare() {
     int known = agreed && host.constant(KEY).isEmpty() ? count : known();
+    if (settings.get(ServerSettings.KV_RESTORE) && host.constant(RESTORE).isEmpty()) {
+      throw new RefusedException(RESTORE + " = true, but this cluster has begun without it, and has"
+          + " its shards. Remove the key, or start all hosts with it and with empty directories");
+    }
     agreed = known == count;
     if (!agreed) {
       throw new RefusedException(KEY + " = " + count + ", but this cluster has " + known
@@ -185,6 +219,11 @@ public final class ShardKeeper {
 
   /** Of two hosts that begin at the same time, at least one sees the other. */
   private void compareWith(HostInfo other) {
+    if (host.constant(RESTORE).isEmpty()
+        && other.labels().containsKey(HostLabels.RESTORE) != awaitsRestore()) {
+      throw new RefusedException("only one of " + host.name() + " and " + other.name() + " has "
+          + RESTORE + " = true. Give all hosts the same value");
+    }
     Optional.ofNullable(other.labels().get(HostLabels.SHARDS))
         .filter(theirs -> !theirs.equals("" + count)).ifPresent(theirs -> {
           throw new RefusedException(KEY + " = " + count + ", but " + other.name() + " has "
@@ -193,7 +232,8 @@ public final class ShardKeeper {
   }
 
   private CompletionStage<Void> create(IntStream shards) {
-    List<CompletableFuture<?>> created = shards.filter(shard -> !hasExisted(shard))
+    List<CompletableFuture<?>> created = shards
+        .filter(shard -> !hasExisted(shard) && !awaitsRestore())
         .<CompletableFuture<?>>mapToObj(shard -> host.create(GroupSpec.named(Shards.name(shard))
             .variant(settings.get(ServerSettings.KV_SHARD_VARIANT))
             .copies(settings.get(ServerSettings.KV_SHARD_COPIES))).toCompletableFuture()).toList();

@@ -1,6 +1,8 @@
 package io.synod.server.shards;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** So many groups, named shard-0, shard-1, …, each with a range of the slots of Redis Cluster. */
 public record Shards(int count) {
@@ -35,5 +37,11 @@ public record Shards(int count) {
 
   public int lastSlot(int shard) {
     return firstSlot(shard + 1) - 1;
+  }
+
+  /** The shards of this cluster that have slots of that shard of another one. */
+  public List<Integer> overlapping(Shards other, int shard) {
+    return IntStream.rangeClosed(of(other.firstSlot(shard)), of(other.lastSlot(shard))).boxed()
+        .toList();
   }
 }

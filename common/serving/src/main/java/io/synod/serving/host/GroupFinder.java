@@ -141,8 +141,8 @@ public final class GroupFinder {
     }).orElse(new Place(0, List.of()));
   }
 
-  /** An auxiliary has no state. */
-  private static List<NodeId> serving(GroupEntry group) {
+  /** The hosts of the copies with the state, which an auxiliary lacks. */
+  public static List<NodeId> serving(GroupEntry group) {
     List<NodeId> hosts = new ArrayList<>();
     for (int i = 0; i < group.layout().copies().size(); i++) {
       if (group.shape().roles().get(i).learns()) {

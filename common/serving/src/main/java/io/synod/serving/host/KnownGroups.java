@@ -6,6 +6,7 @@ import io.synod.host.directory.GroupEntry;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -38,6 +39,15 @@ public final class KnownGroups {
 
   public Optional<String> constant(String name) {
     return Optional.ofNullable(constants.get(name));
+  }
+
+  public Map<String, String> constants() {
+    return constants;
+  }
+
+  /** By name, without those that are deleted. */
+  public List<GroupEntry> entries() {
+    return new TreeMap<>(groups).values().stream().filter(group -> !group.isDeleted()).toList();
   }
 
   public Optional<GroupEntry> entry(String name) {

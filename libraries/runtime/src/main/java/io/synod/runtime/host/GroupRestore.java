@@ -3,16 +3,22 @@ package io.synod.runtime.host;
 import io.synod.api.host.GroupId;
 import io.synod.api.host.GroupSpec;
 import io.synod.api.host.HostChange;
+import io.synod.api.host.Overview;
 import io.synod.api.storage.StorageException;
 import io.synod.host.Administration;
 import io.synod.host.directory.GroupEntry;
+import io.synod.host.directory.ResolvedVariant;
 import io.synod.host.directory.Shape;
 import io.synod.node.variant.VariantText;
 import io.synod.runtime.config.InvalidConfigurationException;
+import io.synod.runtime.config.RuntimeSettings;
 import io.synod.runtime.config.Variant;
+import io.synod.runtime.host.backup.Blocking;
+import io.synod.runtime.host.backup.Restoration;
 import io.synod.runtime.node.GroupBackup;
 import io.synod.runtime.node.backup.BackupReader;
 import io.synod.runtime.node.backup.StoredHeader;
+import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
 import java.util.Optional;
@@ -38,11 +44,7 @@ final class GroupRestore {
 
   /** On a thread of its own, because the stream of the caller may be slow. */
   CompletionStage<GroupId> start(Function<StoredHeader, Administration.NewGroup> spec) {
-    return CompletableFuture.supplyAsync(() -> run(spec), task -> {
-      Thread thread = new Thread(task, "synod-" + host.config().node() + "-restore");
-      thread.setDaemon(true);
-      thread.start();
-    });
+    return CompletableFuture.supplyAsync(() -> run(spec), host.groups().threads());
   }
 
   Administration.NewGroup as(GroupSpec spec) {
@@ -61,7 +63,8 @@ final class GroupRestore {
   Administration.NewGroup asBefore(StoredHeader header, Optional<String> wanted, int copies) {
     Optional<Shape> before = host.known().last(name).map(GroupEntry::shape)
         .filter(host.parts().shapes()::canBeRestored);
-    String variant = wanted.or(() -> before.map(Shape::variant)).orElseGet(() -> variantIn(header));
+    String variant = wanted.or(() -> before.map(Shape::variant))
+        .orElseGet(() -> named(header.variant()));
     int hosts = (int) host.known().hosts().stream()
         .filter(other -> other.live() && !other.draining()).count();
     GroupSpec spec = GroupSpec.named(name).variant(variant).copies(copies > 0 ? copies
@@ -75,12 +78,83 @@ final class GroupRestore {
     return as(spec, (any, resolved) -> same);
   }
 
+  /** For a part of the backup of all groups. Its token shows which backup that is. */
+  Administration.NewGroup as(Restoration wanted) {
+    Optional<Shape> before = wanted.shape().filter(this::canReturn);
+    GroupSpec spec = GroupSpec.named(name).copies(wanted.copies() > 0 ? wanted.copies()
+        : wanted.shape().filter(shape -> shape.passives().isEmpty() && wanted.variant().isEmpty())
+            .map(shape -> shape.roles().size()).orElse(0));
+    Administration.Shapes shapes;
+    if (wanted.variant().isEmpty() && before.filter(GroupRestore::standsAlone).isPresent()) {
+      Shape same = host.parts().shapes()
+          .changed(before.get(), HostChange.Configure.of(name).copies(spec.copies()));
+      shapes = (any, resolved) -> same;
+    } else {
+      shapes = host.parts().shapes().ofNew(spec.variant(
+          wanted.variant().orElseGet(() -> named(before.map(Shape::label).orElse("")))));
+    }
+    return new Administration.NewGroup(spec, shapes, (long) wanted.backup() << Integer.SIZE
+        | Integer.toUnsignedLong(host.parts().commons().random().nextInt()), true);
+  }
+
+  static boolean isMadeOf(GroupEntry group, int backup) {
+    return group.restored() && group.token() >> Integer.SIZE == backup;
+  }
+
+  /** Whether its keys need no file and no variable, which a backup must not choose. */
+  private static boolean standsAlone(Shape shape) {
+    return shape.resolved().map(ResolvedVariant::keys)
+        .filter(keys -> keys.values().stream().noneMatch(value -> value.contains("${"))
+            && !VariantText.mayHavePath(keys.getOrDefault(RuntimeSettings.VARIANT.key(), "")))
+        .isPresent();
+  }
+
+  private boolean canReturn(Shape shape) {
+    return shape.passives().isEmpty() && (standsAlone(shape)
+        ? host.parts().shapes().canBeRestored(shape)
+        : VariantText.mayHavePath(shape.variant())
+            || host.parts().shapes().canBeRestored(shape.unresolved()));
+  }
+
+  /** Why the group has not got the shape that it had. */
+  Optional<String> warning(Restoration wanted) {
+    return wanted.shape().filter(shape -> wanted.variant().isEmpty() && !canReturn(shape))
+        .map(shape -> name + " runs " + Variant.DEFAULT + " instead of " + shape.label()
+            + (shape.passives().isEmpty() ? ", which cannot start from a backup without a disk"
+                : ", because a restored group has no passive acceptors. Give it empty ones with"
+                    + " 'synod groups change'"));
+  }
+
+  /**
+   * At the host of the first replica: waits until that has read its backup, and deletes the group
+   * if it never will.
+   */
+  void settle() throws IOException {
+    Optional<GroupId> group = host.known().entry(name).map(GroupEntry::id);
+    try {
+      Blocking.await(host.replica(name));
+    } catch (IOException e) {
+      GroupId empty = group.filter(host.parts().unrestored()::contains).orElseThrow(() -> e);
+      Overview all = Blocking.await(host.ask(request -> host.core().overview(request::done)));
+      // With an old copy of its directory, this host lacks data that the other replicas have.
+      if (all.groups().stream()
+          .anyMatch(one -> one.info().id().equals(empty) && one.leader().isPresent())) {
+        throw e;
+      }
+      Blocking.await(delete(empty));
+    }
+  }
+
+  private CompletionStage<Void> delete(GroupId group) {
+    return host.ask(request -> host.core().administration().delete(group, request));
+  }
+
   /** A backup must not make a host read a file of its author's choice. */
-  private String variantIn(StoredHeader header) {
-    if (VariantText.mayHavePath(header.variant())) {
+  private String named(String variant) {
+    if (VariantText.mayHavePath(variant)) {
       throw refusal("the variant of the backup is a file: name one with --variant", null);
     }
-    return header.variant().isEmpty() ? Variant.DEFAULT : header.variant();
+    return variant.isEmpty() ? Variant.DEFAULT : variant;
   }
 
   private GroupId run(Function<StoredHeader, Administration.NewGroup> chosen) {
@@ -127,8 +201,7 @@ final class GroupRestore {
   private RuntimeException deleted(GroupId group, Throwable cause) {
     String why = Objects.requireNonNullElse(cause.getMessage(), cause.toString());
     try {
-      host.<Void>ask(request -> host.core().administration().delete(group, request))
-          .toCompletableFuture().join();
+      delete(group).toCompletableFuture().join();
       return refusal(why, cause);
     } catch (CompletionException e) {
       return new IllegalStateException(name + " cannot be restored: " + why + ". Delete the"

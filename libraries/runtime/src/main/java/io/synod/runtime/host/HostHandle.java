@@ -13,8 +13,15 @@ import io.synod.api.node.Node;
 import io.synod.host.Administration;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Order;
+import io.synod.runtime.host.backup.Blocking;
+import io.synod.runtime.host.backup.ClusterBackup;
+import io.synod.runtime.host.backup.ClusterRestore;
+import io.synod.runtime.host.backup.HostedGroups;
+import io.synod.runtime.host.backup.SavedGroups;
 import io.synod.runtime.node.HostedNode;
+import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,7 +30,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Passes the calls of the embedding program to the loop of a host. */
 final class HostHandle implements ServerHost {
@@ -61,6 +70,35 @@ final class HostHandle implements ServerHost {
       String name, Optional<String> variant, int copies, InputStream backup) {
     GroupRestore restore = new GroupRestore(host, name, backup);
     return forCaller(restore.start(header -> restore.asBefore(header, variant, copies)));
+  }
+
+  @Override
+  public CompletionStage<List<String>> backupAll(Path directory, Consumer<String> progress) {
+    ClusterBackup backup = new ClusterBackup(groups(), directory);
+    Consumer<String> lines = forCaller(progress);
+    return forCaller(Blocking.on(host.groups().threads(), () -> backup.write(lines).warnings()));
+  }
+
+  @Override
+  public CompletionStage<List<String>> restoreAll(Path directory, Consumer<String> progress) {
+    Objects.requireNonNull(directory, "directory");
+    Consumer<String> lines = forCaller(progress);
+    return forCaller(Blocking.on(host.groups().threads(), () -> {
+      SavedGroups saved;
+      try {
+        saved = SavedGroups.read(directory, lines);
+      } catch (IOException e) {
+        throw new IllegalArgumentException(Blocking.reason(e), e);
+      }
+      ClusterRestore restore = new ClusterRestore(
+          groups(), saved.groups().keySet().stream().map(saved::part).toList(), lines);
+      return Stream.concat(saved.warnings().stream(), restore.run().warnings().stream()).toList();
+    }));
+  }
+
+  @Override
+  public HostedGroups groups() {
+    return host.groups();
   }
 
   @Override
@@ -161,6 +199,11 @@ final class HostHandle implements ServerHost {
   @Override
   public CompletionStage<Overview> overview() {
     return forCaller(host.ask(request -> host.core().overview(request::done)));
+  }
+
+  private Consumer<String> forCaller(Consumer<String> progress) {
+    Objects.requireNonNull(progress, "progress");
+    return line -> host.parts().callbacks().run(() -> progress.accept(line));
   }
 
   /** Code that the caller chains to the result must never run on a loop. */

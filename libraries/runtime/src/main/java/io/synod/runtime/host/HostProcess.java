@@ -32,6 +32,7 @@ import io.synod.runtime.config.HeapShare;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.RuntimeSettings;
+import io.synod.runtime.host.backup.Blocking;
 import io.synod.runtime.host.store.HostStore;
 import io.synod.runtime.node.HostedNode;
 import io.synod.runtime.node.NodeStarter;
@@ -75,6 +76,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   private final Transport transport;
   private final HostCore core;
   private final HostClients clients;
+  private final AllGroups groups;
   private final KnownGroups known = new KnownGroups();
   /** Each replica that runs, with the stage of its end. */
   private final Map<HostedNode, CompletableFuture<Void>> replicas = new ConcurrentHashMap<>();
@@ -100,7 +102,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
           config.get(HostSettings.MAX_COPIES), Runtime.getRuntime().maxMemory() / HEAP_PER_COPY);
       this.core = new HostCore(new HostContext(
           new HostEntry.Profile(config.node(), incarnation.number(), address,
-              config.get(HostSettings.ZONE), capacity, inputs.labels())
+              config.get(HostSettings.ZONE), capacity, inputs.labels()).relaying()
               .having(Stream.of(Slot.values())
                   .flatMap(slot -> inputs.assembly().catalog().options(slot).values().stream())
                   .toList()),
@@ -108,6 +110,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
           this));
       this.parts = new ReplicaParts(config, inputs, store);
       this.clients = newClients();
+      this.groups = new AllGroups(this);
     } catch (RuntimeException | Error e) {
       store.close();
       throw e;
@@ -169,6 +172,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
     requests.failAll("the host " + config.node() + " has stopped");
     try {
       transport.close();
+      groups.relay().close();
       replicas.keySet().forEach(HostedNode::stop);
       CompletableFuture.allOf(replicas.values().toArray(CompletableFuture<?>[]::new))
           .get(CLOSE_SECONDS, TimeUnit.SECONDS);
@@ -287,6 +291,17 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   }
 
   @Override
+  public void relayed(NodeId from, byte[] call, Request<byte[]> answer) {
+    groups.relay().answer(from, call).whenComplete((bytes, failure) -> {
+      if (failure == null) {
+        answer.done(bytes);
+      } else {
+        answer.failed(new IllegalStateException(Blocking.reason(failure)));
+      }
+    });
+  }
+
+  @Override
   public void onMessage(NodeId from, Message message) {
     core.onMessage(from, message);
   }
@@ -339,6 +354,10 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
     return new HostClients(config.node(), finder,
         HostClients.Limits.of(parts.queueBytes() / 2, Runtime.getRuntime().maxMemory()),
         System::nanoTime, new NodeLog(SafeLog.of("io.synod.host"), config.node()));
+  }
+
+  AllGroups groups() {
+    return groups;
   }
 
   KnownGroups known() {

@@ -1,5 +1,6 @@
 package io.synod.runtime.host;
 
+import io.synod.api.host.GroupId;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Slot;
 import io.synod.api.replication.StateMachine;
@@ -28,6 +29,7 @@ import java.security.SecureRandom;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -55,6 +57,7 @@ final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
   private final Commons commons;
   private final WarningBudget warnings;
   private final Map<Long, GroupBackup> backups = new ConcurrentHashMap<>();
+  private final Set<GroupId> unrestored = ConcurrentHashMap.newKeySet();
 
   ReplicaParts(NodeConfig config, HostInputs inputs, HostStore store) {
     String name = "synod-" + config.node();
@@ -137,6 +140,11 @@ final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
   @Override
   public Optional<GroupBackup> backup(ReplicaPlan plan) {
     return Optional.ofNullable(backups.remove(plan.group().token()));
+  }
+
+  @Override
+  public Set<GroupId> unrestored() {
+    return unrestored;
   }
 
   @Override

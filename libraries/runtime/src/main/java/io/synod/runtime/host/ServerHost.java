@@ -2,6 +2,7 @@ package io.synod.runtime.host;
 
 import io.synod.api.host.GroupId;
 import io.synod.api.host.Host;
+import io.synod.runtime.host.backup.HostedGroups;
 import java.io.InputStream;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -28,4 +29,7 @@ public interface ServerHost extends Host {
    */
   CompletionStage<GroupId> restore(
       String name, Optional<String> variant, int copies, InputStream backup);
+
+  /** All groups of the cluster, through this host. */
+  HostedGroups groups();
 }

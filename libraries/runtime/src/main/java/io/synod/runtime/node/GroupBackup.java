@@ -72,7 +72,7 @@ public final class GroupBackup {
    * A restore ends with a checkpoint, and the journal has one ever after. Nothing else can write
    * the first one, because the replica does not start without it.
    */
-  static void requireWritten(GroupId group, Storage storage) throws StorageException {
+  static boolean isWritten(GroupId group, Storage storage) throws StorageException {
     KryoCodec codec = new KryoCodec();
     AtomicBoolean found = new AtomicBoolean();
     storage.journal().replay((position, bytes) -> {
@@ -83,10 +83,6 @@ public final class GroupBackup {
             + e.getMessage(), e);
       }
     });
-    if (!found.get()) {
-      throw new StorageException("the restore of " + group.name() + " was interrupted, so this"
-          + " copy has no state. Unless another copy serves, delete the group with force, and"
-          + " restore it again");
-    }
+    return found.get();
   }
 }

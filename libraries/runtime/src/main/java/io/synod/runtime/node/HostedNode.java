@@ -40,6 +40,7 @@ import io.synod.security.SafeLog;
 import io.synod.serving.LoopTask;
 import io.synod.serving.host.ServingReplica;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -104,6 +105,9 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
 
     /** Takes the backup that a caller has given for the group of that replica, if one waits. */
     Optional<GroupBackup> backup(ReplicaPlan plan);
+
+    /** The restored groups whose first replica is here, and is known not to have its backup. */
+    Set<GroupId> unrestored();
 
     /** May block. */
     StateMachine machine(ReplicaPlan plan);
@@ -179,12 +183,19 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     Optional<GroupBackup> backup = plan.needsBackup() ? parts.backup(plan) : Optional.empty();
     if (backup.isPresent()) {
       Timers never = (delayNanos, task) -> () -> {};
+      parts.unrestored().add(plan.group().id());
       backup.get().write(plan.group().id(), config,
           new Layers(plan, composition, network, never, CompareAndSetRegister.NONE),
           () -> parts.machine(plan));
+      parts.unrestored().remove(plan.group().id());
     } else {
       try (Storage storage = parts.storage(plan.used(), config)) {
-        GroupBackup.requireWritten(plan.group().id(), storage);
+        if (!GroupBackup.isWritten(plan.group().id(), storage)) {
+          parts.unrestored().add(plan.group().id());
+          throw new StorageException("the restore of " + plan.group().id().name() + " was"
+              + " interrupted, so this copy has no state. Repeat the restore of all groups. Or,"
+              + " unless another copy serves, delete the group with force, and restore it again");
+        }
       }
     }
   }

@@ -38,6 +38,7 @@ public record HostEntry(Profile profile, long version, Duty duty) {
     /** Labels, because a master of any release keeps those. A later format is this one's value. */
     private static final String READS_FORMAT = "synod.reads-format-" + Wire.FLOORS;
     private static final String PLUGINS = "synod.plugins";
+    private static final String RELAYS = "synod.relays";
 
     public Profile {
       labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
@@ -56,6 +57,15 @@ public record HostEntry(Profile profile, long version, Duty duty) {
     public Profile having(Collection<Plugin> plugins) {
       return with(PLUGINS, plugins.stream().map(plugin -> entry(plugin.slot(), plugin.name()))
           .sorted().collect(Collectors.joining()));
+    }
+
+    /** The same for a host that takes calls of the kind {@code RELAY}. */
+    public Profile relaying() {
+      return with(RELAYS, "1");
+    }
+
+    public boolean relays() {
+      return labels.containsKey(RELAYS);
     }
 
     private static String entry(Slot slot, String plugin) {
@@ -88,6 +98,7 @@ public record HostEntry(Profile profile, long version, Duty duty) {
       SortedMap<String, String> own = new TreeMap<>(labels);
       own.remove(READS_FORMAT);
       own.remove(PLUGINS);
+      own.remove(RELAYS);
       return own;
     }
 

@@ -77,7 +77,7 @@ public record Shape(String variant, List<Role> roles, List<String> passives, boo
         .toList();
   }
 
-  void writeTo(DataOutputStream out) throws IOException {
+  public void writeTo(DataOutputStream out) throws IOException {
     out.writeUTF(variant);
     Wire.list(roles, Wire::constant, out);
     Wire.list(passives, (text, to) -> to.writeUTF(text), out);
@@ -85,7 +85,7 @@ public record Shape(String variant, List<Role> roles, List<String> passives, boo
     Wire.optional(resolved, Wire::variant, out);
   }
 
-  static Shape readFrom(DataInputStream in) throws IOException {
+  public static Shape readFrom(DataInputStream in) throws IOException {
     return new Shape(in.readUTF(), Wire.list(in, from -> Wire.constant(from, Role.class)),
         Wire.list(in, from -> from.readUTF()), in.readBoolean(), Wire.optional(in, Wire::variant));
   }

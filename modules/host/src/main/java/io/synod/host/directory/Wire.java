@@ -140,14 +140,15 @@ public final class Wire {
     return added(FLOORS, in, Collections.emptySortedMap(), Wire::texts);
   }
 
-  static void texts(SortedMap<String, String> texts, DataOutputStream out) throws IOException {
+  public static void texts(SortedMap<String, String> texts, DataOutputStream out)
+      throws IOException {
     list(texts.entrySet(), (text, to) -> {
       to.writeUTF(text.getKey());
       to.writeUTF(text.getValue());
     }, out);
   }
 
-  static SortedMap<String, String> texts(DataInputStream in) throws IOException {
+  public static SortedMap<String, String> texts(DataInputStream in) throws IOException {
     SortedMap<String, String> texts = new TreeMap<>();
     list(in, from -> Map.entry(from.readUTF(), from.readUTF()))
         .forEach(text -> texts.put(text.getKey(), text.getValue()));

@@ -8,12 +8,16 @@ import picocli.CommandLine.ScopeType;
 /** Lets a command for a node act on the replica of one group at a host. */
 public final class GroupOption {
   @Option(names = "--group", paramLabel = "NAME", scope = ScopeType.INHERIT,
-      description = "at a host: the group, which must have a copy there")
+      description = "at a host: the group; for snapshot and limits it must have a copy there")
   private String group;
 
-  /** The request for that path. */
+  public boolean isGiven() {
+    return group != null;
+  }
+
+  /** The request for that path, which may have parameters. */
   public String path(String path) {
-    return group == null ? path
-        : path + "?group=" + URLEncoder.encode(group, StandardCharsets.UTF_8);
+    return group == null ? path : path + (path.contains("?") ? "&" : "?") + "group="
+        + URLEncoder.encode(group, StandardCharsets.UTF_8);
   }
 }

@@ -1,0 +1,212 @@
+package io.synod.runtime.host;
+
+import com.google.inject.Stage;
+import io.synod.api.host.HostInfo;
+import io.synod.api.message.HostMessage;
+import io.synod.api.model.NodeId;
+import io.synod.api.node.Node;
+import io.synod.api.replication.StateComparison;
+import io.synod.host.directory.Copy;
+import io.synod.host.directory.GroupEntry;
+import io.synod.host.directory.Wire;
+import io.synod.runtime.host.backup.BackupIndex;
+import io.synod.runtime.host.backup.Blocking;
+import io.synod.runtime.host.backup.Comparisons;
+import io.synod.runtime.host.backup.HostedGroups;
+import io.synod.runtime.host.backup.Relay;
+import io.synod.runtime.host.backup.Restoration;
+import io.synod.serving.host.GroupFinder;
+import io.synod.transport.netty.NettySettings;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Saves, compares and restores any group of the cluster, at a host that can do it. */
+final class AllGroups implements HostedGroups {
+  private static final long MAX_PIECE = 256 << 10;
+
+  private final HostProcess host;
+  private final NodeId self;
+  private final Executor threads;
+  private final Relay relay;
+  /** The backups that other hosts are about to fetch from this one. */
+  private final Map<String, InputStream> uploads = new ConcurrentHashMap<>();
+  private final AtomicInteger restores = new AtomicInteger();
+
+  /** What one host asks of another. It is sent by name, with the name of a group or an upload. */
+  private enum Task { BACKUP, VERIFY, RESTORE, UPLOAD, SETTLE }
+
+  AllGroups(HostProcess host) {
+    this.host = host;
+    this.self = host.config().node();
+    this.threads = Blocking.threads("synod-" + self + "-backup");
+    this.relay = new Relay(
+        (other, bytes) -> Blocking.await(host.<HostMessage.Answer>ask(
+            request -> host.core().relay(other, bytes, request::done))),
+        this::serve, threads,
+        (int) Math.min(MAX_PIECE, host.config().get(NettySettings.MAX_FRAME) / 2));
+  }
+
+  Relay relay() {
+    return relay;
+  }
+
+  /** For the methods that block. */
+  Executor threads() {
+    return threads;
+  }
+
+  private InputStream at(NodeId other, Task task, String name) throws IOException {
+    byte[] request = Wire.encode(name, (same, out) -> {
+      Wire.constant(task, out);
+      out.writeUTF(name);
+    });
+    return other.equals(self) ? serve(self, request) : relay.open(other, request);
+  }
+
+  private InputStream serve(NodeId from, byte[] bytes) throws IOException {
+    Map.Entry<Task, String> request =
+        Wire.decode(bytes, in -> Map.entry(Wire.constant(in, Task.class), in.readUTF()));
+    String name = request.getValue();
+    return switch (request.getKey()) {
+      case BACKUP -> Blocking.await(replica(name).backup());
+      case VERIFY ->
+          new ByteArrayInputStream(Comparisons.encode(Blocking.await(replica(name).verify())));
+      case RESTORE -> restoreHere(from, name);
+      case UPLOAD -> Optional.ofNullable(uploads.remove(name))
+          .orElseThrow(() -> new IOException("the restore was interrupted"));
+      case SETTLE -> settleHere(name);
+    };
+  }
+
+  private Node replica(String group) throws IOException {
+    return Blocking.await(host.replica(group))
+        .orElseThrow(() -> new IOException(self + " has no copy of " + group)).node();
+  }
+
+  /** Asks the hosts that have the state, until one can do it. This one needs no network. */
+  private InputStream atReplica(Task task, String name) throws IOException {
+    List<NodeId> hosts = new ArrayList<>(host.known().entry(name).map(GroupFinder::serving)
+        .orElseThrow(() -> new IOException("no group is named " + name)));
+    hosts.retainAll(host.known().hosts().stream().filter(HostInfo::live).map(HostInfo::name)
+        .toList());
+    hosts.sort(Comparator.comparing(other -> !other.equals(self)));
+    List<IOException> failures = new ArrayList<>();
+    for (NodeId other : hosts) {
+      try {
+        return at(other, task, name);
+      } catch (IOException e) {
+        failures.add(e);
+      }
+    }
+    throw failures.isEmpty()
+        ? new IOException("no host with a copy of " + name + " is up") : failures.get(0);
+  }
+
+  private static byte[] whole(InputStream answer) throws IOException {
+    try (answer) {
+      return answer.readAllBytes();
+    }
+  }
+
+  @Override
+  public InputStream backup(String group) throws IOException {
+    return atReplica(Task.BACKUP, group);
+  }
+
+  @Override
+  public StateComparison verify(String group) throws IOException {
+    return Comparisons.decode(whole(atReplica(Task.VERIFY, group)));
+  }
+
+  private CompletionStage<Void> catchUp() {
+    return host.ask(request -> host.core().administration().catchUp(request));
+  }
+
+  /** Without the master a backup is needed most, and groups that are healthy can give one. */
+  @Override
+  public BackupIndex index() throws IOException {
+    List<String> warnings = Blocking.await(catchUp().handle((done, failure) -> failure == null
+        ? List.<String>of() : List.of("the master did not answer, so groups that " + self
+            + " had not heard of are missing")));
+    return new BackupIndex(new TreeMap<>(host.known().constants()), host.known().entries().stream()
+        .map(group -> new BackupIndex.Group(group.id().name(), group.shape(), 0)).toList(),
+        warnings);
+  }
+
+  @Override
+  public Stage settle(String name, int backup) throws IOException {
+    Stage stage = stage(name, backup);
+    Optional<Copy> first = host.known().entry(name).flatMap(
+        group -> group.founders().stream().filter(group.layout().all()::contains).findFirst());
+    if (stage == Stage.MISSING || stage == Stage.FOREIGN || first.isEmpty() || wasCopied(name)) {
+      return stage;
+    }
+    try {
+      whole(at(first.get().host(), Task.SETTLE, name));
+    } catch (IOException e) {
+      throw new IOException("it is not known whether " + name + " has its data: " + e.getMessage()
+          + ". Start " + first.get().host() + " with its directory, or delete the group with force;"
+          + " then repeat the restore", e);
+    }
+    return stage(name, backup);
+  }
+
+  /** Only a leader with the data can end the move to the other copies. */
+  private boolean wasCopied(String name) {
+    return host.known().entry(name).map(GroupEntry::layout)
+        .filter(layout -> !layout.moving() && layout.copies().size() > 1).isPresent();
+  }
+
+  private Stage stage(String name, int backup) throws IOException {
+    Blocking.await(catchUp());
+    return host.known().entry(name).map(group -> !GroupRestore.isMadeOf(group, backup)
+        ? Stage.FOREIGN : group.layout().moving() ? Stage.COPYING : Stage.COMPLETE)
+        .orElse(Stage.MISSING);
+  }
+
+  private InputStream settleHere(String name) throws IOException {
+    Blocking.await(catchUp());
+    new GroupRestore(host, name, InputStream.nullInputStream()).settle();
+    return InputStream.nullInputStream();
+  }
+
+  /** The hosts take turns, because one alone may have no room for a copy of each group. */
+  @Override
+  public Optional<String> restore(Restoration group, InputStream content) throws IOException {
+    List<NodeId> hosts = host.known().hosts().stream()
+        .filter(other -> other.live() && !other.draining()).map(HostInfo::name).toList();
+    NodeId first = hosts.isEmpty()
+        ? self : hosts.get(Math.floorMod(restores.getAndIncrement(), hosts.size()));
+    String upload = UUID.randomUUID().toString();
+    uploads.put(upload, group.before(content));
+    try {
+      return Optional.of(new String(whole(at(first, Task.RESTORE, upload)), StandardCharsets.UTF_8))
+          .filter(warning -> !warning.isEmpty());
+    } finally {
+      uploads.remove(upload);
+    }
+  }
+
+  private InputStream restoreHere(NodeId from, String upload) throws IOException {
+    try (InputStream content = at(from, Task.UPLOAD, upload)) {
+      Restoration group = Restoration.take(content);
+      GroupRestore restore = new GroupRestore(host, group.name(), content);
+      Blocking.await(restore.start(header -> restore.as(group)));
+      return new ByteArrayInputStream(
+          restore.warning(group).orElse("").getBytes(StandardCharsets.UTF_8));
+    }
+  }
+}
