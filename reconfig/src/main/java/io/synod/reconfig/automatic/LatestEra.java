@@ -56,7 +56,7 @@ final class LatestEra {
 
   /** The time after which an acceptor that has failed is suspended; 0 for never. */
   long timeout() {
-    return failover().timeout().map(settings::nanos).orElse(0L);
+    return failover().timeoutNanos(settings);
   }
 
   /** Whether an acceptor that holds up writes is suspended before that time. */

@@ -308,7 +308,7 @@ public final class ReconfigurationCoordinator {
   private void askAuxiliariesIfNeeded(Change change) {
     Configuration wanted = change.joiningMembers.wanted();
     Predicate<NodeId> inReserve = change.before::isAuxiliary;
-    if (obstacle(change).isPresent()
+    if (!change.before.auxiliaries().isEmpty() && obstacle(change).isPresent()
         && rules().obstacle(wanted, inReserve.or(id -> answers(id, change))).isEmpty()) {
       tracker.askAuxiliaries(Collections.singleton(context.self()));
     }

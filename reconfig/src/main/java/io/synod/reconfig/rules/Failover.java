@@ -1,6 +1,7 @@
 package io.synod.reconfig.rules;
 
 import io.synod.api.plugin.Setting;
+import io.synod.api.plugin.Settings;
 import io.synod.reconfig.ChangeSettings;
 import java.time.Duration;
 import java.util.Optional;
@@ -21,5 +22,10 @@ public enum Failover {
       case AUXILIARIES -> Optional.of(ChangeSettings.CHEAP_FAILURE_TIMEOUT);
       case MASTER -> Optional.of(ChangeSettings.MASTER_FAILURE_TIMEOUT);
     };
+  }
+
+  /** That time in nanoseconds; 0 for never. */
+  public long timeoutNanos(Settings settings) {
+    return timeout().map(settings::nanos).orElse(0L);
   }
 }

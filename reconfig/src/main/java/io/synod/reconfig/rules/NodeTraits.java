@@ -47,8 +47,7 @@ public record NodeTraits(
             .filter(plugin -> plugin.mode().isEmpty()).isEmpty(),
         in(chosen, Slot.RECONFIG, Plugins.Reconfig.class)
             .flatMap(Plugins.Reconfig::authority).orElse(Authority.LOG),
-        Stream.of(Failover.values())
-            .filter(way -> way.timeout().map(settings::nanos).orElse(0L) > 0).toList(),
+        Stream.of(Failover.values()).filter(way -> way.timeoutNanos(settings) > 0).toList(),
         names);
   }
 

@@ -33,8 +33,12 @@ record Replicas(ConfigurationSource configurations, Function<Configuration, Quor
     return both;
   }
 
+  Era era() {
+    return configurations.active();
+  }
+
   Optional<Era> eraBefore() {
-    long active = configurations.active().number();
+    long active = era().number();
     return active == 0 ? Optional.empty() : Optional.of(new Era(active - 1));
   }
 

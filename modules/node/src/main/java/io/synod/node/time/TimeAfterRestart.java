@@ -40,7 +40,7 @@ final class TimeAfterRestart {
   }
 
   void start() {
-    eraAtStart = replicas.eraBefore().map(Era::next).orElse(Era.ZERO);
+    eraAtStart = replicas.era();
   }
 
   /**
