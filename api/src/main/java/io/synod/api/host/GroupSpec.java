@@ -13,7 +13,8 @@ import java.util.Objects;
  * @param variant as for {@code synod.variant}; the asked host resolves it, and the master stores
  *     the result
  * @param copies the number of hosts with a replica, 1 to 9; 0 for the usual number of the variant:
- *     two for {@code vertical-paxos}, otherwise three, or fewer in a cluster of fewer hosts
+ *     two for {@code vertical-paxos}, otherwise three, to which a group grows if the cluster has
+ *     fewer hosts at first
  * @param hosts where the copies must be; empty if the master may choose, and balance them
  * @param passives acceptors that are no processes, each as in {@code synod.members}
  */

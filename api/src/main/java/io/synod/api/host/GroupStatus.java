@@ -21,15 +21,24 @@ import java.util.TreeMap;
  *     some hosts run a release that cannot store it
  * @param tolerates how many more members may fail, or -1 if too many have; passive acceptors count
  *     as working. Empty if that is not known, as while the members change
+ * @param needs the hosts that should not be stopped now, because the group might then stop serving.
+ *     All that run a copy if it is unavailable, or if its voters are not known
  */
 @MayGrow
 public record GroupStatus(
     GroupInfo info, Health health, Optional<NodeId> leader, boolean resting,
-    List<String> problems, Map<String, String> keys, OptionalInt tolerates) {
+    List<String> problems, Map<String, String> keys, OptionalInt tolerates, List<NodeId> needs) {
   /** Copies the collections. */
   public GroupStatus {
     problems = List.copyOf(problems);
+    needs = List.copyOf(needs);
     keys = Collections.unmodifiableMap(new TreeMap<>(keys));
+  }
+
+  /** One that needs all its hosts. */
+  public GroupStatus(GroupInfo info, Health health, Optional<NodeId> leader, boolean resting,
+      List<String> problems, Map<String, String> keys, OptionalInt tolerates) {
+    this(info, health, leader, resting, problems, keys, tolerates, info.hosts());
   }
 
   /** Without keys, and with an unknown tolerance. */

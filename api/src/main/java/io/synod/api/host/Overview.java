@@ -1,9 +1,11 @@
 package io.synod.api.host;
 
 import io.synod.api.MayGrow;
+import io.synod.api.model.NodeId;
 import io.synod.api.node.Health;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * All hosts and groups of a cluster, by name.
@@ -11,7 +13,9 @@ import java.util.Optional;
  * <p>Later releases may add components.
  *
  * @param master the group of the master; empty until this host has heard of it
- * @param problems what keeps the asked host from working fully, each with the next step
+ * @param problems why the asked host is not ready, each with the next step. It is ready when it has
+ *     joined the master, has space, and its replicas have caught up and vote. New replicas do not
+ *     count, nor do those of a group that is broken at all its hosts
  * @param warnings what needs an operator although the asked host works, each with the next step
  */
 @MayGrow
@@ -35,6 +39,21 @@ public record Overview(
   /** That of the asked host: its {@link #problems} and {@link #warnings}, each as one text. */
   public Health health() {
     return new Health(joined(problems), joined(warnings));
+  }
+
+  /**
+   * The groups, also that of the master, which {@linkplain GroupStatus#needs need} that host. If
+   * there is none, the host may be stopped now. Ask again before you stop the next one.
+   *
+   * @throws IllegalArgumentException if the asked host knows no host of that name
+   */
+  public List<GroupStatus> needing(NodeId host) {
+    List<NodeId> names = hosts.stream().map(HostInfo::name).toList();
+    if (!names.contains(host)) {
+      throw new IllegalArgumentException("no host is named " + host + "; there are " + names);
+    }
+    return Stream.concat(master.stream(), groups.stream())
+        .filter(group -> group.needs().contains(host)).toList();
   }
 
   private static Optional<String> joined(List<String> sentences) {

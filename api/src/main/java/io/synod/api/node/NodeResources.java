@@ -21,6 +21,14 @@ public interface NodeResources {
   }
 
   /**
+   * The free bytes below which the node rejects writes. It keeps more with its state on disk,
+   * because a database needs space to compact its files.
+   */
+  default OptionalLong reservedDiskBytes() {
+    return OptionalLong.empty();
+  }
+
+  /**
    * When the certificate in use ends, or an authority that has signed it if that is earlier. After
    * this time new connections fail. Empty if the node has no certificate.
    */

@@ -11,6 +11,7 @@ import io.synod.api.host.HostInfo;
 import io.synod.api.host.Overview;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
+import io.synod.api.node.NodeResources;
 import io.synod.api.transport.PeerAddress;
 import io.synod.runtime.host.ServerHost;
 import io.synod.runtime.host.backup.HostedGroups;
@@ -97,6 +98,16 @@ public class FakeHost implements ServerHost {
   @Override
   public Optional<GroupId> lastGroup(String name) {
     return group(name).map(GroupInfo::id);
+  }
+
+  @Override
+  public boolean reachesQuorum(String group) {
+    return true;
+  }
+
+  @Override
+  public NodeResources resources() {
+    return new NodeResources() {};
   }
 
   @Override

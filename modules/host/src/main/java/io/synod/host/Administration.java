@@ -119,8 +119,11 @@ public final class Administration {
       throw new IllegalArgumentException("a restored group begins at the host that has the backup,"
           + " so " + context.self() + " must be its first host");
     }
-    return new Order.Create(spec.name(), shape, first, live,
-        group.token(), group.restored(), tokenFloor(group));
+    Shape full = exists.isEmpty() && entries.hostsBefore(Wire.GROWTH).isEmpty()
+        ? group.shapes().of(GroupSpec.MAX_COPIES, true) : shape;
+    return new Order.Create(spec.name(), full, first, live,
+        group.token(), group.restored(), tokenFloor(group),
+        full.roles().size() - shape.roles().size());
   }
 
   /** A program repeats its creation at each start, also when the group has been changed since. */
@@ -128,7 +131,8 @@ public final class Administration {
     return Stream.of(group.shape(), group.founding())
         .filter(shape -> List.of(shape.variant(), shape.label()).contains(spec.variant())
             && shape.passives().equals(spec.passives())
-            && (spec.copies() == 0 || spec.copies() == shape.roles().size()))
+            && (spec.copies() == 0 || spec.copies() == shape.roles().size()
+                || spec.copies() == group.layout().copies().size()))
         .findFirst();
   }
 

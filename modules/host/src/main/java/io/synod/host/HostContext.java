@@ -66,6 +66,11 @@ public record HostContext(
       return false;
     }
 
+    /** Why the replicas of this host reject writes: its disk or its heap is almost full. */
+    default Optional<String> shortage() {
+      return Optional.empty();
+    }
+
     /** Makes that the result of {@link #liveness}, before any task that is posted later runs. */
     void publish(Liveness hosts);
 

@@ -43,6 +43,7 @@ public final class HostCore {
   private final Administration administration;
   /** Of the directory in the replica of the master that is here. */
   private long masterVersion;
+  private Optional<String> shortage = Optional.empty();
 
   /** Connects the parts; nothing else happens before {@link #recover} and {@link #start}. */
   public HostCore(HostContext context) {
@@ -105,6 +106,7 @@ public final class HostCore {
     long interval = context.settings().nanos(HostSettings.TIMEOUT) / HostPeers.BEATS_PER_TIMEOUT;
     Schedule.WATCH_HOST.next(context.timers(), interval, this::tick);
     disk.tick(interval);
+    checkSpace();
     announceMaster();
     peers.tick();
     calls.check();
@@ -113,6 +115,15 @@ public final class HostCore {
     replicas.resolveVariants();
     placement.check();
     administration.check();
+  }
+
+  /** Replicas that have gone to sleep without space would not notice that there is some again. */
+  private void checkSpace() {
+    Optional<String> now = context.environment().shortage();
+    if (!now.equals(shortage)) {
+      shortage = now;
+      replicas.onLiveness();
+    }
   }
 
   /** A message of the host that the transport has authenticated. */
@@ -257,8 +268,11 @@ public final class HostCore {
     // A host that its master has confirmed is not the stranger, and stays in service.
     List<String> problems =
         new ArrayList<>(registration.isConfirmed() ? List.of() : peers.strangers());
-    bootstrap.problem().or(disk::problem).or(registration::problem).ifPresent(problems::add);
-    new Overviews(records.entries(), judge).collect(peers, calls, problems, then);
+    bootstrap.problem().or(disk::problem).or(registration::problem)
+        .or(() -> shortage.map(why -> "this host rejects writes, and still serves reads: " + why))
+        .ifPresent(problems::add);
+    new Overviews(context.self(), records.entries(), replicas, judge)
+        .collect(peers, calls, problems, then);
   }
 
   /** What the replicas ask for. */

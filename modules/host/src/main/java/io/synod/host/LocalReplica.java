@@ -9,10 +9,12 @@ import io.synod.host.directory.Order;
 import io.synod.host.directory.Shape;
 import io.synod.host.replica.Liveness;
 import io.synod.host.replica.ReplicaReport;
+import io.synod.retransmission.Durations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /** One replica of this host, as the host's loop sees it, and the link through which it answers. */
@@ -24,8 +26,11 @@ final class LocalReplica implements ReplicaPlan.Link {
   /** With whose keys it was last started. */
   private Shape startedWith;
   private boolean hasState = true;
+  private Standing standing;
   private Stage stage = new Waiting();
   private ReplicaReport report = ReplicaReport.WAITING;
+  /** When it had read its store, and reported for the first time. */
+  private OptionalLong recoveredAt = OptionalLong.empty();
 
   /** The messages of a new replica, until its incarnation is on disk. */
   private Optional<List<Outgoing>> held = Optional.empty();
@@ -39,6 +44,17 @@ final class LocalReplica implements ReplicaPlan.Link {
     void reported(LocalReplica replica);
 
     void ended(LocalReplica replica, Optional<Throwable> failure);
+  }
+
+  /** How far the group relies on the replica. */
+  enum Standing {
+    /** It was created in this run of the host, and has not been a working member yet. */
+    NEW,
+    /** It is from an earlier run, and has not had the time to find its peers. */
+    STARTING,
+    /** It has had that time, and has not been ready yet. */
+    RETURNING,
+    MEMBER
   }
 
   private sealed interface Stage {}
@@ -55,7 +71,8 @@ final class LocalReplica implements ReplicaPlan.Link {
 
   private record Ended() implements Stage {}
 
-  LocalReplica(HostContext context, Owner owner, GroupEntry group, Copy copy) {
+  LocalReplica(HostContext context, Owner owner, GroupEntry group, Copy copy, Standing standing) {
+    this.standing = standing;
     this.context = context;
     this.owner = owner;
     this.group = group;
@@ -74,6 +91,19 @@ final class LocalReplica implements ReplicaPlan.Link {
     return stage instanceof Started started && started.loop().isStuck()
         ? ReplicaReport.stopped("it is stuck in one step; the log of the host has its stack trace")
         : report;
+  }
+
+  Standing standing() {
+    boolean hadTime = stage instanceof Ended || recoveredAt.isPresent()
+        && context.clock().nanos() - recoveredAt.getAsLong() >= Durations.PATIENCE;
+    return standing == Standing.STARTING && hadTime ? Standing.RETURNING : standing;
+  }
+
+  private void reviewStanding() {
+    if (report.hasLeader() && report.health().isReady()
+        && (standing != Standing.NEW || !group.layout().moving())) {
+      standing = Standing.MEMBER;
+    }
   }
 
   /** False for an auxiliary, unless it was leaving already when this host started. */
@@ -105,6 +135,7 @@ final class LocalReplica implements ReplicaPlan.Link {
 
   void assign(GroupEntry newer) {
     group = newer;
+    reviewStanding();
     int position = newer.layout().copies().indexOf(copy);
     if (position >= 0) {
       hasState = newer.shape().roles().get(position).learns();
@@ -172,6 +203,8 @@ final class LocalReplica implements ReplicaPlan.Link {
   public void report(ReplicaReport now) {
     context.environment().post(() -> {
       report = now;
+      recoveredAt = OptionalLong.of(recoveredAt.orElseGet(context.clock()::nanos));
+      reviewStanding();
       owner.reported(this);
     });
   }

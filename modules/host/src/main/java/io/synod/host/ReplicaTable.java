@@ -78,8 +78,9 @@ final class ReplicaTable {
     }
     List<LocalReplica> now = new ArrayList<>();
     for (Copy copy : own) {
-      LocalReplica replica = byNumber.computeIfAbsent(
-          copy.number(), number -> new LocalReplica(context, owner, group, copy));
+      LocalReplica replica = byNumber.computeIfAbsent(copy.number(), number ->
+          new LocalReplica(context, owner, group, copy, records.created().containsKey(number)
+              ? LocalReplica.Standing.STARTING : LocalReplica.Standing.NEW));
       replica.assign(group);
       now.add(replica);
       if (group.isMaster() || group.shape().resolved().isPresent()) {
@@ -170,7 +171,7 @@ final class ReplicaTable {
         .toList().forEach(this::need);
   }
 
-  /** Hosts have failed or returned. */
+  /** Hosts have failed or returned, or this one has run out of space or has some again. */
   void onLiveness() {
     for (LocalReplica replica : byNumber.values()) {
       if (replica.lastReport().resting()) {

@@ -139,13 +139,16 @@ public final class Activity {
         || untilDeadline() < Schedule.STEADY_ROUND_NANOS;
   }
 
-  /** Followers set it too, because the leader may fail. An unsettled node wakes to try again. */
+  /**
+   * Followers set it too, because the leader may fail. An unsettled node wakes to try again, and
+   * one with a warning to see whether that still holds.
+   */
   private void setAlarm(boolean settled) {
     long period = Schedule.REPORT_IN_SLEEP.nanos();
     long report = period + context.random().nextLong(period / 4);
     long deadline = settled ? untilDeadline() : report;
-    if (deadline <= report) {
-      alarm = TimerKind.DEADLINE.after(context.timers(), deadline, this::hurry);
+    if (deadline <= report || diagnosis.recentWarning().isPresent()) {
+      alarm = TimerKind.DEADLINE.after(context.timers(), Math.min(deadline, report), this::hurry);
     } else {
       alarm = Schedule.REPORT_IN_SLEEP.next(context.timers(), report, () -> {
         setAlarm(settled);

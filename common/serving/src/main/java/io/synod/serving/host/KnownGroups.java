@@ -16,10 +16,13 @@ public final class KnownGroups {
   private final AtomicLong changes = new AtomicLong();
   private volatile Map<String, String> constants = Map.of();
   private volatile List<HostInfo> hosts = List.of();
+  private volatile Optional<GroupEntry> master = Optional.empty();
 
   public void changed(GroupEntry group) {
     if (!group.isMaster()) {
       groups.put(group.id().name(), group);
+    } else {
+      master = Optional.of(group);
     }
     changes.incrementAndGet();
   }
@@ -57,6 +60,23 @@ public final class KnownGroups {
   /** Also if it is deleted. */
   public Optional<GroupEntry> last(String name) {
     return Optional.ofNullable(groups.get(name));
+  }
+
+  /** Whether the hosts that are up usually suffice for that group. Its replicas know better. */
+  public boolean reachesQuorum(String name) {
+    return entry(name).filter(group -> group.usesMaster()
+        ? live(group) == group.layout().all().size() || master.filter(this::hasMajority).isPresent()
+        : hasMajority(group)).isPresent();
+  }
+
+  private boolean hasMajority(GroupEntry group) {
+    return 2 * live(group) > group.layout().copies().size();
+  }
+
+  private long live(GroupEntry group) {
+    return group.layout().all().stream().filter(
+        copy -> hosts.stream().anyMatch(host -> host.live() && host.name().equals(copy.host())))
+        .count();
   }
 
   /** Rises after each change. */

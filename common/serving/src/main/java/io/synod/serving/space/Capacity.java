@@ -17,6 +17,11 @@ public record Capacity(NodeId self, DiskSpace disk, LongPredicate heapIsFull, Lo
     return heapIsFull.test(now) ? fullHeap() : disk.refusal(bytes, now);
   }
 
+  /** Why this machine has no space for any command. May be called on any thread. */
+  public Optional<String> shortage() {
+    return disk.shortage().or(this::fullHeap);
+  }
+
   /** The reason why the heap has no space for any command. May be called on any thread. */
   public Optional<String> fullHeap() {
     return heapIsFull.test(nanos.getAsLong())

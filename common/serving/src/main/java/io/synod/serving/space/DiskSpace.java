@@ -29,6 +29,7 @@ public final class DiskSpace {
   private final LongSupplier nanos;
   private final EventLog log;
   private final LongSupplier free;
+  private final Size size;
   private final long growth;
   private final long reserve;
   private final AtomicLong lookedAt;
@@ -53,6 +54,7 @@ public final class DiskSpace {
     this.free = free;
     this.nanos = nanos;
     this.log = log;
+    this.size = size;
     this.growth = size.growth;
     this.reserve =
         growth + Math.min(size.stateOnDisk ? RESERVE_FOR_STATE : RESERVE, size.total / PART);
@@ -63,8 +65,27 @@ public final class DiskSpace {
     return new DiskSpace(self, new Size(0, 0, false), () -> Long.MAX_VALUE, () -> 0, EventLog.NONE);
   }
 
+  /** Watches the same disk for another owner, such as the host of this node. */
+  public DiskSpace seenBy(NodeId other, EventLog itsLog) {
+    return new DiskSpace(other, size, free, nanos, itsLog);
+  }
+
   public NodeId node() {
     return self;
+  }
+
+  /** The disk counts as full when fewer bytes are free. */
+  public long reserve() {
+    return reserve;
+  }
+
+  /** Why this disk has no space for any command. */
+  Optional<String> shortage() {
+    return isFull() ? Optional.of(almostFull()) : Optional.empty();
+  }
+
+  private String almostFull() {
+    return "the disk of " + self + " is almost full; free some space there";
   }
 
   /** Whether the free space is less than the node keeps for its own records. */
@@ -104,7 +125,7 @@ public final class DiskSpace {
     // One command always fits: otherwise a disk could refuse writes for ever without being full.
     long unwritten = acceptedBefore + accepted.get();
     if (full || unwritten > 0 && left - reserve < unwritten + bytes) {
-      return Optional.of("the disk of " + self + " is almost full; free some space there");
+      return Optional.of(almostFull());
     }
     accepted.addAndGet(bytes);
     return Optional.empty();

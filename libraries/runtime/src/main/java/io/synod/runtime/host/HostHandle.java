@@ -10,6 +10,7 @@ import io.synod.api.host.HostInfo;
 import io.synod.api.host.Overview;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
+import io.synod.api.node.NodeResources;
 import io.synod.host.Administration;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Order;
@@ -104,6 +105,16 @@ final class HostHandle implements ServerHost {
   @Override
   public Optional<GroupId> lastGroup(String name) {
     return host.known().last(name).map(GroupEntry::id);
+  }
+
+  @Override
+  public boolean reachesQuorum(String group) {
+    return host.known().reachesQuorum(group);
+  }
+
+  @Override
+  public NodeResources resources() {
+    return host.resources();
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.synod.api.message.Message;
 import io.synod.api.model.ClusterId;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
+import io.synod.api.node.NodeResources;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Slot;
 import io.synod.api.storage.StorageException;
@@ -40,11 +41,14 @@ import io.synod.runtime.node.io.TransportNetwork;
 import io.synod.runtime.node.loop.EventLoop;
 import io.synod.runtime.node.loop.LoopTimers;
 import io.synod.runtime.node.loop.SystemClock;
+import io.synod.runtime.node.monitor.MachineSpace;
+import io.synod.runtime.node.monitor.ProcessResources;
 import io.synod.runtime.wiring.NodeLog;
 import io.synod.security.SafeLog;
 import io.synod.serving.host.GroupFinder;
 import io.synod.serving.host.HostClients;
 import io.synod.serving.host.KnownGroups;
+import io.synod.serving.space.DiskSpace;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -84,11 +88,14 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   private final CompletableFuture<Void> booted = new CompletableFuture<>();
   private final CompletableFuture<Optional<Throwable>> done = new CompletableFuture<>();
   private volatile Liveness liveness = Liveness.UNKNOWN;
+  /** With the largest reserve that a replica keeps, because sleeping ones watch nothing. */
+  private volatile DiskSpace disk;
 
   private HostProcess(NodeConfig config, HostInputs inputs, PeerAddress address)
       throws StorageException {
     this.config = config;
     this.inputs = inputs;
+    this.disk = DiskSpace.unlimited(config.node());
     this.loop = new EventLoop("synod-" + config.node(), timers, 0);
     this.store =
         HostStore.open(config, new OsDisk(), config.get(HostSettings.JOURNAL_BYTES), this::fail);
@@ -241,9 +248,25 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   }
 
   @Override
+  public Optional<String> shortage() {
+    return MachineSpace.capacity(config.node(), disk, parts.commons().heap()).shortage();
+  }
+
+  private synchronized void watch(DiskSpace ofReplica) {
+    if (ofReplica.reserve() > disk.reserve()) {
+      disk = ofReplica.seenBy(config.node(), new NodeLog(LOG, config.node()));
+    }
+  }
+
+  NodeResources resources() {
+    return new ProcessResources(config.data(), disk.reserve(), parts.certificate()::end);
+  }
+
+  @Override
   public HostContext.Running start(ReplicaPlan plan) {
     HostedNode node = new HostedNode(plan, parts);
     replicas.put(node, new CompletableFuture<>());
+    node.started().thenAccept(started -> watch(started.disk()));
     if (!plan.group().isMaster()) {
       node.started().thenAccept(started -> parts.callbacks()
           .run(() -> inputs.onReplica().accept(plan.group().id(), started.node())));

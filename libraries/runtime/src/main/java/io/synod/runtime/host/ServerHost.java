@@ -2,6 +2,7 @@ package io.synod.runtime.host;
 
 import io.synod.api.host.GroupId;
 import io.synod.api.host.Host;
+import io.synod.api.node.NodeResources;
 import io.synod.runtime.host.backup.HostedGroups;
 import java.io.InputStream;
 import java.util.Optional;
@@ -11,6 +12,12 @@ import java.util.concurrent.CompletionStage;
 public interface ServerHost extends Host {
   /** The last group of that name, also if it is deleted, as far as this host knows. */
   Optional<GroupId> lastGroup(String name);
+
+  /** Whether the hosts that this one hears usually suffice for that group. Wakes no replica. */
+  boolean reachesQuorum(String group);
+
+  /** The disk and the certificate, which all replicas share. */
+  NodeResources resources();
 
   /** A fact that the master stores for the life of the cluster, as far as this host knows. */
   Optional<String> constant(String name);

@@ -39,6 +39,7 @@ import io.synod.security.PlainText;
 import io.synod.security.SafeLog;
 import io.synod.serving.LoopTask;
 import io.synod.serving.host.ServingReplica;
+import io.synod.serving.space.DiskSpace;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -67,7 +68,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
   private Measurements measurements = Measurements.NONE;
 
   /** The node for the application, and its end for clients. */
-  public record Started(GroupId group, Node node, ClientReceiver clients) {
+  public record Started(GroupId group, Node node, ClientReceiver clients, DiskSpace disk) {
     public ServingReplica serving() {
       return new ServingReplica(group, clients);
     }
@@ -175,7 +176,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
         config.modules().get(Slot.BROADCAST), plan.group(), composition.running());
     turn = node.turn(replica);
     Node handle = node.handle(shutdown, () -> GroupBackup.fits(config) ? replica.variant() : "");
-    started.complete(new Started(plan.group().id(), handle, node.clients()));
+    started.complete(new Started(plan.group().id(), handle, node.clients(), node.disk()));
   }
 
   private void restore(Composition composition, Transport network) throws StorageException {

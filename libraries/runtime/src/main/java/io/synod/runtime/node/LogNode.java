@@ -47,6 +47,7 @@ import io.synod.security.SafeLog;
 import io.synod.serving.gateway.ClientGateway;
 import io.synod.serving.gateway.ClientGuide;
 import io.synod.serving.space.Capacity;
+import io.synod.serving.space.DiskSpace;
 import io.synod.serving.space.ProcessSpace;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -255,9 +256,14 @@ final class LogNode implements NodeKind<Node> {
     return handle(shutdown, () -> "");
   }
 
+  DiskSpace disk() {
+    return environment.space();
+  }
+
   /** {@code variant} is for {@link BackupHeader#variant}. */
   Node handle(Shutdown shutdown, Supplier<String> variant) {
-    return new NodeHandle(new ProcessResources(config.data(), certificate::end), threads.loop(),
+    return new NodeHandle(
+        new ProcessResources(config.data(), disk().reserve(), certificate::end), threads.loop(),
         core, new MachineAccess(requests, core.machine(), core.report()::outage, measurements),
         shutdown, notifier, new NodeHandle.Backups(environment.snapshots().stored(), variant),
         new NodeMembership.MembershipServices(threads.timers(), threads.clock(),

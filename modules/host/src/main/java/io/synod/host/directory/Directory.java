@@ -174,6 +174,9 @@ public final class Directory implements StateMachine {
 
   private GroupEntry create(Order.Create order) {
     order.shape().resolved().ifPresent(any -> require(Wire.VARIANTS));
+    if (order.later() > 0) {
+      require(Wire.GROWTH);
+    }
     Optional<GroupEntry> last = entries.last(order.name());
     if (last.isPresent() && last.get().token() == order.token()) {
       return last.get(); // also if it is deleted: a late repetition must not bring it back
@@ -187,8 +190,8 @@ public final class Directory implements StateMachine {
       return last.get();
     }
     long floor = tokenFloor(order, last);
-    List<NodeId> hosts = new HostChoice(entries, entries.loads(), order.live())
-        .forNewGroup(order.first(), order.shape());
+    List<NodeId> hosts = new HostChoice(entries, entries.loads(), order.live()).forNewGroup(
+        order.first(), order.shape().first(order.shape().roles().size() - order.later()));
     GroupId id = new GroupId(order.name(), entries.next());
     List<Copy> copies = hosts.stream().map(this::newCopy).toList();
     boolean grows = order.restored() && copies.size() > 1;

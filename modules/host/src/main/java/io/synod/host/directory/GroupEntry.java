@@ -65,6 +65,11 @@ public record GroupEntry(GroupId id, long version, Shape shape, List<Copy> found
     return id.equals(MASTER);
   }
 
+  /** Whether it gets further copies when there are hosts for them. */
+  public boolean isGrowing() {
+    return layout.copies().size() < shape.roles().size();
+  }
+
   public boolean isDeleted() {
     return layout.copies().isEmpty();
   }

@@ -31,9 +31,23 @@ public sealed interface Order {
    * @param live hosts among which the master may choose the others
    * @param tokenFloor by the clock of the sender, in case the name has been used before; 0 while
    *     some hosts run a release without floors
+   * @param later so many of the last copies of the shape are made when there are hosts for them
    */
   record Create(String name, Shape shape, List<NodeId> first, List<NodeId> live, long token,
-      boolean restored, long tokenFloor) implements Order {}
+      boolean restored, long tokenFloor, int later) implements Order {
+
+    public Create {
+      if (later < 0 || later >= shape.roles().size()) {
+        throw new IllegalArgumentException("a group cannot begin without " + later + " copies");
+      }
+    }
+
+    /** With all its copies. */
+    public Create(String name, Shape shape, List<NodeId> first, List<NodeId> live, long token,
+        boolean restored, long tokenFloor) {
+      this(name, shape, first, live, token, restored, tokenFloor, 0);
+    }
+  }
 
   /** Stores facts for the life of the cluster. A name that has a value keeps it. */
   record Define(SortedMap<String, String> constants) implements Order {}

@@ -29,6 +29,7 @@ final class OrderFormat {
       out.writeLong(o.token());
       out.writeBoolean(o.restored());
       Wire.floor(o.tokenFloor(), out);
+      Wire.added(Wire.GROWTH, o.later(), 0, (later, to) -> to.writeInt(later), out);
     } else if (order instanceof Order.Define o) {
       out.writeByte('N');
       Wire.constants(o.constants(), out);
@@ -102,7 +103,8 @@ final class OrderFormat {
           in.readLong(), names(in));
       case 'M' -> new Order.Mark(in.readLong(), in.readLong());
       case 'C' -> new Order.Create(GroupId.checkedName(in.readUTF()), Shape.readFrom(in), names(in),
-          names(in), in.readLong(), in.readBoolean(), Wire.floor(in));
+          names(in), in.readLong(), in.readBoolean(), Wire.floor(in),
+          Wire.added(Wire.GROWTH, in, 0, DataInputStream::readInt));
       case 'N' -> new Order.Define(Wire.constants(in));
       case 'A' -> new Order.Assign(
           Wire.name(in), in.readLong(), Wire.constant(in, HostEntry.Duty.class));

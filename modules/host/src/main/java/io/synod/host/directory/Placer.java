@@ -79,7 +79,7 @@ public final class Placer {
     replace(this::isLost);
     replace((group, copy) -> entries.host(copy.host())
         .filter(host -> host.duty() == HostEntry.Duty.DRAINING).isPresent());
-    steady(group -> group.layout().copies().size() < group.shape().roles().size(), this::grow);
+    steady(GroupEntry::isGrowing, this::grow);
     steady(group -> !group.layout().pinned(), this::improve);
     if (orders.isEmpty()) {
       groups.stream().filter(group -> !group.layout().moving() && !group.isMaster())

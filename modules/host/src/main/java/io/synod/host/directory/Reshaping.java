@@ -18,13 +18,16 @@ final class Reshaping {
   private final Entries entries;
   private final GroupEntry group;
   private final Order.Reshape order;
+  /** A group that waits for hosts goes on waiting, with the copies that it has. */
   private final List<Role> roles;
 
   Reshaping(Entries entries, GroupEntry group, Order.Reshape order) {
     this.entries = entries;
     this.group = group;
     this.order = order;
-    this.roles = order.shape().roles();
+    List<Role> all = order.shape().roles();
+    this.roles = group.isGrowing() && all.size() > order.live().size()
+        ? all.subList(0, Math.min(all.size(), group.layout().copies().size())) : all;
   }
 
   /** Refuses with an IllegalArgumentException, before it draws a number. */
@@ -33,7 +36,7 @@ final class Reshaping {
         .ifPresent(host -> HostChoice.requirePlugins(host, order.shape())));
     List<Copy> best = bestCopies();
     List<NodeId> hosts = new HostChoice(entries, entries.loads(), order.live())
-        .completed(best.stream().map(Copy::host).toList(), order.shape());
+        .completed(best.stream().map(Copy::host).toList(), order.shape().first(roles.size()));
     List<Copy> staying = new ArrayList<>(
         IntStream.range(0, best.size()).filter(i -> fits(best.get(i), i)).mapToObj(best::get)
             .toList());

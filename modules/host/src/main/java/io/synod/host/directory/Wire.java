@@ -25,13 +25,15 @@ import java.util.TreeMap;
 /**
  * The bytes of the directory and of its orders. All are stored, so each begins with a version.
  * Format 2 adds floors of fencing tokens and constants. Format 3 adds resolved variants and their
- * changes. A value is written in the lowest format that has room for it.
+ * changes. Format 4 adds groups that begin with fewer copies than their shape has. A value is
+ * written in the lowest format that has room for it.
  */
 public final class Wire {
   public static final int FLOORS = 2;
   public static final int VARIANTS = 3;
+  public static final int GROWTH = 4;
   /** The latest format. */
-  static final int FORMAT = VARIANTS;
+  static final int FORMAT = GROWTH;
 
   private Wire() {}
 

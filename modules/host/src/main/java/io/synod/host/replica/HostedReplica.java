@@ -6,6 +6,7 @@ import io.synod.api.effect.MessageHandler;
 import io.synod.api.effect.Timers;
 import io.synod.api.election.WeakLeaderElection;
 import io.synod.api.host.GroupId;
+import io.synod.api.membership.DiskState;
 import io.synod.api.message.BroadcastMessage;
 import io.synod.api.message.HostMessage;
 import io.synod.api.message.Message;
@@ -138,12 +139,17 @@ public final class HostedReplica implements MessageHandler {
   public void onEnvelope(NodeId from, HostMessage.Envelope envelope) {
     PeerReplica peer = peers.at(from, envelope.from());
     note(peer.heard(envelope.message(), envelope.run()));
-    if (envelope.message() instanceof ReconfigMessage.Notice notice && notice.withoutVote()
-        && log.leading()) {
+    if (envelope.message() instanceof ReconfigMessage.Notice notice && isNews(notice)) {
       activity.wake();
     }
     watcher.accept(peer.id(), envelope.message());
     core.onMessage(peer.id(), envelope.message());
+  }
+
+  /** A leader must give a vote back; and the problem of this node may have been that of a peer. */
+  private boolean isNews(ReconfigMessage.Notice notice) {
+    return notice.withoutVote() ? log.leading()
+        : notice.disk() == DiskState.GOOD && reported.hasGivenUp();
   }
 
   /** That host says that its replica with this number does not run. */
@@ -236,7 +242,7 @@ public final class HostedReplica implements MessageHandler {
     activity.endOfRound();
     if (activity.isIdle()) {
       peers.retain(eras.activeConfiguration().ids()::contains);
-      report(true, new Health(activity.sleep(), Optional.empty()));
+      report(true, new Health(activity.sleep(), core.report().recentWarning()));
     } else {
       reportAwake();
     }
@@ -268,12 +274,13 @@ public final class HostedReplica implements MessageHandler {
   }
 
   private void reportAwake() {
-    report(false, new Health(
-        core.report().problem(), Optional.of(keeper.obstacle()).filter(text -> !text.isEmpty())));
+    report(false, new Health(core.report().problem(), Optional.of(keeper.obstacle())
+        .filter(text -> !text.isEmpty()).or(core.report()::recentWarning)));
   }
 
   private void report(boolean resting, Health health) {
-    ReplicaReport now = new ReplicaReport(state(), resting, health);
+    ReplicaReport now = new ReplicaReport(
+        state(), resting, health, !health.isReady() && core.report().hasLocalProblem());
     if (!now.equals(reported)) {
       reported = now;
       host.report(now);

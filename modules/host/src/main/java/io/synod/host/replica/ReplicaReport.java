@@ -11,9 +11,12 @@ import java.util.Optional;
  * How a replica is.
  *
  * @param health that of its node. The problem may also be why it has stopped, or what it has left
- *     undone when it fell asleep. The warning says why its group does not reach its new shape
+ *     undone when it fell asleep. The warning may also say why its group does not reach its new
+ *     shape
+ * @param ownProblem whether the problem is one of this replica, and not of its group. Only its own
+ *     host knows that
  */
-public record ReplicaReport(State state, boolean resting, Health health) {
+public record ReplicaReport(State state, boolean resting, Health health, boolean ownProblem) {
   public static final ReplicaReport WAITING = new ReplicaReport(State.WAITING, true, Health.GOOD);
   public static final ReplicaReport STARTING =
       new ReplicaReport(State.LEADERLESS, false, Health.failing("it is starting"));
@@ -27,6 +30,10 @@ public record ReplicaReport(State state, boolean resting, Health health) {
   public ReplicaReport {
     health = new Health(health.problem().map(ReplicaReport::shortened),
         health.warning().map(ReplicaReport::shortened));
+  }
+
+  public ReplicaReport(State state, boolean resting, Health health) {
+    this(state, resting, health, state == State.STOPPED);
   }
 
   private static String shortened(String text) {
@@ -67,8 +74,8 @@ public record ReplicaReport(State state, boolean resting, Health health) {
     State state = Wire.constant(in, State.class);
     boolean resting = in.readBoolean();
     String text = in.readUTF();
-    if (!resting && text.startsWith(WARNING)) {
-      return new ReplicaReport(state, false,
+    if (text.startsWith(WARNING)) {
+      return new ReplicaReport(state, resting,
           new Health(Optional.empty(), Optional.of(text.substring(WARNING.length()))));
     }
     return new ReplicaReport(state, resting, text.isEmpty() ? Health.GOOD : Health.failing(text));

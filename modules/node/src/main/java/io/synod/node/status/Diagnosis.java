@@ -43,6 +43,7 @@ public final class Diagnosis {
   private final FindingLog log;
   /** The missing leader or quorum at the last check. */
   private Optional<Finding> lastOutage = Optional.empty();
+  private List<Finding> lastWarnings = List.of();
   private InstanceId decided = InstanceId.NONE;
   /** The last time at which commands were decided, or at which they might have been. */
   private long workedAt;
@@ -86,7 +87,8 @@ public final class Diagnosis {
     if (mayWork()) {
       workedAt = context.clock().nanos();
     }
-    log.update(find(known), warnings(known));
+    lastWarnings = warnings(known);
+    log.update(find(known), lastWarnings);
   }
 
   /**
@@ -130,8 +132,16 @@ public final class Diagnosis {
 
   /** Why the next failure would do more harm than usual; empty if it would not. */
   Optional<String> warning() {
-    return warnings(knownProblem()).stream().map(Finding::text)
-        .reduce((one, other) -> one + ". Also: " + other);
+    return joined(warnings(knownProblem()));
+  }
+
+  /** The {@link #warning} at the last check. */
+  public Optional<String> recentWarning() {
+    return joined(lastWarnings);
+  }
+
+  private static Optional<String> joined(List<Finding> warnings) {
+    return warnings.stream().map(Finding::text).reduce((one, other) -> one + ". Also: " + other);
   }
 
   private List<Finding> warnings(Optional<Finding> knownProblem) {

@@ -73,6 +73,16 @@ public final class StatusReport {
     return diagnosis.problem();
   }
 
+  /** Whether the {@link #problem} is one of this node, so that the others may go on. */
+  public boolean hasLocalProblem() {
+    return diagnosis.isLocal();
+  }
+
+  /** Why snapshots fail, or else the warning of the last check. Costs next to nothing. */
+  public Optional<String> recentWarning() {
+    return policy.problem().or(diagnosis::recentWarning);
+  }
+
   /** The current state of the node. */
   public NodeStatus status() {
     return new NodeStatus(

@@ -50,21 +50,13 @@ class FaultKindTest {
     assertThat(happened).isPositive();
   }
 
-  /** An open fault of hosts, which docs/simulation.md lists. The next test covers it once fixed. */
-  @Test
-  void replacedDisksShowThatAHostIsReadyBeforeItsReplicasVote() {
-    assertThat(LongStream.rangeClosed(1, SEEDS).mapToObj(seed ->
-        hosts().seconds(2).seed(seed).faults(Set.of(FaultKind.REPLACED_DISKS)).run().property()))
-        .contains("ToleratesWhatItSays");
-  }
-
   private static Simulation hosts() {
     return HostSimulations.of(new HostOptions(3, 1,
         HostSimulations.variants(List.of("multi-paxos")), Alteration.NONE, Optional.empty()));
   }
 
   @ParameterizedTest
-  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "REPLACED_DISKS")
+  @EnumSource
   void eachFaultHappensToHostsAndRegistersOrSaysWhyNot(FaultKind kind) {
     for (Simulation subject : List.of(
         hosts().seconds(8).load(1, 100),

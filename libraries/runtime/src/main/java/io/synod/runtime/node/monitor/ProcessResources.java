@@ -15,10 +15,18 @@ import java.util.stream.Stream;
 /** Measures the directory of a node, which need not exist. Any thread. */
 public final class ProcessResources implements NodeResources {
   private final Path directory;
+  private final long reserve;
   private final Supplier<Optional<Instant>> certificateEnd;
 
   /** For the node with this directory. */
   public ProcessResources(Path directory, Supplier<Optional<Instant>> certificateEnd) {
+    this(directory, 0, certificateEnd);
+  }
+
+  /** The same for one that rejects writes when fewer bytes are free than {@code reserve}. */
+  public ProcessResources(
+      Path directory, long reserve, Supplier<Optional<Instant>> certificateEnd) {
+    this.reserve = reserve;
     this.directory = directory;
     this.certificateEnd = certificateEnd;
   }
@@ -39,6 +47,11 @@ public final class ProcessResources implements NodeResources {
     } catch (IOException e) {
       return OptionalLong.empty();
     }
+  }
+
+  @Override
+  public OptionalLong reservedDiskBytes() {
+    return isKept() ? OptionalLong.of(reserve) : OptionalLong.empty();
   }
 
   @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.host.GroupSpec;
 import io.synod.api.host.HostChange;
+import io.synod.api.host.Overview;
 import io.synod.api.plugin.Settings;
 import io.synod.host.HostContext;
 import io.synod.host.Request;
@@ -16,6 +17,7 @@ import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.node.NodeWatcher;
 import io.synod.testkit.simulator.node.SimulatedMachine;
 import io.synod.testkit.simulator.node.StopReason;
+import io.synod.testkit.simulator.run.operator.Patience;
 import io.synod.testkit.simulator.workload.Workload;
 import io.synod.testkit.simulator.world.EventSimulator;
 import java.util.ArrayList;
@@ -140,6 +142,14 @@ final class ScriptedHosts implements NodeWatcher {
     }));
     run(1);
     return offered.stream().findFirst();
+  }
+
+  Overview overview(SimulatedHost host) {
+    return console().overview(host).orElseThrow();
+  }
+
+  HostConsole console() {
+    return new HostConsole(world, new Patience(world.simulator, world.findings));
   }
 
   Workload clients() {

@@ -1,0 +1,121 @@
+package io.synod.host;
+
+import io.synod.api.host.GroupStatus;
+import io.synod.api.model.NodeId;
+import io.synod.api.node.Health;
+import io.synod.host.directory.Copy;
+import io.synod.host.directory.Entries;
+import io.synod.host.directory.GroupEntry;
+import io.synod.host.directory.Layout;
+import io.synod.host.directory.ResolvedVariant;
+import io.synod.host.replica.ReplicaReport;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+
+/** What the hosts have said about their replicas, and what follows for each group. */
+final class GroupReports {
+
+  private final Entries entries;
+  private final GroupJudge judge;
+  private final Map<NodeId, Map<Long, ReplicaReport>> reports;
+
+  /** {@code reports} has the hosts that have answered, and their replicas by number. */
+  GroupReports(Entries entries, GroupJudge judge, Map<NodeId, Map<Long, ReplicaReport>> reports) {
+    this.entries = entries;
+    this.judge = judge;
+    this.reports = reports;
+  }
+
+  GroupStatus status(GroupEntry group) {
+    List<String> problems = new ArrayList<>();
+    Optional<NodeId> leader = Optional.empty();
+    boolean resting = true;
+    for (Copy copy : group.layout().all()) {
+      ReplicaReport report = of(copy);
+      if (!report.text().isEmpty()) {
+        problems.add("the copy at " + copy.host() + ": " + report.text());
+      }
+      resting &= report.resting();
+      leader = report.state() == ReplicaReport.State.LEADING ? Optional.of(copy.host()) : leader;
+    }
+    GroupStatus.Health health = isComplete(group) ? GroupStatus.Health.HEALTHY
+        : serves(group) ? GroupStatus.Health.DEGRADED : GroupStatus.Health.UNAVAILABLE;
+    return new GroupStatus(group.info(), health, leader, resting, problems,
+        group.shape().resolved().map(ResolvedVariant::keys).orElseGet(TreeMap::new),
+        tolerates(group), needs(group));
+  }
+
+  /** In a move, a copy that is not a member yet, or not any more, is no fault. */
+  boolean isComplete(GroupEntry group) {
+    Layout layout = group.layout();
+    return layout.all().stream().filter(this::works).count() >= layout.copies().size()
+        && layout.all().stream().map(this::of).noneMatch(ReplicaReport::hasGivenUp);
+  }
+
+  /** Only the master can suspend a copy of its groups. */
+  boolean serves(GroupEntry group) {
+    Layout layout = group.layout();
+    return judge.mayWork(group, this::works) && (!lacksMaster(group) || layout.degraded()
+        || layout.copies().stream().allMatch(this::works));
+  }
+
+  /** Whether the copies that run or are about to start would suffice, if they were ready. */
+  boolean canRecover(GroupEntry group) {
+    return judge.mayWork(group, this::runs);
+  }
+
+  boolean hasMaster() {
+    return entries.group(GroupEntry.MASTER.name()).filter(this::serves).isPresent();
+  }
+
+  private boolean lacksMaster(GroupEntry group) {
+    return group.usesMaster() && !hasMaster();
+  }
+
+  private OptionalInt tolerates(GroupEntry group) {
+    return hasUnknownVoters(group) || !group.isMaster() && group.shape().resolved().isEmpty()
+        ? OptionalInt.empty() : judge.tolerates(group, this::works);
+  }
+
+  /** The directory knows neither how far a change is, nor who is suspended without a master. */
+  private boolean hasUnknownVoters(GroupEntry group) {
+    Layout layout = group.layout();
+    return layout.moving() || lacksMaster(group)
+        || layout.degraded() && layout.copies().stream().allMatch(this::works);
+  }
+
+  /** A passive acceptor that has failed shows only as the warning of a replica. */
+  private List<NodeId> needs(GroupEntry group) {
+    List<Copy> all = group.layout().all();
+    boolean unsure = hasUnknownVoters(group) || group.restarting().isPresent()
+        || !group.shape().passives().isEmpty()
+            && all.stream().anyMatch(copy -> of(copy).health().warning().isPresent());
+    return all.stream().filter(this::runs).map(Copy::host).distinct().filter(host -> unsure
+        || !judge.mayWork(group, copy -> works(copy) && !copy.host().equals(host))).toList();
+  }
+
+  boolean works(Copy copy) {
+    return of(copy).health().isReady();
+  }
+
+  private boolean runs(Copy copy) {
+    return of(copy).state() != ReplicaReport.State.STOPPED;
+  }
+
+  /** A copy of which nothing is known has a problem. */
+  ReplicaReport of(Copy copy) {
+    if (!entries.exists(copy)) {
+      return ReplicaReport.stopped("the host has lost its directory");
+    } else if (!reports.containsKey(copy.host())) {
+      return ReplicaReport.stopped("the host is down");
+    }
+    return Optional.ofNullable(reports.get(copy.host()).get(copy.number()))
+        .filter(report -> report.state() != ReplicaReport.State.WAITING)
+        .orElseGet(() -> new ReplicaReport(ReplicaReport.State.WAITING, true,
+            Health.failing("the host has not started it yet")));
+  }
+}
