@@ -7,9 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.synod.integration.harness.ChildProcess;
 import io.synod.integration.harness.Cluster;
 import io.synod.integration.harness.Examples;
-import io.synod.tools.cluster.ServerProcess;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +27,8 @@ class RedisLibrariesTest {
   @ParameterizedTest
   @CsvSource({"python3 -c, import redis, client.py", "node -e, require('redis'), client.js"})
   void aLibraryReadsWritesAndLocks(String program, String load, String script) throws Exception {
-    assumeTrue(run(program + " \"" + load + "\"").isEmpty(), "not installed: " + load);
+    assumeTrue(ChildProcess.complaint(directory,
+          program + " \"" + load + "\"").isEmpty(), "not installed: " + load);
     keys("init");
     keys("node n1");
     String password =
@@ -38,7 +37,8 @@ class RedisLibrariesTest {
         new Cluster(directory, Map.of("synod.keys", "keys/n1", "synod.users", "keys/users"))) {
       cluster.launch(0, Map.of("synod.members", cluster.seats(0))).awaitReady();
       Path file = Examples.root().resolve("integration-tests/src/test/resources/" + script);
-      assertThat(run(program.split(" ")[0] + " " + quoted(file) + " rediss://bob:" + password
+      assertThat(ChildProcess.complaint(directory,
+          program.split(" ")[0] + " " + quoted(file) + " rediss://bob:" + password
           + "@localhost:" + cluster.respPort(0) + " keys/ca.crt")).isEmpty();
     }
   }
@@ -47,14 +47,5 @@ class RedisLibrariesTest {
     ChildProcess.Result result = ChildProcess.run(directory, ("keys " + arguments).split(" "));
     assertThat(result.exit()).as(result.err()).isZero();
     return result.out();
-  }
-
-  /** Returns what the command complains about; empty if it succeeds. */
-  private String run(String command) throws InterruptedException {
-    try (ServerProcess shell =
-        ServerProcess.start(directory, List.of("bash", "-c", command), Map.of())) {
-      int exit = shell.exitCode(ChildProcess.TIMEOUT.toMillis()).orElse(-1);
-      return exit == 0 ? "" : "exit code " + exit + ": " + shell.err();
-    }
   }
 }

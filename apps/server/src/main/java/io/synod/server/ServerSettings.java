@@ -27,7 +27,7 @@ public final class ServerSettings {
   public static final Setting<Integer> KV_SHARD_COPIES = Setting.integer("synod.kv.shard-copies",
       0, 0, GroupSpec.MAX_COPIES,
       "the number of copies with which shards are created; 0: two for vertical-paxos, otherwise"
-          + " three, or fewer in a cluster of fewer hosts");
+          + " three, as soon as there are so many hosts");
 
   /** Whether a new cluster of hosts waits for a backup. */
   public static final Setting<Boolean> KV_RESTORE = Setting.flag("synod.kv.restore", false,
@@ -36,6 +36,11 @@ public final class ServerSettings {
   /** The address for Redis clients. */
   public static final Setting<String> RESP_LISTEN = Setting.text("synod.resp.listen",
       "127.0.0.1:6371", "host:port for Redis clients; empty: no Redis port");
+  /** The address that cluster clients are told. */
+  public static final Setting<String> RESP_ANNOUNCE = Setting.text("synod.resp.announce", "",
+      "with shards: host:port at which Redis clients reach this host, as behind NAT; empty:"
+          + " synod.resp.listen, with the address of the host in place of 0.0.0.0");
+
   /** The number of threads for Redis clients. */
   public static final Setting<Integer> RESP_THREADS = Setting.integer("synod.resp.threads",
       1, 1, 64, "threads that read and write the connections of Redis clients");
@@ -121,6 +126,6 @@ public final class ServerSettings {
         RESP_MAX_OUTSTANDING, RESP_MAX_OUTPUT, RESP_MAX_MEMORY, RESP_TIMEOUT, RESP_STALL_TIMEOUT,
         RESP_IDLE_TIMEOUT, RESP_PASSWORD, USERS, ADMIN_LISTEN, ADMIN_TOKEN,
         ADMIN_HOSTS, ADMIN_MAX_CONNECTIONS, ADMIN_STALL_TIMEOUT, KV_STATE, KV_SHARDS,
-        KV_SHARD_VARIANT, KV_SHARD_COPIES, KV_RESTORE);
+        KV_SHARD_VARIANT, KV_SHARD_COPIES, KV_RESTORE, RESP_ANNOUNCE);
   }
 }

@@ -98,4 +98,13 @@ public final class ChildProcess implements AutoCloseable {
   public void close() {
     process.close();
   }
+
+  /** Runs a command of the shell. Returns what it complains about; empty if it succeeds. */
+  public static String complaint(Path directory, String command) throws InterruptedException {
+    try (ServerProcess shell =
+        ServerProcess.start(directory, List.of("bash", "-c", command), Map.of())) {
+      int exit = shell.exitCode(TIMEOUT.toMillis()).orElse(-1);
+      return exit == 0 ? "" : "exit code " + exit + ": " + shell.err();
+    }
+  }
 }

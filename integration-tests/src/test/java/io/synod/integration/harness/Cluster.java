@@ -52,7 +52,13 @@ public final class Cluster extends ProcessCluster implements Incrementers.Nodes 
 
   /** The same with the jars of other people's plugins. */
   public Cluster(Path directory, Map<String, String> keys, List<Path> plugins) {
-    super(directory, NodeAddresses.free(2 * SIZE), SIZE);
+    this(directory, keys, plugins, NodeAddresses.free(2 * SIZE));
+  }
+
+  /** The same at these addresses, such as those of a network with faults. */
+  public Cluster(
+      Path directory, Map<String, String> keys, List<Path> plugins, List<NodeAddresses> addresses) {
+    super(directory, addresses, SIZE);
     this.keys = keys;
     this.plugins = plugins;
   }
@@ -195,6 +201,10 @@ public final class Cluster extends ProcessCluster implements Incrementers.Nodes 
   /** What the admin port says of the node. */
   public JsonNode status(int index) throws IOException {
     return get(index, "/status");
+  }
+
+  public String metrics(int index) throws IOException {
+    return send(index, "GET", "/metrics").body();
   }
 
   public JsonNode get(int index, String path) throws IOException {

@@ -31,6 +31,7 @@ final class ServerChecks {
     listen.ifPresent(address -> checks.check(RuntimeSettings.LISTEN, address));
     checks.check(ServerSettings.RESP_LISTEN);
     checks.check(ServerSettings.ADMIN_LISTEN);
+    checks.checkAnnounced();
     PeerAddress redis = checks.ports.get(ServerSettings.RESP_LISTEN.key());
     if (ServerSettings.isHost(settings) && redis != null && redis.port() == 0) {
       checks.errors.add(ServerSettings.RESP_LISTEN.key() + ": with "
@@ -43,6 +44,23 @@ final class ServerChecks {
           + ": remove it, and restore a single node first, with 'synod restore --config'");
     }
     return checks.errors;
+  }
+
+  private void checkAnnounced() {
+    String key = ServerSettings.RESP_ANNOUNCE.key();
+    String text = settings.get(ServerSettings.RESP_ANNOUNCE);
+    if (text.isEmpty()) {
+      return;
+    }
+    try {
+      PeerAddress address = PeerAddress.parse(text);
+      if (address.port() == 0 || ALL_INTERFACES.contains(address.host())) {
+        errors.add(key + ": no client can connect to " + address + "; give the name or IP address"
+            + " and the port that clients use");
+      }
+    } catch (IllegalArgumentException e) {
+      errors.add(key + ": " + e.getMessage());
+    }
   }
 
   private void check(Setting<String> port) {

@@ -26,6 +26,7 @@ final class ClientMap {
   private long fetched;
   private long scanned;
   private long lastKey;
+  private boolean toldDown;
 
   /** The client was sent away because of that handover, and has or has not come back since. */
   private record Redirection(long lostAt, long nanos, boolean ignored) {}
@@ -51,6 +52,12 @@ final class ClientMap {
    * rest of a pipeline goes the same way, and a client that comes back is served.
    */
   Keyspace.Route route(int shard, Keyspace.Route usual) {
+    if (usual instanceof Keyspace.Refused down) {
+      Optional<ShardMap.Server> beyond = keyspace.beyondPartition(shard);
+      if (beyond.isPresent()) {
+        return sendAway(down, beyond.get());
+      }
+    }
     long lostAt = handovers.lostAt(shard);
     lastKey = handovers.version();
     if (lostAt == 0 || lostAt <= fetched && !mayComeWithOldMap(shard, usual)) {
@@ -62,6 +69,19 @@ final class ClientMap {
         ? keyspace.toAnnounced(shard).orElse(usual) : usual;
     redirections.put(shard, new Redirection(lostAt, since, route instanceof Keyspace.Here));
     return route;
+  }
+
+  /**
+   * Says that the cluster is down, as Redis does. Most clients keep their map after that, so every
+   * second answer is a redirection. Requests that have arrived together get the same one.
+   */
+  private Keyspace.Route sendAway(Keyspace.Refused down, ShardMap.Server beyond) {
+    boolean redirects = toldDown;
+    Keyspace.Refused answer = redirects ? ShardedKeyspace.moved(beyond, 0) : down;
+    return new Keyspace.Refused(slot -> {
+      toldDown = !redirects;
+      return answer.error().apply(slot);
+    }, answer.patienceNanos());
   }
 
   /**

@@ -12,6 +12,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -48,18 +50,23 @@ final class ClusterCommand {
       case "SLOTS" -> Reply.array(ranges().stream().map(this::slots).toList());
       case "SHARDS" -> shards(ranges());
       case "NODES" -> nodes(ranges());
-      case "INFO" -> info(ranges());
+      case "INFO" -> info(ranges(keyspace::announced));
       case "MYID" -> Reply.bulk(id(keyspace.host().name()));
       default -> Reply.integer(
           KeySlots.of(Unpooled.wrappedBuffer(words.bytes(2)), 0, words.bytes(2).length));
     };
   }
 
+  /** As in Redis, hosts that this one cannot reach keep their slots in its map. */
   private List<Range> ranges() {
+    return ranges(shard -> keyspace.announced(shard).or(() -> keyspace.beyondPartition(shard)));
+  }
+
+  private List<Range> ranges(IntFunction<Optional<ShardMap.Server>> servers) {
     Shards shards = keyspace.shards();
     List<Range> ranges = new ArrayList<>();
     for (int shard = 0; shard < shards.count(); shard++) {
-      ShardMap.Server server = keyspace.announced(shard).orElse(null);
+      ShardMap.Server server = servers.apply(shard).orElse(null);
       if (server != null) {
         int first = shards.firstSlot(shard);
         Range before = ranges.isEmpty() ? null : ranges.get(ranges.size() - 1);

@@ -12,7 +12,8 @@ final class KeySlots {
   static final int SEVERAL = -2;
   /** The word at which the command inside ONCE begins. */
   static final int ONCE_COMMAND = 3;
-  private static final int SCRIPT_KEYS = 3;
+  /** The first key of a script, after the number of keys. */
+  static final int SCRIPT_KEYS = 3;
   private static final int POLYNOMIAL = 0x1021;
   private static final char[] CRC16 = table();
 

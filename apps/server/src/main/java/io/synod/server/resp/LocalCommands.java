@@ -1,7 +1,6 @@
 package io.synod.server.resp;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.synod.api.replication.ReadMode;
 import io.synod.security.Accounts;
 import io.synod.security.Role;
@@ -115,7 +114,7 @@ final class LocalCommands {
           auth(words.count() == 2 ? DEFAULT_USER : words.text(1), words.bytes(words.count() - 1));
       case HELLO -> hello(words);
       case SELECT -> select(words.text(1));
-      case COMMAND -> command(words);
+      case COMMAND -> new CommandCatalog(cluster, session.usesResp3()).answer(words);
       case CONFIG -> config(words);
       case CLIENT -> client(words);
       case SCRIPT -> server.scripts().manage(words);
@@ -213,42 +212,6 @@ final class LocalCommands {
     senders.readMode(mode.get());
     session.answer(Reply.ok());
     return true;
-  }
-
-  private byte[] command(Words words) {
-    String sub = words.count() == 1 ? "" : words.keyword(1);
-    List<Command> all = Command.list(cluster);
-    return switch (sub) {
-      case "" -> Reply.array(all.stream().map(this::describe).toList());
-      case "COUNT" -> Reply.integer(all.size());
-      case "LIST" -> Reply.array(
-          all.stream().map(c -> Reply.bulk(c.name().toLowerCase(Locale.ROOT))).toList());
-      case "DOCS" -> RespArrays.map(List.of(), session.usesResp3());
-      case "INFO" -> commandInfo(words);
-      default -> Reply.error("ERR unknown subcommand '" + sub + "' of COMMAND");
-    };
-  }
-
-  private byte[] commandInfo(Words words) {
-    List<byte[]> found = new ArrayList<>();
-    for (int i = 2; i < words.count(); i++) {
-      Command command =
-          Command.find(Unpooled.wrappedBuffer(words.bytes(i)), 0, words.bytes(i).length);
-      found.add(command == null || !command.exists(cluster) ? Reply.nil() : describe(command));
-    }
-    return Reply.array(found);
-  }
-
-  /** Describes a command as Redis does: name, arity, flags, first key, last key, step. */
-  private byte[] describe(Command command) {
-    KeySlots.Positions keys = cluster && command.local() == Command.Local.ONCE
-        ? new KeySlots.Positions(ONCE_COMMAND + 1, ONCE_COMMAND + 1, 1)
-        : KeySlots.positions(command);
-    return Reply.array(List.of(
-        Reply.bulk(command.name().toLowerCase(Locale.ROOT)), Reply.integer(command.arity()),
-        RespArrays.set(
-            List.of(Reply.simple(command.writes() ? "write" : "readonly")), session.usesResp3()),
-        Reply.integer(keys.first()), Reply.integer(keys.last()), Reply.integer(keys.step())));
   }
 
   private byte[] config(Words words) {

@@ -13,11 +13,11 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
-import io.synod.api.host.Host;
 import io.synod.api.node.Health;
 import io.synod.api.node.Node;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
+import io.synod.runtime.host.ServerHost;
 import io.synod.runtime.node.monitor.HeapWatch;
 import io.synod.security.SafeLog;
 import io.synod.security.SecuritySettings;
@@ -80,7 +80,7 @@ public final class RespServer implements AutoCloseable {
   }
 
   /** Serves the shards of this host with the protocol of Redis Cluster. */
-  public RespServer(Host host, ShardKeeper keeper, Settings settings) {
+  public RespServer(ServerHost host, ShardKeeper keeper, Settings settings) {
     this(new ShardedKeyspace(host, new Shards(settings.get(ServerSettings.KV_SHARDS)), keeper),
         new PortSecurity(host, settings), settings);
   }

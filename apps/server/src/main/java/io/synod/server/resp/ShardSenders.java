@@ -46,6 +46,9 @@ final class ShardSenders {
     Keyspace.Route route = routes.get(shard);
     if (route == null) {
       route = server.keyspace().route(shard);
+      if (mode == ReadMode.STALE && route instanceof Keyspace.Refused) {
+        route = server.keyspace().cluster().flatMap(all -> all.forStaleReads(shard)).orElse(route);
+      }
       route = client.isPresent() ? client.get().route(shard, route) : route;
       routes.put(shard, route);
     }
@@ -86,6 +89,7 @@ final class ShardSenders {
   /** Sets how the following reads without a log entry are answered. */
   void readMode(ReadMode chosen) {
     mode = chosen;
+    routes.clear();
   }
 
   /** Sends what was gathered. */

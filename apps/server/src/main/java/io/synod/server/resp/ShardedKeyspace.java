@@ -3,6 +3,7 @@ package io.synod.server.resp;
 import io.netty.buffer.ByteBuf;
 import io.synod.api.host.Host;
 import io.synod.api.transport.PeerAddress;
+import io.synod.runtime.host.ServerHost;
 import io.synod.server.shards.ShardKeeper;
 import io.synod.server.shards.ShardMap;
 import io.synod.server.shards.Shards;
@@ -25,14 +26,14 @@ final class ShardedKeyspace implements Keyspace {
   /** The first requests to a new cluster wait for its shards. */
   private static final long START_NANOS = TimeUnit.SECONDS.toNanos(4);
 
-  private final Host host;
+  private final ServerHost host;
   private final Shards shards;
   private final ShardKeeper keeper;
   private final ShardMap map;
   private final List<LocalShard> locals;
   private final Handovers handovers;
 
-  ShardedKeyspace(Host host, Shards shards, ShardKeeper keeper) {
+  ShardedKeyspace(ServerHost host, Shards shards, ShardKeeper keeper) {
     this.host = host;
     this.shards = shards;
     this.keeper = keeper;
@@ -60,8 +61,29 @@ final class ShardedKeyspace implements Keyspace {
     return shards.of(slot);
   }
 
-  private Optional<List<ShardMap.Server>> servers(int shard) {
+  private Optional<List<ShardMap.Server>> copies(int shard) {
     return keeper.isAgreed() ? map.servers(shard) : Optional.empty();
+  }
+
+  /** Without a quorum the last copy that is up must not take the clients of the others. */
+  private Optional<List<ShardMap.Server>> servers(int shard) {
+    return copies(shard).map(up -> lacksQuorum(shard) && position(up) >= 0 ? List.of() : up);
+  }
+
+  private boolean lacksQuorum(int shard) {
+    return !map.hearsAll() && !host.reachesQuorum(Shards.name(shard))
+        && locals.get(shard).serving().filter(replica -> replica.problem().isEmpty()).isEmpty();
+  }
+
+  /** As {@link ShardMap#beyondPartition}, for a shard that no host on this side serves. */
+  Optional<ShardMap.Server> beyondPartition(int shard) {
+    return servers(shard).filter(List::isEmpty).flatMap(none -> map.beyondPartition(shard));
+  }
+
+  /** A copy without a quorum still answers stale reads. */
+  Optional<Route> forStaleReads(int shard) {
+    return servers(shard).filter(List::isEmpty).flatMap(none -> locals.get(shard).serving())
+        .map(Here::new);
   }
 
   private int position(List<ShardMap.Server> servers) {
@@ -106,8 +128,10 @@ final class ShardedKeyspace implements Keyspace {
   }
 
   private String whyUnserved(int shard) {
-    return servers(shard).isPresent()
-        ? "no host with a copy of " + Shards.name(shard) + " is up" : keeper.absence(shard);
+    return copies(shard).map(up -> up.isEmpty()
+        ? "no host with a copy of " + Shards.name(shard) + " is up"
+        : host.name() + " reaches no quorum of " + Shards.name(shard))
+        .orElseGet(() -> keeper.absence(shard));
   }
 
   /** The redirection to the announced host, if that is another one. */
@@ -138,7 +162,7 @@ final class ShardedKeyspace implements Keyspace {
             + host.name() + " is not ready" + local.problem(), PATIENCE_NANOS));
   }
 
-  private static Route moved(ShardMap.Server server, long patienceNanos) {
+  static Refused moved(ShardMap.Server server, long patienceNanos) {
     return new Refused(slot -> "MOVED " + slot + " " + endpoint(server.redis()), patienceNanos);
   }
 
@@ -155,7 +179,7 @@ final class ShardedKeyspace implements Keyspace {
   public void update() {
     own();
     for (int shard = 0; shard < shards.count(); shard++) {
-      if (position(servers(shard).orElse(List.of())) >= 0) {
+      if (position(copies(shard).orElse(List.of())) >= 0) {
         locals.get(shard).update();
       }
     }

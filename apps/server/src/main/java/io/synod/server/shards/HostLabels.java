@@ -28,7 +28,9 @@ public final class HostLabels {
     if (config.get(ServerSettings.KV_RESTORE)) {
       labels.put(RESTORE, "true");
     }
-    reachable(config, ServerSettings.RESP_LISTEN).ifPresent(at -> labels.put(REDIS, "" + at));
+    reachable(config, ServerSettings.RESP_LISTEN)
+        .map(own -> reachable(config, ServerSettings.RESP_ANNOUNCE).orElse(own))
+        .ifPresent(at -> labels.put(REDIS, "" + at));
     reachable(config, ServerSettings.ADMIN_LISTEN).ifPresent(at -> labels.put(ADMIN, "" + at));
     return labels;
   }

@@ -243,6 +243,19 @@ public final class ShardKeeper {
   /** Whether this host knows the shards, and whether they are as its file wants them. */
   public Health health() {
     return new Health(isAgreed() ? Optional.empty()
-        : Optional.of("this host serves no key until it knows the shards" + problem()), warning());
+        : Optional.of("this host serves no key until it knows the shards" + problem()), warning())
+        .and(new Health(Optional.empty(), singleCopy()));
+  }
+
+  /** A shard that was created or changed to one copy does not grow by itself. */
+  private Optional<String> singleCopy() {
+    if (settings.get(ServerSettings.KV_SHARD_COPIES) == 1 || host.hosts().size() < 2) {
+      return Optional.empty();
+    }
+    return IntStream.range(0, count).mapToObj(Shards::name)
+        .filter(name -> host.group(name).filter(group -> group.hosts().size() == 1).isPresent())
+        .findFirst().map(name -> "shards with only one copy, such as " + name + ", are lost with"
+            + " its disk. With three hosts, run: synod groups change 'shard-*' --copies 3. If one"
+            + " copy is enough, set " + ServerSettings.KV_SHARD_COPIES.key() + " = 1");
   }
 }

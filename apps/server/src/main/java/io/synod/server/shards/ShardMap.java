@@ -40,6 +40,25 @@ public final class ShardMap {
         .toList());
   }
 
+  /** Whether this host hears all others. */
+  public boolean hearsAll() {
+    return livePorts().size() == host.hosts().size();
+  }
+
+  /**
+   * If this host misses most hosts, these probably go on without it. Then this is the one of them
+   * that would serve the shard.
+   */
+  public Optional<Server> beyondPartition(int shard) {
+    List<HostInfo> hosts = host.hosts();
+    List<HostInfo> missed = hosts.stream().filter(one -> !one.live()).toList();
+    return host.group(Shards.name(shard)).filter(any -> 2 * missed.size() > hosts.size()).stream()
+        .flatMap(group -> bestFirst(group).stream())
+        .flatMap(name -> missed.stream().filter(one -> one.name().equals(name)))
+        .flatMap(one -> HostLabels.redis(one).map(at -> new Server(one.name(), at, false)).stream())
+        .findFirst();
+  }
+
   /**
    * During a move the copies that stay come first: a new one may lack the state, and one that
    * leaves will not learn the outcome of its last commands.

@@ -41,9 +41,9 @@ class RespCommandsTest {
     assertThat(client.ask("AUTH", "x")).startsWith("-ERR AUTH called without any password");
     assertThat(client.ask("COMMAND", "COUNT")).isEqualTo(":" + Command.list(false).size());
     assertThat(client.ask("COMMAND"))
-        .startsWith("*" + Command.list(false).size() + " *6 $3 get :2");
+        .startsWith("*" + Command.list(false).size() + " *10 $3 get :2");
     assertThat(client.ask("COMMAND", "INFO", "mset", "x"))
-        .isEqualTo("*2 *6 $4 mset :-3 *1 +write :1 :-1 :2 $-1");
+        .startsWith("*2 *10 $4 mset :-3 *1 +write :1 :-1 :2 ").endsWith(" $-1");
     assertThat(client.ask("COMMAND", "DOCS")).isEqualTo("*0");
     assertThat(client.ask("CONFIG", "GET", "appendonly")).isEqualTo("*2 $10 appendonly $3 yes");
     assertThat(client.ask("CLIENT", "SETNAME", "me")).isEqualTo("+OK");

@@ -43,6 +43,7 @@ class ShardRoutingTest {
   private final List<FakeNode> nodes = List.of(new FakeNode(), new FakeNode());
   private volatile List<NodeId> wanted = List.of(H1, H2);
   private volatile boolean otherIsUp = true;
+  private volatile boolean hasQuorum = true;
   private RespServer server;
   private RespFixture.Raw client;
 
@@ -103,6 +104,28 @@ class ShardRoutingTest {
     Awaitility.await().until(() -> client.ask("GET", FIRST).equals("-MOVED 5061 h2:6379"));
     otherIsUp = false;
     assertThat(client.ask("GET", FIRST)).isEqualTo("$-1");
+  }
+
+  @Test
+  void aCopyWithoutAQuorumClaimsNoSlotAndAnswersOnlyStaleReads() throws IOException {
+    otherIsUp = false;
+    hasQuorum = false;
+    nodes.get(0).cutOff();
+
+    Awaitility.await().until(() -> client.ask("SET", FIRST, "1").startsWith("-CLUSTERDOWN"));
+    assertThat(client.ask("CLUSTER", "INFO")).contains("cluster_state:fail", "slots_ok:8192");
+    assertThat(client.ask("SET", SECOND, "2")).as("a copy that works alone").isEqualTo("+OK");
+    client.ask("READMODE", "stale");
+    assertThat(client.ask("GET", FIRST)).startsWith("$");
+  }
+
+  @Test
+  void commandsAreDescribedWithTheTenFieldsOfRedis() throws IOException {
+    assertThat(client.ask("COMMAND", "INFO", "mset").replaceAll("\\$\\d+ ", "")).isEqualTo(
+        "*1 *10 mset :-3 *1 +write :1 :-1 :2 *1 +@write"
+            + " *2 request_policy:multi_shard response_policy:all_succeeded"
+            + " *1 *6 flags *3 +RW +access +update begin_search *4 type index spec *2 index :1"
+            + " find_keys *4 type range spec *6 lastkey :-1 keystep :2 limit :0 *0");
   }
 
   @Test
@@ -204,6 +227,11 @@ class ShardRoutingTest {
       List<NodeId> now = wanted;
       return Optional.of(name).filter(names::contains).map(known ->
           new GroupInfo(new GroupId(name, 1), "multi-paxos", now, List.of(), now.get(0), false));
+    }
+
+    @Override
+    public boolean reachesQuorum(String group) {
+      return hasQuorum;
     }
 
     @Override
