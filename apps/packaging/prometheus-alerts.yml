@@ -46,8 +46,9 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "the master of the hosts is unavailable: no group is changed or repaired"
+      # A host adds up its replicas, and each of them may see three.
       - alert: SynodLeaderChanges
-        expr: sum by (instance) (increase(synod_leader_changes_total{reason!="first"}[15m])) > 3
+        expr: sum by (instance) (increase(synod_leader_changes_total{reason!="first"}[15m])) > 3 * max by (instance) (synod_host_copies > 0 or synod_leading * 0 + 1)
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has seen {{ $value }} new leaders in 15 minutes"
@@ -63,8 +64,9 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "the disk of {{ $labels.instance }} needs {{ $value | humanizeDuration }} for a force"
+      # Writes are rejected at the reserve. The second part is for servers that do not report one.
       - alert: SynodDiskSpace
-        expr: synod_disk_free_bytes < 2e9
+        expr: synod_disk_free_bytes < synod_disk_reserve_bytes + 2e9 or synod_disk_free_bytes < 2e9
         for: 1m
         labels: {severity: critical}
         annotations:

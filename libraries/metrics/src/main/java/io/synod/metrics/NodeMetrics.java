@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -128,25 +127,14 @@ public final class NodeMetrics implements NodeObserver {
         s -> s.node.configuration().members().size());
     gauge("synod.era", "number of the active configuration", s -> s.node.era().number());
     NodeResources resources = started.resources();
-    gauge("synod.data", BaseUnits.BYTES, "size of the node's files",
-        s -> known(resources.dataBytes()));
-    HealthGauges.register(registry, () -> health().and(surroundings.get()),
-        () -> read(s -> known(resources.freeDiskBytes())),
-        () -> recent().flatMap(s -> resources.certificateEnd()));
+    HealthGauges.register(
+        registry, () -> health().and(surroundings.get()), () -> recent().map(any -> resources));
     update();
   }
 
-  private static double known(OptionalLong number) {
-    return number.isPresent() ? (double) number.getAsLong() : Double.NaN;
-  }
-
   private void gauge(String name, String description, ToDoubleFunction<State> value) {
-    gauge(name, null, description, value);
-  }
-
-  private void gauge(String name, String unit, String description, ToDoubleFunction<State> value) {
     Gauge.builder(name, this, metrics -> metrics.read(value)).description(description)
-        .baseUnit(unit).register(registry);
+        .register(registry);
   }
 
   private double read(ToDoubleFunction<State> value) {

@@ -20,7 +20,10 @@ public enum AdminRoute {
       "the [metrics](monitoring.md#hosts), as text for Prometheus"),
   LIVE("/live", "200 while the node runs, otherwise 503", "200 while the host runs, otherwise 503"),
   READY("/ready", "200 if the node has no `problem`, otherwise 503 with the reason",
-      "200 if the host has no `problem`, whatever single groups have"),
+      "200 if the host has no `problem`: its replicas have caught up and vote"),
+  MAY_STOP(Scope.HOSTS, Form.GET, "/may-stop",
+      "200 if this host, or that of `?host=h2`, may be stopped now; otherwise 409 with the `groups`"
+          + " that forbid it"),
 
   HOSTS(Scope.HOSTS, Form.GET, "/hosts", "all `hosts`, and the group of the `master`"),
   GROUPS(Scope.HOSTS, Form.GET, "/groups",

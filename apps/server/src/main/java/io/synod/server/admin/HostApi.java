@@ -4,6 +4,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.synod.api.host.GroupId;
 import io.synod.api.host.GroupInfo;
 import io.synod.api.host.GroupSpec;
+import io.synod.api.model.NodeId;
 import io.synod.api.node.Health;
 import io.synod.api.node.Node;
 import io.synod.api.replication.StateComparison;
@@ -45,7 +46,7 @@ final class HostApi implements Served {
     this.certificate = new CertificateWatch(config);
     this.recent = new RecentOverview(host::overview, this::onPort, System::nanoTime, overview ->
         new HostView(host.name(), overview, ports.get(), config.data().toFile(), certificate));
-    metrics.watch(recent);
+    metrics.watch(recent, host::resources);
   }
 
   @Override
@@ -105,6 +106,13 @@ final class HostApi implements Served {
 
   CompletionStage<AdminResponse> show(Function<HostView, Map<String, Object>> fields) {
     return recent.get().thenApply(fields).thenApply(AdminResponse::ok);
+  }
+
+  /** Asks the hosts again, because a script may have stopped another one a moment ago. */
+  CompletionStage<AdminResponse> mayStop(AdminRequest request) {
+    NodeId name = request.optional("host").map(NodeId::of).orElse(host.name());
+    recent.forget();
+    return recent.get().thenApply(view -> view.mayStop(name));
   }
 
   private static String name(AdminRequest request) {

@@ -1,5 +1,6 @@
 package io.synod.server.admin;
 
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.synod.api.host.GroupInfo;
 import io.synod.api.host.GroupStatus;
 import io.synod.api.host.HostInfo;
@@ -7,6 +8,7 @@ import io.synod.api.host.Overview;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Health;
 import io.synod.runtime.node.monitor.CertificateWatch;
+import io.synod.server.http.AdminResponse;
 import java.io.File;
 import java.time.Instant;
 import java.util.HashMap;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -75,20 +78,16 @@ final class HostView {
     return overview.hosts().stream().filter(which).count();
   }
 
+  Stream<HostInfo> peers() {
+    return overview.hosts().stream().filter(host -> !host.name().equals(self));
+  }
+
   int ownCopies() {
     return held.getOrDefault(self, 0);
   }
 
   int ownLeaders() {
     return leading.getOrDefault(self, 0);
-  }
-
-  long diskFree() {
-    return diskFree;
-  }
-
-  Optional<Instant> certificateEnd() {
-    return certificateEnd;
   }
 
   Map<String, Object> status() {
@@ -118,6 +117,35 @@ final class HostView {
     fields.put("hosts", overview.hosts().stream().map(this::host).toList());
     fields.put("master", overview.master().map(HostView::group).orElse(null));
     return fields;
+  }
+
+  AdminResponse mayStop(NodeId host) {
+    List<GroupStatus> needing = overview.needing(host);
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("host", host.name());
+    fields.put("mayStop", needing.isEmpty());
+    fields.put("forbidding", needing.size());
+    fields.put("groups", needing.stream().limit(AdminRoute.MAX_PAGE)
+        .map(group -> Map.of("name", group.info().id().name(), "reason", whyNeeded(group)))
+        .toList());
+    if (needing.isEmpty()) {
+      return AdminResponse.ok(fields);
+    }
+    fields.put("error", "do not stop " + host + " now: " + needing.size() + " of the groups could"
+        + " stop serving, such as " + needing.get(0).info().id().name());
+    return AdminResponse.of(HttpResponseStatus.CONFLICT, fields);
+  }
+
+  private String whyNeeded(GroupStatus group) {
+    if (!group.problems().isEmpty()) {
+      return String.join("; ", group.problems());
+    } else if (group.info().moving()) {
+      return "it is moving: wait until that is complete";
+    } else if (group.tolerates().equals(OptionalInt.of(0)) || group.info().hosts().size() == 1) {
+      return "it tolerates no failure: it needs more copies, on more hosts";
+    }
+    return hasMaster() ? "it is not known to have enough voters: ask again in a moment"
+        : "the master is unavailable: start its hosts";
   }
 
   private Map<String, Object> host(HostInfo host) {

@@ -4,7 +4,10 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.synod.api.host.GroupStatus;
 import io.synod.api.host.HostInfo;
+import io.synod.api.node.NodeResources;
 import io.synod.metrics.HealthGauges;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /** The overview of a host. No series names a group or another host, so their number is fixed. */
@@ -13,7 +16,7 @@ final class OverviewGauges {
   /** Set before each scrape. */
   private volatile HostView shown;
 
-  OverviewGauges(MeterRegistry registry) {
+  OverviewGauges(MeterRegistry registry, Supplier<NodeResources> resources) {
     this.registry = registry;
     for (GroupStatus.Health health : GroupStatus.Health.values()) {
       gauge("synod.groups", "groups of the cluster",
@@ -28,10 +31,13 @@ final class OverviewGauges {
     gauge("synod.hosts.draining", "hosts that are drained", view -> view.hosts(HostInfo::draining));
     gauge("synod.host.copies", "replicas at this host", HostView::ownCopies);
     gauge("synod.host.leading", "groups that this host leads", HostView::ownLeaders);
+    gauge("synod.leading", "1 if this host leads a group", view -> Math.min(1, view.ownLeaders()));
+    gauge("synod.leader.known", "0 if this host knows a working leader of no group",
+        view -> view.all().anyMatch(group -> group.leader().isPresent()
+            && group.health() != GroupStatus.Health.UNAVAILABLE) ? 1 : 0);
     gauge("synod.master.available", "1 if enough copies of the master run",
         view -> view.hasMaster() ? 1 : 0);
-    HealthGauges.register(
-        registry, () -> shown.health(), () -> shown.diskFree(), () -> shown.certificateEnd());
+    HealthGauges.register(registry, () -> shown.health(), () -> Optional.of(resources.get()));
   }
 
   private void gauge(

@@ -7,16 +7,21 @@ import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.synod.api.host.GroupId;
+import io.synod.api.model.NodeId;
 import io.synod.api.node.Health;
 import io.synod.api.node.Node;
 import io.synod.api.node.NodeObserver;
 import io.synod.api.node.NodeObserver.CommandTimes;
+import io.synod.api.node.NodeObserver.LeaderChange;
+import io.synod.api.node.NodeResources;
 import io.synod.metrics.NodeMetrics;
 import io.synod.server.http.AdminResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** The metrics of a node or a host, and of its process, for Prometheus. Thread-safe. */
 public final class ServerMetrics implements AutoCloseable {
@@ -26,6 +31,7 @@ public final class ServerMetrics implements AutoCloseable {
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final NodeMetrics replicas = new NodeMetrics(registry);
   private final RecentMeasurements recent = new RecentMeasurements();
+  private final Map<Node, GroupId> hosted = new ConcurrentHashMap<>();
   /** Makes the gauges current. Set once, before the port listens. */
   private volatile Supplier<CompletionStage<?>> update;
   private JvmGcMetrics collections;
@@ -47,7 +53,23 @@ public final class ServerMetrics implements AutoCloseable {
       public void forced(long nanos) {
         replicas.forced(nanos);
       }
+
+      @Override
+      public void roundTrip(NodeId peer, long nanos) {
+        replicas.roundTrip(ReplicaGauges.hostOf(peer), nanos);
+      }
+
+      @Override
+      public void leaderChanged(NodeId leader, LeaderChange reason) {
+        replicas.leaderChanged(leader, reason);
+      }
     };
+  }
+
+  /** A replica of the host has started. */
+  public void onReplica(GroupId group, Node replica) {
+    hosted.put(replica, group);
+    replica.stopped().whenComplete((done, failure) -> hosted.remove(replica));
   }
 
   /** Receives the node's measurements for the dashboard. */
@@ -66,12 +88,15 @@ public final class ServerMetrics implements AutoCloseable {
     update = () -> Answers.soon(replicas.update());
   }
 
-  /** Adds the state of a host, and removes the meters that {@link #hostObserver} never feeds. */
-  void watch(RecentOverview host) {
-    Stream.of("synod.leader.changes", "synod.snapshot.progress")
-        .flatMap(name -> registry.find(name).meters().stream()).forEach(registry::remove);
-    OverviewGauges gauges = new OverviewGauges(registry);
-    update = () -> host.get().thenAccept(gauges::show);
+  /** Adds the state of a host, and removes the meter that {@link #hostObserver} never feeds. */
+  void watch(RecentOverview host, Supplier<NodeResources> resources) {
+    registry.find("synod.snapshot.progress").meters().forEach(registry::remove);
+    OverviewGauges gauges = new OverviewGauges(registry, resources);
+    ReplicaGauges ofReplicas = new ReplicaGauges(registry, hosted);
+    update = () -> host.get().thenCompose(view -> {
+      gauges.show(view);
+      return ofReplicas.update(view);
+    });
   }
 
   /** The current values, in the text format of Prometheus. */

@@ -85,7 +85,7 @@ public final class RunningServer implements AutoCloseable {
     HostBuilder builder = Synod.host().configuration(file).settings(ServerSettings.all())
         .machines(
             group -> KeyValueMachine.of(config.settings(), ShardSlots.of(group.name(), shards)))
-        .observer(metrics.hostObserver())
+        .observer(metrics.hostObserver()).onReplica(metrics::onReplica)
         .observers(group -> new CommandTraces(GlobalOpenTelemetry.get()));
     overrides.forEach(builder::set);
     HostLabels.of(config).forEach(builder::label);

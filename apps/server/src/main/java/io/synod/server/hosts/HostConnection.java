@@ -2,6 +2,7 @@ package io.synod.server.hosts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.synod.api.model.NodeId;
 import io.synod.server.admin.client.AdminClient;
 import io.synod.server.admin.client.AdminConnection;
 import io.synod.server.cli.CommandFailedException;
@@ -68,6 +69,10 @@ final class HostConnection {
 
   JsonNode get(String path, Object... parameters) {
     return client().get(request(path, parameters), SHOW);
+  }
+
+  JsonNode mayStop(NodeId host) {
+    return client().ask(request("/may-stop", "host", host), SHOW);
   }
 
   JsonNode plan(ObjectNode change) {

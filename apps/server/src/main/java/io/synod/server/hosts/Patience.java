@@ -43,11 +43,15 @@ final class Patience {
           return now;
         }
         progress.show(what + ": " + now + " to go; interrupting does not stop the moves");
-        CompletableFuture.runAsync(() -> {},
-            CompletableFuture.delayedExecutor(BETWEEN_LOOKS_MILLIS, TimeUnit.MILLISECONDS)).join();
+        pause();
       }
     }
     return 0;
+  }
+
+  static void pause() {
+    CompletableFuture.runAsync(() -> {},
+        CompletableFuture.delayedExecutor(BETWEEN_LOOKS_MILLIS, TimeUnit.MILLISECONDS)).join();
   }
 
   private static int look(IntSupplier left) {

@@ -71,7 +71,8 @@ public record AdminResponse(HttpResponseStatus status, String type, byte[] body)
     }
   }
 
-  private static AdminResponse of(HttpResponseStatus status, Map<String, ?> fields) {
+  /** Any status, with a JSON object. */
+  public static AdminResponse of(HttpResponseStatus status, Map<String, ?> fields) {
     try {
       return new AdminResponse(status, JSON, Json.MAPPER.writeValueAsBytes(fields));
     } catch (JsonProcessingException e) {

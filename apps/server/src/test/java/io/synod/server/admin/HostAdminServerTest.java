@@ -102,6 +102,15 @@ class HostAdminServerTest {
   }
 
   @Test
+  void aHostThatGroupsNeedMayNotStop() {
+    assertThat(port.send("GET", "/may-stop", "").statusCode()).isEqualTo(409);
+    assertThat(run(port.address(), "hosts may-stop h2"))
+        .startsWith("1").contains("cA", "broken", "do not stop h2").doesNotContain("\u001b");
+    assertThat(run(port.address(), "hosts may-stop h3")).startsWith("0 h3 may be stopped now");
+    assertThat(run(port.address(), "hosts may-stop h9")).startsWith("1").contains("no host is");
+  }
+
+  @Test
   void wrongRequestsChangeNothingAndSayWhy() {
     Map.of("[]", "JSON object", "{'kind':'split'}", "known: create",
         "{'kind':'delete','host':'h1'}", "unknown field", "{'kind':'drain','host':1}", "a text",

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -39,6 +40,7 @@ import java.util.function.Supplier;
  */
 public final class AdminClient {
   private static final int OK = 200;
+  private static final int CONFLICT = 409;
   private static final Duration CONNECT = Duration.ofSeconds(5);
   /** A node that says nothing for this time is taken to be frozen. */
   private static final Duration SILENCE = Duration.ofMinutes(1);
@@ -90,6 +92,11 @@ public final class AdminClient {
   /** Sends a GET request. */
   public JsonNode get(String path, Duration timeLimit) {
     return answer(send(request(path, timeLimit).GET()), timeLimit);
+  }
+
+  /** The same for a question to which 409 is an answer, too. */
+  public JsonNode ask(String path, Duration timeLimit) {
+    return answer(send(request(path, timeLimit).GET(), Set.of(OK, CONFLICT)), timeLimit);
   }
 
   /** Sends a POST request without a body. */
@@ -205,14 +212,18 @@ public final class AdminClient {
   }
 
   private CompletableFuture<JsonNode> send(HttpRequest.Builder request) {
-    return http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray())
-        .thenApply(this::read);
+    return send(request, Set.of(OK));
   }
 
-  private JsonNode read(HttpResponse<byte[]> response) {
+  private CompletableFuture<JsonNode> send(HttpRequest.Builder request, Set<Integer> answers) {
+    return http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray())
+        .thenApply(response -> read(response, answers));
+  }
+
+  private JsonNode read(HttpResponse<byte[]> response, Set<Integer> answers) {
     try {
       JsonNode body = PlainJson.MAPPER.readTree(response.body());
-      if (response.statusCode() != OK) {
+      if (!answers.contains(response.statusCode())) {
         throw refusal(body);
       }
       return body;
