@@ -38,6 +38,13 @@ public sealed interface HostChange {
   record Move(String group, NodeId from, NodeId to) implements HostChange {}
 
   /**
+   * Makes the copy at that host the {@linkplain GroupInfo#preferredLeader preferred leader}. It
+   * takes over afterwards, when it has caught up. As after a {@link Move}, the master no longer
+   * moves this group or its leader to balance the hosts.
+   */
+  record Lead(String group, NodeId host) implements HostChange {}
+
+  /**
    * Changes the variant, the quorums or the number of copies of groups while they serve. Begin with
    * {@link #of}; what is not given stays. Later releases may add components.
    *

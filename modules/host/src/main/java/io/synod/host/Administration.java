@@ -282,6 +282,8 @@ public final class Administration {
       return new Order.Delete(group(c.group()).id());
     } else if (change instanceof HostChange.Move c) {
       return move(c);
+    } else if (change instanceof HostChange.Lead c) {
+      return lead(c);
     } else if (change instanceof HostChange.Drain c) {
       return assign(c.host(), HostEntry.Duty.DRAINING);
     } else if (change instanceof HostChange.Resume c) {
@@ -306,6 +308,23 @@ public final class Administration {
     wanted.set(position, move.to());
     return new Order.Place(group.id(), group.version(), wanted, position, group.layout().leader(),
         !group.isMaster() && !move.to().equals(move.from()));
+  }
+
+  private Order lead(HostChange.Lead lead) {
+    GroupEntry group = group(lead.group());
+    List<NodeId> all = group.layout().hosts();
+    List<NodeId> able = all.stream()
+        .filter(host -> group.shape().roles().get(all.indexOf(host)).leads()
+            && hosts.get().live().contains(host)
+            && entries.host(host).filter(its -> its.duty() == HostEntry.Duty.SERVING).isPresent())
+        .toList();
+    if (!able.contains(lead.host())) {
+      throw new IllegalArgumentException(lead.host() + " cannot lead " + lead.group() + ": that"
+          + " needs a host that is up and not drained, with a copy that is no auxiliary. Name one"
+          + " of " + able + ", or move a copy first");
+    }
+    return new Order.Place(
+        group.id(), group.version(), all, -1, all.indexOf(lead.host()), !group.isMaster());
   }
 
   private Order assign(NodeId name, HostEntry.Duty duty) {

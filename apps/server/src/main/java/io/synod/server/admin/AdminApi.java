@@ -51,8 +51,8 @@ record AdminApi(Served served, ServerMetrics metrics) {
       case CHANGE_MEMBERS -> with.apply(atReplica(MembersApi::new, MembersApi::change));
       case CANCEL_CHANGE -> with.apply(atReplica(MembersApi::new, MembersApi::cancel));
       case PLAN_CHANGE -> with.apply(atReplica(MembersApi::new, MembersApi::plan));
-      case LEADER -> with.apply(atReplica(MembersApi::new, MembersApi::leader));
-      case TRANSFER_LEADERSHIP -> with.apply(atReplica(MembersApi::new, MembersApi::transfer));
+      case LEADER -> with.apply(served::leader);
+      case TRANSFER_LEADERSHIP -> with.apply(served::transfer);
 
       case HOSTS -> with.apply(request -> host().show(HostView::hosts));
       case GROUPS -> with.apply(request -> host().show(new GroupSearch(request)::page));

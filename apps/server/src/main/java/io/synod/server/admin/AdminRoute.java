@@ -62,10 +62,12 @@ public enum AdminRoute {
   LIMITS(Scope.REPLICA, Form.GET, "/limits", "the [limits](#bodies) that all replicas apply"),
   CHANGE_LIMITS(Scope.REPLICA, Form.POST_WITH_BODY, "/limits",
       "changes the given [limits](#bodies)"),
-  LEADER(Scope.NODE, Form.GET, "/leader",
-      "the `leader` that this `node` knows, with `ballot` and `era`"),
-  TRANSFER_LEADERSHIP(Scope.NODE, Form.POST, "/leader",
-      "with `?to=n2`: makes that member the `leader`");
+  LEADER(Scope.REPLICA, Form.GET, "/leader",
+      "the `leader` that this `node` knows, with `ballot` and `era`",
+      "with `?group=a`: the host that is its `leader`, as this `host` knows it"),
+  TRANSFER_LEADERSHIP(Scope.REPLICA, Form.POST, "/leader",
+      "with `?to=n2`: makes that member the `leader`",
+      "with `?group=a&to=h2`: makes the copy at that host the `leader`");
 
   /** The most groups in one answer. */
   public static final int MAX_PAGE = 10_000;

@@ -31,8 +31,8 @@ final class HostApi implements Served {
 
   /** Reserved, so that asking for it starts no replica. */
   private static final String NO_GROUP = "synod.none";
-  private static final String NO_NODE = "this is a host, whose master decides on the members and"
-      + " leaders of its groups: use 'synod hosts' and 'synod groups'";
+  private static final String NO_NODE = "this is a host, whose master decides on the members of"
+      + " its groups: use 'synod hosts' and 'synod groups'";
 
   private final ServerHost host;
   private final RecentOverview recent;
@@ -100,6 +100,17 @@ final class HostApi implements Served {
     return backups.verify(named(request).id().name());
   }
 
+  @Override
+  public CompletionStage<AdminResponse> leader(AdminRequest request) {
+    return new HostLeaders(host, recent).show(name(request));
+  }
+
+  @Override
+  public CompletionStage<AdminResponse> transfer(AdminRequest request) {
+    return new HostLeaders(host, recent)
+        .transfer(name(request), NodeId.of(request.parameter("to")));
+  }
+
   HostPlans plans() {
     return new HostPlans(host, recent);
   }
@@ -126,7 +137,7 @@ final class HostApi implements Served {
     return host.group(name).orElseThrow(() -> new IllegalArgumentException(unknown(name)));
   }
 
-  private static String unknown(String name) {
+  static String unknown(String name) {
     return "no group is named " + name + "; see 'synod groups list'";
   }
 

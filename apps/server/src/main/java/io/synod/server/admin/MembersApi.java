@@ -109,14 +109,13 @@ final class MembersApi {
 
   CompletionStage<AdminResponse> transfer(AdminRequest request) {
     return node.membership().transferLeadership(NodeId.of(request.parameter("to")))
-        .handle((leader, failure) -> {
-          if (failure == null) {
-            return AdminResponse.ok(Map.of("leader", leader.name()));
-          }
-          return AdminResponse.failed(
-              AdminResponse.cause(failure) instanceof IllegalArgumentException
-              ? HttpResponseStatus.BAD_REQUEST : HttpResponseStatus.GATEWAY_TIMEOUT, failure);
-        });
+        .thenApply(leader -> AdminResponse.ok(Map.of("leader", leader.name())))
+        .exceptionally(MembersApi::notTransferred);
+  }
+
+  static AdminResponse notTransferred(Throwable failure) {
+    return AdminResponse.failed(AdminResponse.cause(failure) instanceof IllegalArgumentException
+        ? HttpResponseStatus.BAD_REQUEST : HttpResponseStatus.GATEWAY_TIMEOUT, failure);
   }
 
   private CompletionStage<NodeStatus> status() {

@@ -4,6 +4,7 @@ import io.synod.api.node.Health;
 import io.synod.api.node.Node;
 import io.synod.api.replication.StateComparison;
 import io.synod.server.http.AdminRequest;
+import io.synod.server.http.AdminResponse;
 import io.synod.server.http.EventStream;
 import java.io.InputStream;
 import java.util.Map;
@@ -43,6 +44,16 @@ sealed interface Served permits NodeApi, HostApi {
   /** Compares the replicas of the node, or of the group that the request names. */
   default CompletionStage<StateComparison> verify(AdminRequest request) {
     return replica(request).thenCompose(Node::verify);
+  }
+
+  /** Says who leads. */
+  default CompletionStage<AdminResponse> leader(AdminRequest request) {
+    return replica(request).thenCompose(node -> new MembersApi(node).leader(request));
+  }
+
+  /** Makes another member or host the leader. */
+  default CompletionStage<AdminResponse> transfer(AdminRequest request) {
+    return replica(request).thenCompose(node -> new MembersApi(node).transfer(request));
   }
 
   /** The port is about to listen. */

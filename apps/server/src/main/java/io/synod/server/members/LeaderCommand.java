@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.synod.api.model.NodeId;
 import io.synod.server.admin.client.AdminClient;
 import io.synod.server.admin.client.AdminConnection;
+import io.synod.server.admin.client.GroupOption;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.JsonLine;
@@ -36,6 +37,9 @@ public final class LeaderCommand implements Callable<Integer> {
   @Mixin
   private AdminConnection admin;
 
+  @Mixin
+  private GroupOption group;
+
   @Option(names = "--json", scope = ScopeType.INHERIT,
       description = "prints one JSON object as the last line")
   private boolean json;
@@ -52,7 +56,7 @@ public final class LeaderCommand implements Callable<Integer> {
   int show(@Mixin Watch watch) {
     AdminClient client = admin.client();
     watch.run(() -> report(() -> {
-      JsonNode answer = client.get("/leader", SHOW);
+      JsonNode answer = client.get(group.path("/leader"), SHOW);
       if (answer.path("leader").isNull()) {
         throw CommandFailedException.failed(admin.server() + ": this node knows no leader");
       }
@@ -64,13 +68,14 @@ public final class LeaderCommand implements Callable<Integer> {
   @Command(name = "transfer", sortOptions = false, mixinStandardHelpOptions = true,
       description = "Makes a voting member the leader, and waits until it leads.",
       footer = {"", "Example: synod leader transfer --server 127.0.0.1:8371 n2"})
-  int transfer(@Parameters(paramLabel = "ID", description = "the new leader") String id) {
+  int transfer(
+      @Parameters(paramLabel = "ID", description = "the new leader, or its host") String id) {
     NodeId to = OptionValues.parse("ID", id, NodeId::of);
     AdminClient client = admin.client();
     report(() -> {
       try (Progress progress = Progress.onTerminal(json)) {
         progress.show("waiting until " + to + " leads");
-        return client.post("/leader?to=" + to, TRANSFER);
+        return client.post(group.path("/leader?to=" + to), TRANSFER);
       }
     });
     return ExitCodes.DONE;
