@@ -3,6 +3,8 @@ package io.synod.runtime.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.api.host.GroupSpec;
+import io.synod.api.host.Host;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
@@ -14,15 +16,21 @@ import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
+import io.synod.api.storage.StoreIdentity;
 import io.synod.codec.KryoCodec;
+import io.synod.examples.embedding.Counter;
 import io.synod.files.Disk;
+import io.synod.files.OsDisk;
+import io.synod.runtime.HostBuilder;
 import io.synod.runtime.Synod;
 import io.synod.runtime.config.ConfigurationInputs;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.host.store.HostInspector;
+import io.synod.runtime.host.store.HostLayout;
 import io.synod.runtime.host.store.HostStore;
 import io.synod.storage.file.FileStorage;
 import io.synod.storage.file.FileStoragePlugin;
+import io.synod.storage.file.JournalInspector;
 import io.synod.testkit.simulator.disk.InterruptedDisk;
 import io.synod.testkit.simulator.disk.SimulatedFiles;
 import java.io.IOException;
@@ -32,9 +40,11 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -101,6 +111,12 @@ class PowerLossTest {
     public Storage open(Path place, String cluster, NodeId self, Incarnation incarnation,
         Settings settings) throws StorageException {
       return FileStorage.on(disk).open(place, cluster, self, incarnation, settings);
+    }
+
+    @Override
+    public Optional<SnapshotStore> openSnapshots(Path place, StoreIdentity owner, Settings settings)
+        throws StorageException {
+      return FileStorage.on(disk).openSnapshots(place, owner, settings);
     }
   }
 
@@ -176,6 +192,54 @@ class PowerLossTest {
         }
       }
     });
+  }
+
+  @Test
+  void aConversionLeavesTheWholeHost(@TempDir Path real) throws Exception {
+    Map<String, String> keys = Map.of("synod.node", "n1", "synod.cluster", "c",
+        "synod.members", "n1@127.0.0.1:7001", "synod.transport", "local",
+        "synod.data", real.toString(), "synod.storage.file.segment", "16K");
+    HostBuilder builder = Synod.host().machines(group -> new Counter());
+    keys.forEach(builder::set);
+    try (Host host = builder.start()) {
+      host.create(GroupSpec.named("g")).thenCompose(id -> host.replica("g"))
+          .thenApply(Optional::orElseThrow)
+          .thenCompose(node -> node.submit(new byte[0]).thenCompose(done -> node.snapshot()))
+          .toCompletableFuture().join();
+    }
+    NodeConfig config = NodeConfig.resolve(Synod.catalog(), ConfigurationInputs.of(keys));
+    assertThat(HostInspector.check(config, real, new JournalInspector.Visitor() {}))
+        .matches(found -> found.snapshots() == 1 && found.damage().isEmpty());
+    StoreContent whole = content(config, new OsDisk(), real);
+    Work convert = disk -> new StoreConversion(new HostLayout(config),
+        stores(FileStorage.on(disk)), stores(new OtherStorage(disk)), data, disk).run();
+    atEachChange(disk -> copy(real, data), convert, completed -> {
+      assertThat(HostInspector.isHost(data)).isTrue();
+      if (!completed && Staging.existsIn(data)) {
+        assertThatThrownBy(() -> host(config, files)).hasMessageContaining("has not ended");
+        convert.run(files);
+      }
+      assertThat(content(config, files, data)).isEqualTo(whole);
+    });
+  }
+
+  private static StoreContent content(NodeConfig config, Disk disk, Path root) throws IOException {
+    try (var host = new HostLayout(config).open(stores(FileStorage.on(disk)), disk, root)) {
+      return host.read();
+    }
+  }
+
+  /** Into another file system. */
+  private static void copy(Path from, Path to) throws IOException {
+    Files.createDirectories(to);
+    for (Path entry : Disk.list(from)) {
+      Path target = to.resolve(entry.getFileName().toString());
+      if (Files.isDirectory(entry)) {
+        copy(entry, target);
+      } else {
+        Files.write(target, Files.readAllBytes(entry));
+      }
+    }
   }
 
   private HostStore host(NodeConfig c, Disk disk) throws StorageException {

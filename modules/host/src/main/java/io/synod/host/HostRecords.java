@@ -4,6 +4,7 @@ import io.synod.api.model.Incarnation;
 import io.synod.api.plugin.FixedLimit;
 import io.synod.api.storage.Journal;
 import io.synod.api.storage.StorageException;
+import io.synod.api.storage.StoreIdentity;
 import io.synod.host.directory.Changes;
 import io.synod.host.directory.Entries;
 import io.synod.host.directory.Wire;
@@ -48,13 +49,18 @@ public final class HostRecords {
       long[] bytes = new long[1];
       journal.replay((position, record) -> {
         bytes[0] += record.remaining();
-        try {
-          Wire.decode(Wire.of(record), this::read).run();
-        } catch (IllegalArgumentException e) {
-          throw new StorageException("a record of the host cannot be read: " + e.getMessage(), e);
-        }
+        add(record);
       });
       return bytes[0];
+    }
+
+    /** Reads the next record of that journal. */
+    public void add(ByteBuffer record) throws StorageException {
+      try {
+        Wire.decode(Wire.of(record), this::read).run();
+      } catch (IllegalArgumentException e) {
+        throw new StorageException("a record of the host cannot be read: " + e.getMessage(), e);
+      }
     }
 
     private Runnable read(DataInputStream in) throws IOException {
@@ -85,6 +91,15 @@ public final class HostRecords {
     /** Empty unless the replica with that number has a store here. */
     public Optional<Incarnation> storeOf(long number) {
       return Optional.ofNullable(created.get(number)).map(Created::incarnation);
+    }
+
+    /** The stores of the replicas that a start would keep, by their numbers. */
+    public SortedMap<Long, StoreIdentity> stores() {
+      SortedMap<Long, StoreIdentity> stores = new TreeMap<>();
+      entries.groups().forEach(group -> group.layout().all().forEach(copy -> storeOf(copy.number())
+          .ifPresent(store ->
+              stores.put(copy.number(), new StoreIdentity(group.cluster(), copy.id(), store)))));
+      return stores;
     }
 
     /** Whether the host has found out that it has forgotten votes. */

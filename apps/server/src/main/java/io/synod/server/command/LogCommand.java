@@ -1,8 +1,7 @@
 package io.synod.server.command;
 
+import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.RuntimeSettings;
-import io.synod.runtime.host.store.HostInspector;
-import io.synod.runtime.store.Stores;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.IoErrors;
@@ -25,7 +24,7 @@ import picocli.CommandLine.Spec;
 
 /** {@code synod log verify|dump}: reads the files of a node that is not running. */
 @Command(name = "log", sortOptions = false, mixinStandardHelpOptions = true,
-    description = "Reads the files of a node that is not running, and does not change them.",
+    description = "Reads the files of a stopped node or host, and does not change them.",
     footer = {"", "Example: synod log verify data/n1"})
 public final class LogCommand implements Callable<Integer> {
   @Spec
@@ -54,7 +53,7 @@ public final class LogCommand implements Callable<Integer> {
 
   /** The arguments of both subcommands. */
   static final class Arguments {
-    @Parameters(paramLabel = "DIR", description = "a node's data directory")
+    @Parameters(paramLabel = "DIR", description = "the data directory")
     private Path directory;
 
     @Option(names = "--config", paramLabel = "FILE",
@@ -72,15 +71,12 @@ public final class LogCommand implements Callable<Integer> {
   private int inspect(Arguments arguments, boolean print) {
     if (arguments.config == null && !arguments.overrides.isEmpty()) {
       throw CommandFailedException.usage("-D needs --config");
-    } else if (print && HostInspector.isHost(arguments.directory)) {
-      throw CommandFailedException.usage("directory " + arguments.directory + " belongs to a host,"
-          + " whose records cannot be printed: check it with 'synod log verify'");
     }
     Map<String, String> keys = new LinkedHashMap<>(arguments.overrides);
     // The names of cluster and node may follow from the store that is inspected.
     keys.put(RuntimeSettings.DATA.key(), arguments.directory.toAbsolutePath().toString());
-    Optional<Stores> configured = Optional.ofNullable(arguments.config)
-        .map(file -> StorageCommand.stores(StorageCommand.offline(file, keys)));
+    Optional<NodeConfig> configured = Optional.ofNullable(arguments.config)
+        .map(file -> StorageCommand.offline(file, keys));
     StoreInspection.Report report;
     try {
       report = StoreInspection.run(arguments.directory, configured, new RecordPrinter(

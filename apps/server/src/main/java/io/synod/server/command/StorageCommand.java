@@ -5,8 +5,12 @@ import io.synod.api.plugin.Slot;
 import io.synod.files.OsDisk;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.host.store.HostInspector;
+import io.synod.runtime.host.store.HostLayout;
+import io.synod.runtime.store.NodeLayout;
 import io.synod.runtime.store.StoreContent;
 import io.synod.runtime.store.StoreConversion;
+import io.synod.runtime.store.StoreLayout;
 import io.synod.runtime.store.StoreOwners;
 import io.synod.runtime.store.Stores;
 import io.synod.runtime.wiring.NodeAssembly;
@@ -30,7 +34,7 @@ import picocli.CommandLine.Spec;
 
 /** {@code synod storage convert}: gives the store of a stopped node to another storage. */
 @Command(name = "storage", sortOptions = false, mixinStandardHelpOptions = true,
-    description = "Converts the files of a node that is not running to another storage.",
+    description = "Converts the files of a stopped node or host to another storage.",
     footer = {"", "Example: synod storage convert --config n1.properties --to rocksdb"})
 public final class StorageCommand implements Callable<Integer> {
 
@@ -44,7 +48,7 @@ public final class StorageCommand implements Callable<Integer> {
   }
 
   @Command(name = "convert", sortOptions = false, mixinStandardHelpOptions = true,
-      description = {"Converts the directory of a stopped node in place. The node keeps its vote.",
+      description = {"Converts the directory of a stopped node or host in place. It keeps its votes.",
           "Needs free space for a second copy. If it is interrupted, run it again."},
       footer = {"", "Example: synod storage convert --config n1.properties --to rocksdb"})
   int convert(
@@ -68,8 +72,11 @@ public final class StorageCommand implements Callable<Integer> {
     ConfigurationLoader.warn(source.warnings(), spec.commandLine().getErr());
     StoreConversion.Result result;
     try {
-      refuseToMove(file, source);
-      result = new StoreConversion(stores(source), converted, source.data(), new OsDisk()).run();
+      StoreLayout layout =
+          HostInspector.isHost(source.data()) ? new HostLayout(source) : new NodeLayout();
+      refuseToMove(file, source, layout);
+      result =
+          new StoreConversion(layout, stores(source), converted, source.data(), new OsDisk()).run();
     } catch (IOException e) {
       boolean same = from == null && stores(source).plugin().name().equals(to);
       throw CommandFailedException.failed(IoErrors.withFile(e)
@@ -83,14 +90,15 @@ public final class StorageCommand implements Callable<Integer> {
   }
 
   /** A storage may claim everything in its directory. */
-  private static void refuseToMove(Path file, NodeConfig config) throws IOException {
+  private static void refuseToMove(Path file, NodeConfig config, StoreLayout layout)
+      throws IOException {
     Plugins.StoragePlugin storage = stores(config).plugin();
     if (!storage.durable() || !Files.isDirectory(config.data())) {
       return;
     }
     Path inside = config.data().toRealPath().relativize(file.toRealPath());
     if (!inside.startsWith("..")
-        && StoreOwners.mayBelongTo(storage, inside.getName(0).toString())) {
+        && StoreOwners.mayBelongTo(layout.ownFiles(storage), inside.getName(0).toString())) {
       throw CommandFailedException.usage(file + " lies in the directory of the store, and would be"
           + " taken for a file of '" + storage.name() + "': move it and other files away");
     }

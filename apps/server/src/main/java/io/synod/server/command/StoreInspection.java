@@ -6,6 +6,7 @@ import io.synod.api.plugin.Plugin;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
 import io.synod.api.storage.StorageException;
+import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.host.store.HostInspector;
 import io.synod.runtime.store.StoreCheck;
 import io.synod.runtime.store.Stores;
@@ -31,12 +32,18 @@ final class StoreInspection {
 
   private StoreInspection() {}
 
-  /** {@code configured} is the storage that the operator has named. */
-  static Report run(Path directory, Optional<Stores> configured, RecordPrinter printer)
+  /** {@code configured} has the storage that the operator has named. */
+  static Report run(Path directory, Optional<NodeConfig> configured, RecordPrinter printer)
       throws IOException {
     StoreCheck.refuseUnfinished(directory);
     List<Plugin> plugins = InstalledPlugins.find(LogCommand.class.getClassLoader()).usable();
-    Optional<Stores> other = configured.filter(StoreInspection::needsPlugin)
+    if (HostInspector.isHost(directory)) {
+      return HostInspector.hasKnownFiles(directory) && configured.map(StorageCommand::stores)
+          .filter(StoreInspection::needsPlugin).isEmpty()
+          ? byFiles(plugins, directory, printer) : ofHost(configured, directory, printer);
+    }
+    Optional<Stores> other = configured.map(StorageCommand::stores)
+        .filter(StoreInspection::needsPlugin)
         .or(() -> identified(plugins, directory).filter(StoreInspection::needsPlugin));
     return other.isPresent() ? throughPlugin(other.get(), directory, printer)
         : byFiles(plugins, directory, printer);
@@ -66,6 +73,18 @@ final class StoreInspection {
     }
     StoreCheck.Result result = StoreCheck.run(stores, directory, (position, bytes) -> printer
         .record(new JournalInspector.Entry(position, directory, 0, bytes.remaining()), bytes));
+    return report(stores, result, printer);
+  }
+
+  private static Report ofHost(Optional<NodeConfig> configured, Path directory,
+      RecordPrinter printer) throws StorageException {
+    NodeConfig config = configured.orElseThrow(() -> new StorageException(
+        "a storage plugin has made " + directory + ": add --config with the file of the host"));
+    return report(
+        StorageCommand.stores(config), HostInspector.check(config, directory, printer), printer);
+  }
+
+  private static Report report(Stores stores, StoreCheck.Result result, RecordPrinter printer) {
     result.damage().ifPresent(printer::damaged);
     return new Report(stores.cluster(), stores.node(), result.records(), result.snapshots(),
         result.damage().isPresent() ? 1 : 0, result.damage(), result.tornTail());

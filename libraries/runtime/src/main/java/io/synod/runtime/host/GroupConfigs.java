@@ -83,7 +83,7 @@ final class GroupConfigs {
       settings = settings.with(TokenFloor.FIRST, group.tokenFloor());
     }
     NodeConfig config = new NodeConfig(copy.id(),
-        group.id().name() + "." + group.id().generation(), Collections.emptySortedMap(),
+        group.cluster(), Collections.emptySortedMap(),
         first.members(founding.members(group.founders())), like.listen(), like.data(),
         like.variant(), settings, like.modules(), like.quorums(), like.passives(), like.values(),
         List.of(), like.file());

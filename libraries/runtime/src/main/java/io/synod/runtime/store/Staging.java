@@ -1,6 +1,5 @@
 package io.synod.runtime.store;
 
-import io.synod.api.plugin.Plugins;
 import io.synod.api.storage.StorageException;
 import io.synod.files.Disk;
 import io.synod.storage.file.DirectoryLock;
@@ -8,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -104,9 +105,9 @@ final class Staging implements AutoCloseable {
     return written();
   }
 
-  /** Steps 2 and 3. Both stores are closed; {@code former} has made the old one. */
-  void commit(Plugins.StoragePlugin former) throws IOException {
-    Path aside = Files.createDirectory(former.ownFiles().isPresent() ? old() : kept());
+  /** Steps 2 and 3. Both stores are closed; {@code former} names the files of the old one. */
+  void commit(Optional<Predicate<String>> former) throws IOException {
+    Path aside = Files.createDirectory(former.isPresent() ? old() : kept());
     disk.forceDirectory(root);
     for (Path entry : FileTrees.list(directory)) {
       if (!entry.equals(root) && StoreOwners.mayBelongTo(former, entry.getFileName().toString())) {

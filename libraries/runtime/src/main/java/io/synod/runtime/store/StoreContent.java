@@ -1,6 +1,7 @@
 package io.synod.runtime.store;
 
 import io.synod.api.model.InstanceId;
+import io.synod.api.storage.ContentHash;
 import io.synod.api.storage.DurableRecord;
 import io.synod.api.storage.Journal;
 import io.synod.api.storage.SnapshotInfo;
@@ -13,9 +14,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Optional;
 
@@ -34,7 +35,7 @@ public record StoreContent(
   }
 
   /** Reads a store that was just opened. Refuses one with which no node could start. */
-  static StoreContent read(Storage storage, Journal.Visitor records) throws IOException {
+  public static StoreContent read(Storage storage, Journal.Visitor records) throws IOException {
     return read(storage, records, (last, content) -> { });
   }
 
@@ -55,6 +56,22 @@ public record StoreContent(
     }
     return new StoreContent(
         storage.identity(), tally.count, newest, HexFormat.of().formatHex(tally.digest.digest()));
+  }
+
+  /** Reads a journal whose records are not those of a replica, and so need no snapshot. */
+  public static StoreContent read(StoreIdentity identity, Journal journal, Journal.Visitor records)
+      throws StorageException {
+    Tally tally = new Tally(records);
+    journal.replay(tally::add);
+    return new StoreContent(
+        identity, tally.count, Optional.empty(), HexFormat.of().formatHex(tally.digest.digest()));
+  }
+
+  /** The content of a host that also has this replica. */
+  public StoreContent and(StoreContent replica) {
+    String both = digest + replica.digest + replica.snapshot.map(SnapshotInfo::last);
+    return new StoreContent(identity, records + replica.records, snapshot, HexFormat.of()
+        .formatHex(ContentHash.newDigest().digest(both.getBytes(StandardCharsets.UTF_8))));
   }
 
   /** Whether the other store has the same content. Storages may count lengths differently. */
@@ -81,18 +98,19 @@ public record StoreContent(
 
     Tally(Journal.Visitor next) {
       this.next = next;
-      try {
-        this.digest = MessageDigest.getInstance("SHA-256");
-      } catch (NoSuchAlgorithmException e) {
-        throw new IllegalStateException("every Java has SHA-256", e);
-      }
+      this.digest = ContentHash.newDigest();
     }
 
     @Override
     public void record(long position, ByteBuffer bytes) throws StorageException {
-      if (count++ == 0) {
+      if (count == 0) {
         needed = decode(new KryoCodec(), position, bytes).needsSnapshot();
       }
+      add(position, bytes);
+    }
+
+    void add(long position, ByteBuffer bytes) throws StorageException {
+      count++;
       digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(0, bytes.remaining()));
       digest.update(bytes.duplicate());
       next.record(position, bytes);

@@ -1,6 +1,5 @@
 package io.synod.runtime.store;
 
-import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.files.Disk;
 import java.io.IOException;
@@ -11,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Converts the store of a stopped node to another storage, in its directory. The store keeps its
- * incarnation and all records, so the other nodes see an ordinary restart. {@link Staging} explains
+ * Converts the store of a stopped node or host to another storage, in its directory. It keeps its
+ * incarnation and all records, so the others see an ordinary restart. {@link Staging} explains
  * why a crash loses nothing.
  */
 public final class StoreConversion {
@@ -25,13 +24,20 @@ public final class StoreConversion {
    */
   public record Result(StoreContent content, boolean converted, Optional<Path> replaced) {}
 
+  private final StoreLayout layout;
   private final Stores from;
   private final Stores to;
   private final Path directory;
   private final Disk disk;
 
-  /** Converts {@code directory} from one storage to the other. */
+  /** Converts the directory of a node from one storage to the other. */
   public StoreConversion(Stores from, Stores to, Path directory, Disk disk) {
+    this(new NodeLayout(), from, to, directory, disk);
+  }
+
+  /** The same for a directory with that layout. */
+  public StoreConversion(StoreLayout layout, Stores from, Stores to, Path directory, Disk disk) {
+    this.layout = layout;
     this.from = from;
     this.to = to;
     this.directory = directory;
@@ -49,9 +55,9 @@ public final class StoreConversion {
     if (from.plugin().name().equals(to.plugin().name())) {
       return result(contentAt(directory), false);
     }
-    Storage source;
+    StoreLayout.Opened source;
     try {
-      source = from.openExisting(disk, directory);
+      source = layout.open(from, disk, directory);
     } catch (StorageException e) {
       return alreadyConverted(e);
     }
@@ -74,7 +80,7 @@ public final class StoreConversion {
     if (Files.isDirectory(directory) && System.getProperty("user.name").equals("root")) {
       for (Path entry : FileTrees.list(directory)) {
         String owner = Files.getOwner(entry, LinkOption.NOFOLLOW_LINKS).getName();
-        if (StoreOwners.mayBelongTo(from.plugin(), entry.getFileName().toString())
+        if (StoreOwners.mayBelongTo(layout.ownFiles(from.plugin()), entry.getFileName().toString())
             && !owner.equals("root")) {
           throw new StorageException(entry + " belongs to the user " + owner + ", who could not"
               + " read files of root: run this command as " + owner);
@@ -92,18 +98,18 @@ public final class StoreConversion {
     }
   }
 
-  private StoreContent convert(Storage source) throws IOException {
+  private StoreContent convert(StoreLayout.Opened source) throws IOException {
     // The subdirectory appears while the source is locked, and keeps nodes out from then on.
     try (source; Staging staging = new Staging(directory, disk)) {
       StoreContent content;
       try {
-        content = copy(source, staging.writing());
+        content = source.copy(to, staging.writing());
         if (!content.isSameAs(contentAt(staging.moveWritten()))) {
           throw new StorageException(
               "the storage '" + to.plugin().name() + "' does not return what was written to it");
         }
         source.close();
-        staging.commit(from.plugin());
+        staging.commit(layout.ownFiles(from.plugin()));
       } catch (IOException | RuntimeException e) {
         throw undone(staging, e);
       }
@@ -129,19 +135,9 @@ public final class StoreConversion {
         + (sentence ? cause.getMessage() : cause.toString()) + "). " + outcome, cause);
   }
 
-  private StoreContent copy(Storage source, Path place) throws IOException {
-    try (Storage target = to.openAs(place, source.identity().incarnation())) {
-      if (!target.fresh()) {
-        throw new StorageException("the storage '" + to.plugin().name() + "' already has a store of"
-            + " this node, outside its directory");
-      }
-      return new StoreCopy(target).from(source);
-    }
-  }
-
   private StoreContent contentAt(Path place) throws IOException {
-    try (Storage storage = to.openExisting(disk, place)) {
-      return StoreContent.read(storage, (position, bytes) -> { });
+    try (StoreLayout.Opened store = layout.open(to, disk, place)) {
+      return store.read();
     }
   }
 }

@@ -11,7 +11,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 
 /** Copies the records and the newest snapshot of a store into a new one. Used once. */
-final class StoreCopy {
+public final class StoreCopy {
 
   /** Limits the memory of a journal that buffers whatever is appended. */
   private static final long MAX_UNFORCED_BYTES = 16L << 20;
@@ -20,12 +20,12 @@ final class StoreCopy {
   private final MessageCodec codec = new KryoCodec();
   private long unforced;
 
-  StoreCopy(Storage target) {
+  public StoreCopy(Storage target) {
     this.target = target;
   }
 
   /** The copy is durable on return. Returns the content of the source. */
-  StoreContent from(Storage source) throws IOException {
+  public StoreContent from(Storage source) throws IOException {
     target.journal().replay((position, bytes) -> { });
     StoreContent content = StoreContent.read(source, this::record, this::snapshot);
     Journals.force(target.journal());

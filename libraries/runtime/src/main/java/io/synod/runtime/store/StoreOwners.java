@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds out whether a directory has a store, and whose it is. Creates none. All methods block. */
@@ -21,6 +22,11 @@ public record StoreOwners(List<Plugins.StoragePlugin> storages) {
   public Optional<StoreIdentity> of(Path directory) {
     return Staging.placesOfStore(directory).filter(Files::isDirectory)
         .flatMap(place -> IdentityFile.owner(place).or(() -> identify(place)).stream()).findFirst();
+  }
+
+  /** Where the files of a store may be, whether or not it is being converted. */
+  public static Stream<Path> placesOf(Path directory) {
+    return Staging.placesOfStore(directory);
   }
 
   private Optional<StoreIdentity> identify(Path directory) {
@@ -49,7 +55,12 @@ public record StoreOwners(List<Plugins.StoragePlugin> storages) {
    * state on disk and the log files are the same for all storages.
    */
   public static boolean mayBelongTo(Plugins.StoragePlugin storage, String name) {
-    return storage.ownFiles().map(own -> own.test(name))
+    return mayBelongTo(storage.ownFiles(), name);
+  }
+
+  /** The same for a store with these files, if they are known. */
+  public static boolean mayBelongTo(Optional<Predicate<String>> files, String name) {
+    return files.map(own -> own.test(name))
         .orElse(!VolumeEntries.contains(name)
             && !List.of(Staging.REPLACED, FilePool.NAME, LogFiles.NAME).contains(name));
   }

@@ -36,12 +36,23 @@ public record Stores(
     return storage;
   }
 
+  /** Makes the empty store that will take over the votes of that incarnation. */
+  public Storage create(Path directory, Incarnation incarnation) throws StorageException {
+    Storage storage = openAs(directory, incarnation);
+    if (!storage.fresh()) {
+      storage.close();
+      throw new StorageException("the storage '" + plugin.name() + "' already has a store of this"
+          + " node, outside its directory");
+    }
+    return storage;
+  }
+
   Storage openAs(Path directory, Incarnation ifNew) throws StorageException {
     return plugin.open(directory, cluster, node, ifNew, settings);
   }
 
   /** Opens a store that exists. If there is none, the directory stays as it is. */
-  Storage openExisting(Disk disk, Path directory) throws IOException {
+  public Storage openExisting(Disk disk, Path directory) throws IOException {
     List<Path> before = Files.isDirectory(directory) ? FileTrees.list(directory) : List.of();
     if (!before.isEmpty()) {
       Storage storage = openAs(directory, newIncarnation());

@@ -1,6 +1,5 @@
 package io.synod.host.journal;
 
-import io.synod.api.storage.Journal;
 import io.synod.api.storage.StorageException;
 import io.synod.host.journal.SharedRecord.Kind;
 import java.nio.ByteBuffer;
@@ -64,9 +63,9 @@ final class Recovery {
     this.index = index;
   }
 
-  void run(Journal cold) throws StorageException {
-    index.main.replay(this::inMain);
-    cold.replay(this::inCold);
+  void run(SharedJournal.Replay main, SharedJournal.Replay cold) throws StorageException {
+    main.to(this::inMain);
+    cold.to(this::inCold);
     Span has = index.cold;
     if (coldTo > 0 && (has.first != coldFrom || has.last < coldTo)) {
       throw Damage.of("the cold journal must have the records " + coldFrom + " to " + coldTo

@@ -62,8 +62,18 @@ public final class SharedJournal {
       throws StorageException {
     Selection.Readers readers = new Selection.Readers(reader(main), reader(cold));
     JournalIndex index = new JournalIndex(main, limits.span);
-    new Recovery(index).run(cold);
+    new Recovery(index).run(main::replay, cold::replay);
     return new SharedJournal(index, cold, readers, limits);
+  }
+
+  /** The records of a journal that need not be open. */
+  public interface Replay {
+    void to(Journal.Visitor visitor) throws StorageException;
+  }
+
+  /** Refuses two journals that {@link #recover} would refuse; blocks. */
+  public static void check(Replay main, Replay cold) throws StorageException {
+    new Recovery(new JournalIndex(null, Long.MAX_VALUE)).run(main, cold); // it appends nothing
   }
 
   private static Journal.Reader reader(Journal journal) throws StorageException {
@@ -127,6 +137,12 @@ public final class SharedJournal {
       owner.view = null;
       owner.loaded = null;
     }
+  }
+
+  /** The owners that are removed. */
+  public List<Long> removed() {
+    return index.owners.values().stream().filter(Owner::isRemoved).map(owner -> owner.number)
+        .toList();
   }
 
   /** Starts to force the records of all owners. */

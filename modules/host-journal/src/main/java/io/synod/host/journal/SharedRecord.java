@@ -34,7 +34,7 @@ public record SharedRecord(Kind kind, long number, ByteBuffer body) {
     /** The body is the record that had the position in the number in the main journal. */
     COPY;
 
-    boolean hasOwner() {
+    public boolean hasOwner() {
       return compareTo(REMOVED) <= 0;
     }
 
@@ -85,7 +85,7 @@ public record SharedRecord(Kind kind, long number, ByteBuffer body) {
   }
 
   /** The position in the body. */
-  long position() {
+  public long position() {
     return body.getLong(0);
   }
 

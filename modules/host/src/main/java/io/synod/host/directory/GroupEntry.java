@@ -70,6 +70,11 @@ public record GroupEntry(GroupId id, long version, Shape shape, List<Copy> found
     return layout.copies().size() < shape.roles().size();
   }
 
+  /** The name of the cluster in the stores and backups of its replicas. */
+  public String cluster() {
+    return id.name() + "." + id.generation();
+  }
+
   public boolean isDeleted() {
     return layout.copies().isEmpty();
   }

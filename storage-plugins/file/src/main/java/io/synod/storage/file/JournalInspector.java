@@ -117,12 +117,16 @@ public final class JournalInspector {
 
   /**
    * Reads the directory of a replica in a host, which has no journal and no identity file. Empty if
-   * it has no snapshot. Fails if the header of the newest one is damaged.
+   * it has no snapshot. Fails if the header of the newest one is damaged, or if it is older than
+   * {@code needed}.
    */
-  public static Optional<Report> inspectSnapshots(Path directory, Visitor visitor)
-      throws StorageException {
-    Map.Entry<Long, Path> newest = new StoreFiles(directory).snapshots().lastEntry();
-    if (newest == null) {
+  public static Optional<Report> inspectSnapshots(
+      Path directory, InstanceId needed, Visitor visitor) throws StorageException {
+    StoreFiles files = new StoreFiles(directory);
+    Map.Entry<Long, Path> newest = Files.exists(directory) ? files.snapshots().lastEntry() : null;
+    if ((newest == null ? 0 : newest.getKey()) < needed.number()) {
+      throw FileErrorMessages.missing(files.snapshot(needed.number()), "the journal needs it");
+    } else if (newest == null) {
       return Optional.empty();
     }
     try (DiskFile file = new OsDisk().read(newest.getValue())) {

@@ -15,10 +15,12 @@ import io.synod.host.journal.Damage;
 import io.synod.host.journal.SharedJournal;
 import io.synod.runtime.config.HeapShare;
 import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.store.StoreCheck;
 import io.synod.storage.file.FileErrorMessages;
 import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,7 +32,7 @@ import java.util.function.Consumer;
  * may wait, so it must not call a journal or this store, except for {@link #ownersAbove}.
  */
 public final class HostStore implements AutoCloseable {
-  private static final long OWN = 0;
+  static final long OWN = 0;
   /** So that a collection frees a part of the journal, and not all or nothing. */
   private static final int LEAST_SPANS = 4;
   /** Left free in a segment, so that a span and the segment's header fit into one file. */
@@ -92,6 +94,21 @@ public final class HostStore implements AutoCloseable {
    *     a thread of its own
    */
   public static HostStore open(
+      NodeConfig config, Disk disk, long collectAboveBytes, Consumer<StorageException> onFailure)
+      throws StorageException {
+    StoreCheck.refuseUnfinished(config.data());
+    HostStore store = openAnywhere(config, disk, collectAboveBytes, onFailure);
+    try {
+      StoreCheck.refuseUnfinished(config.data()); // a conversion may have had the lock in between
+    } catch (StorageException e) {
+      store.close();
+      throw e;
+    }
+    return store;
+  }
+
+  /** The same for a conversion, whose copies no host may use. */
+  static HostStore openAnywhere(
       NodeConfig config, Disk disk, long collectAboveBytes, Consumer<StorageException> onFailure)
       throws StorageException {
     try {
@@ -200,6 +217,11 @@ public final class HostStore implements AutoCloseable {
     } else {
       Optional.ofNullable(volatileSnapshots.remove(number)).ifPresent(SnapshotStore::close);
     }
+  }
+
+  /** The replicas that were erased. */
+  List<Long> erased() {
+    return journal.removed();
   }
 
   private static long ofReplica(long number) {

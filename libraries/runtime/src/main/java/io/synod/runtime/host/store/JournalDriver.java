@@ -87,6 +87,12 @@ final class JournalDriver {
     force(shared::sync);
   }
 
+  List<Long> removed() {
+    synchronized (lock) {
+      return shared.removed();
+    }
+  }
+
   long keptBytes(long owner) {
     synchronized (lock) {
       return shared.keptBytes(owner);

@@ -331,6 +331,17 @@ class HostStoreTest {
   }
 
   @Test
+  void anInspectionFindsAnIntactColdJournalThatIsTooOld() throws Exception {
+    withARecordInTheColdJournal();
+    new OsDisk().deleteTree(data.resolve("cold"));
+    StoreIdentity host = store.identity();
+    new FileStoragePlugin().open(data.resolve("cold"), host.cluster(), host.node(),
+        host.incarnation(), Settings.DEFAULTS).close();
+    assertThat(HostInspector.inspect(data, List.of(), new JournalInspector.Visitor() {})
+        .firstDamaged()).get().asString().contains("the cold journal must have");
+  }
+
+  @Test
   void aLostJournalStopsEveryStart() throws Exception {
     withARecordInTheColdJournal();
     for (String journal : List.of("cold", "main")) {

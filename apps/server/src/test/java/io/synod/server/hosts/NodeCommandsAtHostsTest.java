@@ -1,0 +1,84 @@
+package io.synod.server.hosts;
+
+import static io.synod.server.OperatedHosts.offline;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.synod.api.host.HostInfo;
+import io.synod.files.OsDisk;
+import io.synod.server.OperatedHosts;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands and swaps of a single node, at real hosts. */
+@Tag("slow")
+@Tag("realtime")
+class NodeCommandsAtHostsTest {
+  @TempDir
+  private Path directory;
+
+  @Test
+  void aTransferredLeaderStaysThroughTheSwapOfTheTransport() throws Exception {
+    try (OperatedHosts hosts = new OperatedHosts(directory, 3, "synod.kv.shards = 2")) {
+      hosts.ask("SET", "a", "0");
+      hosts.ask("SET", "b", "0");
+      for (String shard : List.of("shard-0", "shard-1")) {
+        assertThat(hosts.run(0, "leader", "transfer", "h2", "--group", shard)).contains("h2 leads");
+      }
+      assertThat(hosts.run(1, "leader", "transfer", "h9", "--group", "shard-0"))
+          .contains("h9 cannot lead shard-0");
+      assertThat(hosts.run(1, "leader", "show")).contains("--group");
+
+      for (List<String> round :
+          List.of(List.of("netty", "shm"), List.of("shm", "netty"), List.of("shm", ""))) {
+        for (int host = 0; host < 3; host++) {
+          hosts.stop(host);
+          hosts.start(host,
+              Map.of("synod.transport", round.get(0), "synod.transport.second", round.get(1)));
+          await().atMost(Duration.ofSeconds(30)).until(() -> IntStream.range(0, 3).allMatch(
+              each -> hosts.host(each).hosts().stream().filter(HostInfo::live).count() == 3));
+          hosts.ask("SET", "a", round + " at " + host);
+        }
+      }
+      await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(List.of(0, 1))
+          .allMatch(shard -> hosts.run(0, "leader", "show", "--group", "shard-" + shard)
+              .contains("h2 leads")));
+      hosts.run(0, "verify");
+    }
+  }
+
+  @Test
+  void aHostKeepsItsDataThroughConversionsAndALostSnapshotIsFound() throws Exception {
+    try (OperatedHosts hosts = new OperatedHosts(directory, 1, "synod.kv.shards = 2",
+        "synod.kv.state = disk", "synod.kv.shard-variant = vertical-paxos")) {
+      hosts.ask("SET", "a", "in a snapshot");
+      hosts.run(0, "snapshot", "--group", "shard-1");
+      String from = "file";
+      for (String to : List.of("rocksdb", "file")) {
+        hosts.ask("SET", "b", "in the journal of " + from);
+        Object[] convert =
+            {"storage", "convert", "--config", hosts.file(0), "--from", from, "--to", to};
+        assertThat(offline(1, convert)).contains("in use");
+        hosts.stop(0);
+        assertThat(offline(0, convert)).contains("is converted");
+        assertThat(offline(0, convert)).contains("has this storage already");
+        assertThat(offline(0, "log", "dump", hosts.data(0))).contains("Voted");
+        hosts.start(0, Map.of("synod.storage", to));
+        assertThat(hosts.ask("GET", "a")).isEqualTo("in a snapshot");
+        assertThat(hosts.ask("GET", "b")).isEqualTo("in the journal of " + from);
+        from = to;
+      }
+      hosts.stop(0);
+      new OsDisk().emptied(hosts.data(0).resolve("groups"));
+      assertThat(offline(1, "log", "verify", hosts.data(0))).contains("missing", "groups move");
+      assertThat(offline(1, "storage", "convert", "--config", hosts.file(0), "--to", "rocksdb"))
+          .contains("a snapshot is missing", "shard-1", "The store is as it was");
+    }
+  }
+}
