@@ -27,7 +27,9 @@ final class HostBackupFixture implements Fixture {
   @Override
   public void check(Path directory, JsonNode expected) throws Exception {
     try (Host host = HostFixture.start(directory)) {
-      assertThat(Site.result(host.restoreAll(directory.resolve("backup"), line -> {}))).isEmpty();
+      assertThat(Site.result(host.restoreAll(directory.resolve("backup"), line -> {})))
+          .satisfiesExactly(plain -> assertThat(plain).contains("1 of 3 copies"),
+              vertical -> assertThat(vertical).contains("1 of 2 copies"));
     }
     new HostFixture().check(directory, expected);
   }

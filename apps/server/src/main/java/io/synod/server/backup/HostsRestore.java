@@ -146,7 +146,7 @@ final class HostsRestore {
       new JsonLine().put("groups", groups).put("restored", result.restored())
           .put("shards", shards.count()).put("warnings", warnings).print(command.getOut());
     } else {
-      command.getOut().println("All " + groups + " groups have their data and their replicas. New"
+      command.getOut().println("All " + groups + " groups have their data. New"
           + " fencing tokens are above the old ones, if the clocks of the hosts are right.");
       command.getOut().flush();
     }

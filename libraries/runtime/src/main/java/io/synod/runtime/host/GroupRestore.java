@@ -20,12 +20,15 @@ import io.synod.runtime.node.backup.BackupReader;
 import io.synod.runtime.node.backup.StoredHeader;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Creates a group whose first replica reads a backup, and deletes it again if that fails. The
@@ -80,21 +83,30 @@ final class GroupRestore {
 
   /** For a part of the backup of all groups. Its token shows which backup that is. */
   Administration.NewGroup as(Restoration wanted) {
-    Optional<Shape> before = wanted.shape().filter(this::canReturn);
-    GroupSpec spec = GroupSpec.named(name).copies(wanted.copies() > 0 ? wanted.copies()
-        : wanted.shape().filter(shape -> shape.passives().isEmpty() && wanted.variant().isEmpty())
-            .map(shape -> shape.roles().size()).orElse(0));
-    Administration.Shapes shapes;
-    if (wanted.variant().isEmpty() && before.filter(GroupRestore::standsAlone).isPresent()) {
-      Shape same = host.parts().shapes()
-          .changed(before.get(), HostChange.Configure.of(name).copies(spec.copies()));
-      shapes = (any, resolved) -> same;
-    } else {
-      shapes = host.parts().shapes().ofNew(spec.variant(
-          wanted.variant().orElseGet(() -> named(before.map(Shape::label).orElse("")))));
-    }
-    return new Administration.NewGroup(spec, shapes, (long) wanted.backup() << Integer.SIZE
-        | Integer.toUnsignedLong(host.parts().commons().random().nextInt()), true);
+    GroupShapes shapes = host.parts().shapes();
+    GroupSpec spec = GroupSpec.named(name).copies(wanted.copies());
+    Optional<Shape> before = wanted.shape().filter(any -> wanted.variant().isEmpty());
+    Optional<Shape> same = before.filter(this::canReturn);
+    int copies = wanted.copies() > 0 ? wanted.copies() : before
+        .filter(shape -> shape.passives().isEmpty()).map(shape -> shape.roles().size()).orElse(0);
+    Shape full = same.filter(GroupRestore::standsAlone)
+        .map(shape -> shapes.changed(shape, HostChange.Configure.of(name).copies(copies)))
+        .orElseGet(() -> shapes.ofNew(spec.copies(copies).variant(
+            wanted.variant().orElseGet(() -> named(same.map(Shape::label).orElse("")))))
+            .of(GroupSpec.MAX_COPIES, true));
+    long token = (long) wanted.backup() << Integer.SIZE
+        | Integer.toUnsignedLong(host.parts().commons().random().nextInt());
+    return new Administration.NewGroup(
+        spec, wanted.copies() > 0 ? (any, resolved) -> full : growingTo(full), token, true);
+  }
+
+  /** On fewer hosts the group begins with fewer copies, if its quorums allow that. */
+  private Administration.Shapes growingTo(Shape full) {
+    List<Supplier<Shape>> sizes = IntStream.range(1, full.roles().size())
+        .mapToObj(copies -> GroupShapes.outcome(() ->
+            host.parts().shapes().changed(full, HostChange.Configure.of(name).copies(copies))))
+        .toList();
+    return (hosts, resolved) -> hosts > sizes.size() ? full : sizes.get(hosts - 1).get();
   }
 
   static boolean isMadeOf(GroupEntry group, int backup) {
@@ -122,7 +134,10 @@ final class GroupRestore {
         .map(shape -> name + " runs " + Variant.DEFAULT + " instead of " + shape.label()
             + (shape.passives().isEmpty() ? ", which cannot start from a backup without a disk"
                 : ", because a restored group has no passive acceptors. Give it empty ones with"
-                    + " 'synod groups change'"));
+                    + " 'synod groups change'"))
+        .or(() -> host.known().entry(name).filter(GroupEntry::isGrowing).map(group -> name + " has "
+            + group.layout().copies().size() + " of " + group.shape().roles().size() + " copies,"
+            + " and gets the others when there are hosts for them"));
   }
 
   /**
