@@ -19,16 +19,18 @@ import java.util.function.BiPredicate;
  * a flush. For the loop thread. Errors are {@link UncheckedIOException}s.
  */
 public final class RocksStore implements SortedBytes.Store {
-  private static final long MAX_HELD = Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 10);
   /** What a checkpoint has held back is written in such steps, to keep the turns short. */
   private static final long STEP_BYTES = 512 << 10;
 
+  private final RocksBudget budget;
   private final StateDatabase database;
   private final Queue<Runnable> deletions = new ArrayDeque<>();
   private Overlay changes;
   private Optional<Running> checkpoint = Optional.empty();
   /** The bytes of changes at the end of the last batch. */
   private long held;
+  /** What the budget knows of: these, and the changes before a checkpoint. */
+  private long reported;
 
   /** The content at one moment, for any thread. The loop must release it. */
   public record View(SortedBytes content, Runnable release) {}
@@ -37,13 +39,32 @@ public final class RocksStore implements SortedBytes.Store {
   private record Running(Overlay before, FutureTask<Void> task) {}
 
   public RocksStore(Path directory) throws IOException {
-    this.database = new StateDatabase(directory);
+    this(directory, RocksBudget.PROCESS);
+  }
+
+  RocksStore(Path directory, RocksBudget budget) throws IOException {
+    this.budget = budget;
+    this.database = new StateDatabase(directory, budget);
     this.changes = new Overlay(database);
   }
 
   /** Unpacks the native library ahead. If that fails, the first opening says why. */
   public static void warmUp() {
     StateDatabase.loadLibrary();
+  }
+
+  /** Why no store can be opened in this process. Loads the native library. */
+  public static Optional<String> whyUnusable() {
+    try {
+      RocksBudget.ofProcess();
+      warmUp();
+      return Optional.empty();
+    } catch (IllegalArgumentException e) {
+      return Optional.of(e.getMessage());
+    } catch (RuntimeException | LinkageError e) {
+      return Optional.of("the native library of RocksDB cannot be loaded (" + e.getMessage()
+          + "): set ROCKSDB_SHAREDLIB_DIR to a directory in which this user may write and execute");
+    }
   }
 
   /** See {@link DiskStateMachine#isImmutable}. */
@@ -68,8 +89,9 @@ public final class RocksStore implements SortedBytes.Store {
   @Override
   public void put(byte[] key, byte[] value) {
     changes.put(key, value);
-    if (changes.bytes() > MAX_HELD) {
-      write(MAX_HELD - STEP_BYTES);
+    long most = budget.heapOfOne(reported);
+    if (changes.bytes() > most) {
+      write(Math.max(0, most - STEP_BYTES));
     }
   }
 
@@ -89,6 +111,12 @@ public final class RocksStore implements SortedBytes.Store {
       write(Math.max(0, held - STEP_BYTES));
     }
     held = changes.bytes();
+    report(held + checkpoint.map(running -> running.before.bytes()).orElse(0L));
+  }
+
+  private void report(long bytes) {
+    budget.holds(bytes - reported);
+    reported = bytes;
   }
 
   private void write(long leftBytes) {
@@ -136,6 +164,7 @@ public final class RocksStore implements SortedBytes.Store {
   }
 
   public void close() {
+    report(0);
     database.close();
   }
 }

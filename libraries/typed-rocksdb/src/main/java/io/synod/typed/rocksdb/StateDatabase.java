@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BiPredicate;
@@ -20,8 +21,9 @@ import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.CompressionType;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
-import org.rocksdb.LRUCache;
 import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
@@ -39,7 +41,9 @@ import org.rocksdb.WriteOptions;
  */
 final class StateDatabase implements SortedBytes {
   private static final long MEMTABLE_BYTES = 32L << 20;
-  private static final long CACHE_BYTES = 64L << 20;
+  private static final long ARENA_BYTES = 128L << 10;
+  /** The filter of a memtable is allocated at once, so only the first databases get a large one. */
+  private static final int LARGE_FILTERS = 8;
   private static final long BLOCK_BYTES = 8L << 10;
   private static final double FILTER_BITS = 10;
 
@@ -47,10 +51,13 @@ final class StateDatabase implements SortedBytes {
   private final Deque<AbstractNativeReference> natives = new ArrayDeque<>();
   private final RocksDB rocks;
   private final WriteOptions withoutLog;
-  private final WriteBatch batch;
+  private final RocksBudget budget;
+  /** About the size of the memtable that takes the writes. */
+  private final AtomicLong active = new AtomicLong();
   /** Native code crashes the process if the database is closed under it. */
   private final ReadWriteLock use = new ReentrantReadWriteLock();
   private int views;
+  private volatile boolean opened;
   private volatile boolean closed;
   private volatile IOException failure;
 
@@ -62,13 +69,14 @@ final class StateDatabase implements SortedBytes {
     void run() throws RocksDBException;
   }
 
-  StateDatabase(Path directory) throws IOException {
+  StateDatabase(Path directory, RocksBudget budget) throws IOException {
+    this.budget = budget;
     this.directory = directory;
     try {
       loadLibrary();
       withoutLog = own(new WriteOptions().setDisableWAL(true));
-      batch = own(new WriteBatch());
       rocks = own(RocksDB.open(options(), directory.toString()));
+      opened = true;
     } catch (RocksDBException | RuntimeException | LinkageError e) {
       close();
       throw new IOException("RocksDB cannot open " + directory + ": " + e.getMessage(), e);
@@ -83,11 +91,14 @@ final class StateDatabase implements SortedBytes {
   private Options options() {
     return own(new Options()).setCreateIfMissing(true)
         .setTableFormatConfig(new BlockBasedTableConfig().setBlockSize(BLOCK_BYTES)
-            .setBlockCache(own(new LRUCache(CACHE_BYTES)))
+            // Indexes and filters grow with the data, so they are in the cache, in small parts.
+            .setBlockCache(budget.join(this)).setCacheIndexAndFilterBlocks(true)
+            .setIndexType(IndexType.kTwoLevelIndexSearch).setPartitionFilters(true)
             .setFilterPolicy(own(new BloomFilter(FILTER_BITS))))
         .setCompressionType(CompressionType.LZ4_COMPRESSION)
         .setWriteBufferSize(MEMTABLE_BYTES).setMaxWriteBufferNumber(4)
-        .setMemtablePrefixBloomSizeRatio(0.02).setMemtableWholeKeyFiltering(true)
+        .setMemtablePrefixBloomSizeRatio(budget.databases() <= LARGE_FILTERS ? 0.02 : 0.002)
+        .setMemtableWholeKeyFiltering(true).setArenaBlockSize(ARENA_BYTES)
         // Each snapshot adds a small file. Writes may slow down, but a stop would cost the leader.
         .setLevel0FileNumCompactionTrigger(8).setLevel0SlowdownWritesTrigger(40)
         .setLevel0StopWritesTrigger(1_000)
@@ -157,12 +168,49 @@ final class StateDatabase implements SortedBytes {
       requireSound();
       return;
     }
-    changes.drain(leftBytes, (key, value) ->
-        run(value == null ? () -> batch.delete(key) : () -> batch.put(key, value)));
-    run(() -> {
-      rocks.write(withoutLog, batch);
-      batch.clear();
+    long before = changes.bytes();
+    try (WriteBatch batch = new WriteBatch()) { // one that is reused keeps its largest size
+      changes.drain(leftBytes, (key, value) ->
+          run(value == null ? () -> batch.delete(key) : () -> batch.put(key, value)));
+      run(() -> rocks.write(withoutLog, batch));
+    }
+    long taken = before - changes.bytes();
+    active.updateAndGet(bytes -> Math.min(MEMTABLE_BYTES, bytes + taken));
+    budget.wrote(taken);
+  }
+
+  /** Any thread. */
+  long activeBytes() {
+    return active.get();
+  }
+
+  /** The size of the memtables that wait for their flush. Any thread. */
+  long flushingBytes() {
+    return forBudget(() -> rocks.getLongProperty("rocksdb.cur-size-all-mem-tables")
+        - rocks.getLongProperty("rocksdb.cur-size-active-mem-table"));
+  }
+
+  /** Any thread. */
+  void flush(boolean wait) {
+    active.set(0);
+    forBudget(() -> {
+      try (FlushOptions options = new FlushOptions()) {
+        rocks.flush(options.setWaitForFlush(wait).setAllowWriteStall(true));
+      }
+      return 0L;
     });
+  }
+
+  /** For the thread of another database, which a failure of this one must not stop. */
+  private long forBudget(Call<Long> call) {
+    use.readLock().lock();
+    try {
+      return opened && !closed ? call.run() : 0;
+    } catch (RocksDBException e) {
+      return 0; // RocksDB keeps the error, and refuses the next write with it
+    } finally {
+      use.readLock().unlock();
+    }
   }
 
   void deleteRange(byte[] from, byte[] to) {
@@ -178,6 +226,7 @@ final class StateDatabase implements SortedBytes {
     take(changes.over(this), 0);
     Files.delete(target); // RocksDB wants to create it
     try (Checkpoint checkpoint = Checkpoint.create(rocks)) {
+      active.set(0);
       checkpoint.createCheckpoint(target.toString());
       return null;
     } catch (RocksDBException e) {
@@ -217,6 +266,7 @@ final class StateDatabase implements SortedBytes {
     use.writeLock().lock();
     try {
       natives.forEach(AbstractNativeReference::close);
+      budget.leave(this);
     } finally {
       use.writeLock().unlock();
     }
