@@ -65,6 +65,14 @@ public interface Snapshots {
   }
 
   /**
+   * The part of the space for logs in this process that this node has now, above 0 and up to 1. It
+   * is below 1 in a host. {@link #logMemory} and {@link #logDiskSpace} are reduced already.
+   */
+  default double logShare() {
+    return 1;
+  }
+
+  /**
    * Writes a new snapshot, makes it durable, and then makes it the newest. One at a time. Does not
    * release the content.
    */

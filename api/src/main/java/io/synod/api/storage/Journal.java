@@ -1,6 +1,7 @@
 package io.synod.api.storage;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,6 +38,21 @@ public interface Journal extends AutoCloseable {
      * Damaged or missing records are refused.
      */
     void read(long first, long last, Visitor visitor) throws StorageException;
+
+    /**
+     * As {@link #read}, for the records at these positions, which ascend. A host starts each
+     * replica with it. The default also reads all records between them; a journal that can skip
+     * those should override it.
+     */
+    default void readEach(long[] positions, Visitor visitor) throws StorageException {
+      if (positions.length > 0) {
+        read(positions[0], positions[positions.length - 1], (position, bytes) -> {
+          if (Arrays.binarySearch(positions, position) >= 0) {
+            visitor.record(position, bytes);
+          }
+        });
+      }
+    }
   }
 
   /**

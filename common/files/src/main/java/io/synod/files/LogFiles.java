@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -34,7 +35,7 @@ public final class LogFiles {
 
   private final Disk disk;
   private final Path directory;
-  private final long keepBytes;
+  private final LongSupplier keepBytes;
   private final BooleanSupplier diskIsShort;
   private final EventLog log;
   /** By their first instances. */
@@ -45,7 +46,7 @@ public final class LogFiles {
   private long bytes;
 
   /** Opens or creates the log of the store in that directory, whose newest snapshot is given. */
-  public LogFiles(Disk disk, Path store, InstanceId snapshot, long keepBytes,
+  public LogFiles(Disk disk, Path store, InstanceId snapshot, LongSupplier keepBytes,
       BooleanSupplier diskIsShort, EventLog log) throws IOException {
     this.disk = disk;
     this.directory = disk.created(store.resolve(NAME));
@@ -159,7 +160,7 @@ public final class LogFiles {
     file.append(values);
     bytes += file.size();
     last = file.last();
-    if (file.size() >= Math.min(FILE_BYTES, keepBytes / LEAST_FILES)) {
+    if (file.size() >= Math.min(FILE_BYTES, keepBytes.getAsLong() / LEAST_FILES)) {
       file.seal(disk);
     }
   }
@@ -180,7 +181,7 @@ public final class LogFiles {
   /** Deletes the oldest files. The journal and the state have the first claim on the disk. */
   void trim(InstanceId needless) throws IOException {
     deleteWhile(file -> file.last() <= forced && diskIsShort.getAsBoolean()
-        || !file.isOpen() && bytes > keepBytes && file.last() <= needless.number());
+        || !file.isOpen() && bytes > keepBytes.getAsLong() && file.last() <= needless.number());
   }
 
   private void deleteWhile(Predicate<LogFile> oldest) throws IOException {

@@ -22,6 +22,11 @@ public final class QueuedArchive implements LogArchive {
   public interface Worker {
     /** The work holds so many bytes of memory until it is done. */
     void submit(long bytes, Work work);
+
+    /** Values are passed on when so many bytes have collected, or earlier. */
+    default long memory() {
+      return PIECE_BYTES;
+    }
   }
 
   private final LogFiles files;
@@ -63,7 +68,7 @@ public final class QueuedArchive implements LogArchive {
     last = applied.instance();
     collected.add(applied);
     collectedBytes += applied.size();
-    if (collectedBytes >= PIECE_BYTES) {
+    if (collectedBytes >= Math.min(PIECE_BYTES, worker.memory())) {
       flush();
     }
   }

@@ -26,7 +26,8 @@ class LogFilesTest {
   private Path store;
 
   private LogFiles open(long snapshot) throws IOException {
-    return new LogFiles(new UnforcedDisk(), store, InstanceId.of(snapshot), (long) KEPT * VALUE,
+    return new LogFiles(new UnforcedDisk(), store, InstanceId.of(snapshot),
+        () -> (long) KEPT * VALUE,
         () -> diskIsShort, warnings::add);
   }
 

@@ -17,11 +17,13 @@ import java.util.function.BooleanSupplier;
  * would copy each of them several times, and the heap would grow until it finds the removed ones.
  */
 final class DecidedLog {
+  private static final int FEWEST = 64;
+
   private final long retainBytes;
   private final ByteQueue bytes = new ByteQueue();
 
   /** Where the value of instance i ends is at index i modulo the length, a power of two. */
-  private long[] ends = new long[64];
+  private long[] ends = new long[FEWEST];
 
   /** The newest values, as they arrived, until they are taken for delivery. */
   private final ArrayDeque<Value> undelivered = new ArrayDeque<>();
@@ -46,17 +48,21 @@ final class DecidedLog {
     Invariant.check(
         instance.minus(decided()) == 1, "decision of %s after %s", instance, decided());
     if (last - first + 1 == ends.length) {
-      long[] more = new long[2 * ends.length];
-      for (long i = first; i <= last; i++) {
-        more[(int) i & more.length - 1] = end(i);
-      }
-      ends = more;
+      resize(2 * ends.length);
     }
     bytes.append(value.bytes());
     last++;
     ends[(int) last & ends.length - 1] = bytes.end();
     undelivered.add(value);
     trim();
+  }
+
+  private void resize(int length) {
+    long[] other = new long[length];
+    for (long i = first; i <= last; i++) {
+      other[(int) i & length - 1] = end(i);
+    }
+    ends = other;
   }
 
   private long end(long instance) {
@@ -123,13 +129,20 @@ final class DecidedLog {
 
   /**
    * Removes the oldest values above that total size, also if no snapshot contains them yet. The
-   * journal still has them, and they can still be taken for delivery. The newest value stays.
+   * journal still has them, and they can still be taken for delivery. The newest value stays,
+   * unless it is large and a snapshot contains it.
    */
   void shrinkTo(long maxBytes) {
     while (size() > maxBytes && first < last && (first <= snapshot || !kept.getAsBoolean())) {
       removeFirst();
     }
+    if (size() > Math.max(maxBytes, ByteQueue.CHUNK) && last <= snapshot) {
+      removeFirst();
+    }
     bytes.shrinkTo(maxBytes);
+    while (ends.length > FEWEST && last - first < ends.length / 4) {
+      resize(ends.length / 2);
+    }
   }
 
   private void trim() {

@@ -6,6 +6,7 @@ import static io.synod.testkit.fake.LayerHarness.at;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.api.broadcast.Batch;
 import io.synod.api.model.Invariant;
 import io.synod.api.model.Value;
 import java.util.ArrayList;
@@ -29,6 +30,17 @@ class DecidedLogTest {
   void itBeginsEmptyAtInstanceOne() {
     assertThat(log.decided()).isEqualTo(at(0));
     assertThat(log.retained()).isEqualTo(at(1));
+  }
+
+  @Test
+  void aLargeNewestValueGoesOnceASnapshotHasIt() {
+    DecidedLog roomy = new DecidedLog(1 << 20);
+    roomy.append(at(1), Batch.encode(1, List.of(new byte[100_000])));
+    roomy.shrinkTo(50_000);
+    assertThat(roomy.size()).isPositive();
+    roomy.snapshotAt(at(1));
+    roomy.shrinkTo(50_000);
+    assertThat(roomy.size()).isZero();
   }
 
   @Test

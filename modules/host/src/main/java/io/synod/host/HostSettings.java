@@ -29,7 +29,8 @@ public final class HostSettings {
 
   public static final Setting<Long> JOURNAL_BYTES = Setting.bytes("synod.host.journal-bytes",
       256L << 20, 64L << 10, 1L << 40,
-      "size of the shared journal above which the records of idle groups are moved out of it");
+      "size of the journal that all groups share, at most an eighth of the disk; groups take"
+          + " snapshots to stay below it, and the records of idle ones are moved out");
 
   private HostSettings() {}
 

@@ -39,6 +39,7 @@ import io.synod.node.finding.Concerns;
 import io.synod.node.leader.CommonElection;
 import io.synod.node.leader.Succession;
 import io.synod.node.peers.ConnectedPeers;
+import io.synod.node.peers.OwnSpace;
 import io.synod.node.peers.Peers;
 import io.synod.node.plugin.PluginHost;
 import io.synod.node.settings.SettingsAgreement;
@@ -75,6 +76,7 @@ public final class NodeCore implements MessageHandler {
   private final NodeState state;
   private final StatusReport report;
   private final MessageCheck check;
+  private final OwnSpace space;
 
   /** Connects the parts; nothing else happens before {@link #recover} and {@link #start}. */
   public NodeCore(ProtocolStack selected, Surroundings around) {
@@ -105,6 +107,7 @@ public final class NodeCore implements MessageHandler {
         layers, replica, state.snapshots(), health.diagnosis(), store, state::epoch);
     check = new MessageCheck(layers.context(), layers.configurations(), layers.quorums(),
         layers.acceptor(), layers.broadcast(), replica::format);
+    space = around.space();
     connect();
     collect(health.diagnosis().concerns(), around);
   }
@@ -228,7 +231,8 @@ public final class NodeCore implements MessageHandler {
     } else if (message instanceof BroadcastMessage m) {
       layers.broadcast().onMessage(from, m);
     } else if (message instanceof Forward m) {
-      replication.replica().onForward(from, check.valid(from, m), peers.disks().isFull());
+      replication.replica().onForward(
+          from, check.valid(from, m), peers.disks().isFull() || !space.hasRoomForForwarded());
     } else if (message instanceof LogFormat m) {
       onFormat(from, m);
     } else if (message instanceof SettingsMessage m) {
@@ -317,6 +321,9 @@ public final class NodeCore implements MessageHandler {
     peers.disks().endOfTurn();
     replication.endOfTurn();
     layers.broadcast().endOfTurn();
+    if (layers.consensus().inFlight() == 0) {
+      replication.replica().proposesNothing();
+    }
     state.snapshots().endOfTurn();
     register.endOfTurn();
     replication.time().endOfTurn();

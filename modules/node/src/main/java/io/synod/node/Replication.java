@@ -110,6 +110,12 @@ public final class Replication {
   /** Answers those who follow the log, when all values of this turn are applied. */
   void serveConsumers() {
     feed.endOfTurn();
+    applied.shrink();
+  }
+
+  /** As {@link Replica#waitingBytes}. */
+  public long waitingBytes() {
+    return replica.waitingBytes();
   }
 
   /** The size of the events since the last call. */

@@ -323,11 +323,11 @@ public final class Replica implements ReplicatedStateMachine {
     }
   }
 
-  /** Entries of another node for the log. A node whose disk is full refuses commands. */
-  public void onForward(NodeId from, Forward forward, boolean diskIsFull) {
+  /** Entries of another node for the log. A node without space refuses commands. */
+  public void onForward(NodeId from, Forward forward, boolean isFull) {
     broadcast.awaited();
     progress.forwarded();
-    forwarder.onForward(from, forward, diskIsFull);
+    forwarder.onForward(from, forward, isFull);
   }
 
   /** Any message of another replica except {@link Forward}. */
@@ -434,6 +434,7 @@ public final class Replica implements ReplicatedStateMachine {
   }
 
   public void deliver(InstanceId instance, Value value) {
+    forwarder.settled(value.size());
     if (skips.isWaiting()) {
       skips.add(instance, value);
     } else {
@@ -533,6 +534,16 @@ public final class Replica implements ReplicatedStateMachine {
 
   public long waiting() {
     return callers.commands();
+  }
+
+  /** No instance of this node is in progress. Its broadcast may have dropped entries. */
+  public void proposesNothing() {
+    forwarder.settled(Long.MAX_VALUE);
+  }
+
+  /** The size of the commands that wait for their callers here, and again at this leader. */
+  public long waitingBytes() {
+    return own.waitingBytes() + clients.waitingBytes() + forwarder.proposedBytes();
   }
 
   /** Whether a command or a read of a caller at this node has no answer yet. */

@@ -40,6 +40,8 @@ public final class SnapshotPolicy {
   private static final int PART = 4;
   private static final FixedLimit LEAST_GAIN = new FixedLimit(1 << 20, 2 << 10);
   private static final int LEAST_GAIN_PART = 16;
+  /** The logs of a host share the least gain, but each snapshot must be worth its file. */
+  private static final double LEAST_SHARE = 1.0 / 64;
 
   private final NodeContext context;
   private final long leastGain;
@@ -122,8 +124,8 @@ public final class SnapshotPolicy {
    * A quarter of the memory is left for what is decided while it is written.
    */
   public boolean isShortOfSpace() {
-    long onDisk = Math.max(
-        snapshots.logDiskSpace(), leastGain(leastGain, snapshots.rewrittenBytes()));
+    long floor = (long) (leastGain * Math.max(LEAST_SHARE, snapshots.logShare()));
+    long onDisk = Math.max(snapshots.logDiskSpace(), leastGain(floor, snapshots.rewrittenBytes()));
     long inMemory = snapshots.archive() == LogArchive.NONE
         ? snapshots.logMemory() / 4 * 3 : Long.MAX_VALUE;
     return bytes >= Math.min(inMemory, onDisk) || startedShort || snapshotSource.hasGap();
@@ -138,8 +140,13 @@ public final class SnapshotPolicy {
     return Math.max(floor, stateBytes / LEAST_GAIN_PART);
   }
 
+  /** The same while the disk has space. */
+  public static long usualGain(long stateBytes) {
+    return stateBytes / PART;
+  }
+
   private boolean hasGrown() {
-    return bytes >= everyBytes && bytes >= snapshots.rewrittenBytes() / PART;
+    return bytes >= everyBytes && bytes >= usualGain(snapshots.rewrittenBytes());
   }
 
   /** Takes a snapshot now; false if another one is running or decisions are not applied yet. */

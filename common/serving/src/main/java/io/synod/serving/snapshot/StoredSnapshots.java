@@ -11,8 +11,10 @@ import io.synod.api.storage.SnapshotInfo;
 import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.StorageException;
 import io.synod.files.QueuedArchive;
+import io.synod.replication.SnapshotPolicy;
 import io.synod.serving.LoopTask;
 import io.synod.serving.space.DiskSpace;
+import io.synod.serving.space.LogSpace;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -25,7 +27,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 
 /**
  * Writes, receives and reads snapshots on the store's thread, in the order of the calls, and
@@ -47,7 +48,7 @@ public final class StoredSnapshots implements Snapshots {
   private final SnapshotStore store;
   private final OlderSnapshots older;
   private final DiskSpace space;
-  private final LongSupplier logMemory;
+  private final LogSpace logSpace;
   private final SnapshotWorkers workers;
   private final EventLog log;
   /** Loop thread only. */
@@ -61,8 +62,8 @@ public final class StoredSnapshots implements Snapshots {
 
   /** {@code log} is used on any thread. */
   public StoredSnapshots(StatePlace place, Optional<QueuedArchive> logFiles, DiskSpace space,
-      LongSupplier logMemory, SnapshotWorkers workers, EventLog log) throws StorageException {
-    this.logMemory = logMemory;
+      LogSpace logSpace, SnapshotWorkers workers, EventLog log) throws StorageException {
+    this.logSpace = logSpace;
     this.space = space;
     this.place = place;
     this.logFiles = logFiles;
@@ -130,12 +131,18 @@ public final class StoredSnapshots implements Snapshots {
 
   @Override
   public long logMemory() {
-    return logMemory.getAsLong();
+    return logSpace.memory();
   }
 
   @Override
   public long logDiskSpace() {
-    return space.forLog(rewrittenBytes);
+    return Math.min((long) (logShare() * space.forLog(rewrittenBytes)),
+        Math.max(logSpace.journal(), SnapshotPolicy.usualGain(rewrittenBytes)));
+  }
+
+  @Override
+  public double logShare() {
+    return logSpace.share();
   }
 
   @Override

@@ -10,11 +10,31 @@ import java.util.function.LongSupplier;
  *
  * @param heapIsFull takes the present time
  */
-public record Capacity(NodeId self, DiskSpace disk, LongPredicate heapIsFull, LongSupplier nanos) {
+public record Capacity(NodeId self, DiskSpace disk, LongPredicate heapIsFull, QueueSpace queues,
+    LongSupplier nanos) {
   /** The reason why a command of that size is not accepted now. May be called on any thread. */
   public Optional<String> refusal(long bytes) {
     long now = nanos.getAsLong();
-    return heapIsFull.test(now) ? fullHeap() : disk.refusal(bytes, now);
+    if (heapIsFull.test(now)) {
+      return fullHeap();
+    } else if (!queues.take(bytes)) {
+      return fullQueues();
+    }
+    Optional<String> full = disk.refusal(bytes, now);
+    if (full.isPresent()) {
+      queues.release(bytes);
+    }
+    return full;
+  }
+
+  /** The same for a query. */
+  public Optional<String> refusalOfQuery(long bytes) {
+    return queues.take(bytes) ? Optional.empty() : fullQueues();
+  }
+
+  private Optional<String> fullQueues() {
+    return Optional.of("too many bytes of requests wait at the host of " + self
+        + "; send fewer at a time, or start it with more memory (-Xmx)");
   }
 
   /** Why this machine has no space for any command. May be called on any thread. */

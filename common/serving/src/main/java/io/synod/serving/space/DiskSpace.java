@@ -29,17 +29,21 @@ public final class DiskSpace {
   private final LongSupplier nanos;
   private final EventLog log;
   private final LongSupplier free;
-  private final Size size;
   private final long growth;
   private final long reserve;
-  private final AtomicLong lookedAt;
-  /** Bytes of commands accepted since the last reading, and between the two last readings. */
-  private final AtomicLong accepted = new AtomicLong();
-  private volatile long acceptedBefore;
-  private volatile long left = Long.MAX_VALUE;
-  private volatile boolean full;
+  private final Reading reading;
   /** The reason why the cluster accepts no commands, if it does not. */
   private volatile Optional<String> refusedByCluster = Optional.empty();
+
+  /** What is known about the disk. The replicas of a host share it. */
+  private static final class Reading {
+    final AtomicLong lookedAt = new AtomicLong();
+    /** Bytes of commands accepted since the last reading, and between the two last readings. */
+    final AtomicLong accepted = new AtomicLong();
+    volatile long acceptedBefore;
+    volatile long left = Long.MAX_VALUE;
+    volatile boolean full;
+  }
 
   /**
    * A file system of {@code total} bytes.
@@ -54,20 +58,26 @@ public final class DiskSpace {
     this.free = free;
     this.nanos = nanos;
     this.log = log;
-    this.size = size;
     this.growth = size.growth;
     this.reserve =
         growth + Math.min(size.stateOnDisk ? RESERVE_FOR_STATE : RESERVE, size.total / PART);
-    this.lookedAt = new AtomicLong(nanos.getAsLong() - CHECK_NANOS);
+    this.reading = new Reading();
+    reading.lookedAt.set(nanos.getAsLong() - CHECK_NANOS);
+  }
+
+  /** For a replica on the disk of that host. The commands of all its replicas count together. */
+  public DiskSpace(NodeId self, DiskSpace host) {
+    this.self = self;
+    this.free = host.free;
+    this.nanos = host.nanos;
+    this.log = host.log;
+    this.growth = host.growth;
+    this.reserve = host.reserve;
+    this.reading = host.reading;
   }
 
   public static DiskSpace unlimited(NodeId self) {
     return new DiskSpace(self, new Size(0, 0, false), () -> Long.MAX_VALUE, () -> 0, EventLog.NONE);
-  }
-
-  /** Watches the same disk for another owner, such as the host of this node. */
-  public DiskSpace seenBy(NodeId other, EventLog itsLog) {
-    return new DiskSpace(other, size, free, nanos, itsLog);
   }
 
   public NodeId node() {
@@ -94,24 +104,25 @@ public final class DiskSpace {
   }
 
   private boolean isFull(long now) {
-    long last = lookedAt.get();
-    if (now - last >= CHECK_NANOS && lookedAt.compareAndSet(last, now)) {
+    long last = reading.lookedAt.get();
+    if (now - last >= CHECK_NANOS && reading.lookedAt.compareAndSet(last, now)) {
       check();
     }
-    return full;
+    return reading.full;
   }
 
   private void check() {
-    acceptedBefore = accepted.getAndSet(0);
-    left = free.getAsLong();
-    boolean now = left < reserve;
-    if (now && !full) {
-      log.warn("the disk is almost full (" + left + " bytes free): the node rejects writes until "
-          + reserve + " bytes are free, and still serves reads. Free some space");
-    } else if (!now && full) {
+    reading.acceptedBefore = reading.accepted.getAndSet(0);
+    reading.left = free.getAsLong();
+    boolean now = reading.left < reserve;
+    if (now && !reading.full) {
+      log.warn("the disk is almost full (" + reading.left + " bytes free): the node rejects"
+          + " writes until " + reserve + " bytes are free, and still serves reads. Free some"
+          + " space");
+    } else if (!now && reading.full) {
       log.info("the disk has free space again: the node accepts writes");
     }
-    full = now;
+    reading.full = now;
   }
 
   /**
@@ -123,11 +134,11 @@ public final class DiskSpace {
       return refusedByCluster;
     }
     // One command always fits: otherwise a disk could refuse writes for ever without being full.
-    long unwritten = acceptedBefore + accepted.get();
-    if (full || unwritten > 0 && left - reserve < unwritten + bytes) {
+    long unwritten = reading.acceptedBefore + reading.accepted.get();
+    if (reading.full || unwritten > 0 && reading.left - reserve < unwritten + bytes) {
       return Optional.of(almostFull());
     }
-    accepted.addAndGet(bytes);
+    reading.accepted.addAndGet(bytes);
     return Optional.empty();
   }
 
@@ -140,7 +151,12 @@ public final class DiskSpace {
 
   /** How long the log may become before a snapshot replaces it and the one of this size. */
   public long forLog(long snapshotBytes) {
-    return isFull() ? 0 : Math.max(0, (left - reserve - snapshotBytes) / COPIES_OF_LOG);
+    return isFull() ? 0 : Math.max(0, (reading.left - reserve - snapshotBytes) / COPIES_OF_LOG);
+  }
+
+  /** The free bytes beyond the reserve. */
+  public long room() {
+    return isFull() ? 0 : reading.left - reserve;
   }
 
   /** Whether what the node does not need should go, before the disk is full. Reads the space. */
@@ -151,7 +167,7 @@ public final class DiskSpace {
   /** Whether registers should rewrite their journal now: space is short, and the copy fits. */
   public boolean isShortForRewrite(long outdatedBytes, long liveBytes) {
     return outdatedBytes >= Math.max(forLog(liveBytes), SnapshotPolicy.leastGain(liveBytes))
-        && left - liveBytes >= 2 * growth;
+        && reading.left - liveBytes >= 2 * growth;
   }
 
   /**

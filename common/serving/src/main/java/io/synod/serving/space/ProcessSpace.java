@@ -21,6 +21,11 @@ public record ProcessSpace(Capacity capacity, BooleanSupplier isDiskSlow) implem
   }
 
   @Override
+  public boolean hasRoomForForwarded() {
+    return capacity.queues().take(0);
+  }
+
+  @Override
   public void refusedByCluster(Optional<String> why) {
     capacity.disk().refusedByCluster(why);
   }

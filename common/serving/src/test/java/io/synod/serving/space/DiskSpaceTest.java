@@ -23,6 +23,13 @@ class DiskSpaceTest {
   }
 
   @Test
+  void theCommandsOfAllReplicasOfAHostCountTogether() {
+    DiskSpace host = space(1000 * MB, 16 * MB, () -> 35 * MB);
+    assertThat(new DiskSpace(N1, host).refusal(2 * MB, now)).isEmpty();
+    assertThat(new DiskSpace(N1, host).refusal(2 * MB, now)).isPresent();
+  }
+
+  @Test
   void theLastPartOfTheDiskIsReservedForTheNode() {
     AtomicLong free = new AtomicLong(33 * MB);
     DiskSpace space = space(1000 * MB, 16 * MB, free::get);

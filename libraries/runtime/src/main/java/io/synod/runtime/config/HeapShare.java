@@ -61,6 +61,11 @@ public final class HeapShare {
         ? settings.with(setting, setting.type().cast(share)) : settings;
   }
 
+  /** The bytes of one kind of waiting work at all replicas of a host. */
+  public static long ofQueues() {
+    return Runtime.getRuntime().maxMemory() / QUEUE;
+  }
+
   /** The bytes of decided values in memory; fewer while other objects need most of the heap. */
   public static long ofLog(boolean heapIsShort) {
     return Runtime.getRuntime().maxMemory() / (heapIsShort ? WHOLE_LOG_IF_SHORT : WHOLE_LOG);

@@ -59,7 +59,7 @@ final class GroupRestore {
 
   private Administration.NewGroup as(GroupSpec spec, Administration.Shapes shapes) {
     return new Administration.NewGroup(
-        spec, shapes, host.parts().commons().random().nextLong(), true);
+        spec, shapes, host.parts().random().nextLong(), true);
   }
 
   /** See {@link ServerHost#restore(String, Optional, int, InputStream)}. */
@@ -95,7 +95,7 @@ final class GroupRestore {
             wanted.variant().orElseGet(() -> named(same.map(Shape::label).orElse("")))))
             .of(GroupSpec.MAX_COPIES, true));
     long token = (long) wanted.backup() << Integer.SIZE
-        | Integer.toUnsignedLong(host.parts().commons().random().nextInt());
+        | Integer.toUnsignedLong(host.parts().random().nextInt());
     return new Administration.NewGroup(
         spec, wanted.copies() > 0 ? (any, resolved) -> full : growingTo(full), token, true);
   }

@@ -138,7 +138,7 @@ final class HostHandle implements ServerHost {
       // A group that exists needs no file any more. Only the master can say that it does not.
       return new Administration.NewGroup(group,
           (hosts, resolved) -> shapes.get().of(hosts, resolved),
-          parts.commons().random().nextLong(), false);
+          parts.random().nextLong(), false);
     }, parts.background());
   }
 

@@ -48,7 +48,7 @@ import io.synod.security.SafeLog;
 import io.synod.serving.host.GroupFinder;
 import io.synod.serving.host.HostClients;
 import io.synod.serving.host.KnownGroups;
-import io.synod.serving.space.DiskSpace;
+import io.synod.serving.space.QueueSpace;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -88,14 +88,11 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   private final CompletableFuture<Void> booted = new CompletableFuture<>();
   private final CompletableFuture<Optional<Throwable>> done = new CompletableFuture<>();
   private volatile Liveness liveness = Liveness.UNKNOWN;
-  /** With the largest reserve that a replica keeps, because sleeping ones watch nothing. */
-  private volatile DiskSpace disk;
 
   private HostProcess(NodeConfig config, HostInputs inputs, PeerAddress address)
       throws StorageException {
     this.config = config;
     this.inputs = inputs;
-    this.disk = DiskSpace.unlimited(config.node());
     this.loop = new EventLoop("synod-" + config.node(), timers, 0);
     this.store =
         HostStore.open(config, new OsDisk(), config.get(HostSettings.JOURNAL_BYTES), this::fail);
@@ -249,24 +246,19 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
 
   @Override
   public Optional<String> shortage() {
-    return MachineSpace.capacity(config.node(), disk, parts.commons().heap()).shortage();
-  }
-
-  private synchronized void watch(DiskSpace ofReplica) {
-    if (ofReplica.reserve() > disk.reserve()) {
-      disk = ofReplica.seenBy(config.node(), new NodeLog(LOG, config.node()));
-    }
+    return MachineSpace
+        .capacity(config.node(), parts.budget().disk(), parts.heap(), QueueSpace.ALL).shortage();
   }
 
   NodeResources resources() {
-    return new ProcessResources(config.data(), disk.reserve(), parts.certificate()::end);
+    return new ProcessResources(
+        config.data(), parts.budget().disk().reserve(), parts.certificate()::end);
   }
 
   @Override
   public HostContext.Running start(ReplicaPlan plan) {
     HostedNode node = new HostedNode(plan, parts);
     replicas.put(node, new CompletableFuture<>());
-    node.started().thenAccept(started -> watch(started.disk()));
     if (!plan.group().isMaster()) {
       node.started().thenAccept(started -> parts.callbacks()
           .run(() -> inputs.onReplica().accept(plan.group().id(), started.node())));
@@ -337,6 +329,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   @Override
   public void endOfTurn() {
     transport.flush();
+    parts.reviewBudget();
   }
 
   @Override

@@ -14,14 +14,16 @@ import io.synod.runtime.config.HeapShare;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.RuntimeSettings;
+import io.synod.runtime.host.store.DiskShare;
 import io.synod.runtime.host.store.HostStore;
 import io.synod.runtime.node.GroupBackup;
 import io.synod.runtime.node.HostedNode;
 import io.synod.runtime.node.io.Commons;
+import io.synod.runtime.node.io.HostBudget;
+import io.synod.runtime.node.io.NodeBudget;
 import io.synod.runtime.node.loop.LoopPool;
 import io.synod.runtime.node.monitor.CertificateWatch;
 import io.synod.runtime.node.monitor.HeapWatch;
-import io.synod.runtime.node.monitor.LogMemory;
 import io.synod.runtime.node.monitor.MachineSpace;
 import io.synod.runtime.node.monitor.Measurements;
 import io.synod.runtime.store.Stores;
@@ -29,19 +31,20 @@ import java.security.SecureRandom;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
 
 /** What the replicas of a host share, and where each gets what is its own. Thread-safe. */
 final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
   private static final int BACKGROUND_THREADS = 4;
   private static final long SPARE_SECONDS = 10;
-  /** Each log may have this much in the heap. Larger ones share what a single node would have. */
-  private static final long SMALL_LOG = 32 << 10;
+  private static final long REVIEW_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
   /** Fewer than a single node remembers, because each costs every replica 16 bytes. */
   private static final int MEASURED_INSTANCES = 256;
 
@@ -54,7 +57,12 @@ final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
   private final CallbackExecutor callbacks;
   private final CertificateWatch certificate;
   private final ThreadPoolExecutor background;
-  private final Commons commons;
+  private final ThreadLocal<KryoCodec> codecs;
+  private final SecureRandom random = new SecureRandom();
+  private final HeapWatch heap = MachineSpace.heapWatch();
+  private final HostBudget budget;
+  /** When the last review of the budget has ended; empty while one runs. */
+  private volatile OptionalLong reviewed = OptionalLong.of(System.nanoTime() - REVIEW_NANOS);
   private final WarningBudget warnings;
   private final Map<Long, GroupBackup> backups = new ConcurrentHashMap<>();
   private final Set<GroupId> unrestored = ConcurrentHashMap.newKeySet();
@@ -77,15 +85,36 @@ final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
           return thread;
         });
     background.allowCoreThreadTimeOut(true);
-    ThreadLocal<KryoCodec> codecs = ThreadLocal.withInitial(KryoCodec::new);
-    LogMemory memory = new LogMemory(HeapWatch.oldPools());
-    this.commons = new Commons(codecs::get, new SecureRandom(), unused -> new Lane(background),
-        () -> Math.max(SMALL_LOG, memory.bytes() / Math.max(1, store.ownersAbove(SMALL_LOG))),
-        MachineSpace.heapWatch());
+    this.codecs = ThreadLocal.withInitial(KryoCodec::new);
+    this.budget = new HostBudget(
+        config, store.whole(), store.journalBytes(), DiskShare.of(config.data()).ofLogFiles());
+  }
+
+  /** Lets the budget follow the free heap and disk. For the host's loop, which must not block. */
+  void reviewBudget() {
+    OptionalLong last = reviewed;
+    if (last.isPresent() && System.nanoTime() - last.getAsLong() >= REVIEW_NANOS) {
+      reviewed = OptionalLong.empty();
+      background.execute(() -> {
+        try {
+          store.roomLeft(budget.review());
+        } finally {
+          reviewed = OptionalLong.of(System.nanoTime());
+        }
+      });
+    }
   }
 
   GroupConfigs configs() {
     return configs;
+  }
+
+  RandomGenerator random() {
+    return random;
+  }
+
+  HeapWatch heap() {
+    return heap;
   }
 
   GroupShapes shapes() {
@@ -118,8 +147,18 @@ final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
   }
 
   @Override
-  public Commons commons() {
-    return commons;
+  public HostBudget budget() {
+    return budget;
+  }
+
+  @Override
+  public Commons commons(NodeBudget own) {
+    return new Commons(codecs::get, random, unused -> new Lane(background), own, heap);
+  }
+
+  @Override
+  public long journalBytes(ReplicaPlan plan) {
+    return store.keptBytes(plan.copy().number());
   }
 
   @Override

@@ -20,11 +20,14 @@ import io.synod.host.ReplicaPlan;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.ResolvedVariant;
 import io.synod.host.replica.HostedReplica;
+import io.synod.node.NodeCore;
 import io.synod.replication.apply.ApplyFailedException;
 import io.synod.replication.limits.SkippedCommand;
 import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.node.io.Commons;
+import io.synod.runtime.node.io.HostBudget;
+import io.synod.runtime.node.io.NodeBudget;
 import io.synod.runtime.node.loop.EventLoop;
 import io.synod.runtime.node.loop.LoopPool;
 import io.synod.runtime.node.loop.LoopTimers;
@@ -40,6 +43,7 @@ import io.synod.security.SafeLog;
 import io.synod.serving.LoopTask;
 import io.synod.serving.host.ServingReplica;
 import io.synod.serving.space.DiskSpace;
+import io.synod.serving.space.QueueSpace;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -61,10 +65,12 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
   private final Parts parts;
   private final NodeThreads threads;
   private final HostedReplica replica;
+  private final HostBudget.Part budget;
   private final CompletableFuture<Started> started = new CompletableFuture<>();
-  /** Both are null until the node is created. */
+  /** These are null until the node is created. */
   private volatile EventLoop.Turn turn;
   private Shutdown shutdown;
+  private NodeCore core;
   private Measurements measurements = Measurements.NONE;
 
   /** The node for the application, and its end for clients. */
@@ -90,7 +96,12 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
 
     CertificateWatch certificate();
 
-    Commons commons();
+    HostBudget budget();
+
+    Commons commons(NodeBudget budget);
+
+    /** The bytes that the replica has in the journal; may block. */
+    long journalBytes(ReplicaPlan plan);
 
     /** The limit of the messages that wait for one replica. */
     long queueBytes();
@@ -126,8 +137,9 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     // Groups that recover wait for the master, so it must not queue behind them.
     EventLoop loop = plan.group().isMaster() ? new EventLoop(toString(), timers, 0)
         : new EventLoop(toString(), timers, parts.pool());
-    this.threads = new NodeThreads(
-        clock, timers, loop, parts.callbacks(), new CallerFutures(parts.callbacks(), loop), true);
+    this.budget = parts.budget().join(plan.group().isMaster(), () -> loop.post(() -> {}));
+    this.threads = new NodeThreads(clock, timers, loop, parts.callbacks(),
+        new CallerFutures(parts.callbacks(), loop, budget.results()), true);
     this.replica = new HostedReplica(plan.link(), clock, timers);
   }
 
@@ -169,9 +181,15 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
         replica.timers(), replica.register(plan.group().id()));
     StateMachine machine = parts.machine(plan);
     LogNode node = LogNode.open(GroupBackup.naming(machine, config), layers, machine,
-        measurements, threads, parts.certificate(), parts.commons());
+        measurements, threads, parts.certificate(), parts.commons(budget.ofNode()));
     shutdown = new Shutdown(toString(), threads, node.resources());
-    NodeStarter.boot(config, node, replay -> {});
+    core = node.core();
+    Runnable replayed = budget.replay(parts.journalBytes(plan));
+    try {
+      NodeStarter.boot(config, node, replay -> {});
+    } finally {
+      replayed.run();
+    }
     replica.started(node.core(), config.modules().get(Slot.ELECTION),
         config.modules().get(Slot.BROADCAST), plan.group(), composition.running());
     turn = node.turn(replica);
@@ -203,6 +221,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
 
   private void ended(Optional<Throwable> failure) {
     threads.callbacks().watchdog().remove(threads.loop());
+    budget.leave();
     if (shutdown != null) {
       shutdown.ended(failure);
     } else {
@@ -227,6 +246,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
   @Override
   public void end() throws StorageException {
     turn.end();
+    budget.holds(threads.loop().queuedBytes() + core.replication().waitingBytes());
   }
 
   @Override
@@ -238,15 +258,24 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
 
   @Override
   public boolean offer(Consumer<HostedReplica> task, long bytes) {
-    return threads.loop().offer(
-        new Weighed(replica, task, (int) Math.min(bytes + LoopTask.BASE_WEIGHT, 1 << 30)),
-        parts.queueBytes());
+    int weight = (int) Math.min(bytes + LoopTask.BASE_WEIGHT, 1 << 30);
+    QueueSpace space = budget.messages();
+    if (!space.take(weight)) {
+      return false;
+    }
+    boolean added =
+        threads.loop().offer(new Weighed(replica, task, weight, space), parts.queueBytes());
+    if (!added) {
+      space.release(weight);
+    }
+    return added;
   }
 
-  private record Weighed(HostedReplica replica, Consumer<HostedReplica> task, int weight)
-      implements LoopTask {
+  private record Weighed(HostedReplica replica, Consumer<HostedReplica> task, int weight,
+      QueueSpace space) implements LoopTask {
     @Override
     public void run() {
+      space.release(weight);
       task.accept(replica);
     }
   }
@@ -292,7 +321,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     public AssembledNode compose(NodeEnvironment environment) throws StorageException {
       return composition.factory().compose(composition.config(),
           new HostedEnvironment(environment, timers, new Log(), master),
-          parts.storage(store, composition.config()), network);
+          budget.counted(parts.storage(store, composition.config())), network);
     }
 
     @Override

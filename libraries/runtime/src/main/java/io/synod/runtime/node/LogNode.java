@@ -110,8 +110,8 @@ final class LogNode implements NodeKind<Node> {
     this.certificate = certificate;
     this.measurements = measurements;
     ProtocolStack layers = assembled.layers();
-    Capacity capacity =
-        MachineSpace.capacity(config.node(), environment.space(), environment.commons().heap());
+    Capacity capacity = MachineSpace.capacity(config.node(), environment.space(),
+        environment.commons().heap(), environment.commons().budget().requests());
     long requestBytes = config.get(ReplicationSettings.MAX_COMMAND);
     queueBytes = HeapShare.limited(config).get(RuntimeSettings.QUEUE_BYTES);
     network = new TransportNetwork(assembled, config, threads.shared(), measurements, running);

@@ -28,6 +28,7 @@ import io.synod.runtime.wiring.NodeAssembly.StoreAndNetwork;
 import io.synod.runtime.wiring.NodeLog;
 import io.synod.security.SafeLog;
 import io.synod.serving.space.DiskSpace;
+import io.synod.serving.space.QueueSpace;
 import java.security.SecureRandom;
 import java.util.List;
 
@@ -74,7 +75,7 @@ final class RegisterNode implements NodeKind<AbdNode>, EventLoop.Turn {
     requests = new RequestContext(threads.loop(), threads.completions(), threads.callbacks(),
         new RequestContext.Limits(
             queueBytes / 2, queueBytes,
-            MachineSpace.capacity(self, space, MachineSpace.heapWatch())));
+            MachineSpace.capacity(self, space, MachineSpace.heapWatch(), QueueSpace.ALL)));
   }
 
   @Override

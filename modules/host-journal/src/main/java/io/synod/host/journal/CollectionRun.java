@@ -5,7 +5,9 @@ import io.synod.api.storage.StorageException;
 import io.synod.host.journal.SharedRecord.Kind;
 import io.synod.host.journal.Step.Purpose;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * One garbage collection: it empties the oldest spans of the main journal, or rewrites the cold
@@ -22,6 +24,8 @@ final class CollectionRun {
   /** The cold journal after this run. The index learns it when the copies are forced. */
   private final Span after = new Span();
   private final boolean rewrites;
+  /** The copies of the owners whose replay has not ended. */
+  private final Map<Long, Places> unread = new TreeMap<>();
 
   private CollectionRun(JournalIndex index, Journal cold, Selection.Readers readers,
       Selection live, Span kept, boolean rewrites) {
@@ -31,6 +35,11 @@ final class CollectionRun {
     this.live = live;
     this.kept = kept;
     this.rewrites = rewrites;
+    for (long number : live.owners()) {
+      if (index.owner(number).unread != null) {
+        unread.put(number, new Places());
+      }
+    }
     if (!rewrites) {
       assign(after, index.cold);
     }
@@ -68,12 +77,16 @@ final class CollectionRun {
     if (rewrites) {
       begin();
     }
-    live.read(readers, (position, record) -> {
+    live.read(readers, (place, isCold, record) -> {
       if (after.isEmpty()) {
         begin();
       }
-      long size = Span.size(record.body().remaining());
-      after.add(cold.appendParts(record.encodeCopy(position)), size);
+      long at = cold.appendParts(record.encodeCopy(place.position()));
+      after.add(at, Span.size(place.length()));
+      if (unread.containsKey(record.number())) {
+        unread.get(record.number())
+            .add(new Places.Place(place.position(), at, place.kind(), place.length()));
+      }
     });
   }
 
@@ -86,6 +99,8 @@ final class CollectionRun {
     if (!rewrites) {
       live.owners().forEach(number -> index.owner(number).movedTo(index.cold, kept.first));
     }
+    unread.forEach((number, copies) -> Optional.ofNullable(index.owner(number).unread)
+        .ifPresent(records -> records.moved(copies, rewrites)));
     index.append(Kind.REACH, after.first, SharedRecord.bodyOf(after.last));
   }
 

@@ -18,8 +18,6 @@ final class JournalIndex {
   final Deque<Span> spans = new ArrayDeque<>();
   private final long spanBytes;
   private long mainBytes;
-  private long threshold = Long.MAX_VALUE;
-  private int aboveThreshold;
 
   JournalIndex(Journal main, long spanBytes) {
     this.main = main;
@@ -35,9 +33,7 @@ final class JournalIndex {
 
   long append(Owner owner, Kind kind, List<ByteBuffer> body) throws StorageException {
     long position = append(kind, owner.number, body);
-    count(owner, -1);
     owner.add(position, kind, Span.size(Journal.length(body)), spans.getLast());
-    count(owner, 1);
     return position;
   }
 
@@ -68,9 +64,7 @@ final class JournalIndex {
     }
     if (owner.oldest().first < position) {
       append(owner, Kind.DROPPED, SharedRecord.bodyOf(position));
-      count(owner, -1);
       owner.dropBefore(position);
-      count(owner, 1);
     }
   }
 
@@ -86,21 +80,8 @@ final class JournalIndex {
     return mainBytes;
   }
 
-  int ownersAbove(long bytes) {
-    if (bytes < 0) {
-      throw new IllegalArgumentException("a size is not negative, but was " + bytes);
-    }
-    if (bytes != threshold) {
-      threshold = bytes;
-      aboveThreshold = 0;
-      owners.values().forEach(owner -> count(owner, 1));
-    }
-    return aboveThreshold;
-  }
-
-  private void count(Owner owner, int change) {
-    if (owner.keptBytes() > threshold) {
-      aboveThreshold += change;
-    }
+  /** Takes time for each span. */
+  long liveInMain() {
+    return spans.stream().mapToLong(span -> span.live).sum();
   }
 }

@@ -1,7 +1,6 @@
 package io.synod.host.journal;
 
 import io.synod.host.journal.SharedRecord.Kind;
-import java.util.List;
 
 /**
  * Where the live records of one owner are. Its last DROPPED or REMOVED record is one of them, and
@@ -9,8 +8,8 @@ import java.util.List;
  */
 final class Owner {
   final long number;
-  /** The records for the next view; null if they are only in the journals. */
-  List<LoadedRecord> loaded = List.of();
+  /** Null once a view has read them, or was closed. */
+  Unread unread;
   /** Null if none is open. */
   View view;
   private Run oldest;

@@ -3,10 +3,6 @@ package io.synod.host.journal;
 import io.synod.api.storage.StorageException;
 import io.synod.host.journal.SharedRecord.Kind;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -19,42 +15,25 @@ import java.util.TreeMap;
 final class Recovery {
   private final JournalIndex index;
   private final TreeMap<Long, Found> found = new TreeMap<>();
+  /** Of the main journal, by their first positions. */
+  private final TreeMap<Long, Span> spans = new TreeMap<>();
   private long coldFrom;
   private long coldTo;
 
-  private record Placed(LoadedRecord record, Span span) {}
-
   /** The records of one owner that are not known to be dead. */
   private static final class Found {
-    final Deque<Placed> cold = new ArrayDeque<>(1);
-    final Deque<Placed> main = new ArrayDeque<>(1);
+    final Places cold = new Places();
+    final Places main = new Places();
     long from;
 
-    void add(Deque<Placed> to, long position, SharedRecord record, Span span) {
+    void add(Places to, long position, long at, SharedRecord record) {
       if (record.kind() == Kind.DROPPED || record.kind() == Kind.REMOVED) {
         from = Math.max(from, record.kind() == Kind.DROPPED ? record.position() : position);
-        dropBefore(cold, from);
-        dropBefore(main, from);
+        cold.dropBefore(from);
+        main.dropBefore(from);
       }
-      if (position >= from && position > last(to)) {
-        to.add(new Placed(LoadedRecord.of(position, record), span));
-      }
-    }
-
-    List<Placed> inOrder() {
-      dropBefore(main, last(cold) + 1);
-      List<Placed> all = new ArrayList<>(cold);
-      all.addAll(main);
-      return all;
-    }
-
-    private static long last(Deque<Placed> records) {
-      return records.isEmpty() ? -1 : records.getLast().record.position();
-    }
-
-    private static void dropBefore(Deque<Placed> records, long position) {
-      while (!records.isEmpty() && records.getFirst().record.position() < position) {
-        records.removeFirst();
+      if (position >= from && position > to.lastPosition()) {
+        to.add(Places.Place.of(position, at, record));
       }
     }
   }
@@ -71,6 +50,7 @@ final class Recovery {
       throw Damage.of("the cold journal must have the records " + coldFrom + " to " + coldTo
           + ", but has " + (has.isEmpty() ? "none of them" : has.first + " to " + has.last));
     }
+    index.spans.forEach(span -> spans.put(span.first, span));
     while (!found.isEmpty()) {
       Map.Entry<Long, Found> next = found.pollFirstEntry();
       load(index.owner(next.getKey()), next.getValue());
@@ -82,7 +62,7 @@ final class Recovery {
     index.appended(position, record.kind(), Span.size(record.body().remaining()));
     if (record.kind().hasOwner()) {
       Found owner = found(record);
-      owner.add(owner.main, position, record, index.spans.getLast());
+      owner.add(owner.main, position, position, record);
     } else if (record.kind() == Kind.REACH) {
       coldFrom = record.number();
       coldTo = record.position();
@@ -110,24 +90,29 @@ final class Recovery {
     SharedRecord original = record.original();
     index.cold.add(position, Span.size(original.body().remaining()));
     Found owner = found(original);
-    owner.add(owner.cold, record.number(), original, index.cold);
+    owner.add(owner.cold, record.number(), position, original);
   }
 
   private Found found(SharedRecord record) {
     return found.computeIfAbsent(record.number(), number -> new Found());
   }
 
-  private static void load(Owner owner, Found found) throws StorageException {
-    List<LoadedRecord> records = new ArrayList<>();
-    for (Placed placed : found.inOrder()) {
-      LoadedRecord record = placed.record;
-      owner.add(record.position(), record.kind(), Span.size(record.body().length), placed.span);
-      records.add(record);
+  private void load(Owner owner, Found records) throws StorageException {
+    owner.unread = new Unread();
+    records.main.dropBefore(records.cold.lastPosition() + 1);
+    records.cold.drainTo(place -> add(owner, place, index.cold));
+    records.main.drainTo(place -> add(owner, place, spans.floorEntry(place.at()).getValue()));
+    if (records.from > 0 && !owner.isRemoved() && !owner.hasCheckpoint(records.from)) {
+      throw Damage.of("replica " + owner.number + " needs its checkpoint at position "
+          + records.from + ", which neither journal has");
     }
-    if (found.from > 0 && !owner.isRemoved() && !owner.hasCheckpoint(found.from)) {
-      throw Damage.of("replica " + owner.number + " needs its checkpoint at position " + found.from
-          + ", which neither journal has");
+    if (owner.isRemoved()) {
+      owner.unread = null;
     }
-    owner.loaded = owner.isRemoved() ? null : records;
+  }
+
+  private void add(Owner owner, Places.Place place, Span span) {
+    owner.add(place.position(), place.kind(), Span.size(place.length()), span);
+    owner.unread.add(place, span == index.cold);
   }
 }

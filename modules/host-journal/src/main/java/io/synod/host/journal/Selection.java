@@ -23,7 +23,7 @@ final class Selection {
 
   /** Gets each owner's records once, in order. */
   interface Receiver {
-    void record(long position, SharedRecord record) throws StorageException;
+    void record(Places.Place place, boolean isCold, SharedRecord record) throws StorageException;
   }
 
   /** Both journals. */
@@ -58,31 +58,31 @@ final class Selection {
   /** Once, after the main journal was forced. Blocks. */
   void read(Readers readers, Receiver receiver) throws StorageException {
     if (inCold != null) {
-      readers.cold.read(inCold.first, inCold.last, (position, bytes) -> copy(bytes, receiver));
+      readers.cold.read(inCold.first, inCold.last, (at, bytes) -> copy(at, bytes, receiver));
     }
     for (Map.Entry<Long, Range> span : inMain.entrySet()) {
       readers.main.read(span.getValue().first, span.getValue().last,
-          (position, bytes) -> offer(position, SharedRecord.decode(bytes), receiver));
+          (at, bytes) -> offer(at, at, false, SharedRecord.decode(bytes), receiver));
     }
     if (missingBytes != 0) {
       throw Damage.of("its live records differ by " + missingBytes + " bytes from those written");
     }
   }
 
-  private void copy(ByteBuffer bytes, Receiver receiver) throws StorageException {
+  private void copy(long at, ByteBuffer bytes, Receiver receiver) throws StorageException {
     SharedRecord record = SharedRecord.decode(bytes);
     if (record.kind() == Kind.COPY) {
-      offer(record.number(), record.original(), receiver);
+      offer(record.number(), at, true, record.original(), receiver);
     }
   }
 
-  private void offer(long position, SharedRecord record, Receiver receiver)
+  private void offer(long position, long at, boolean isCold, SharedRecord record, Receiver receiver)
       throws StorageException {
     if (record.kind().hasOwner()
         && position >= wanted.getOrDefault(record.number(), Long.MAX_VALUE)) {
       wanted.put(record.number(), position + 1);
       missingBytes -= Span.size(record.body().remaining());
-      receiver.record(position, record);
+      receiver.record(Places.Place.of(position, at, record), isCold, record);
     }
   }
 }

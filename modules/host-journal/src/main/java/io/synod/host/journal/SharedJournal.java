@@ -4,7 +4,6 @@ import io.synod.api.storage.Journal;
 import io.synod.api.storage.StorageException;
 import io.synod.host.journal.SharedRecord.Kind;
 import io.synod.host.journal.Step.Purpose;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,11 +19,19 @@ import java.util.Optional;
  * Step#work} and the replay of a view need no lock.
  */
 public final class SharedJournal {
+  private static final long PIECE_BYTES = 256 << 10;
+
   private final JournalIndex index;
   private final Journal cold;
   private final Selection.Readers readers;
   private final Limits limits;
   private boolean busy;
+  private long room = Long.MAX_VALUE;
+
+  /** Runs each read of a replay, while no other read and no task with steps runs. */
+  public interface Guard {
+    void run(Step.Work read) throws StorageException;
+  }
 
   /**
    * Sizes in bytes. A record counts with 48 bytes more than its length.
@@ -55,8 +62,8 @@ public final class SharedJournal {
   }
 
   /**
-   * Replays both journals; blocks. The live records of each owner stay in the heap until its view
-   * is replayed. The caller closes the journals.
+   * Replays both journals; blocks. Only the places of the live records stay in the heap. The
+   * caller closes the journals.
    */
   public static SharedJournal recover(Journal main, Journal cold, Limits limits)
       throws StorageException {
@@ -87,12 +94,17 @@ public final class SharedJournal {
    * #reload} must run first.
    */
   public Journal view(long number) throws StorageException {
+    return view(number, Step.Work::run);
+  }
+
+  /** The same for a driver with several threads. */
+  public Journal view(long number, Guard guard) throws StorageException {
     Owner owner = available(number);
     if (needsReload(number)) {
       throw new IllegalStateException("the records of owner " + number + " must be reloaded first");
     }
-    owner.view = new View(index, owner, owner.loaded == null ? List.of() : owner.loaded);
-    owner.loaded = null;
+    owner.view =
+        new View(index, owner, new View.Source(readers, guard, Math.min(PIECE_BYTES, limits.span)));
     return owner.view;
   }
 
@@ -107,19 +119,19 @@ public final class SharedJournal {
   /** Whether the owner has records that an earlier view has replayed or appended. */
   public boolean needsReload(long number) {
     Owner owner = index.owners.get(number);
-    return owner != null && owner.loaded == null && owner.view == null && owner.keptBytes() > 0;
+    return owner != null && owner.unread == null && owner.view == null && owner.keptBytes() > 0;
   }
 
-  /** Begins to read the records of an owner for its next view. */
+  /** Begins to find the records of an owner for its next view. */
   public Step reload(long number) throws StorageException {
     Owner owner = available(number);
     begin();
     Selection live = new Selection(List.of(owner), index.cold, span -> true);
-    List<LoadedRecord> records = new ArrayList<>();
-    Step.Work read = () ->
-        live.read(readers, (position, record) -> records.add(LoadedRecord.of(position, record)));
+    Unread records = new Unread();
+    Step.Work read =
+        () -> live.read(readers, (place, isCold, record) -> records.add(place, isCold));
     Step reading = new Step(Purpose.NONE, read, cold, () -> {
-      owner.loaded = owner.isRemoved() ? null : records;
+      owner.unread = owner.isRemoved() ? null : records;
       busy = false;
       return Optional.empty();
     });
@@ -135,7 +147,7 @@ public final class SharedJournal {
     if (!owner.isRemoved()) {
       index.append(owner, Kind.REMOVED, List.of());
       owner.view = null;
-      owner.loaded = null;
+      owner.unread = null;
     }
   }
 
@@ -156,12 +168,15 @@ public final class SharedJournal {
     return owner == null ? 0 : owner.keptBytes();
   }
 
-  /** How many owners keep more bytes. Takes constant time while the argument stays the same. */
-  public int ownersAbove(long bytes) {
-    return index.ownersAbove(bytes);
+  /**
+   * The disk has so many bytes left for records. A main journal that is larger gives up its garbage
+   * before it reaches its limit, and no collection copies more at once, or more than a span.
+   */
+  public void roomLeft(long bytes) {
+    room = bytes;
   }
 
-  /** Whether {@link #collect} has work. Takes constant time. */
+  /** Whether {@link #collect} has work. Takes constant time while the disk has room. */
   public boolean isCollectionDue() {
     return !busy && (isMainDue() || isColdDue());
   }
@@ -172,11 +187,17 @@ public final class SharedJournal {
 
   /** A dead span costs nothing to collect, so it need not wait for the limit. */
   private boolean mustGo(Span oldest, long mainBytes) {
-    return oldest != index.spans.getLast() && (oldest.live == 0 || mainBytes > limits.collectAbove);
+    return oldest != index.spans.getLast() && (oldest.live == 0 || mainBytes > limits.collectAbove
+        || mainBytes > room && mainBytes > 2 * index.liveInMain());
+  }
+
+  private boolean hasRoomToCopy(long bytes) {
+    return bytes <= Math.max(room, limits.span);
   }
 
   private boolean isColdDue() {
-    return index.cold.bytes - index.cold.live >= Math.max(index.cold.live, limits.span);
+    return index.cold.bytes - index.cold.live >= Math.max(index.cold.live, limits.span)
+        && hasRoomToCopy(index.cold.live);
   }
 
   /** Begins a collection, if one is due. */
@@ -193,8 +214,10 @@ public final class SharedJournal {
 
   private Span oldestThatStays() {
     long bytes = index.mainBytes();
+    long copied = 0;
     for (Span span : index.spans) {
-      if (!mustGo(span, bytes)) {
+      copied += span.live;
+      if (!mustGo(span, bytes) || span != index.spans.getFirst() && !hasRoomToCopy(copied)) {
         return span;
       }
       bytes -= span.bytes;

@@ -27,7 +27,8 @@ public final class Step {
     NONE
   }
 
-  interface Work {
+  /** Work that may block. */
+  public interface Work {
     void run() throws StorageException;
   }
 

@@ -4,35 +4,55 @@ import io.synod.api.storage.Journal;
 import io.synod.api.storage.StorageException;
 import io.synod.host.journal.SharedRecord.Kind;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** The journal of one owner. Its positions are those of the main journal. */
 final class View implements Journal {
   private final JournalIndex index;
   private final Owner owner;
+  private final Source source;
   /** Null once the replay has begun. */
-  private List<LoadedRecord> unreplayed;
+  private Unread unreplayed;
   private long last;
 
-  View(JournalIndex index, Owner owner, List<LoadedRecord> records) {
+  /** How a replay gets its records. */
+  record Source(Selection.Readers readers, SharedJournal.Guard guard, long pieceBytes) {}
+
+  View(JournalIndex index, Owner owner, Source source) {
     this.index = index;
     this.owner = owner;
-    this.unreplayed = records;
+    this.source = source;
+    this.unreplayed = Objects.requireNonNullElseGet(owner.unread, Unread::new);
   }
 
-  /** Uses nothing that is shared, so it needs no lock. */
+  /** The visitor runs outside the guard, because it may apply commands, and hang. */
   @Override
   public void replay(Visitor visitor) throws StorageException {
-    List<LoadedRecord> records = unreplayed;
+    Unread records = unreplayed;
     if (records == null) {
       throw new IllegalStateException("a journal is replayed once, before it is closed");
     }
     unreplayed = null;
-    for (LoadedRecord record : records) {
-      if (record.kind().isReplayed()) {
+    while (owner.unread != null) {
+      List<Unread.Loaded> piece = new ArrayList<>();
+      source.guard.run(() -> read(records, piece));
+      for (Unread.Loaded record : piece) {
         last = record.position();
-        visitor.record(last, ByteBuffer.wrap(record.body()));
+        visitor.record(last, record.body());
       }
+    }
+    refuseIfUnwritable(); // a removal has ended it early
+  }
+
+  private void read(Unread records, List<Unread.Loaded> piece) throws StorageException {
+    refuseIfUnwritable();
+    if (!records.isEmpty()) {
+      piece.addAll(records.read(owner.number, source.readers, source.pieceBytes));
+    }
+    if (records.isEmpty()) {
+      owner.unread = null;
     }
   }
 
@@ -103,6 +123,7 @@ final class View implements Journal {
     unreplayed = null;
     if (owner.view == this) {
       owner.view = null;
+      owner.unread = null;
     }
   }
 }

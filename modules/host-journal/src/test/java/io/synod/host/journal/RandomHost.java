@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.api.storage.Journal;
 import io.synod.api.storage.StorageException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -78,7 +79,7 @@ final class RandomHost {
     if (running.size() < OWNERS) {
       Private added = new Private(all.isEmpty() ? 0 : random.nextLong(1, 1L << 53));
       all.add(added);
-      open(added);
+      open(added, false);
     }
     // Some owners are much busier than others.
     Private owner = running.get(random.nextInt(1 + random.nextInt(running.size())));
@@ -148,29 +149,34 @@ final class RandomHost {
     if (shared.needsReload(owner.number)) {
       Disks.complete(shared.reload(owner.number));
     }
-    open(owner);
+    open(owner, false);
     assertThat(shared.keptBytes(owner.number)).isEqualTo(kept);
   }
 
-  private void open(Private owner) throws StorageException {
+  private void open(Private owner, boolean isStarting) throws StorageException {
     owner.view = shared.view(owner.number);
-    assertThat(Disks.replayed(owner.view)).as("owner %d", owner.number).isEqualTo(owner.expected());
+    List<String> replayed = new ArrayList<>();
+    owner.view.replay((position, bytes) -> {
+      replayed.add(position + ":" + StandardCharsets.UTF_8.decode(bytes));
+      if (isStarting) { // moves records that are not read yet
+        shared.roomLeft(random.nextBoolean() ? 0 : Long.MAX_VALUE);
+        collectFurther();
+      }
+    });
+    assertThat(replayed).as("owner %d", owner.number).isEqualTo(owner.expected());
     running.add(owner);
   }
 
   private void crash() throws StorageException {
-    long above = running.stream().filter(owner -> shared.keptBytes(owner.number) > 500).count();
-    assertThat(shared.ownersAbove(500)).isEqualTo(above);
     disks.main().crash(random);
     disks.cold().crash(random);
     calls.clear();
     running.clear();
     shared = disks.recover();
-    shared.ownersAbove(500); // from now on it counts along
+    all.forEach(owner -> owner.keepUpTo(disks.main().last()));
     for (Private owner : all) {
-      owner.keepUpTo(disks.main().last());
       if (owner.removedAt == Long.MAX_VALUE) {
-        open(owner);
+        open(owner, true);
       } else {
         assertThatThrownBy(() -> shared.view(owner.number)).hasMessageContaining("was removed");
       }

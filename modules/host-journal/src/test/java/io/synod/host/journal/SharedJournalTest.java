@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.synod.api.storage.ForwardingJournal;
 import io.synod.api.storage.Journal;
 import io.synod.api.storage.StorageException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -124,6 +125,46 @@ class SharedJournalTest {
     assertThat(shared.keptBytes(2)).isZero();
     assertThatThrownBy(() -> gone.append(bytes("late"))).hasMessageContaining("was removed");
     assertThatThrownBy(() -> disks.recover().view(2)).hasMessageContaining("was removed");
+  }
+
+  @Test
+  void aReplayReadsOnlyAPieceAheadOfItsVisitor() throws Exception {
+    for (int i = 0; i < 100; i++) {
+      busy.append(bytes("x".repeat(100)));
+    }
+    shared.sync(Disks.NOBODY);
+    List<Long> read = new ArrayList<>();
+    disks.recover().view(1).replay((position, bytes) -> read.add(disks.main().recordsRead));
+    assertThat(read).hasSize(100).first().matches(records -> records > 0 && records < 10);
+  }
+
+  @Test
+  void aRecordThatChangesAfterTheRecoveryIsRefused() throws Exception {
+    long position = busy.append(bytes("promise"));
+    shared.sync(Disks.NOBODY);
+    Journal view = disks.recover().view(1);
+    disks.main().records.get(position)[SharedRecord.HEADER - 1] = 3; // another owner
+    assertThatThrownBy(() -> replayed(view)).hasMessageContaining("damaged");
+  }
+
+  @Test
+  void garbageGoesBeforeTheLimitIfTheDiskHasNoRoom() throws Exception {
+    long idle = opened(2).append(bytes("promise"));
+    work(4);
+    assertThat(disks.main().records).containsKey(idle);
+    shared.roomLeft(0);
+    Disks.collectAll(shared);
+    assertThat(disks.main().records).doesNotContainKey(idle);
+  }
+
+  @Test
+  void aFullDiskGetsCopiesOfOneSpanAtATime() throws Exception {
+    for (int i = 0; i < 100; i++) {
+      busy.append(bytes("x".repeat(100)));
+    }
+    shared.roomLeft(0);
+    Disks.complete(shared.collect().orElseThrow());
+    assertThat(disks.cold().bytes()).isBetween(1L, LIMITS.span());
   }
 
   @Test

@@ -17,6 +17,11 @@ public interface OwnSpace {
     return Optional.empty();
   }
 
+  /** Whether more commands of other nodes may wait in this process. */
+  default boolean hasRoomForForwarded() {
+    return true;
+  }
+
   /** Receives the reason why the cluster has no space for commands; empty if it has. */
   default void refusedByCluster(Optional<String> why) {}
 }

@@ -21,18 +21,22 @@ public final class AppliedLog {
   /** Enough for a consumer that keeps up, and little work for the garbage collector. */
   private static final long RECENT_BYTES = 4L << 20;
   private static final int PART_OF_LOG_MEMORY = 8;
+  private static final long SMALL_VALUE = 16 << 10;
 
+  private final Snapshots snapshots;
   private final LogArchive archive;
   private final LongSupplier memory;
   /** Of the values that are delivered and not applied yet. */
   private final ArrayDeque<LogPoint> digests = new ArrayDeque<>();
   private final TreeMap<InstanceId, AppliedValue> recent = new TreeMap<>();
   private long recentBytes;
+  private long newestBytes;
   private long newEventBytes;
   private LogPoint last = new LogPoint(InstanceId.NONE, 0);
 
   /** Without an archive, memory stands in for it as far as it can. */
   public AppliedLog(Snapshots snapshots, long keepBytes) {
+    this.snapshots = snapshots;
     this.archive = snapshots.archive();
     long wanted = archive == LogArchive.NONE ? Math.max(keepBytes, RECENT_BYTES) : RECENT_BYTES;
     this.memory = () -> Math.min(wanted, snapshots.logMemory() / PART_OF_LOG_MEMORY);
@@ -51,19 +55,37 @@ public final class AppliedLog {
     last = applied.point();
     archive.append(applied);
     newEventBytes += applied.eventBytes();
-    // The newest value does not count, so that a large one does not drive out all others at once.
-    for (long limit = memory.getAsLong(); recentBytes > limit; ) {
-      recentBytes -= recent.pollFirstEntry().getValue().size();
-    }
     recent.put(applied.instance(), applied);
     recentBytes += applied.size();
+    newestBytes = applied.size();
+    dropOlder();
+  }
+
+  /** The newest value does not count, so that a large one does not drive out all others at once. */
+  private void dropOlder() {
+    for (long limit = memory.getAsLong(); recentBytes - newestBytes > limit; ) {
+      recentBytes -= recent.pollFirstEntry().getValue().size();
+    }
+  }
+
+  /** The memory for the log may have shrunk, even below the size of the newest value. */
+  public void shrink() {
+    dropOlder();
+    if (newestBytes > SMALL_VALUE && newestBytes > snapshots.logMemory()) {
+      clear();
+    }
+  }
+
+  private void clear() {
+    recent.clear();
+    recentBytes = 0;
+    newestBytes = 0;
   }
 
   /** A snapshot has replaced the state, which leaves a gap. */
   void restored(LogPoint point) {
     digests.removeIf(delivered -> !point.instance().before(delivered.instance()));
-    recent.clear();
-    recentBytes = 0;
+    clear();
     last = point;
   }
 

@@ -22,6 +22,7 @@ public final class LeaderForwarder {
   private final List<byte[]> outgoing = new ArrayList<>();
   private Optional<NodeId> leader = Optional.empty();
   private int outgoingBytes;
+  private long proposedBytes;
 
   public LeaderForwarder(NodeContext context, TotalOrderBroadcast broadcast) {
     this.context = context;
@@ -45,7 +46,7 @@ public final class LeaderForwarder {
   /** Gives an entry to the leader; false if there is none or it is overloaded. */
   public boolean offer(byte[] entry) {
     if (broadcast.leading()) {
-      return broadcast.broadcast(entry) == SubmitResult.ACCEPTED;
+      return propose(entry) == SubmitResult.ACCEPTED;
     }
     if (!open()) {
       return false;
@@ -58,6 +59,24 @@ public final class LeaderForwarder {
     return true;
   }
 
+  private SubmitResult propose(byte[] entry) {
+    SubmitResult result = broadcast.broadcast(entry);
+    if (result == SubmitResult.ACCEPTED) {
+      proposedBytes += entry.length;
+    }
+    return result;
+  }
+
+  /** About so many bytes of entries wait in the broadcast of this node. */
+  public long proposedBytes() {
+    return proposedBytes;
+  }
+
+  /** Up to so many of these bytes wait no more. */
+  public void settled(long bytes) {
+    proposedBytes = Math.max(0, proposedBytes - bytes);
+  }
+
   public void flush() {
     if (!outgoing.isEmpty()) {
       leader.ifPresent(to -> context.effects().sendNow(to, new Forward(outgoing)));
@@ -67,13 +86,13 @@ public final class LeaderForwarder {
   }
 
   /** Proposes the entries of another node: all, or as many as are accepted. */
-  public void onForward(NodeId from, Forward forward, boolean diskIsFull) {
+  public void onForward(NodeId from, Forward forward, boolean isFull) {
     for (byte[] entry : forward.entries()) {
-      if (diskIsFull && entry[0] == LogEntry.COMMAND) {
+      if (isFull && entry[0] == LogEntry.COMMAND) {
         context.effects().sendNow(from, new ForwardRefused(leader, true));
         return;
       }
-      SubmitResult result = broadcast.broadcast(entry);
+      SubmitResult result = propose(entry);
       if (result != SubmitResult.ACCEPTED) {
         boolean overloaded = result == SubmitResult.OVERLOADED;
         context.effects().sendNow(from, new ForwardRefused(leader, overloaded));

@@ -216,6 +216,10 @@ public final class ClientSessions {
     }
   }
 
+  public long waitingBytes() {
+    return waitingBytes;
+  }
+
   public long waiting() {
     return waiting;
   }

@@ -125,6 +125,10 @@ public final class OwnSession {
     }
   }
 
+  public long waitingBytes() {
+    return commands.bytes();
+  }
+
   public int waiting() {
     return commands.size();
   }

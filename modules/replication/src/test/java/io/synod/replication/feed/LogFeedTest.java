@@ -24,7 +24,8 @@ class LogFeedTest {
   private static final String CLUSTER = "shop";
 
   private final LayerHarness node = new LayerHarness();
-  private final AppliedLog log = new AppliedLog(new FakeSnapshots(), 0);
+  private final FakeSnapshots snapshots = new FakeSnapshots();
+  private final AppliedLog log = new AppliedLog(snapshots, 0);
   private final List<Runnable> barriers = new ArrayList<>();
   private final List<LogOutcome> answers = new ArrayList<>();
   private boolean leads;
@@ -49,6 +50,18 @@ class LogFeedTest {
 
   private void read(Position after, int maxBytes) {
     feed.read(CLUSTER, after, maxBytes, answers::add);
+  }
+
+  @Test
+  void anIdleLogGivesUpItsValuesWhenItsMemoryShrinks() {
+    apply("x".repeat(50_000));
+    apply("x".repeat(50_000));
+    snapshots.logSpace(200_000, Long.MAX_VALUE);
+    log.shrink();
+    assertThat(log.firstRecent()).isEqualTo(at(2));
+    snapshots.logSpace(20_000, Long.MAX_VALUE);
+    log.shrink();
+    assertThat(log.firstRecent()).isEqualTo(at(3));
   }
 
   @Test

@@ -15,6 +15,7 @@ final class SegmentScanner {
   private static final int STEP = 8;
 
   private final Frames frames;
+  private final int readAhead;
   private final ByteBuffer zeros = ByteBuffer.allocate(WINDOW);
   private DiskFile file;
   private long size;
@@ -27,7 +28,13 @@ final class SegmentScanner {
   private boolean on;
 
   SegmentScanner(Frames frames) {
+    this(frames, WINDOW);
+  }
+
+  /** Reads at least so many bytes at a time, which are not more than the window. */
+  SegmentScanner(Frames frames, int readAhead) {
     this.frames = frames;
+    this.readAhead = readAhead;
   }
 
   /** Starts to read the segment with this format and first position, behind its header. */
@@ -112,7 +119,7 @@ final class SegmentScanner {
     if (bytes > window.capacity()) {
       window = Frames.buffer(bytes);
     }
-    window.clear();
+    window.clear().limit(Math.max(bytes, readAhead));
     file.read(window, offset);
     window.flip();
     windowAt = offset;

@@ -46,7 +46,19 @@ final class RocksJournal extends ThreadedJournal {
 
   @Override
   public Optional<Reader> reader() {
-    return Optional.of(database::read);
+    return Optional.of(new Reader() {
+      @Override
+      public void read(long first, long last, Visitor visitor) throws StorageException {
+        database.read(first, last, visitor);
+      }
+
+      @Override
+      public void readEach(long[] positions, Visitor visitor) throws StorageException {
+        for (long position : positions) {
+          read(position, position, visitor);
+        }
+      }
+    });
   }
 
   @Override

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The properties of every journal. Tests with restarts run for durable plugins only. */
@@ -234,6 +235,26 @@ public abstract class JournalContract extends StorageFixture {
     journal.append(bytes("a"));
     long last = synced(journal);
     assertThatThrownBy(() -> read(reader, last, last + 1)).isInstanceOf(StorageException.class);
+  }
+
+  @Test
+  void aReaderFindsSingleRecordsAgainAndAgain() throws Exception {
+    Journal journal = open().journal();
+    Journal.Reader reader = readerOf(journal);
+    replayed(journal);
+    long[] positions = new long[120];
+    for (int i = 0; i < positions.length; i++) {
+      ByteBuffer record = bytes("x".repeat(7 * i + 1));
+      positions[i] = i == 50 ? journal.appendCheckpoint(record) : journal.append(record);
+    }
+    synced(journal);
+    for (int step : new int[] {70, 23, 1, 9}) {
+      int[] wanted = IntStream.iterate(step, i -> i < positions.length, i -> i + step).toArray();
+      List<Integer> found = new ArrayList<>();
+      reader.readEach(IntStream.of(wanted).mapToLong(i -> positions[i]).toArray(),
+          (position, bytes) -> found.add(bytes.remaining() / 7));
+      assertThat(found).isEqualTo(IntStream.of(wanted).boxed().toList());
+    }
   }
 
   private static Journal.Reader readerOf(Journal journal) {

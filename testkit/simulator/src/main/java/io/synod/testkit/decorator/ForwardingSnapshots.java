@@ -60,6 +60,11 @@ public abstract class ForwardingSnapshots implements Snapshots {
   }
 
   @Override
+  public double logShare() {
+    return inner.logShare();
+  }
+
+  @Override
   public void write(InstanceId last, SnapshotContent content, Writing done) {
     inner.write(last, content, done);
   }

@@ -29,7 +29,7 @@ import java.util.function.Consumer;
 /**
  * The storage of a host: one journal for all replicas, and a directory for each that has a
  * snapshot. Thread-safe. The listener of a sync runs on the journal's thread, for which an append
- * may wait, so it must not call a journal or this store, except for {@link #ownersAbove}.
+ * may wait, so it must not call a journal or this store.
  */
 public final class HostStore implements AutoCloseable {
   static final long OWN = 0;
@@ -49,6 +49,7 @@ public final class HostStore implements AutoCloseable {
   /** Without a disk, the snapshots of a replica exist only here, until it is erased. */
   private final Map<Long, SnapshotStore> volatileSnapshots = new ConcurrentHashMap<>();
   private final Storage main;
+  private final SharedJournal.Limits limits;
   private final JournalDriver journal;
   private final Journal own;
 
@@ -56,7 +57,8 @@ public final class HostStore implements AutoCloseable {
       Consumer<StorageException> onFailure) throws StorageException {
     this.disk = disk;
     plugin = config.module(Slot.STORAGE, Plugins.StoragePlugin.class);
-    settings = HeapShare.limited(config);
+    DiskShare share = DiskShare.of(config.data());
+    settings = share.limited(HeapShare.limited(config));
     directory = new HostDirectory(config.data());
     directory.refuseIfRetired();
     try {
@@ -72,8 +74,8 @@ public final class HostStore implements AutoCloseable {
           main.identity().incarnation(), settings);
       stores.push(cold);
       refuseOther(main.identity(), cold);
-      SharedJournal shared =
-          SharedJournal.recover(main.journal(), cold.journal(), limits(collectAboveBytes));
+      limits = limits(Math.min(collectAboveBytes, share.ofJournal()));
+      SharedJournal shared = SharedJournal.recover(main.journal(), cold.journal(), limits);
       if (plugin.durable()) {
         directory.claim(disk, main.identity());
       }
@@ -236,9 +238,14 @@ public final class HostStore implements AutoCloseable {
     return journal.keptBytes(number);
   }
 
-  /** How many owners keep more bytes. Takes no lock while the argument stays the same. */
-  public int ownersAbove(long bytes) {
-    return journal.ownersAbove(bytes);
+  /** The size above which the main journal is collected. */
+  public long journalBytes() {
+    return limits.collectAbove();
+  }
+
+  /** As {@link SharedJournal#roomLeft}. May wait for an append. */
+  public void roomLeft(long bytes) {
+    journal.roomLeft(bytes);
   }
 
   /** Forces what is left, and releases the directory. Idempotent. */

@@ -31,14 +31,11 @@ final class JournalDriver {
   private final ThreadPoolExecutor collector;
   /** Guards {@code shared}, its views, and the writes to the fields below. */
   private final Object lock = new Object();
-  /** Held during a task with steps; taken before {@code lock}. */
+  /** Held during a task with steps, and a read of a replay; taken before {@code lock}. */
   private final Object task = new Object();
   private final AtomicReference<StorageException> failure = new AtomicReference<>();
-  private volatile Count above = new Count(Long.MAX_VALUE, 0);
   private volatile boolean closed;
   private boolean collecting;
-
-  private record Count(long bytes, int owners) {}
 
   private interface Change {
     long run() throws StorageException;
@@ -64,7 +61,7 @@ final class JournalDriver {
       synchronized (lock) {
         refuseIfStopped();
         if (!shared.needsReload(owner)) {
-          return new LockedView(shared.view(owner));
+          return new LockedView(shared.view(owner, this::read));
         }
       }
       synchronized (task) {
@@ -74,6 +71,22 @@ final class JournalDriver {
           first = shared.needsReload(owner) ? Optional.of(shared.reload(owner)) : Optional.empty();
         }
         run(first);
+      }
+    }
+  }
+
+  private void read(Step.Work piece) throws StorageException {
+    synchronized (task) {
+      synchronized (lock) { // also shows a removal to this thread
+        refuseIfStopped();
+      }
+      try {
+        piece.run();
+      } catch (NotOpenException e) {
+        throw e;
+      } catch (StorageException e) {
+        fail(e);
+        throw e;
       }
     }
   }
@@ -99,15 +112,18 @@ final class JournalDriver {
     }
   }
 
-  /** Takes no lock while the argument stays the same. */
-  int ownersAbove(long bytes) {
-    Count known = above;
-    if (known.bytes == bytes) {
-      return known.owners;
-    }
+  /** As {@link SharedJournal#roomLeft}. */
+  void roomLeft(long bytes) {
     synchronized (lock) {
-      above = new Count(bytes, shared.ownersAbove(bytes));
-      return above.owners;
+      shared.roomLeft(bytes);
+      collectIfDue();
+    }
+  }
+
+  private void collectIfDue() {
+    if (!closed && !collecting && shared.isCollectionDue()) {
+      collecting = true;
+      collector.execute(this::collect);
     }
   }
 
@@ -122,14 +138,7 @@ final class JournalDriver {
         shared.sync(new Watched(new Answer()));
         throw e;
       }
-      int owners = shared.ownersAbove(above.bytes);
-      if (owners != above.owners) {
-        above = new Count(above.bytes, owners);
-      }
-      if (!collecting && shared.isCollectionDue()) {
-        collecting = true;
-        collector.execute(this::collect);
-      }
+      collectIfDue();
       return result;
     }
   }

@@ -2,13 +2,11 @@ package io.synod.runtime.node.io;
 
 import io.synod.codec.KryoCodec;
 import io.synod.runtime.node.monitor.HeapWatch;
-import io.synod.runtime.node.monitor.LogMemory;
 import io.synod.runtime.node.monitor.MachineSpace;
 import io.synod.runtime.node.snapshot.SnapshotThread;
 import java.security.SecureRandom;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -17,15 +15,14 @@ import java.util.random.RandomGenerator;
  *
  * @param codecs gives one that the calling thread may use
  * @param background makes an executor of that name, which runs one task after the other
- * @param logMemory the bytes of decided values that the node may keep in the heap
  */
 public record Commons(Supplier<KryoCodec> codecs, RandomGenerator random,
-    Function<String, ExecutorService> background, LongSupplier logMemory, HeapWatch heap) {
+    Function<String, ExecutorService> background, NodeBudget budget, HeapWatch heap) {
 
   /** For a single node. */
   public static Commons alone() {
     return new Commons(oneCodec(), new SecureRandom(), SnapshotThread::ownThread,
-        new LogMemory(HeapWatch.oldPools())::bytes, MachineSpace.heapWatch());
+        NodeBudget.alone(), MachineSpace.heapWatch());
   }
 
   static Supplier<KryoCodec> oneCodec() {

@@ -22,7 +22,6 @@ import io.synod.runtime.master.MasterKey;
 import io.synod.runtime.master.MasterServers;
 import io.synod.runtime.node.loop.EventLoop;
 import io.synod.runtime.node.loop.LoopTimers;
-import io.synod.runtime.node.monitor.MachineSpace;
 import io.synod.runtime.node.monitor.MeasuredMachine;
 import io.synod.runtime.node.monitor.Measurements;
 import io.synod.runtime.node.snapshot.ArchiveThread;
@@ -32,6 +31,7 @@ import io.synod.runtime.wiring.NodeLog;
 import io.synod.serving.space.DiskSpace;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -48,7 +48,7 @@ public final class ProcessEnvironment implements NodeEnvironment {
   private final Clock clock;
   private final Watchdog watchdog;
   private final Path data;
-  private final long keepBytes;
+  private final LongSupplier keepBytes;
   private final Measurements measurements;
   private final Commons commons;
   private ProcessOutput output;
@@ -61,8 +61,9 @@ public final class ProcessEnvironment implements NodeEnvironment {
       Watchdog watchdog, Measurements measurements, Commons commons) {
     this.commons = commons;
     this.data = config.data();
-    this.keepBytes =
-        DiskDefaults.of(machine, config.settings()).get(ReplicationSettings.KEEP_BYTES);
+    long wanted = DiskDefaults.of(machine, config.settings()).get(ReplicationSettings.KEEP_BYTES);
+    this.keepBytes = config.settings().has(ReplicationSettings.KEEP_BYTES) ? () -> wanted
+        : () -> Math.min(wanted, commons.budget().logFiles().diskOfOne());
     this.measurements = measurements;
     this.self = config.node();
     this.machine = machine;
@@ -119,18 +120,19 @@ public final class ProcessEnvironment implements NodeEnvironment {
 
   @Override
   public Snapshots snapshots(Storage storage) throws StorageException {
-    space = MachineSpace.disk(self, storage, data, machine instanceof DiskStateMachine);
+    NodeBudget budget = commons.budget();
+    space = budget.disks().of(self, storage, data, machine instanceof DiskStateMachine);
     String name = "synod-" + self;
     snapshots = new SnapshotThread(name, SnapshotThread.placeOf(machine, storage),
-        ArchiveThread.open(name, storage, keepBytes, space, eventLog(), loop::post), space,
-        watchdog, loop::post,
-        commons.background().apply(name + "-snapshots"), commons.logMemory());
+        ArchiveThread.open(
+            name, storage, keepBytes, budget.logFiles(), space, eventLog(), loop::post),
+        space, watchdog, loop::post, commons.background().apply(name + "-snapshots"), budget.log());
     return snapshots.stored();
   }
 
   /** The state is restored. A start with the wrong state machine fails before, and costs no log. */
   public void started(Storage storage) throws StorageException {
-    if (keepBytes == 0 && storage.filesDirectory().isPresent()) {
+    if (keepBytes.getAsLong() == 0 && storage.filesDirectory().isPresent()) {
       ArchiveThread.deleteFiles(storage.filesDirectory().get(), eventLog());
     }
   }

@@ -132,6 +132,11 @@ public final class EventLoop implements LoopQueue, Watchdog.Work {
     return added;
   }
 
+  /** The weight of the offered tasks that wait. */
+  public long queuedBytes() {
+    return queuedBytes.get();
+  }
+
   /** As {@link #offer}, but the task may wait until {@link #wake}, which must follow. */
   public boolean offerQuietly(LoopTask task, long limitBytes) {
     int weight = task.weight();

@@ -6,6 +6,7 @@ import io.synod.runtime.wiring.NodeLog;
 import io.synod.security.SafeLog;
 import io.synod.serving.space.Capacity;
 import io.synod.serving.space.DiskSpace;
+import io.synod.serving.space.QueueSpace;
 import java.nio.file.Path;
 
 /** The free space of this machine. */
@@ -37,7 +38,7 @@ public final class MachineSpace {
         () -> directory.toFile().getUsableSpace(), System::nanoTime, new NodeLog(LOG, self));
   }
 
-  public static Capacity capacity(NodeId self, DiskSpace disk, HeapWatch heap) {
-    return new Capacity(self, disk, heap::isFull, System::nanoTime);
+  public static Capacity capacity(NodeId self, DiskSpace disk, HeapWatch heap, QueueSpace queues) {
+    return new Capacity(self, disk, heap::isFull, queues, System::nanoTime);
   }
 }

@@ -20,10 +20,16 @@ public final class CallerFutures {
 
   private final CallbackExecutor callbacks;
   private final EventLoop loop;
-  private final AtomicLong waiting = new AtomicLong();
+  private final AtomicLong waiting;
   private Batch batch = new Batch();
 
   public CallerFutures(CallbackExecutor callbacks, EventLoop loop) {
+    this(callbacks, loop, new AtomicLong());
+  }
+
+  /** {@code waiting} counts the bytes of results for all loops that share the executor. */
+  public CallerFutures(CallbackExecutor callbacks, EventLoop loop, AtomicLong waiting) {
+    this.waiting = waiting;
     this.loop = loop;
     this.callbacks = callbacks;
   }

@@ -62,7 +62,8 @@ public final class RequestContext {
     if (bytes > limits.requestBytes) {
       return Optional.of(new ReadOutcome.Failed("the query is too large: " + tooLarge(bytes)));
     }
-    return loop.isStopping() ? Optional.of(ReadRequest.STOPPED) : Optional.empty();
+    return loop.isStopping() ? Optional.of(ReadRequest.STOPPED)
+        : limits.capacity.refusalOfQuery(bytes).map(ReadOutcome.Unavailable::new);
   }
 
   /** Whether callbacks keep up, so that results do not fill the heap. Loop thread only. */

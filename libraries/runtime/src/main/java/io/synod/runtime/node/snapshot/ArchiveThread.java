@@ -16,15 +16,12 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /** Writes and reads the log files of a node, away from the loop. */
 public final class ArchiveThread implements QueuedArchive.Worker {
-  /** If more waits for the disk, the loop waits too. */
-  private static final int MAX_WAITING =
-      (int) Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 16);
   private static final long TRIM_SECONDS = 5;
   private static final long CLOSE_SECONDS = 10;
 
@@ -32,11 +29,13 @@ public final class ArchiveThread implements QueuedArchive.Worker {
   private final Consumer<LoopTask> poster;
   private final QueuedArchive archive;
   private final ScheduledExecutorService thread;
-  private final Semaphore room = new Semaphore(MAX_WAITING);
+  private final ArchiveBudget budget;
   /** Nothing may follow half of a record. Its own thread only. */
   private boolean failed;
 
-  private ArchiveThread(String name, Path store, LogFiles files, Consumer<LoopTask> poster) {
+  private ArchiveThread(
+      String name, Path store, LogFiles files, ArchiveBudget budget, Consumer<LoopTask> poster) {
+    this.budget = budget;
     this.store = store;
     this.poster = poster;
     this.archive = new QueuedArchive(files, this);
@@ -45,13 +44,15 @@ public final class ArchiveThread implements QueuedArchive.Worker {
       background.setDaemon(true);
       return background;
     });
+    budget.join();
     trimLater();
   }
 
   /** Empty if the node keeps no log files. */
-  public static Optional<ArchiveThread> open(String name, Storage storage, long keepBytes,
-      DiskSpace space, EventLog log, Consumer<LoopTask> poster) throws StorageException {
-    if (keepBytes == 0 || storage.filesDirectory().isEmpty()) {
+  public static Optional<ArchiveThread> open(String name, Storage storage, LongSupplier keepBytes,
+      ArchiveBudget budget, DiskSpace space, EventLog log, Consumer<LoopTask> poster)
+      throws StorageException {
+    if (keepBytes.getAsLong() == 0 || storage.filesDirectory().isEmpty()) {
       return Optional.empty();
     }
     Path store = storage.filesDirectory().get();
@@ -59,7 +60,8 @@ public final class ArchiveThread implements QueuedArchive.Worker {
         storage.snapshots().newest().map(SnapshotInfo::last).orElse(InstanceId.NONE);
     try {
       return Optional.of(new ArchiveThread(name, store,
-          new LogFiles(new OsDisk(), store, snapshot, keepBytes, space::isShort, log), poster));
+          new LogFiles(new OsDisk(), store, snapshot, keepBytes, space::isShort, log),
+          budget, poster));
     } catch (IOException e) {
       throw failure(store, e);
     }
@@ -96,9 +98,13 @@ public final class ArchiveThread implements QueuedArchive.Worker {
   }
 
   @Override
+  public long memory() {
+    return budget.memoryOfOne();
+  }
+
+  @Override
   public void submit(long bytes, QueuedArchive.Work work) {
-    int held = (int) Math.min(bytes, MAX_WAITING);
-    room.acquireUninterruptibly(held);
+    Runnable release = budget.hold(bytes);
     thread.execute(() -> {
       try {
         if (!failed) {
@@ -110,13 +116,14 @@ public final class ArchiveThread implements QueuedArchive.Worker {
           throw failure(store, e);
         });
       } finally {
-        room.release(held);
+        release.run();
       }
     });
   }
 
   /** Returns false if the disk is still busy after the time limit. */
   boolean close() throws InterruptedException {
+    budget.leave();
     thread.shutdown();
     return thread.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
   }

@@ -20,6 +20,7 @@ import io.synod.serving.snapshot.StateOnDisk;
 import io.synod.serving.snapshot.StatePlace;
 import io.synod.serving.snapshot.StoredSnapshots;
 import io.synod.serving.space.DiskSpace;
+import io.synod.serving.space.LogSpace;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -29,7 +30,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 
 /** Gives {@link StoredSnapshots} the threads of this process, and ends them. */
 public final class SnapshotThread implements SnapshotWorkers {
@@ -58,7 +58,7 @@ public final class SnapshotThread implements SnapshotWorkers {
   /** {@code thread} runs its tasks one after the other, and is shut down by {@link #close}. */
   public SnapshotThread(
       String name, StatePlace place, Optional<ArchiveThread> logFiles, DiskSpace space,
-      Watchdog watchdog, Consumer<LoopTask> poster, ExecutorService thread, LongSupplier logMemory)
+      Watchdog watchdog, Consumer<LoopTask> poster, ExecutorService thread, LogSpace logSpace)
       throws StorageException {
     this.name = name;
     this.place = place;
@@ -68,7 +68,7 @@ public final class SnapshotThread implements SnapshotWorkers {
     this.hashes = new HashThreads(name + "-state-hash", poster);
     this.thread = thread;
     this.stored = new StoredSnapshots(place, logFiles.map(ArchiveThread::archive), space,
-        logMemory, this, new NodeLog(LOG, space.node()));
+        logSpace, this, new NodeLog(LOG, space.node()));
   }
 
   /** Where that machine has its state in that store. */

@@ -219,17 +219,6 @@ class HostStoreTest {
   }
 
   @Test
-  void ownersWithLargeLogsAreCounted() throws Exception {
-    restart();
-    Journal journal = started(1).journal();
-    assertThat(store.ownersAbove(1_000)).isZero();
-    journal.append(bytes("x".repeat(1_000)));
-    assertThat(store.ownersAbove(1_000)).isOne();
-    journal.dropBefore(journal.appendCheckpoint(bytes("small")));
-    assertThat(store.ownersAbove(1_000)).isZero();
-  }
-
-  @Test
   void aHostInMemoryKeepsAClosedReplicaAndCreatesNoFile() throws Exception {
     plugin = new MemoryStoragePlugin();
     restart();

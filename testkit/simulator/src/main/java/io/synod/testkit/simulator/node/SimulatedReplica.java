@@ -25,6 +25,7 @@ import io.synod.register.readlease.LeaseSettings;
 import io.synod.serving.space.Capacity;
 import io.synod.serving.space.DiskSpace;
 import io.synod.serving.space.ProcessSpace;
+import io.synod.serving.space.QueueSpace;
 import io.synod.testkit.simulator.Alteration;
 import io.synod.testkit.simulator.AlteredParts;
 import io.synod.testkit.simulator.NodeInputs;
@@ -95,7 +96,8 @@ public final class SimulatedReplica implements NodeProcess {
     NodeId self = parts.context().self();
     DiskSpace disk = parts.unaltered().snapshots() instanceof SnapshotDriver driver
         ? driver.space() : DiskSpace.unlimited(self);
-    Capacity capacity = new Capacity(self, disk, now -> false, parts.context().clock()::nanos);
+    Capacity capacity =
+        new Capacity(self, disk, now -> false, QueueSpace.ALL, parts.context().clock()::nanos);
     return new SimulatedReplica(
         new NodeCore(layers, around.with(new ProcessSpace(capacity, () -> false))), layers,
         capacity);

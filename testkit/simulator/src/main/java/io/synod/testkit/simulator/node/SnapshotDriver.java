@@ -91,9 +91,10 @@ public final class SnapshotDriver extends ForwardingSnapshots {
         throw new IllegalStateException(line);
       }
     };
+    long keepBytes = 1L << 10 + site.random.nextInt(8);
     LogFiles files = new LogFiles(volume, root,
         place.store().newest().map(SnapshotInfo::last).orElse(InstanceId.NONE),
-        1L << 10 + site.random.nextInt(8), site.space::isShort, nothingIsDamaged);
+        () -> keepBytes, site.space::isShort, nothingIsDamaged);
     opened.set(true);
     return started(site, work, place, Optional.of(
         new QueuedArchive(files, (bytes, task) -> work.inBackground(() -> task.run().run()))));

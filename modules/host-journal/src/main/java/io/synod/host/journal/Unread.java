@@ -1,0 +1,76 @@
+package io.synod.host.journal;
+
+import io.synod.api.storage.Journal;
+import io.synod.api.storage.StorageException;
+import io.synod.host.journal.Places.Place;
+import io.synod.host.journal.SharedRecord.Kind;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+
+/**
+ * The records of an owner that its next replay must still read: first those in the cold journal,
+ * then those in the main one. They are read in pieces, so a start needs little memory however large
+ * the journals are. A collection may move them between two pieces.
+ */
+final class Unread {
+  private final Places cold = new Places();
+  private final Places main = new Places();
+  /** Records before this position are read. */
+  private long next;
+
+  /** A record in the heap, with its original position. */
+  record Loaded(long position, ByteBuffer body) {}
+
+  void add(Place place, boolean isCold) {
+    if (place.kind().isReplayed() && place.position() >= next) {
+      (isCold ? cold : main).add(place);
+    }
+  }
+
+  boolean isEmpty() {
+    return cold.isEmpty() && main.isEmpty();
+  }
+
+  /** These copies replace all of the cold journal, or else the oldest records of the main one. */
+  void moved(Places copies, boolean rewritten) {
+    if (rewritten) {
+      cold.dropBefore(Long.MAX_VALUE);
+    }
+    main.dropBefore(copies.lastPosition() + 1);
+    copies.drainTo(copy -> add(copy, true));
+  }
+
+  /** Reads the next records, until they have that size. Blocks. */
+  List<Loaded> read(long owner, Selection.Readers readers, long pieceBytes)
+      throws StorageException {
+    boolean isCold = !cold.isEmpty();
+    Places from = isCold ? cold : main;
+    Deque<Place> wanted = new ArrayDeque<>();
+    long bytes = 0;
+    while (bytes < pieceBytes && !from.isEmpty()) {
+      wanted.add(from.remove());
+      bytes += Span.size(wanted.getLast().length());
+    }
+    next = wanted.getLast().position() + 1;
+    List<Loaded> piece = new ArrayList<>();
+    Journal.Reader reader = isCold ? readers.cold() : readers.main();
+    reader.readEach(wanted.stream().mapToLong(Place::at).toArray(), (at, found) -> {
+      SharedRecord stored = SharedRecord.decode(found);
+      boolean isCopy = stored.kind() == Kind.COPY;
+      SharedRecord record = isCopy ? stored.original() : stored;
+      Place place = Place.of(isCopy ? stored.number() : at, at, record);
+      if (record.number() != owner || !place.equals(wanted.poll())) {
+        throw Damage.of("record " + place.position() + " is not the one of replica " + owner);
+      }
+      piece.add(new Loaded(
+          place.position(), ByteBuffer.allocate(place.length()).put(record.body()).flip()));
+    });
+    if (!wanted.isEmpty()) {
+      throw Damage.of("record " + wanted.getFirst().position() + " is missing");
+    }
+    return piece;
+  }
+}
