@@ -9,6 +9,7 @@ class DiskBenchPageTest extends PageTest {
   @Test
   void allPartsReport() {
     assertThat(shell.run(Section.BENCH_DISK.commands("--peers.*", "--seconds 2 --megabytes 10")))
-        .contains("writes/s", "old entries/s", "restart with 10 MB", "until it is a member");
+        .contains("writes/s", "old entries/s", "restart with 10 MB", "until it is a member",
+            "shards: restart of all hosts");
   }
 }

@@ -7,6 +7,7 @@ import io.synod.api.model.Role;
 import io.synod.api.replication.Outcome;
 import io.synod.client.SynodClient;
 import io.synod.server.Main;
+import io.synod.server.ServerSettings;
 import io.synod.server.admin.ChangeRequest;
 import io.synod.server.admin.client.AdminClient;
 import io.synod.server.cli.CommandFailedException;
@@ -62,7 +63,7 @@ public final class ServerCluster extends ProcessCluster {
   }
 
   /**
-   * Starts the first members and the other nodes, and waits for a leader.
+   * Starts the first members and the other nodes, and waits for a leader, or for all shards.
    *
    * @param keys the configuration keys that all nodes share
    */
@@ -78,7 +79,11 @@ public final class ServerCluster extends ProcessCluster {
       for (int i = 0; i < cluster.size(); i++) {
         cluster.awaitPorts(i);
       }
-      cluster.awaitLeader();
+      if (keys.containsKey(ServerSettings.KV_SHARDS.key())) {
+        cluster.awaitShards();
+      } else {
+        cluster.awaitLeader();
+      }
       return cluster;
     } catch (IOException | InterruptedException | RuntimeException e) {
       cluster.close();
@@ -118,6 +123,14 @@ public final class ServerCluster extends ProcessCluster {
       }
       return process(node).readyLine().isPresent();
     });
+  }
+
+  /** For hosts: blocks until all copies of all shards are ready. */
+  public void awaitShards() throws InterruptedException {
+    int shards = Integer.parseInt(keys.get(ServerSettings.KV_SHARDS.key()));
+    await("not all shards are healthy", () -> admins.get(0).get("/groups?limit=" + shards, LIMIT)
+        .path("groups").findValuesAsText("health").stream().filter("healthy"::equals)
+        .count() == shards);
   }
 
   /** Blocks until a node leads, and returns it. */
@@ -167,6 +180,11 @@ public final class ServerCluster extends ProcessCluster {
   /** Another client of that node, which the caller closes. */
   public SynodClient newClient(int node) {
     return wiring.client(NAME, node);
+  }
+
+  /** A client that reaches each group at its leader. The caller closes it. */
+  public SynodClient newClientOfHosts() {
+    return SynodClient.builder(NAME).nodes(List.of(wiring.addresses().get(0).listen())).build();
   }
 
   /** The matches of a pattern in the logs of the running processes. */

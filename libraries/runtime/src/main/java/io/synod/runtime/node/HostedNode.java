@@ -42,7 +42,6 @@ import io.synod.security.PlainText;
 import io.synod.security.SafeLog;
 import io.synod.serving.LoopTask;
 import io.synod.serving.host.ServingReplica;
-import io.synod.serving.space.DiskSpace;
 import io.synod.serving.space.QueueSpace;
 import java.util.Optional;
 import java.util.Set;
@@ -74,7 +73,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
   private Measurements measurements = Measurements.NONE;
 
   /** The node for the application, and its end for clients. */
-  public record Started(GroupId group, Node node, ClientReceiver clients, DiskSpace disk) {
+  public record Started(GroupId group, Node node, ClientReceiver clients) {
     public ServingReplica serving() {
       return new ServingReplica(group, clients);
     }
@@ -194,7 +193,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
         config.modules().get(Slot.BROADCAST), plan.group(), composition.running());
     turn = node.turn(replica);
     Node handle = node.handle(shutdown, () -> GroupBackup.fits(config) ? replica.variant() : "");
-    started.complete(new Started(plan.group().id(), handle, node.clients(), node.disk()));
+    started.complete(new Started(plan.group().id(), handle, node.clients()));
   }
 
   private void restore(Composition composition, Transport network) throws StorageException {

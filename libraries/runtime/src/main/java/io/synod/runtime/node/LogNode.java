@@ -256,7 +256,7 @@ final class LogNode implements NodeKind<Node> {
     return handle(shutdown, () -> "");
   }
 
-  DiskSpace disk() {
+  private DiskSpace disk() {
     return environment.space();
   }
 

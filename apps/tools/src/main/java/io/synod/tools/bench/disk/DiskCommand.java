@@ -25,11 +25,11 @@ import picocli.CommandLine.Option;
 public final class DiskCommand implements Tool {
   private static final int MAX = 100_000;
 
-  private enum Part { writes, consumer, state }
+  private enum Part { writes, consumer, state, shards }
 
   @Option(names = "--only", paramLabel = "LIST", split = ",",
       description = "writes: throughput and pauses; consumer: following the log; state: restarts"
-          + " and a new member (default: all)")
+          + " and a new member; shards: memory and restart of hosts with 64 shards (default: all)")
   private List<Part> parts = List.of(Part.values());
 
   @Mixin
@@ -60,12 +60,11 @@ public final class DiskCommand implements Tool {
     Row results = new Row();
     for (Part part : parts) {
       try (Run own = run.part()) {
-        DiskRun servers = new DiskRun(own, own.servers(3, part == Part.state ? 1 : 0,
-            Map.of(ServerSettings.KV_STATE.key(), "disk"), SmallWrites.HEAP_BYTES), results);
         switch (part) {
-          case writes -> servers.writes(seconds.get());
-          case consumer -> new ConsumerRun(servers).measure(seconds.millis() / 10);
-          default -> servers.largeState(megabytes.get());
+          case writes -> nodes(own, 0, results).writes(seconds.get());
+          case consumer -> new ConsumerRun(nodes(own, 0, results)).measure(seconds.millis() / 10);
+          case shards -> new ShardsRun(own, results).measure(megabytes.get());
+          default -> nodes(own, 1, results).largeState(megabytes.get());
         }
       }
       if (part == Part.writes && other.isPresent()) {
@@ -75,5 +74,11 @@ public final class DiskCommand implements Tool {
       }
     }
     return new Report().put("results", results).list(results, "measurement", "result");
+  }
+
+  private static DiskRun nodes(Run run, int spare, Row results)
+      throws IOException, InterruptedException {
+    return new DiskRun(run, run.servers(
+        3, spare, Map.of(ServerSettings.KV_STATE.key(), "disk"), SmallWrites.HEAP_BYTES), results);
   }
 }

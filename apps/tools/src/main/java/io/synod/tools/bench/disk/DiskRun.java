@@ -14,6 +14,7 @@ import io.synod.tools.load.ClosedLoop;
 import io.synod.tools.report.Row;
 import io.synod.tools.scenario.Run;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -57,8 +59,7 @@ record DiskRun(Run run, ServerCluster cluster, Row results) {
   }
 
   void largeState(int megabytes) throws IOException, InterruptedException {
-    List<byte[]> keys = IntStream.range(0, megabytes * PER_MEGABYTE)
-        .mapToObj(i -> SmallWrites.key("large:", i)).toList();
+    List<byte[]> keys = largeKeys(megabytes);
     int tenth = keys.size() / 10;
     fill(keys.subList(0, tenth));
     restart(tenth / PER_MEGABYTE, keys.get(0));
@@ -67,14 +68,24 @@ record DiskRun(Run run, ServerCluster cluster, Row results) {
     join();
   }
 
+  static List<byte[]> largeKeys(int megabytes) {
+    return IntStream.range(0, megabytes * PER_MEGABYTE)
+        .mapToObj(i -> SmallWrites.key("large:", i)).toList();
+  }
+
   private void fill(List<byte[]> keys) throws InterruptedException {
     SynodClient client = cluster.client(cluster.awaitLeader());
+    fill(run, keys, key -> client);
+  }
+
+  /** Writes a large value at each key, with the client for that key. */
+  static void fill(Run run, List<byte[]> keys, Function<byte[], SynodClient> clients) {
     Queue<CompletionStage<Outcome>> open = new ArrayDeque<>();
     for (int i = 0; i < keys.size(); i++) {
       if (i % LOADING == 0) {
         run.show("writing " + (keys.size() - i) / PER_MEGABYTE + " MB more");
       }
-      open.add(client.submit(SmallWrites.set(keys.get(i), LARGE_VALUE)));
+      open.add(clients.apply(keys.get(i)).submit(SmallWrites.set(keys.get(i), LARGE_VALUE)));
       while (open.size() > (i == keys.size() - 1 ? 0 : LOADING)) {
         require(open.remove(), Outcome.Applied.class);
       }
@@ -104,11 +115,16 @@ record DiskRun(Run run, ServerCluster cluster, Row results) {
 
   private void read(int node, byte[] key) {
     try (SynodClient client = cluster.newClient(node)) {
-      byte[] reply = require(client.read(KvCodec.encode(Operation.GET, key)),
-          ReadOutcome.Answer.class).result();
-      if (reply.length < LARGE_VALUE) {
-        throw CommandFailedException.failed(ServerCluster.id(node) + " has lost a value");
-      }
+      requireValue(client, key);
+    }
+  }
+
+  static void requireValue(SynodClient client, byte[] key) {
+    byte[] reply =
+        require(client.read(KvCodec.encode(Operation.GET, key)), ReadOutcome.Answer.class).result();
+    if (reply.length < LARGE_VALUE) {
+      throw CommandFailedException.failed(
+          "the value of " + new String(key, StandardCharsets.US_ASCII) + " is lost");
     }
   }
 
