@@ -1,4 +1,4 @@
-# Three nodes with TLS. docs/installation.md shows how to create the secrets and to provide the image.
+# Three nodes with TLS, or three hosts with shards. docs/installation.md shows how to create the secrets and to provide the image.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -8,7 +8,7 @@ data:
   synod.properties: |
     synod.node = ${env:HOSTNAME}
     synod.cluster = main
-    # The first members. Add later ones with 'synod members add'.
+    # The first members. Add later ones with 'synod members add'. Hosts join by themselves.
     synod.members = synod-0@synod-0.synod-nodes:7371,synod-1@synod-1.synod-nodes:7371,synod-2@synod-2.synod-nodes:7371
     # Change this to false when the cluster runs. Otherwise pods with empty volumes may found a second, empty one.
     synod.bootstrap = true
@@ -18,6 +18,11 @@ data:
     synod.data = /var/lib/synod/data
     synod.keys = /etc/synod/keys/${env:HOSTNAME}
     synod.users = /etc/synod/keys/users
+    # With shards, other hosts and redirected clients use this name. The certificate of the pod must have it.
+    synod.host.address = ${env:HOSTNAME}.synod-nodes:7371
+    # Choose the number of shards before the first start.
+    #synod.kv.shards = 16
+    #synod.kv.state = disk
 ---
 # The names of the nodes. A new cluster is ready when its members have met, so they must find each other before.
 apiVersion: v1
@@ -93,10 +98,13 @@ spec:
             - {name: redis, containerPort: 6371}
             - {name: nodes, containerPort: 7371}
             - {name: admin, containerPort: 8371}
-          # For 1 GB of data, the default of synod.replication.max-data.
+          # The heap is for 1 GB of data, the default of synod.replication.max-data. The rest of the limit is for
+          # RocksDB, the buffers of connections, and the JVM.
+          env:
+            - {name: SYNOD_JAVA_OPTS, value: -Xmx3g}
           resources:
-            requests: {cpu: 500m, memory: 4Gi}
-            limits: {memory: 4Gi}
+            requests: {cpu: 500m, memory: 5Gi}
+            limits: {memory: 5Gi}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -138,6 +146,15 @@ spec:
               - secret:
                   name: synod-2
                   items: [{key: ca.crt, path: synod-2/ca.crt}, {key: tls.crt, path: synod-2/tls.crt}, {key: tls.key, path: synod-2/tls.key}]
+              # For later pods, so that adding one restarts no other.
+              - secret:
+                  name: synod-3
+                  optional: true
+                  items: [{key: ca.crt, path: synod-3/ca.crt}, {key: tls.crt, path: synod-3/tls.crt}, {key: tls.key, path: synod-3/tls.key}]
+              - secret:
+                  name: synod-4
+                  optional: true
+                  items: [{key: ca.crt, path: synod-4/ca.crt}, {key: tls.crt, path: synod-4/tls.crt}, {key: tls.key, path: synod-4/tls.key}]
   volumeClaimTemplates:
     - metadata:
         name: data

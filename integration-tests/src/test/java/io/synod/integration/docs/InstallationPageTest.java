@@ -73,6 +73,7 @@ class InstallationPageTest extends PageTest {
         .contains("600 root", "640 synod");
 
     shell.run(MACHINE + "sed -i -e '$a synod.keys = /etc/synod/n1'"
+        + " -e '$a synod.kv.state = disk'"
         + " -e '$a synod.users = /etc/synod/users' /etc/synod/synod.properties");
     shell.run(MACHINE + "systemctl restart synod");
     shell.runUntil(
@@ -107,7 +108,7 @@ class InstallationPageTest extends PageTest {
         "http: {addr: '127.0.0.1:5000'}"));
     shell.run(List.of("docker-registry serve registry.yml >registry.log 2>&1 &",
         "podman tag localhost/debian $(sed -n 's/^FROM //p' apps/packaging/Containerfile)",
-        "export SYNOD_MEMBERS=n1@127.0.0.1:7371 SYNOD_LISTEN=127.0.0.1:7371"
+        "export SYNOD_KV_STATE=disk SYNOD_MEMBERS=n1@127.0.0.1:7371 SYNOD_LISTEN=127.0.0.1:7371"
             + " SYNOD_RESP_LISTEN=127.0.0.1:6371 SYNOD_ADMIN_LISTEN=127.0.0.1:8371"));
     assertThat(shell.run(Section.CONTAINER.commands("run (.*)",
         "run --timeout 600 --env 'SYNOD_*' $1 &", "build", "build --network none --quiet",

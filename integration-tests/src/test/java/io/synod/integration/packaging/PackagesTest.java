@@ -75,6 +75,19 @@ class PackagesTest {
     assertThat(home.resolve("data")).isDirectoryRecursivelyContaining("glob:**/CURRENT");
   }
 
+  @Test
+  void theArchiveKeepsItsStateOnDiskOrSaysWhatIsMissing() throws Exception {
+    Path home = unpack("disk");
+    run("mv disk/lib/rocksdbjni-* .");
+    for (String command : List.of("check-config", "server -D synod.kv.shards=2 --config")) {
+      assertThat(run("cd disk; ! SYNOD_KV_STATE=disk bin/synod " + command + " conf/* 2>&1"))
+          .contains("needs RocksDB", "'plugins'");
+    }
+    run("mv rocksdbjni-* disk/plugins");
+    setAndStop(home, FreePorts.find(3), "first", Map.of("SYNOD_KV_STATE", "disk"));
+    assertThat(home.resolve("data")).isDirectoryRecursivelyContaining("glob:**/CURRENT");
+  }
+
   /** Starts a server with the configuration of the package, uses it, and stops it. */
   private static void setAndStop(
       Path home, List<Integer> ports, String key, Map<String, String> environment)

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Checks the ports in the configuration of a server, and what depends on its being a host. */
+/** Checks the ports in the configuration of a server, and what its shards and its state need. */
 final class ServerChecks {
   private static final Set<String> ALL_INTERFACES = Set.of("0.0.0.0", "::", "[::]");
 
@@ -43,6 +43,11 @@ final class ServerChecks {
       checks.errors.add(ServerSettings.KV_RESTORE.key() + " needs " + ServerSettings.KV_SHARDS.key()
           + ": remove it, and restore a single node first, with 'synod restore --config'");
     }
+    if (ServerSettings.isOnDisk(settings) && !hasRocksDb()) {
+      checks.errors.add(ServerSettings.KV_STATE.key() + " = disk needs RocksDB, which is not on the"
+          + " class path: install the package of Synod again, or put the jar of"
+          + " org.rocksdb:rocksdbjni into its directory 'plugins'");
+    }
     return checks.errors;
   }
 
@@ -61,6 +66,10 @@ final class ServerChecks {
     } catch (IllegalArgumentException e) {
       errors.add(key + ": " + e.getMessage());
     }
+  }
+
+  private static boolean hasRocksDb() {
+    return ServerChecks.class.getResource("/org/rocksdb/RocksDB.class") != null;
   }
 
   private void check(Setting<String> port) {

@@ -70,7 +70,13 @@ public final class ServerCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     meanwhile(NodeStarter::warmUp);
     NodeConfig resolved = ConfigurationLoader.required(config, overrides);
-    if (ServerSettings.isOnDisk(resolved.settings())) {
+    if (ServerSettings.isOnDisk(resolved.settings())
+        && ServerSettings.isHost(resolved.settings())) {
+      // A node ends if its state cannot be opened, but a host would run on without shards.
+      RocksStore.whyUnusable().ifPresent(why -> {
+        throw CommandFailedException.failed(why);
+      });
+    } else if (ServerSettings.isOnDisk(resolved.settings())) {
       meanwhile(RocksStore::warmUp);
     }
     AtomicBoolean signalled = new AtomicBoolean();

@@ -23,10 +23,6 @@ public record ShardSlots(Shards shards, int shard) implements KeyRange {
   }
 
   /** Backups store this text. */
-  public static int slotOf(byte[] key) {
-    return KeySlots.of(Unpooled.wrappedBuffer(key), 0, key.length);
-  }
-
   @Override
   public String name() {
     return Shards.name(shard) + " of " + shards.count() + " (slots " + first() + "-" + last() + ")";

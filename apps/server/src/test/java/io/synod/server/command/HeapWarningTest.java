@@ -5,11 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Limits;
 import io.synod.replication.limits.ReplicationSettings;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class HeapWarningTest {
@@ -28,19 +23,5 @@ class HeapWarningTest {
     assertThat(RunningServer.expectedLimits(Limits.DEFAULT, file).dataBytes()).isEqualTo(10 * MB);
     Limits ofTheLog = new Limits(1000, 2000, 3000, 4000);
     assertThat(RunningServer.expectedLimits(ofTheLog, file)).isEqualTo(ofTheLog);
-  }
-
-  @Test
-  void aContainerInKubernetesHasEnoughHeap() throws IOException {
-    long memory = number("kubernetes/synod.yaml", "limits: \\{memory: ([0-9]+)Gi}") << 30;
-    long percent = number("Containerfile", "MaxRAMPercentage=([0-9]+)");
-    assertThat(RunningServer.heapWarning(memory / 100 * percent, Limits.DEFAULT)).isEmpty();
-  }
-
-  private static long number(String file, String pattern) throws IOException {
-    Matcher found = Pattern.compile(pattern)
-        .matcher(Files.readString(Path.of("../packaging").resolve(file)));
-    assertThat(found.find()).as(file + " has " + pattern).isTrue();
-    return Long.parseLong(found.group(1));
   }
 }
