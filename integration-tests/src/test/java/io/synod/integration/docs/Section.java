@@ -32,6 +32,8 @@ enum Section {
   LOST_DISK("docs/repair.md", "## Lost disk"),
   SKIP_COMMAND("docs/repair.md", "## A command that no replica can apply"),
   LOST_MAJORITY("docs/repair.md", "## Lost majority"),
+  LOST_MASTER("docs/repair.md", "## Lost master"),
+  LOST_GROUP("docs/repair.md", "## A group without a quorum"),
   PASSIVE_ACCEPTORS("docs/passive.md", "## Move a running cluster"),
   DISK_SERVER("docs/passive.md", "## Disks"),
   BENCH_PEERS("docs/performance.md", "## Compared with other systems"),

@@ -149,6 +149,11 @@ public final class ServersInProcess extends InProcessCluster<RunningServer> {
         unused -> RunningServer.start(ConfigurationLoader.required(file(id), overrides)));
   }
 
+  RunningServer startHost(NodeId id) throws Exception {
+    start(index(id.name()), Map.of(), unused -> RunningServer.startHost(file(id), Map.of()));
+    return node(index(id.name()));
+  }
+
   public void stop(NodeId id) {
     stop(index(id.name()));
   }
@@ -157,7 +162,10 @@ public final class ServersInProcess extends InProcessCluster<RunningServer> {
   public Result run(List<String> arguments) {
     StringWriter text = new StringWriter();
     PrintWriter out = new PrintWriter(text, true);
-    int exit = line.setOut(out).setErr(out).execute(arguments.toArray(String[]::new));
+    // These commands keep their first connection.
+    CommandLine own = Set.of("hosts", "groups").contains(arguments.get(0))
+        ? Main.commandLine() : line;
+    int exit = own.setOut(out).setErr(out).execute(arguments.toArray(String[]::new));
     return new Result(exit, "synod " + String.join(" ", arguments) + "\n" + text);
   }
 

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.synod.api.host.GroupSpec;
 import io.synod.api.host.HostChange;
 import io.synod.examples.embedding.Counter;
+import io.synod.runtime.HostBuilder;
 import io.synod.runtime.Synod;
 import io.synod.runtime.host.StoppedHosts;
 import io.synod.runtime.host.SurvivingGroup;
@@ -70,10 +71,14 @@ class StoppedHostsTest {
   }
 
   private StoppedHosts read(Path... directories) throws Exception {
+    return reader().readStopped(List.of(directories));
+  }
+
+  private HostBuilder reader() {
     return Synod.host().set("synod.node", "any").set("synod.members", "any@127.0.0.1:1")
         .set("synod.storage.file.segment", "256K")
         .set("synod.data", directory.resolve("unused").toString())
-        .machines(group -> new Counter()).readStopped(List.of(directories));
+        .machines(group -> new Counter());
   }
 
   private void assertRestoredWith(long count, SurvivingGroup group) throws IOException {
@@ -149,6 +154,22 @@ class StoppedHostsTest {
     assertThatThrownBy(() -> read(old.data(1), next.data(1)))
         .hasMessageContaining("different clusters");
     next.start(1);
+  }
+
+  @Test
+  void aDirectoryOfAnotherStorageIsRefusedAndNotTakenForEmpty(@TempDir Path other)
+      throws Exception {
+    try (CounterHosts rocks = new CounterHosts(other, 1)) {
+      rocks.keys.put("synod.storage", "rocksdb");
+      rocks.start(1);
+      rocks.assertCountTo(1, rocks.create("multi-paxos"));
+      rocks.stop(1);
+      assertThatThrownBy(() -> read(rocks.data(1))).hasMessageContaining("storage convert");
+      try (StoppedHosts stopped =
+          reader().set("synod.storage", "rocksdb").readStopped(List.of(rocks.data(1)))) {
+        assertRestoredWith(1, stopped.read("g0"));
+      }
+    }
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.synod.integration.harness.ClusterShape;
 import io.synod.integration.harness.OperatedCluster;
 import io.synod.integration.harness.Procedures;
 import io.synod.integration.harness.Procedures.Procedure;
+import io.synod.integration.harness.ProceduresOfHosts;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -16,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -28,7 +30,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Each procedure of docs/operations.md in each kind of cluster, with the files of its nodes: it
+ * Each procedure of docs/operations.md in each kind of cluster, of nodes or of hosts: it
  * works, or it is refused before it changes anything. One cluster of each kind passes through all
  * procedures. They wait most of the time, so several run at once. {@code -Dshapes=grid,sql} runs
  * only these.
@@ -57,31 +59,61 @@ class ProceduresTest {
   private final Map<String, Map<Procedure, CompletableFuture<Optional<String>>>> refusals =
       new LinkedHashMap<>();
 
+  /** Passes through the procedures in their order, and gives the refusal of each. */
+  private interface Operator {
+    void operate(Path directory, BiConsumer<Procedure, Optional<String>> done) throws Exception;
+  }
+
   @BeforeAll
   void startAll(@TempDir Path directory) {
+    Map<String, Operator> all = new LinkedHashMap<>();
+    all.put("hosts-multi-paxos", ofHosts("multi-paxos", "heap"));
+    all.put("hosts-vertical-paxos", ofHosts("vertical-paxos", "disk"));
+    ClusterShape.all().forEach(shape -> all.put(shape.name(), ofNodes(shape)));
     List<String> wanted = List.of(System.getProperty("shapes", "all").split(","));
-    for (ClusterShape shape : ClusterShape.all()) {
-      if (wanted.contains("all") || wanted.contains(shape.name())) {
+    all.forEach((name, operator) -> {
+      if (wanted.contains("all") || wanted.contains(name)) {
         Map<Procedure, CompletableFuture<Optional<String>>> row = new EnumMap<>(Procedure.class);
         Stream.of(Procedure.values()).forEach(each -> row.put(each, new CompletableFuture<>()));
-        refusals.put(shape.name(), row);
-        threads.execute(() -> operate(shape, directory.resolve(shape.name()), row));
+        refusals.put(name, row);
+        threads.execute(() -> operate(operator, directory.resolve(name), row));
       }
-    }
+    });
+  }
+
+  private static Operator ofNodes(ClusterShape shape) {
+    return (directory, done) -> {
+      try (OperatedCluster cluster = new OperatedCluster(shape, directory, false)) {
+        cluster.start();
+        Procedures procedures = new Procedures(cluster);
+        for (Procedure procedure : Procedure.values()) {
+          done.accept(procedure, procedures.run(procedure));
+        }
+      }
+    };
+  }
+
+  private static Operator ofHosts(String variant, String state) {
+    return (directory, done) -> {
+      try (ProceduresOfHosts procedures = new ProceduresOfHosts(variant, state, directory)) {
+        procedures.start();
+        for (Procedure procedure : Procedure.values()) {
+          procedures.run(procedure);
+          done.accept(procedure, Optional.empty());
+        }
+      }
+    };
   }
 
   private static void operate(
-      ClusterShape shape, Path directory, Map<Procedure, CompletableFuture<Optional<String>>> row) {
-    String step = "the start";
-    try (OperatedCluster cluster = new OperatedCluster(shape, directory, false)) {
-      cluster.start();
-      Procedures procedures = new Procedures(cluster);
-      for (Procedure procedure : Procedure.values()) {
-        step = procedure.name();
-        row.get(procedure).complete(procedures.run(procedure));
-      }
+      Operator operator, Path directory, Map<Procedure, CompletableFuture<Optional<String>>> row) {
+    try {
+      operator.operate(directory, (procedure, refusal) -> row.get(procedure).complete(refusal));
     } catch (Exception | AssertionError e) {
-      AssertionError failure = new AssertionError(shape + " failed at " + step + ": " + e, e);
+      String step = row.keySet().stream().filter(each -> !row.get(each).isDone()).findFirst()
+          .map(Procedure::name).orElse("the end");
+      AssertionError failure =
+          new AssertionError(directory.getFileName() + " failed at " + step + ": " + e, e);
       row.values().forEach(cell -> cell.completeExceptionally(failure));
     }
   }

@@ -73,8 +73,9 @@ public final class HostCore {
   /** Reads the host's own records; may block. */
   public void recover() throws StorageException {
     records.replay();
-    if (records.oldCopy().isPresent()) {
-      throw new StorageException(records.oldCopy().get());
+    Optional<String> refusal = records.oldCopy().or(registration::removal);
+    if (refusal.isPresent()) {
+      throw new StorageException(refusal.get());
     }
   }
 
@@ -177,7 +178,9 @@ public final class HostCore {
   }
 
   private void onChanges(Changes changes) {
-    registration.stopIfRemoved();
+    registration.removal().ifPresent(why -> {
+      throw new HostStoppedException(why, null);
+    });
     context.environment().defined(records.entries().constants());
     for (GroupEntry changed : changes.groups()) {
       GroupEntry group = records.entries().last(changed.id().name()).orElseThrow();

@@ -47,7 +47,6 @@ final class Registration {
   }
 
   private void register(HostRecords.Mark mark, Consumer<HostMessage.Answer> then) {
-    stopIfRemoved();
     Order order = new Order.Register(context.profile(), mark.number(), mark.token(),
         records.entries().version(), List.copyOf(context.founders().keySet()));
     calls.master(HostMessage.Call.Kind.COMMAND, order, given -> {
@@ -61,14 +60,13 @@ final class Registration {
   }
 
   /**
-   * The master registers no host that does not know its own last entry. So a removed one finds out
-   * here before it can join, whatever release the master runs.
+   * Why this host must stop, if it was removed. The master registers no host that does not know its
+   * own last entry, so a host finds this out before it can join, whatever release the master runs.
    */
-  void stopIfRemoved() {
-    if (records.entries().isRemoved(context.self(), context.profile().store())) {
-      throw new HostStoppedException(context.self() + " was removed from its cluster. To add it"
-          + " again, start it with an empty directory", null);
-    }
+  Optional<String> removal() {
+    return !records.entries().isRemoved(context.self(), context.profile().store())
+        ? Optional.empty() : Optional.of(context.self() + " was removed from its cluster. To add it"
+            + " again, start it with an empty directory");
   }
 
   private void onAnswer(HostMessage.Answer answer) {

@@ -81,13 +81,9 @@ public final class RunningServer implements AutoCloseable {
       throws InvalidConfigurationException, StorageException, TransportException {
     NodeConfig config = ConfigurationLoader.resolve(file, overrides);
     ServerMetrics metrics = new ServerMetrics();
-    Shards shards = new Shards(config.get(ServerSettings.KV_SHARDS));
-    HostBuilder builder = Synod.host().configuration(file).settings(ServerSettings.all())
-        .machines(
-            group -> KeyValueMachine.of(config.settings(), ShardSlots.of(group.name(), shards)))
+    HostBuilder builder = hostOf(config, file, overrides)
         .observer(metrics.hostObserver()).onReplica(metrics::onReplica)
         .observers(group -> new CommandTraces(GlobalOpenTelemetry.get()));
-    overrides.forEach(builder::set);
     HostLabels.of(config).forEach(builder::label);
     ServerHost host = (ServerHost) builder.start();
     ShardKeeper keeper = new ShardKeeper(host, config.settings());
@@ -96,6 +92,15 @@ public final class RunningServer implements AutoCloseable {
         new AdminServer(host, metrics, config, () -> keeper.health().and(resp.health()));
     Core core = new Core(keeper.start(), host::close, Optional.of(host));
     return new RunningServer(config, core, resp, admin, metrics).listen();
+  }
+
+  /** A host with key-value machines. {@code config} is resolved from the other two. */
+  public static HostBuilder hostOf(NodeConfig config, Path file, Map<String, String> overrides) {
+    Shards shards = new Shards(config.get(ServerSettings.KV_SHARDS));
+    HostBuilder builder = Synod.host().configuration(file).settings(ServerSettings.all()).machines(
+        group -> KeyValueMachine.of(config.settings(), ShardSlots.of(group.name(), shards)));
+    overrides.forEach(builder::set);
+    return builder;
   }
 
   private RunningServer listen() {

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -85,6 +86,11 @@ final class HostConnection {
 
   Progress progress() {
     return Progress.onTerminal(json);
+  }
+
+  /** Prints text for a person while the command works; nothing for a script. */
+  Consumer<String> lines(Progress progress) {
+    return progress.steps(out(), json);
   }
 
   PrintWriter out() {

@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
     description = {"Shows, drains and removes hosts of groups, at any host.",
       "To add a host, start it with running ones in its synod.members."},
     subcommands = {HostChanges.Drain.class, HostChanges.Resume.class, HostChanges.Remove.class,
-      MayStopCommand.class, PlanCommand.OfHosts.class},
+      MayStopCommand.class, PlanCommand.OfHosts.class, RecoverCommand.OfHosts.class},
     footer = {"", "Example: synod hosts --server 127.0.0.1:8371 list"})
 public final class HostsCommand implements Callable<Integer>, HostConnection.Owner {
   @Spec

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 public final class HostLabels {
   public static final String REDIS = "redis";
   public static final String ADMIN = "admin";
-  static final String SHARDS = "shards";
+  public static final String SHARDS = "shards";
   static final String RESTORE = "restore";
   private static final Set<String> ALL_INTERFACES = Set.of("0.0.0.0", "::", "[::]");
 

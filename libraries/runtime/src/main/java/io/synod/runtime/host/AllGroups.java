@@ -7,7 +7,9 @@ import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
 import io.synod.api.replication.StateComparison;
 import io.synod.host.directory.Copy;
+import io.synod.host.directory.Directory;
 import io.synod.host.directory.GroupEntry;
+import io.synod.host.directory.Order;
 import io.synod.host.directory.Wire;
 import io.synod.runtime.host.backup.BackupIndex;
 import io.synod.runtime.host.backup.Blocking;
@@ -186,6 +188,12 @@ final class AllGroups implements HostedGroups {
   /** The hosts take turns, because one alone may have no room for a copy of each group. */
   @Override
   public Optional<String> restore(Restoration group, InputStream content) throws IOException {
+    if (host.known().constant(Directory.SUCCESSOR).isEmpty()) {
+      // Groups that the backup lacks may be created again, and must not repeat their tokens.
+      Order.Define order = new Order.Define(new TreeMap<>(Map.of(Directory.SUCCESSOR, "true")));
+      Blocking.await(
+          host.<Boolean>ask(request -> host.core().administration().define(order, request)));
+    }
     List<NodeId> hosts = host.known().hosts().stream()
         .filter(other -> other.live() && !other.draining()).map(HostInfo::name).toList();
     NodeId first = hosts.isEmpty()

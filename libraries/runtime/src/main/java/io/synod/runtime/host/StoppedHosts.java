@@ -9,18 +9,29 @@ import io.synod.host.HostRecords;
 import io.synod.host.directory.Entries;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.HostEntry;
+import io.synod.runtime.host.backup.BackupIndex;
+import io.synod.runtime.host.backup.ClusterBackup;
+import io.synod.runtime.host.backup.SavableGroups;
 import io.synod.runtime.host.store.StoppedStore;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * The data directories of stopped hosts, from which groups are recovered when the master or a group
- * has lost its quorum forever. Each group becomes a backup, for {@code Host.restore}. No replica of
+ * has lost its quorum forever. They become backups, which any cluster can restore. No replica of
  * the master is needed, because each host has its own list of the groups.
  *
  * <p>Get one from {@code HostBuilder.readStopped}. The directories stay locked until it is closed,
@@ -75,6 +86,17 @@ public final class StoppedHosts implements AutoCloseable {
         .map(HostEntry::name).toList();
   }
 
+  /** The values that the hosts of the cluster have last given to that label. */
+  public Set<String> labels(String key) {
+    return entries.hosts().stream().map(host -> host.profile().labels().get(key))
+        .filter(Objects::nonNull).collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** What the master stores for the life of the cluster, such as the server's number of shards. */
+  public Map<String, String> constants() {
+    return entries.constants();
+  }
+
   /** The names of all groups that one of the hosts knows, sorted; also those without a replica. */
   public List<String> groups() {
     return entries.groups().stream().filter(group -> !group.isMaster())
@@ -102,14 +124,55 @@ public final class StoppedHosts implements AutoCloseable {
   }
 
   /**
+   * Writes those of these groups that have data into a new directory, as {@code Host.backupAll}
+   * does. The directory appears only when it is complete, so repeat the call after any failure.
+   *
+   * @param progress gets a line for each group
+   * @throws IllegalArgumentException if the directory exists
+   */
+  public void backupAll(List<SurvivingGroup> groups, Path directory, Consumer<String> progress)
+      throws IOException {
+    Map<String, SurvivingGroup> byName = new TreeMap<>();
+    groups.stream().filter(SurvivingGroup::hasData)
+        .forEach(group -> byName.put(group.spec().name(), group));
+    BackupIndex index = new BackupIndex(entries.constants(),
+        byName.values().stream().map(SurvivingGroup::inIndex).toList(),
+        groups.stream().filter(group -> !group.hasData())
+            .map(group -> "no replica of " + group.spec().name() + " with data was left").toList());
+    new ClusterBackup(new SavableGroups() {
+      @Override
+      public BackupIndex index() {
+        return index;
+      }
+
+      /** One at a time, because each needs the memory of a replica. */
+      @Override
+      public synchronized void save(String group, OutputStream to) throws IOException {
+        try (InputStream backup = byName.get(group).backup()) {
+          backup.transferTo(to);
+        }
+      }
+    }, directory).write(progress);
+  }
+
+  /**
    * Durably keeps hosts from starting with these directories. Call it before a new cluster serves
    * their groups: those that still have a quorum would otherwise exist twice. It may be repeated,
    * and the directories can still be read.
+   *
+   * @return a warning for each directory that cannot be marked, as on a disk that is read-only
    */
-  public void retire() throws StorageException {
+  public List<String> retire() {
+    List<String> warnings = new ArrayList<>();
     for (StoppedStore store : hosts.keySet()) {
-      store.retire();
+      try {
+        store.retire();
+      } catch (IOException e) {
+        warnings.add(store.root() + " cannot be marked as retired (" + e + "): make sure yourself"
+            + " that no host starts with it");
+      }
     }
+    return warnings;
   }
 
   /** Deletes the temporary copies, and unlocks the directories. */

@@ -11,6 +11,7 @@ import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Shape;
 import io.synod.node.Survivors;
 import io.synod.runtime.config.NodeConfig;
+import io.synod.runtime.host.backup.BackupIndex;
 import io.synod.runtime.host.store.StoppedStore;
 import io.synod.runtime.node.GroupBackup;
 import io.synod.runtime.node.Partition;
@@ -79,6 +80,10 @@ public final class SurvivingGroup {
   public GroupSpec spec() {
     Shape shape = group.shape();
     return GroupSpec.named(group.id().name()).variant(shape.label()).copies(shape.roles().size());
+  }
+
+  BackupIndex.Group inIndex() {
+    return new BackupIndex.Group(group.id().name(), group.shape(), 0);
   }
 
   /** The hosts whose copies were read. */

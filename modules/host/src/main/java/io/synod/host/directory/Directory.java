@@ -32,6 +32,8 @@ import java.util.stream.Stream;
  * state. An order that is refused changes nothing.
  */
 public final class Directory implements StateMachine {
+  /** The constant of a cluster that has taken over the groups of another, and so their names. */
+  public static final String SUCCESSOR = "synod.successor";
   /** About 150 kB of changes in one answer. */
   private static final int PAGE_GROUPS = 1_000;
   private static final byte[] NOTHING = new byte[0];
@@ -203,14 +205,15 @@ public final class Directory implements StateMachine {
     return group;
   }
 
-  /** The first group of a name counts from 1, unless it continues a backup. */
+  /** The first group of a name counts from 1, unless it or its cluster continues a backup. */
   private long tokenFloor(Order.Create order, Optional<GroupEntry> last) {
     if (order.tokenFloor() == 0) {
       return 0;
     }
     require(Wire.FLOORS);
+    boolean continues = order.restored() || entries.constants().containsKey(SUCCESSOR);
     return last.map(earlier -> SuccessorTokens.above(earlier.tokenFloor(), order.tokenFloor()))
-        .orElse(order.restored() ? order.tokenFloor() : 0);
+        .orElse(continues ? order.tokenFloor() : 0);
   }
 
   /** A replica of an earlier release refuses such an order too, so all keep the same state. */

@@ -23,12 +23,12 @@ import java.util.function.Consumer;
  */
 public final class ClusterBackup {
   private final Disk disk = new UserDisk();
-  private final ClusterGroups cluster;
+  private final SavableGroups cluster;
   private final Path directory;
   private final Path unfinished;
   private final SortedMap<String, BackupIndex.Group> saved = new ConcurrentSkipListMap<>();
 
-  public ClusterBackup(ClusterGroups cluster, Path directory) {
+  public ClusterBackup(SavableGroups cluster, Path directory) {
     this.cluster = cluster;
     this.directory = directory;
     this.unfinished = directory.resolveSibling(directory.getFileName() + ".part");

@@ -2,11 +2,10 @@ package io.synod.runtime.host.backup;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.util.Optional;
 
 /** The groups of a cluster, through any one of its hosts. Thread-safe; all methods block. */
-public interface ClusterGroups {
+public interface ClusterGroups extends SavableGroups {
   /** How far the restore of a group is. */
   enum Stage {
     /** No group has that name. */
@@ -17,12 +16,6 @@ public interface ClusterGroups {
     COPYING,
     COMPLETE
   }
-
-  /** The groups that exist now, without checksums. */
-  BackupIndex index() throws IOException;
-
-  /** Writes the backup of a group, wherever its replicas are. */
-  void save(String group, OutputStream to) throws IOException;
 
   /**
    * Waits for a running restore of that backup into the group, and deletes what an interrupted one

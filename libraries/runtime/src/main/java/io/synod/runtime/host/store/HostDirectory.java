@@ -45,15 +45,11 @@ record HostDirectory(Path root) {
   }
 
   /** Durably keeps the host from starting, because its groups go on in another cluster. */
-  void retire(Disk disk) throws StorageException {
-    try {
-      if (!Files.exists(retired())) {
-        disk.create(retired()).close();
-      }
-      disk.forceDirectory(root);
-    } catch (IOException e) {
-      throw FileErrorMessages.unwritable(root, e);
+  void retire(Disk disk) throws IOException {
+    if (!Files.exists(retired())) {
+      disk.create(retired()).close();
     }
+    disk.forceDirectory(root);
   }
 
   void refuseIfRetired() throws StorageException {

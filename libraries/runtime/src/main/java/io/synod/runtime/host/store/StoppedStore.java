@@ -14,7 +14,9 @@ import io.synod.files.OsDisk;
 import io.synod.host.journal.Damage;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.store.ScratchCopy;
+import io.synod.runtime.store.StoreCheck;
 import io.synod.storage.file.FileErrorMessages;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,6 +40,7 @@ public final class StoppedStore implements AutoCloseable {
     directory = new HostDirectory(root);
     plugin = like.module(Slot.STORAGE, Plugins.StoragePlugin.class);
     settings = like.settings();
+    StoreCheck.refuseUnfinished(root);
     if (!plugin.durable()) {
       throw new StorageException(plugin.name() + " storage does not survive a process: set"
           + " synod.storage to the storage that has written " + root);
@@ -54,7 +57,8 @@ public final class StoppedStore implements AutoCloseable {
     } catch (StorageException e) {
       journals.close();
       throw new StorageException(root + " cannot be read with the storage " + plugin.name()
-          + ". If it is damaged, leave it out: " + withoutAdvice(journals.aboutOriginal(e)), e);
+          + ". If it has another one, run 'synod storage convert' first. If it is damaged, leave it"
+          + " out: " + withoutAdvice(journals.aboutOriginal(e)), e);
     } catch (RuntimeException | Error e) {
       journals.close();
       throw e;
@@ -109,7 +113,7 @@ public final class StoppedStore implements AutoCloseable {
   }
 
   /** From now on, no host starts with this directory. It can still be read here. */
-  public void retire() throws StorageException {
+  public void retire() throws IOException {
     directory.retire(disk);
   }
 
