@@ -125,7 +125,8 @@ final class Registration {
     if (!isCurrent()) {
       return Optional.of(context.self() + " has not joined the master since its start ("
           + lastFailure + "), so its groups of vertical-paxos wait. Start most hosts of the master;"
-          + " a new cluster needs all of " + context.founders().keySet());
+          + " a new cluster needs all of " + context.founders().keySet()
+          + ". If their directories are lost, see 'Lost master' in docs/repair.md");
     }
     return records.entries().host(context.self()).map(HostEntry::profile)
         .filter(context.profile()::equals).isPresent() ? Optional.empty()

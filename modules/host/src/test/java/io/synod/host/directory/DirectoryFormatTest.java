@@ -54,6 +54,13 @@ class DirectoryFormatTest {
   }
 
   @Test
+  void inARestoredClusterTheFirstLifeOfANameHasAFloorToo() {
+    upgrade(1, 2);
+    cluster.directory.run(new Order.Define(new TreeMap<>(Map.of(Directory.SUCCESSOR, "true"))));
+    assertThat(floorOfNextLife(NOW)).isEqualTo(NOW);
+  }
+
+  @Test
   void aSnapshotKeepsFloorsAndTheFirstValueOfAConstant() throws IOException {
     upgrade(1, 2);
     define("first");
