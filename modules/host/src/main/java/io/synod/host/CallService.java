@@ -3,6 +3,7 @@ package io.synod.host;
 import io.synod.api.message.HostMessage;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
+import io.synod.api.node.Health;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
@@ -53,10 +54,12 @@ final class CallService {
     }
   }
 
+  /** A replica that sleeps has not noticed that it would reject writes. */
   private byte[] report() {
+    Health space = new Health(context.environment().shortage(), Optional.empty());
     int[] problems = new int[1];
     return Wire.encode(replicas.all(), (all, out) -> Wire.list(all, (replica, to) -> {
-      ReplicaReport report = replica.lastReport();
+      ReplicaReport report = replica.lastReport().and(space);
       boolean tooMany = !report.text().isEmpty() && problems[0]++ >= MAX_PROBLEMS;
       to.writeLong(replica.copy().number());
       (tooMany ? report.saying("see the log of the host") : report).writeTo(to);

@@ -8,6 +8,7 @@ import io.synod.host.directory.Entries;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Layout;
 import io.synod.host.directory.ResolvedVariant;
+import io.synod.host.replica.Liveness;
 import io.synod.host.replica.ReplicaReport;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,10 +22,13 @@ final class GroupReports {
 
   private final Entries entries;
   private final GroupJudge judge;
+  private final Liveness hosts;
   private final Map<NodeId, Map<Long, ReplicaReport>> reports;
 
   /** {@code reports} has the hosts that have answered, and their replicas by number. */
-  GroupReports(Entries entries, GroupJudge judge, Map<NodeId, Map<Long, ReplicaReport>> reports) {
+  GroupReports(Entries entries, GroupJudge judge, Liveness hosts,
+      Map<NodeId, Map<Long, ReplicaReport>> reports) {
+    this.hosts = hosts;
     this.entries = entries;
     this.judge = judge;
     this.reports = reports;
@@ -63,9 +67,18 @@ final class GroupReports {
         || layout.copies().stream().allMatch(this::works));
   }
 
-  /** Whether the copies that run or are about to start would suffice, if they were ready. */
+  /** Whether the copies that are neither lost nor stopped would suffice, if they were ready. */
   boolean canRecover(GroupEntry group) {
-    return judge.mayWork(group, this::runs);
+    return judge.mayWork(group, copy -> runs(copy) || isUnreported(copy));
+  }
+
+  /** Also if its host has not been heard yet, as just after the start of this one. */
+  boolean mightWork(Copy copy) {
+    return works(copy) || isUnreported(copy) && !hosts.isDown(copy.host());
+  }
+
+  private boolean isUnreported(Copy copy) {
+    return entries.exists(copy) && !reports.containsKey(copy.host());
   }
 
   boolean hasMaster() {
@@ -88,14 +101,18 @@ final class GroupReports {
         || layout.degraded() && layout.copies().stream().allMatch(this::works);
   }
 
-  /** A passive acceptor that has failed shows only as the warning of a replica. */
+  /**
+   * A host that seems to be down may serve beyond a partition. A passive acceptor that has failed
+   * shows only as the warning of a replica.
+   */
   private List<NodeId> needs(GroupEntry group) {
     List<Copy> all = group.layout().all();
     boolean unsure = hasUnknownVoters(group) || group.restarting().isPresent()
         || !group.shape().passives().isEmpty()
             && all.stream().anyMatch(copy -> of(copy).health().warning().isPresent());
-    return all.stream().filter(this::runs).map(Copy::host).distinct().filter(host -> unsure
-        || !judge.mayWork(group, copy -> works(copy) && !copy.host().equals(host))).toList();
+    return all.stream().filter(copy -> runs(copy) || isUnreported(copy)).map(Copy::host).distinct()
+        .filter(host -> unsure
+            || !judge.mayWork(group, copy -> works(copy) && !copy.host().equals(host))).toList();
   }
 
   boolean works(Copy copy) {
@@ -111,7 +128,8 @@ final class GroupReports {
     if (!entries.exists(copy)) {
       return ReplicaReport.stopped("the host has lost its directory");
     } else if (!reports.containsKey(copy.host())) {
-      return ReplicaReport.stopped("the host is down");
+      return ReplicaReport.stopped(
+          hosts.isDown(copy.host()) ? "the host is down" : "the host has not answered");
     }
     return Optional.ofNullable(reports.get(copy.host()).get(copy.number()))
         .filter(report -> report.state() != ReplicaReport.State.WAITING)

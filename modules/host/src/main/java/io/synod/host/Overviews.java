@@ -45,7 +45,7 @@ final class Overviews {
 
   /** The problems of the host itself come first, because they explain those of its replicas. */
   private Overview overview(HostPeers peers, List<String> problems) {
-    GroupReports all = new GroupReports(entries, judge, reports);
+    GroupReports all = new GroupReports(entries, judge, peers.liveness(), reports);
     Readiness readiness = new Readiness(self, entries, replicas, all);
     return new Overview(peers.infos(),
         entries.groups().stream().filter(group -> !group.isMaster()).map(all::status).toList(),

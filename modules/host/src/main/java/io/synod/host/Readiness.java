@@ -56,7 +56,7 @@ final class Readiness {
     if (reports.isComplete(group) || !reports.canRecover(group)) {
       return false;
     }
-    boolean othersWork = group.layout().all().stream().anyMatch(reports::works);
+    boolean othersWork = group.layout().all().stream().anyMatch(reports::mightWork);
     Optional<LocalReplica> replica = replicas.numbered(copy.number());
     if (replica.isEmpty()) {
       return othersWork; // it was lost with the directory, and its replacement is not complete

@@ -60,6 +60,11 @@ public record ReplicaReport(State state, boolean resting, Health health, boolean
         new Health(health.problem().map(own -> text), health.warning().map(own -> text)));
   }
 
+  /** Together with the health of its machine. */
+  public ReplicaReport and(Health machine) {
+    return new ReplicaReport(state, resting, health.and(machine), ownProblem);
+  }
+
   public boolean hasLeader() {
     return state == State.FOLLOWING || state == State.LEADING;
   }

@@ -75,6 +75,22 @@ class DirectoryFormatTest {
   }
 
   @Test
+  void aGroupBeginsWithFewerCopiesOnlyWhenAllHostsCanReadThatOrder() {
+    byte[] order = new Order.Create("g", Cluster.shape(3, false), List.of(),
+        List.copyOf(cluster.live), 1, false, 0, 1).encode();
+    assertThat(order).startsWith(4);
+    upgrade(1);
+    assertThatThrownBy(() -> cluster.directory.run(Order.decode(order)))
+        .hasMessageContaining("[h2] have not started");
+
+    upgrade(2);
+    cluster.directory.run(Order.decode(order));
+
+    assertThat(cluster.group("g").layout().copies()).hasSize(2);
+    assertThat(cluster.group("g").isGrowing()).isTrue();
+  }
+
+  @Test
   void theNewFormatAndAHostOfAnEarlierReleaseExcludeEachOther() throws IOException {
     upgrade(1);
     assertThatThrownBy(() -> define("v")).hasMessageContaining("[h2] have not started");

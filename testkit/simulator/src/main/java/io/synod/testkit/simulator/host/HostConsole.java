@@ -33,6 +33,12 @@ record HostConsole(HostWorld world, Patience time) {
         () -> host.id() + " reports " + overview(host).map(Overview::problems).orElse(List.of()));
   }
 
+  boolean mayStop(SimulatedHost asked, SimulatedHost host) {
+    return overview(asked)
+        .filter(view -> view.hosts().stream().anyMatch(known -> known.name().equals(host.id())))
+        .filter(view -> view.needing(host.id()).isEmpty()).isPresent();
+  }
+
   boolean showsHealthy(SimulatedHost host, SimulatedGroup group) {
     return overview(host).stream().flatMap(view -> view.groups().stream())
         .anyMatch(status -> status.info().id().equals(group.id())

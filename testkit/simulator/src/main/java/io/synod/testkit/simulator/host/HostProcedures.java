@@ -52,11 +52,22 @@ record HostProcedures(HostWorld world, SimulationOptions options, FaultScheduler
     return new HostConsole(world, time());
   }
 
-  /** Any number of hosts fail. A group that the overview goes on to call healthy must serve. */
+  /**
+   * The operator stops each host of which the overview says that it may stop, and all groups must
+   * serve. Then any number of hosts fail. A group that is still called healthy must serve.
+   */
   private void trustStatus(SeededRandom random) {
     List<SimulatedHost> hosts = random.shuffled(world.hosts);
     SimulatedHost asked = hosts.get(0);
-    hosts.subList(1, 2 + random.nextInt(hosts.size() - 1)).forEach(faults::keepDown);
+    for (SimulatedHost host : hosts.subList(1, hosts.size())) {
+      if (console().mayStop(asked, host)) {
+        faults.keepDown(host);
+        requireService(console().groups(), "ToleratesWhatItSays",
+            asked.id() + " has said that " + host.id() + " may stop");
+      }
+    }
+    hosts.subList(1, 2 + random.nextInt(hosts.size() - 1)).stream().filter(SimulatedHost::up)
+        .forEach(faults::keepDown);
     console().groups().forEach(group -> console().requireService(group, "ReadyServes",
         asked.id() + " shows a group as healthy", () -> console().showsHealthy(asked, group)));
   }

@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.host.GroupStatus;
 import io.synod.api.host.Overview;
+import io.synod.host.HostContext;
+import io.synod.testkit.decorator.ForwardingEnvironment;
 import io.synod.testkit.simulator.Alteration;
 import io.synod.testkit.simulator.world.EventSimulator;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,6 +80,31 @@ class HostHealthTest {
       assertThat(overview.problems()).isEmpty();
       assertThat(overview.warnings()).anyMatch(text -> text.contains("such as g: "));
     }
+  }
+
+  @Test
+  void aFullDiskShowsAlsoWhileAllReplicasSleep() {
+    Set<Long> full = new TreeSet<>();
+    hosts = new ScriptedHosts("multi-paxos", new HostAlteration() {
+      @Override
+      public HostContext.Environment environment(HostContext.Environment machine, long store) {
+        return new ForwardingEnvironment(machine) {
+          @Override
+          public Optional<String> shortage() {
+            return Optional.of("no space").filter(any -> full.contains(store));
+          }
+        };
+      }
+    });
+    hosts.create();
+    hosts.clients().finish();
+    hosts.run(10);
+
+    full.add(hosts.host(1).disk().store());
+    hosts.run(1);
+
+    assertThat(hosts.overview(hosts.host(1)).problems()).anyMatch(why -> why.contains("no space"));
+    assertThat(needing(hosts.host(0))).containsExactly("g");
   }
 
   @Test
