@@ -12,6 +12,7 @@ final class CommandArguments {
   private static final int SEVEN = 7;
   private static final int LOW = 0x7f;
   private static final int MAX_SHIFT = 28;
+  private static final int KEPT_ARGUMENTS = 1_024;
 
   private ByteBuffer buffer;
   private int at;
@@ -53,6 +54,15 @@ final class CommandArguments {
       }
     }
     return at == end;
+  }
+
+  /** Otherwise each idle shard of a host would keep its last command, however large. */
+  void forget() {
+    buffer = null;
+    if (offsets.length > KEPT_ARGUMENTS) {
+      offsets = new int[KEPT_ARGUMENTS];
+      lengths = new int[KEPT_ARGUMENTS];
+    }
   }
 
   private boolean readArgument() {

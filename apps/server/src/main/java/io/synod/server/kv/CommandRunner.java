@@ -137,6 +137,9 @@ final class CommandRunner {
     } else {
       runWhole(0, writing, Long.MAX_VALUE, out);
     }
+    for (CommandArguments reader : readers) {
+      reader.forget();
+    }
     return out.toByteArray();
   }
 

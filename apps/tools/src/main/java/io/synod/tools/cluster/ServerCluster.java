@@ -41,6 +41,7 @@ public final class ServerCluster extends ProcessCluster {
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final Duration LONG_WORK = Duration.ofMinutes(10);
   private static final int POLL_MILLIS = 100;
+  private static final int SHARDS_POLL_MILLIS = 500;
 
   private final Wiring wiring;
   private final ClusterLayout layout;
@@ -128,9 +129,11 @@ public final class ServerCluster extends ProcessCluster {
   /** For hosts: blocks until all copies of all shards are ready. */
   public void awaitShards() throws InterruptedException {
     int shards = Integer.parseInt(keys.get(ServerSettings.KV_SHARDS.key()));
-    await("not all shards are healthy", () -> admins.get(0).get("/groups?limit=" + shards, LIMIT)
-        .path("groups").findValuesAsText("health").stream().filter("healthy"::equals)
-        .count() == shards);
+    if (!Wait.until(LONG_WORK, SHARDS_POLL_MILLIS, () -> admins.get(0)
+        .get("/groups?limit=" + shards, LIMIT).path("groups").findValuesAsText("health").stream()
+        .filter("healthy"::equals).count() == shards)) {
+      throw CommandFailedException.failed("not all shards become healthy: " + process(0).err());
+    }
   }
 
   /** Blocks until a node leads, and returns it. */

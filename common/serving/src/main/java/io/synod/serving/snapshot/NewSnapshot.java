@@ -42,9 +42,10 @@ public final class NewSnapshot extends OutputStream {
   private static final int PIECE = 256 << 10;
   private final NodeAccess node;
   private final InstanceId last;
-  private final Parts parts;
   private final Consumer<SnapshotInfo> written;
-  private final Snapshots.Writing then;
+  /** Both are null after the last step, because they hold a view of the whole state. */
+  private Parts parts;
+  private Snapshots.Writing then;
   private Optional<Step> next = Optional.of(this::takeFiles);
 
   /** Grows up to {@link #PIECE}: most snapshots in a host are small. */
@@ -99,7 +100,12 @@ public final class NewSnapshot extends OutputStream {
       next = next.orElseThrow().take();
     } catch (Throwable e) { // the user's code may throw anything
       next = Optional.empty();
-      node.workers.post(failure(e));
+      node.workers.post(failure(e, then));
+    }
+    if (next.isEmpty()) {
+      parts = null;
+      then = null;
+      piece = new byte[0];
     }
     return next.isPresent();
   }
@@ -120,9 +126,10 @@ public final class NewSnapshot extends OutputStream {
   private Optional<Step> complete() throws IOException, InterruptedException {
     parts.logForced.await();
     SnapshotInfo info = commit();
+    Snapshots.Writing caller = then;
     node.workers.post(() -> {
       written.accept(info);
-      then.written(info);
+      caller.written(info);
     });
     return Optional.empty();
   }
@@ -167,7 +174,7 @@ public final class NewSnapshot extends OutputStream {
     }
   }
 
-  private LoopTask failure(Throwable thrown) {
+  private LoopTask failure(Throwable thrown, Snapshots.Writing caller) {
     if (storeFailure == null) {
       try {
         broken = null;
@@ -187,9 +194,9 @@ public final class NewSnapshot extends OutputStream {
       };
     }
     if (refusalReason.isPresent()) {
-      return () -> then.failed(refusalReason.get(), null);
+      return () -> caller.failed(refusalReason.get(), null);
     }
-    return () -> then.failed(UserCode.threw(call, thrown), thrown);
+    return () -> caller.failed(UserCode.threw(call, thrown), thrown);
   }
 
   @Override
