@@ -5,6 +5,8 @@ import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.Origin;
 import io.synod.runtime.config.Variant;
+import io.synod.runtime.host.HostChecks;
+import io.synod.server.ServerSettings;
 import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.JsonLine;
 import io.synod.server.cli.Table;
@@ -52,7 +54,8 @@ public final class CheckConfigCommand implements Callable<Integer> {
       config.modules().forEach((slot, plugin) -> modules.put(slot.key(), plugin.name()));
       config.values().stream().filter(value -> value.origin().kind() != Origin.Kind.DEFAULT)
           .forEach(value -> origins.put(value.setting().key(), value.origin().toString()));
-      warnings = Stream.concat(config.warnings().stream(), skippedLeaders(config)).toList();
+      warnings = Stream.concat(config.warnings().stream(), ServerSettings.isHost(config.settings())
+          ? HostChecks.warnings(config).stream() : skippedLeaders(config)).toList();
       ConfigurationLoader.warn(warnings, spec.commandLine().getErr());
       if (!json) {
         print(config, origins);

@@ -13,6 +13,7 @@ import io.synod.runtime.config.InvalidConfigurationException;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.PassiveMembers;
 import io.synod.runtime.config.cost.CommandCosts;
+import io.synod.server.ServerSettings;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.FailureTable;
@@ -84,6 +85,12 @@ public final class ExplainCommand implements Callable<Integer> {
               OptionValues.variant(variant), nodes, Optional.empty(), overrides)
           : ConfigurationLoader.resolve(file, overrides);
       ConfigurationLoader.warn(config.warnings(), spec.commandLine().getErr());
+      if (ServerSettings.isHost(config.settings())) {
+        ConfigurationLoader.warn(List.of("this is the file of a host, so the following describes"
+            + " only its master. For the shards, use 'synod explain --variant "
+            + config.get(ServerSettings.KV_SHARD_VARIANT) + "' with their copies as --nodes"),
+            spec.commandLine().getErr());
+      }
       if (config.variant().keepsRegisters()) {
         print(new AbdExplanation(config));
       } else {

@@ -8,6 +8,7 @@ import io.synod.reconfig.master.MasterSettings;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.config.RuntimeSettings;
 import io.synod.runtime.node.backup.NewClusterFounder;
+import io.synod.server.ServerSettings;
 import io.synod.server.cli.CommandFailedException;
 import io.synod.server.cli.ExitCodes;
 import io.synod.server.cli.JsonLine;
@@ -66,6 +67,10 @@ final class ForceNewClusterCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     NodeConfig lost = ConfigurationLoader.required(config, overrides);
+    if (ServerSettings.isHost(lost.settings())) {
+      throw CommandFailedException.failed(config + " is the file of a host: use 'synod hosts"
+          + " recover' if its master is lost, or 'synod groups recover' for one group");
+    }
     ConfigurationLoader.warn(lost.warnings(), spec.commandLine().getErr());
     try (NewClusterFounder newClusterFounder =
         NewClusterFounder.open(lost, KeyValueMachine.of(lost.settings()))) {

@@ -94,8 +94,12 @@ public final class ShardKeeper {
     if (awaitsRestore() && !hasExisted(shard)) {
       return Shards.name(shard) + " waits for its data: run 'synod restore'" + problem();
     }
-    return Shards.name(shard) + (isDeleted(shard) ? " is deleted" + REPAIR
+    return Shards.name(shard) + (isDeleted(shard) ? " is deleted" + repair()
         : " does not exist" + problem());
+  }
+
+  private String repair() {
+    return REPAIR + (awaitsRestore() ? ". If 'synod restore' was interrupted, run it again" : "");
   }
 
   private boolean awaitsRestore() {
@@ -111,7 +115,7 @@ public final class ShardKeeper {
     }
     return IntStream.range(0, count).filter(this::isDeleted).mapToObj(Shards::name)
         .reduce((one, other) -> one + ", " + other)
-        .map(names -> "no key of a deleted shard is served (" + names + ")" + REPAIR);
+        .map(names -> "no key of a deleted shard is served (" + names + ")" + repair());
   }
 
   private void check() {

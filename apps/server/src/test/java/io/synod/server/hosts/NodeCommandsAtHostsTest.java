@@ -81,4 +81,15 @@ class NodeCommandsAtHostsTest {
           .contains("a snapshot is missing", "shard-1", "The store is as it was");
     }
   }
+
+  @Test
+  void commandsThatReadAFileKnowThatItIsOfAHost() {
+    String file = "../../examples/hosts/h1.properties";
+    offline(0, "check-config", file);
+    assertThat(offline(2, "check-config", file, "-D", "synod.variant=paxos"))
+        .contains("each group of a host has its own variant");
+    assertThat(offline(0, "explain", file)).contains("explain --variant multi-paxos");
+    assertThat(offline(1, "members", "force", "--config", file, "--cluster", "x", "--data", "x"))
+        .contains("synod hosts recover");
+  }
 }

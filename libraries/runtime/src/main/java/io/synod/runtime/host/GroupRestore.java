@@ -147,7 +147,10 @@ final class GroupRestore {
   void settle() throws IOException {
     Optional<GroupId> group = host.known().entry(name).map(GroupEntry::id);
     try {
-      Blocking.await(host.replica(name));
+      if (Blocking.await(host.replica(name)).isEmpty() && host.known().entry(name)
+          .filter(now -> now.layout().all().containsAll(now.founders())).isPresent()) {
+        throw new IOException("its first copy is lost");
+      }
     } catch (IOException e) {
       GroupId empty = group.filter(host.parts().unrestored()::contains).orElseThrow(() -> e);
       Overview all = Blocking.await(host.ask(request -> host.core().overview(request::done)));

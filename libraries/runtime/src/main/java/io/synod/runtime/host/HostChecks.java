@@ -15,8 +15,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** What a host demands of its configuration, beyond what a node does. */
-final class HostChecks {
+public final class HostChecks {
   private HostChecks() {}
+
+  /** Refuses what a start would refuse, and returns what it would warn about. */
+  public static List<String> warnings(NodeConfig config) throws InvalidConfigurationException {
+    address(config);
+    return new InheritedKeys(config).warnings();
+  }
 
   /** Where the others reach this host. The exception lists all errors. */
   static PeerAddress address(NodeConfig config) throws InvalidConfigurationException {

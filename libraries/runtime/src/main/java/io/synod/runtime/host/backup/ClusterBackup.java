@@ -49,7 +49,7 @@ public final class ClusterBackup {
       // Meanwhile a replica may have moved, a host stopped, or a group been deleted.
       List<BackupIndex.Group> again = cluster.index().groups().stream()
           .filter(group -> failures.containsKey(group.name())).toList();
-      EachGroup.refuse(save(again, progress), "The " + saved.size() + " other groups are in "
+      EachGroup.refuse(save(again, progress), "Any other groups are in "
           + unfinished + ". Remove the cause, and repeat the backup");
     }
     BackupIndex index =

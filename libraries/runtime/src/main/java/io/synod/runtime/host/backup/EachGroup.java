@@ -79,7 +79,8 @@ public final class EachGroup {
     if (!failures.isEmpty()) {
       Map<String, List<String>> byReason = new LinkedHashMap<>();
       failures.forEach((group, why) -> byReason
-          .computeIfAbsent(why.replace(group + " ", "it "), first -> new ArrayList<>()).add(group));
+          .computeIfAbsent(why.replace(group + " cannot", ""), first -> new ArrayList<>())
+          .add(group));
       throw new StorageException(first(byReason.values().stream()
           .map(groups -> first(groups, ", ") + ": " + failures.get(groups.get(0))).toList(), "; ")
           + ". " + next);
