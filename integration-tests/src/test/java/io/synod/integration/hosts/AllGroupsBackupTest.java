@@ -29,7 +29,7 @@ class AllGroupsBackupTest {
     return Synod.host().set("synod.node", "h1").set("synod.cluster", cluster)
         .set("synod.members", "h1@" + NodeAddresses.free(1).get(0).listen())
         .set("synod.data", directory.resolve(cluster).toString())
-        .set("synod.passive.allowed", "disk://" + directory + "/")
+        .set("synod.passive.allowed", directory.toString())
         .set("synod.storage.file.segment", "256K").machines(group -> new Counter()).start();
   }
 

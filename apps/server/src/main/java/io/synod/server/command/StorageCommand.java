@@ -48,7 +48,7 @@ public final class StorageCommand implements Callable<Integer> {
   }
 
   @Command(name = "convert", sortOptions = false, mixinStandardHelpOptions = true,
-      description = {"Converts the directory of a stopped node or host in place. It keeps its votes.",
+      description = {"Converts the directory of a stopped node or host in place, with its votes.",
           "Needs free space for a second copy. If it is interrupted, run it again."},
       footer = {"", "Example: synod storage convert --config n1.properties --to rocksdb"})
   int convert(

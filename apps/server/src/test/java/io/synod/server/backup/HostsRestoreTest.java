@@ -9,6 +9,7 @@ import io.synod.runtime.host.backup.ClusterRestore;
 import io.synod.runtime.host.backup.SavedGroups;
 import io.synod.server.OperatedHosts;
 import java.io.ByteArrayInputStream;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
@@ -128,9 +129,9 @@ class HostsRestoreTest {
     try (InputStream in = new GZIPInputStream(part.source().open())) {
       whole = in.readAllBytes();
     }
-    InputStream end = new InputStream() {
+    InputStream end = new FilterInputStream(InputStream.nullInputStream()) {
       @Override
-      public int read() {
+      public int read(byte[] into, int at, int max) {
         await().atMost(Duration.ofMinutes(1)).until(() ->
             host.overview().handle((all, stopped) -> stopped != null).toCompletableFuture().join());
         return -1;

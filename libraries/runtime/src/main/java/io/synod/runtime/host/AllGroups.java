@@ -11,6 +11,7 @@ import io.synod.host.directory.Directory;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Order;
 import io.synod.host.directory.Wire;
+import io.synod.runtime.config.check.FrameLimit;
 import io.synod.runtime.host.backup.BackupIndex;
 import io.synod.runtime.host.backup.Blocking;
 import io.synod.runtime.host.backup.Comparisons;
@@ -18,7 +19,6 @@ import io.synod.runtime.host.backup.HostedGroups;
 import io.synod.runtime.host.backup.Relay;
 import io.synod.runtime.host.backup.Restoration;
 import io.synod.serving.host.GroupFinder;
-import io.synod.transport.netty.NettySettings;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -54,11 +54,11 @@ final class AllGroups implements HostedGroups {
     this.host = host;
     this.self = host.config().node();
     this.threads = Blocking.threads("synod-" + self + "-backup");
+    long frame = FrameLimit.of(host.config().modules(), host.config().settings());
     this.relay = new Relay(
         (other, bytes) -> Blocking.await(host.<HostMessage.Answer>ask(
             request -> host.core().relay(other, bytes, request::done))),
-        this::serve, threads,
-        (int) Math.min(MAX_PIECE, host.config().get(NettySettings.MAX_FRAME) / 2));
+        this::serve, threads, (int) Math.min(MAX_PIECE, frame / 2));
   }
 
   Relay relay() {

@@ -20,7 +20,7 @@ public final class FrameLimit {
   private FrameLimit() {}
 
   /** The limit in bytes; a transport without this setting has none. */
-  static long of(Map<Slot, Plugin> modules, Settings settings) {
+  public static long of(Map<Slot, Plugin> modules, Settings settings) {
     Plugin transport = modules.get(Slot.TRANSPORT);
     List<Setting<?>> known = transport == null ? List.of() : transport.settings();
     return known.stream().filter(setting -> setting.key().equals(KEY))

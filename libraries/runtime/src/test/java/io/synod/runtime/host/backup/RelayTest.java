@@ -19,10 +19,10 @@ class RelayTest {
   private final Random random = new Random(55);
   private final byte[] content = new byte[1_000];
   private final AtomicInteger open = new AtomicInteger();
-  private final Relay producer = new Relay(null, this::produce, Runnable::run, 16);
+  private final Relay producer = new Relay(null, (from, request) -> produce(), Runnable::run, 16);
   private final Relay reader = new Relay(this::losingAnswers, null, Runnable::run, 16);
 
-  private InputStream produce(NodeId from, byte[] request) {
+  private InputStream produce() {
     open.incrementAndGet();
     random.nextBytes(content);
     return new ByteArrayInputStream(content) {
