@@ -8,7 +8,6 @@ import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.replication.log.LogDigests;
 import io.synod.replication.session.SessionTable;
-import io.synod.typed.Context;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

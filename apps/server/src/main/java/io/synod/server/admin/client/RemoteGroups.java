@@ -1,7 +1,6 @@
 package io.synod.server.admin.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.google.inject.Stage;
 import io.synod.api.host.GroupId;
 import io.synod.runtime.host.backup.BackupIndex;
 import io.synod.runtime.host.backup.Blocking;
