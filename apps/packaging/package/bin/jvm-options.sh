@@ -26,6 +26,9 @@ options=(
   -XX:+ExitOnOutOfMemoryError
 )
 
+# glibc has eight pools of memory for each core, and each keeps what RocksDB has freed in it.
+export MALLOC_ARENA_MAX=${MALLOC_ARENA_MAX:-4}
+
 # The JVM does not start with two collectors.
 collector=
 if [[ $user_options =~ -XX:\+Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)GC ]]; then

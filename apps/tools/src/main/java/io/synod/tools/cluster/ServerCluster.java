@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.synod.api.membership.Change;
 import io.synod.api.membership.Seat;
 import io.synod.api.model.Role;
+import io.synod.api.plugin.Settings;
 import io.synod.api.replication.Outcome;
+import io.synod.client.ClientSettings;
 import io.synod.client.SynodClient;
 import io.synod.server.Main;
 import io.synod.server.ServerSettings;
@@ -185,9 +187,10 @@ public final class ServerCluster extends ProcessCluster {
     return wiring.client(NAME, node);
   }
 
-  /** A client that reaches each group at its leader. The caller closes it. */
+  /** A patient client that reaches each group at its leader. The caller closes it. */
   public SynodClient newClientOfHosts() {
-    return SynodClient.builder(NAME).nodes(List.of(wiring.addresses().get(0).listen())).build();
+    return SynodClient.builder(NAME).nodes(List.of(wiring.addresses().get(0).listen()))
+        .settings(Settings.DEFAULTS.with(ClientSettings.REQUEST_TIMEOUT, LIMIT)).build();
   }
 
   /** The matches of a pattern in the logs of the running processes. */
