@@ -2,6 +2,7 @@ package io.synod.runtime.host.store;
 
 import io.synod.api.plugin.Settings;
 import io.synod.storage.file.FileStoragePlugin;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -19,7 +20,8 @@ public record DiskShare(long total) {
     while (!Files.exists(existing) && existing.getParent() != null) {
       existing = existing.getParent();
     }
-    long total = existing.toFile().getTotalSpace();
+    long total = existing.getFileSystem().equals(FileSystems.getDefault())
+        ? existing.toFile().getTotalSpace() : 0;
     return new DiskShare(total > 0 ? total : Long.MAX_VALUE);
   }
 
