@@ -4,6 +4,7 @@ import static io.synod.integration.hosts.CounterHosts.join;
 import static io.synod.integration.hosts.CounterHosts.name;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.synod.api.host.GroupSpec;
 import io.synod.api.host.HostChange;
@@ -33,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class StoppedHostsTest {
   private static final List<String> DURABLE =
-      List.of("multi-paxos", "cheap-paxos", "vertical-paxos");
+      List.of("multi-paxos", "cheap-paxos", "vertical-paxos", "never-suspends");
 
   private Path directory;
   private CounterHosts old;
@@ -51,6 +52,10 @@ class StoppedHostsTest {
       join(old.any().create(GroupSpec.named(variant).variant(variant).on(Stream.of(1, 2, 3)
           .limit(variant.startsWith("vertical") ? 2 : 3).map(CounterHosts::name).toList())));
     }
+    Path manual = Files.writeString(directory.resolve("manual.properties"),
+        "synod.variant = cheap-paxos\nsynod.cheap.failure-timeout = 0s\n");
+    join(old.any().create(GroupSpec.named("never-suspends").variant(manual.toString())
+        .on(List.of(name(1), name(2), name(3)))));
     old.create("multi-paxos");
     old.untilAll(CounterHosts::isWhole);
     for (String group : DURABLE) {
@@ -60,6 +65,8 @@ class StoppedHostsTest {
     join(old.any().change(new HostChange.Delete("g0", true)));
     old.assertCountTo(2, DURABLE);
     join(old.replica("multi-paxos").snapshot());
+    await().atMost(CounterHosts.PATIENCE).until(
+        () -> join(old.replica("cheap-paxos").status()).configuration().acceptors().size() < 3);
     old.assertCountTo(3, DURABLE);
     old.close();
   }
@@ -102,7 +109,8 @@ class StoppedHostsTest {
   @CsvSource({
       "multi-paxos, 2 3, true, 3", "multi-paxos, 1, false, 3", "multi-paxos, 2, false, 1",
       "cheap-paxos, 2 1, true, 3", "cheap-paxos, 1 3, true, 3", "cheap-paxos, 2, false, 1",
-      "vertical-paxos, 2 1, true, 3", "vertical-paxos, 2 3, false, 1"})
+      "vertical-paxos, 2 1, true, 3", "vertical-paxos, 2 3, false, 1",
+      "never-suspends, 2 3, true, 3"}) // only the votes of the auxiliary have the last commands
   void aGroupKeepsWhatItsSurvivorsHoldAndSaysWhetherThatIsAll(
       String name, String hosts, boolean complete, long count) throws Exception {
     try (StoppedHosts stopped = read(
@@ -120,6 +128,16 @@ class StoppedHostsTest {
       assertThat(List.of("cheap-paxos", "vertical-paxos", "diskless")).map(stopped::read)
           .noneMatch(SurvivingGroup::hasData).noneMatch(SurvivingGroup::isComplete);
       assertThat(stopped.absent()).containsExactly(name(1), name(2));
+    }
+  }
+
+  @Test
+  void anAuxiliaryDoesNotMakeASuspendedAcceptorComplete() throws Exception {
+    try (StoppedHosts stopped = read(old.data(2), old.data(3))) {
+      SurvivingGroup group = stopped.read("cheap-paxos");
+      assertThat(group.problems()).isEmpty();
+      assertThat(group.hasData()).isTrue();
+      assertThat(group.isComplete()).isFalse();
     }
   }
 
