@@ -43,6 +43,7 @@ class ProceduresTest {
   private static final String NEW_QUORUMS = "members set … --quorum";
   private static final String NO_LOG = "keeps none on disk";
   private static final String NO_DATA = "does not survive a process";
+  private static final String USELESS_AUXILIARY = "would need them for good";
 
   /** The cells that are refused, and a part of their messages. All other cells must work. */
   private static final Map<String, Map<Procedure, String>> REFUSED = Map.of(
@@ -51,6 +52,8 @@ class ProceduresTest {
       "explicit", Map.of(
           Procedure.REMOVE, NEW_QUORUMS, Procedure.REPLACE, NEW_QUORUMS,
           Procedure.MOVE, NEW_QUORUMS),
+      "cheap-paxos", Map.of(Procedure.CHANGE_QUORUMS, USELESS_AUXILIARY),
+      "witness", Map.of(Procedure.CHANGE_QUORUMS, USELESS_AUXILIARY),
       "vertical-paxos", Map.of(Procedure.CHANGE_MODE, "master"),
       "crash-stop", Map.of(Procedure.RESTORE, NO_LOG, Procedure.FORCE, NO_DATA),
       "diskless", Map.of(Procedure.RESTORE, NO_LOG, Procedure.FORCE, NO_DATA));
