@@ -22,7 +22,7 @@ import java.util.TreeMap;
  * @param tolerates how many more members may fail, or -1 if too many have; passive acceptors count
  *     as working. Empty if that is not known, as while the members change
  * @param needs the hosts that should not be stopped now, because the group might then stop serving.
- *     All that may run a copy if it is unavailable, or if its voters are not known
+ *     All that have a copy if it is unavailable, or if its voters are not known
  */
 @MayGrow
 public record GroupStatus(

@@ -67,14 +67,19 @@ final class GroupReports {
         || layout.copies().stream().allMatch(this::works));
   }
 
-  /** Whether the copies that are neither lost nor stopped would suffice, if they were ready. */
-  boolean canRecover(GroupEntry group) {
-    return judge.mayWork(group, copy -> runs(copy) || isUnreported(copy));
+  /** Whether too many copies were lost with their directories. */
+  boolean isLost(GroupEntry group) {
+    return !judge.mayWork(group, entries::exists);
   }
 
-  /** Also if its host has not been heard yet, as just after the start of this one. */
-  boolean mightWork(Copy copy) {
-    return works(copy) || isUnreported(copy) && !hosts.isDown(copy.host());
+  /**
+   * Whether a copy is ready, and enough others can join it. A host that has not been heard yet, as
+   * just after the start of this one, may have such a copy.
+   */
+  boolean worksSomewhere(GroupEntry group) {
+    return judge.mayWork(group, copy -> runs(copy) || isUnreported(copy))
+        && group.layout().all().stream()
+            .anyMatch(copy -> works(copy) || isUnreported(copy) && !hosts.isDown(copy.host()));
   }
 
   private boolean isUnreported(Copy copy) {
@@ -102,15 +107,15 @@ final class GroupReports {
   }
 
   /**
-   * A host that seems to be down may serve beyond a partition. A passive acceptor that has failed
-   * shows only as the warning of a replica.
+   * A copy that does not work may still have the only current data. A passive acceptor that has
+   * failed shows only as the warning of a replica.
    */
   private List<NodeId> needs(GroupEntry group) {
     List<Copy> all = group.layout().all();
     boolean unsure = hasUnknownVoters(group) || group.restarting().isPresent()
         || !group.shape().passives().isEmpty()
             && all.stream().anyMatch(copy -> of(copy).health().warning().isPresent());
-    return all.stream().filter(copy -> runs(copy) || isUnreported(copy)).map(Copy::host).distinct()
+    return all.stream().filter(entries::exists).map(Copy::host).distinct()
         .filter(host -> unsure
             || !judge.mayWork(group, copy -> works(copy) && !copy.host().equals(host))).toList();
   }

@@ -39,6 +39,7 @@ public final class HostCore {
   private final CallService service;
   private final DirectoryFollower follower;
   private final GroupJudge judge;
+  private final Readiness readiness;
   private final Placement placement;
   private final Administration administration;
   /** Of the directory in the replica of the master that is here. */
@@ -64,6 +65,7 @@ public final class HostCore {
     service = new CallService(context, records.entries(), replicas, this::send);
     follower = new DirectoryFollower(records, peers, calls, this::onChanges);
     judge = new GroupJudge(context.environment()::rules);
+    readiness = new Readiness(context.self(), context.clock(), records.entries(), replicas);
     placement = new Placement(context, peers, records.entries(), calls, judge);
     administration = new Administration(
         context, records.entries(), calls, registration, placement::absences, judge);
@@ -274,8 +276,7 @@ public final class HostCore {
     bootstrap.problem().or(disk::problem).or(registration::problem)
         .or(() -> shortage.map(why -> "this host rejects writes, and still serves reads: " + why))
         .ifPresent(problems::add);
-    new Overviews(context.self(), records.entries(), replicas, judge)
-        .collect(peers, calls, problems, then);
+    new Overviews(records.entries(), judge, readiness).collect(peers, calls, problems, then);
   }
 
   /** What the replicas ask for. */

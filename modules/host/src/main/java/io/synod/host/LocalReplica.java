@@ -54,6 +54,7 @@ final class LocalReplica implements ReplicaPlan.Link {
     STARTING,
     /** It has had that time, and has not been ready yet. */
     RETURNING,
+    /** It has been ready, or has failed. */
     MEMBER
   }
 
@@ -94,7 +95,10 @@ final class LocalReplica implements ReplicaPlan.Link {
   }
 
   Standing standing() {
-    boolean hadTime = stage instanceof Ended || recoveredAt.isPresent()
+    if (stage instanceof Ended && standing != Standing.NEW) {
+      return Standing.MEMBER;
+    }
+    boolean hadTime = recoveredAt.isPresent()
         && context.clock().nanos() - recoveredAt.getAsLong() >= Durations.PATIENCE;
     return standing == Standing.STARTING && hadTime ? Standing.RETURNING : standing;
   }

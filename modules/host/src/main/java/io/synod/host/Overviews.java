@@ -3,6 +3,7 @@ package io.synod.host;
 import io.synod.api.host.Overview;
 import io.synod.api.message.HostMessage;
 import io.synod.api.model.NodeId;
+import io.synod.api.node.Health;
 import io.synod.host.directory.Entries;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Wire;
@@ -18,16 +19,14 @@ import java.util.stream.Stream;
 
 /** Asks the live hosts how their replicas are, and joins that with the directory. Used once. */
 final class Overviews {
-  private final NodeId self;
   private final Entries entries;
-  private final ReplicaTable replicas;
+  private final Readiness readiness;
   private final Map<NodeId, Map<Long, ReplicaReport>> reports = new TreeMap<>();
   private final GroupJudge judge;
   private int awaited;
 
-  Overviews(NodeId self, Entries entries, ReplicaTable replicas, GroupJudge judge) {
-    this.self = self;
-    this.replicas = replicas;
+  Overviews(Entries entries, GroupJudge judge, Readiness readiness) {
+    this.readiness = readiness;
     this.judge = judge;
     this.entries = entries;
   }
@@ -46,13 +45,13 @@ final class Overviews {
   /** The problems of the host itself come first, because they explain those of its replicas. */
   private Overview overview(HostPeers peers, List<String> problems) {
     GroupReports all = new GroupReports(entries, judge, peers.liveness(), reports);
-    Readiness readiness = new Readiness(self, entries, replicas, all);
+    Health own = readiness.of(all);
     return new Overview(peers.infos(),
         entries.groups().stream().filter(group -> !group.isMaster()).map(all::status).toList(),
         entries.group(GroupEntry.MASTER.name()).map(all::status),
-        problems.isEmpty() ? readiness.problem().stream().toList() : problems,
+        problems.isEmpty() ? own.problem().stream().toList() : problems,
         Stream.concat(peers.strangers().stream().filter(text -> !problems.contains(text)),
-            readiness.warnings().stream()).toList());
+            own.warning().stream()).toList());
   }
 
   private static Map<Long, ReplicaReport> read(DataInputStream in) throws IOException {

@@ -1,99 +1,117 @@
 package io.synod.host;
 
+import io.synod.api.effect.Clock;
 import io.synod.api.model.NodeId;
+import io.synod.api.node.Health;
 import io.synod.host.directory.Copy;
 import io.synod.host.directory.Entries;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.replica.ReplicaReport;
+import io.synod.retransmission.Durations;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Is this host ready? It is when its replicas have caught up and vote, so that a rolling restart
  * may stop the next host. Two kinds of replica do not count, because they would take all hosts out
  * of service together: new ones, on which no group relies yet, and those of a group that is broken
- * everywhere. Used once.
+ * everywhere.
  */
 final class Readiness {
 
   private final NodeId self;
+  private final Clock clock;
   private final Entries entries;
   private final ReplicaTable replicas;
-  private final GroupReports reports;
-  /** A sentence for each replica that the host waits for, and for the others that have a text. */
-  private final List<String> awaited = new ArrayList<>();
-  private final List<String> troubled = new ArrayList<>();
-  private boolean servesAny;
+  private final long startedAt;
+  /** For each copy here that is not back yet, when its group was last seen to work. */
+  private final Map<Long, Long> workedAt = new TreeMap<>();
 
-  Readiness(NodeId self, Entries entries, ReplicaTable replicas, GroupReports reports) {
+  Readiness(NodeId self, Clock clock, Entries entries, ReplicaTable replicas) {
     this.self = self;
+    this.clock = clock;
     this.entries = entries;
     this.replicas = replicas;
-    this.reports = reports;
+    this.startedAt = clock.nanos();
+  }
+
+  Health of(GroupReports reports) {
+    Map<Long, String> awaited = new TreeMap<>();
+    List<String> troubled = new ArrayList<>();
+    boolean servesAny = reports.hasMaster();
     for (GroupEntry group : entries.groups()) {
-      group.layout().all().stream().filter(copy -> copy.host().equals(self))
-          .forEach(copy -> judge(group, copy));
+      for (Copy copy : group.layout().all().stream().filter(c -> c.host().equals(self)).toList()) {
+        servesAny = servesAny || reports.serves(group);
+        ReplicaReport report = reports.of(copy);
+        if (!reports.works(copy) && waitsFor(reports, group, copy)) {
+          awaited.put(copy.number(), group.id().name() + ": " + report.text());
+        } else if (needsAttention(group, report)) {
+          troubled.add(group.id().name() + ": " + report.text());
+        }
+      }
     }
+    workedAt.keySet().retainAll(awaited.keySet());
+    return new Health(problem(awaited.values(), servesAny), warning(troubled))
+        .and(new Health(Optional.empty(), missingCopies()));
   }
 
-  private void judge(GroupEntry group, Copy copy) {
-    servesAny = servesAny || reports.serves(group);
-    ReplicaReport report = reports.of(copy);
-    if (report.text().isEmpty()) {
-      return;
-    }
-    String sentence = group.id().name() + ": " + report.text();
-    if (!reports.works(copy) && waitsFor(group, copy)) {
-      awaited.add(sentence);
-    } else if (reports.works(copy) || report.state() == ReplicaReport.State.STOPPED
-        || !group.layout().moving()) {
-      troubled.add(sentence);
-    }
+  /** In a move it is normal that a copy is no member. */
+  private static boolean needsAttention(GroupEntry group, ReplicaReport report) {
+    return report.health().isReady() ? report.health().warning().isPresent()
+        : report.state() == ReplicaReport.State.STOPPED || !group.layout().moving();
   }
 
-  private boolean waitsFor(GroupEntry group, Copy copy) {
-    if (reports.isComplete(group) || !reports.canRecover(group)) {
+  private boolean waitsFor(GroupReports reports, GroupEntry group, Copy copy) {
+    if (reports.isComplete(group) || reports.isLost(group)) {
       return false;
     }
-    boolean othersWork = group.layout().all().stream().anyMatch(reports::mightWork);
+    boolean works = reports.worksSomewhere(group);
     Optional<LocalReplica> replica = replicas.numbered(copy.number());
-    if (replica.isEmpty()) {
-      return othersWork; // it was lost with the directory, and its replacement is not complete
-    }
-    return switch (replica.get().standing()) {
+    // Without a replica, the copy was lost with the directory, and is not replaced yet.
+    return switch (replica.map(LocalReplica::standing).orElse(LocalReplica.Standing.RETURNING)) {
       case NEW -> false;
-      case STARTING -> true;
-      case RETURNING -> othersWork;
-      case MEMBER -> othersWork && replica.get().lastReport().ownProblem();
+      case STARTING -> hasWorkedWithin(Durations.SELDOM, copy, works);
+      case RETURNING -> hasWorkedWithin(Durations.PATIENCE, copy, works);
+      case MEMBER -> works && replica.orElseThrow().lastReport().ownProblem()
+          && !group.layout().leaving().contains(copy);
     };
   }
 
-  Optional<String> problem() {
-    if (!awaited.isEmpty()) {
-      return Optional.of(self + " waits for " + awaited.size() + " of its replicas to catch up"
-          + " and vote, such as " + awaited.get(0) + ". 'synod groups list' shows all. If a replica"
-          + " has stopped, restart the host, or replace it with 'synod groups move'");
+  /** A group that elects, or whose replicas all start, is not broken. */
+  private boolean hasWorkedWithin(long nanos, Copy copy, boolean works) {
+    if (works) {
+      workedAt.put(copy.number(), clock.nanos());
     }
-    return servesAny || reports.hasMaster() ? Optional.empty() : Optional.of(self + " reaches no"
-        + " quorum of the master, nor of any of its groups. Start the hosts that 'synod hosts list'"
-        + " shows as down, or check the network");
+    return clock.nanos() - workedAt.getOrDefault(copy.number(), startedAt) < nanos;
   }
 
-  List<String> warnings() {
-    List<String> warnings = new ArrayList<>();
-    if (!troubled.isEmpty()) {
-      warnings.add("'synod groups list' shows a problem or a warning for " + troubled.size()
-          + " of the replicas at " + self + ", such as " + troubled.get(0));
+  private Optional<String> problem(Collection<String> awaited, boolean servesAny) {
+    if (!awaited.isEmpty()) {
+      return Optional.of(self + " waits for " + awaited.size() + " of its replicas to catch up"
+          + " and vote; 'synod groups list' shows them. If one has stopped, restart the host, or"
+          + " replace it with 'synod groups move'. The first is " + awaited.iterator().next());
     }
-    List<GroupEntry> small =
-        entries.groups().stream().filter(group -> !group.isMaster() && group.isGrowing()).toList();
-    if (!small.isEmpty() && entries.hosts().size() > 1) { // one host promises no more
-      warnings.add("not all groups have their copies yet: " + small.get(0).id().name() + " has "
-          + small.get(0).layout().copies().size() + " of " + small.get(0).shape().roles().size()
-          + ". It grows when as many hosts are up. Add hosts, or choose a number with"
-          + " 'synod groups change --copies'");
-    }
-    return warnings;
+    return servesAny ? Optional.empty() : Optional.of(self + " reaches no quorum of the master, nor"
+        + " of any of its groups. Start the hosts that 'synod hosts list' shows as down, or check"
+        + " the network. If their disks are lost, see 'Lost master' in docs/repair.md");
+  }
+
+  private Optional<String> warning(List<String> troubled) {
+    return troubled.stream().findFirst().map(first -> "'synod groups list' shows a problem or a"
+        + " warning for " + troubled.size() + " of the replicas at " + self + ", such as " + first);
+  }
+
+  /** A cluster of one host promises no more than one copy. */
+  private Optional<String> missingCopies() {
+    return entries.groups().stream().filter(group -> !group.isMaster() && group.isGrowing())
+        .findFirst().filter(any -> entries.hosts().size() > 1)
+        .map(small -> "not all groups have their copies yet: " + small.id().name() + " has "
+            + small.layout().copies().size() + " of " + small.shape().roles().size()
+            + ". It grows when as many hosts are up. Add hosts, or choose a number with"
+            + " 'synod groups change --copies'");
   }
 }

@@ -7,6 +7,7 @@ import io.synod.api.election.WeakLeaderElection;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
+import io.synod.api.node.Health;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
 import io.synod.api.reconfig.ConfigurationSource;
@@ -70,6 +71,8 @@ public final class Activity {
   private final Diagnosis diagnosis;
   private long workedAt;
   private long hurriedAt;
+  /** Whether nothing was left to do when it last fell asleep. */
+  private boolean settled;
   /** What was decided at the end of the last round. */
   private InstanceId checked = InstanceId.NONE;
   private Timers.Timer alarm = () -> {};
@@ -94,12 +97,22 @@ public final class Activity {
         && (unsettled().isEmpty() || quiet >= (owesVote() ? RETURN_NANOS : UNSETTLED_NANOS));
   }
 
-  /** Ends the rounds. Returns what is left undone. */
-  public Optional<String> sleep() {
-    Optional<String> problem = unsettled();
+  /** Ends the rounds. Returns what is left undone: a problem here, or a warning about a peer. */
+  public Health sleep() {
+    settled = unsettled().isEmpty();
     host.pace(Pace.ASLEEP);
-    setAlarm(problem.isEmpty());
-    return problem;
+    setAlarm();
+    return new Health(ownProblem(), peerBehind());
+  }
+
+  /** Whether it sleeps although something was left undone. */
+  public boolean hasGivenUp() {
+    return isAsleep() && !settled;
+  }
+
+  /** Whether it sleeps, but has a request, or the news that what it had given up is done. */
+  public boolean shouldWake() {
+    return isAsleep() && (hasRequests() || !settled && unsettled().isEmpty());
   }
 
   public boolean isAsleep() {
@@ -143,7 +156,7 @@ public final class Activity {
    * Followers set it too, because the leader may fail. An unsettled node wakes to try again, and
    * one with a warning to see whether that still holds.
    */
-  private void setAlarm(boolean settled) {
+  private void setAlarm() {
     long period = Schedule.REPORT_IN_SLEEP.nanos();
     long report = period + context.random().nextLong(period / 4);
     long deadline = settled ? untilDeadline() : report;
@@ -151,7 +164,7 @@ public final class Activity {
       alarm = TimerKind.DEADLINE.after(context.timers(), Math.min(deadline, report), this::hurry);
     } else {
       alarm = Schedule.REPORT_IN_SLEEP.next(context.timers(), report, () -> {
-        setAlarm(settled);
+        setAlarm();
         log.report();
       });
     }
@@ -176,6 +189,10 @@ public final class Activity {
    * and the members that can be reached have reported the same log and era.
    */
   private Optional<String> unsettled() {
+    return ownProblem().or(this::peerBehind);
+  }
+
+  private Optional<String> ownProblem() {
     return diagnosis.problem().or(this::behind);
   }
 
@@ -186,6 +203,13 @@ public final class Activity {
       return Optional.of("era " + eras.current() + " is not active yet");
     } else if (!log.delivered().equals(log.decided()) || consensus.inFlight() > 0) {
       return Optional.of("not all commands are applied");
+    }
+    return Optional.empty();
+  }
+
+  private Optional<String> peerBehind() {
+    if (eras.activeConfiguration().isAuxiliary(context.self())) {
+      return Optional.empty();
     }
     return eras.learners().stream().filter(host::reaches).filter(id -> !isLevel(id)).findFirst()
         .map(id -> id + " has no vote, or not the same log");

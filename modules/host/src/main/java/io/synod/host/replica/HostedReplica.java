@@ -6,7 +6,6 @@ import io.synod.api.effect.MessageHandler;
 import io.synod.api.effect.Timers;
 import io.synod.api.election.WeakLeaderElection;
 import io.synod.api.host.GroupId;
-import io.synod.api.membership.DiskState;
 import io.synod.api.message.BroadcastMessage;
 import io.synod.api.message.HostMessage;
 import io.synod.api.message.Message;
@@ -139,17 +138,12 @@ public final class HostedReplica implements MessageHandler {
   public void onEnvelope(NodeId from, HostMessage.Envelope envelope) {
     PeerReplica peer = peers.at(from, envelope.from());
     note(peer.heard(envelope.message(), envelope.run()));
-    if (envelope.message() instanceof ReconfigMessage.Notice notice && isNews(notice)) {
+    if (envelope.message() instanceof ReconfigMessage.Notice notice && notice.withoutVote()
+        && log.leading()) {
       activity.wake();
     }
     watcher.accept(peer.id(), envelope.message());
     core.onMessage(peer.id(), envelope.message());
-  }
-
-  /** A leader must give a vote back; and the problem of this node may have been that of a peer. */
-  private boolean isNews(ReconfigMessage.Notice notice) {
-    return notice.withoutVote() ? log.leading()
-        : notice.disk() == DiskState.GOOD && reported.hasGivenUp();
   }
 
   /** That host says that its replica with this number does not run. */
@@ -182,7 +176,7 @@ public final class HostedReplica implements MessageHandler {
     Liveness hosts = host.liveness();
     Optional<NodeId> leader = election.leader();
     boolean elects = eras.decidedByLog();
-    if (reported.hasGivenUp() || keeper.successor().isPresent() || peers.any(
+    if (activity.hasGivenUp() || keeper.successor().isPresent() || peers.any(
         peer -> peer.isAbsent() ? hosts.answers(peer.copy().host())
             : elects && peer.hasFailed(hosts) && leader.equals(Optional.of(peer.id())))) {
       activity.wake();
@@ -197,7 +191,7 @@ public final class HostedReplica implements MessageHandler {
 
   @Override
   public void endOfTurn() {
-    if (activity.isAsleep() && activity.hasRequests()) {
+    if (activity.shouldWake()) {
       activity.wake();
     }
     if (!activity.isAsleep()) {
@@ -242,7 +236,8 @@ public final class HostedReplica implements MessageHandler {
     activity.endOfRound();
     if (activity.isIdle()) {
       peers.retain(eras.activeConfiguration().ids()::contains);
-      report(true, new Health(activity.sleep(), core.report().recentWarning()));
+      report(true,
+          activity.sleep().and(new Health(Optional.empty(), core.report().recentWarning())));
     } else {
       reportAwake();
     }

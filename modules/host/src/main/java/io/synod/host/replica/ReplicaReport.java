@@ -82,6 +82,8 @@ public record ReplicaReport(State state, boolean resting, Health health, boolean
     if (text.startsWith(WARNING)) {
       return new ReplicaReport(state, resting,
           new Health(Optional.empty(), Optional.of(text.substring(WARNING.length()))));
+    } else if (state == State.LEADERLESS && text.isEmpty()) { // earlier releases give no reason
+      return new ReplicaReport(state, resting, Health.failing("it knows no leader"));
     }
     return new ReplicaReport(state, resting, text.isEmpty() ? Health.GOOD : Health.failing(text));
   }

@@ -11,6 +11,15 @@ import org.junit.jupiter.api.Test;
 /** A report has one text on the wire, and still tells a problem from a warning. */
 class ReplicaReportTest {
   @Test
+  void aReplicaOfAnEarlierReleaseIsNotReadyWithoutALeader() {
+    byte[] starting = Wire.encode(
+        new ReplicaReport(ReplicaReport.State.LEADERLESS, false, Health.GOOD),
+        ReplicaReport::writeTo);
+
+    assertThat(Wire.decode(starting, ReplicaReport::readFrom).health().isReady()).isFalse();
+  }
+
+  @Test
   void theHealthOfAnAwakeReplicaReachesOtherHosts() {
     Health warned = new Health(Optional.empty(), Optional.of("the change waits"));
     for (Health health : List.of(Health.GOOD, Health.failing("no leader"), warned)) {

@@ -18,13 +18,16 @@ import io.synod.serving.space.QueueBudget;
 import io.synod.serving.space.QueueSpace;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The heap and the disk of a host, and the part that each replica has of them. Thread-safe. */
 public final class HostBudget {
   /** A replay reads ahead, and its values are in the heap about twice until they are applied. */
   private static final long LARGEST_REPLAY = 8L << 20;
+  private static final long LONGEST_REPLAY_SECONDS = 30;
   /** The master's state is large, and all groups wait for it. */
   private static final double SHARE_OF_MASTER = 1.0 / 16;
 
@@ -110,11 +113,17 @@ public final class HostBudget {
       ownRequests.holds(bytes);
     }
 
-    /** Blocks until the heap has room to replay so many bytes. The result gives it back. */
+    /**
+     * Blocks until the heap has room to replay so many bytes. The result gives it back. So does a
+     * time-out, because a state machine that hangs must not keep other groups from starting.
+     */
     public Runnable replay(long journalBytes) {
       int held = isMaster ? 0 : (int) Math.min(2 * journalBytes, LARGEST_REPLAY);
       replays.acquireUninterruptibly(held);
-      return () -> replays.release(held);
+      CompletableFuture<Void> done = new CompletableFuture<>();
+      done.completeOnTimeout(null, LONGEST_REPLAY_SECONDS, TimeUnit.SECONDS)
+          .thenRun(() -> replays.release(held));
+      return () -> done.complete(null);
     }
 
     /** That store, with its records counted as writes of this replica. */

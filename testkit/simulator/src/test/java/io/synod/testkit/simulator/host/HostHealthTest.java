@@ -108,6 +108,31 @@ class HostHealthTest {
   }
 
   @Test
+  void aLongStepOfTheLastVoterMakesNoHostReadyOrDispensable() {
+    create("vertical-paxos");
+    hosts.stop(hosts.host(1));
+    hosts.run(4);
+    hosts.replica(0).pause(8 * EventSimulator.SECOND, true);
+    hosts.host(1).start();
+    hosts.run(4);
+
+    assertThat(hosts.overview(hosts.host(1)).problems()).anyMatch(why -> why.contains("is g: "));
+    assertThat(needing(hosts.host(0))).containsExactly("g");
+  }
+
+  @Test
+  void aCopyThatHasLeftItsGroupLeavesItsHostReady() {
+    create("multi-paxos");
+    hosts.stop(hosts.host(1)); // so the move cannot be completed
+    hosts.move(hosts.host(2), hosts.spare());
+    hosts.run(5);
+
+    Overview overview = hosts.overview(hosts.host(2));
+    assertThat(overview.groups().get(0).problems()).anyMatch(why -> why.contains("no longer"));
+    assertThat(overview.problems()).isEmpty();
+  }
+
+  @Test
   void aCopyThatIsStillArrivingLeavesItsHostReady() {
     create("multi-paxos");
     hosts.stop(hosts.host(1));
