@@ -38,7 +38,7 @@ public final class DiskCommand implements Tool {
 
   @Mixin
   private final NumberOption megabytes = new NumberOption("--megabytes", "MB", 5_000,
-      "size of the state; the disk needs six times as much").range(1, MAX);
+      "size of the state; the disk needs seven times as much").range(1, MAX);
 
   @Option(names = "--peers",
       description = "also measures the writes with SOFAJRaft and the same state machine")
