@@ -18,7 +18,7 @@ import java.util.function.Function;
  * <p>Any <em>message</em> shows that a process runs. A <em>report</em> of progress waits for the
  * sender's disk, so it shows that the replica works. Passive acceptors report through their proxy.
  * A replica that sleeps sends neither, and counts as heard while its host vouches for it. A peer is
- * <em>suspected</em> when its link has been silent for unusually long, or its port refuses.
+ * <em>suspected</em> when the election misses its heartbeats, or its port refuses.
  *
  * <p>The rule for suspending a member is {@link #failure}:
  *
