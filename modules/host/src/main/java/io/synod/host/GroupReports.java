@@ -139,6 +139,6 @@ final class GroupReports {
     return Optional.ofNullable(reports.get(copy.host()).get(copy.number()))
         .filter(report -> report.state() != ReplicaReport.State.WAITING)
         .orElseGet(() -> new ReplicaReport(ReplicaReport.State.WAITING, true,
-            Health.failing("the host has not started it yet")));
+            Health.failing("the host has not started it yet, or runs with another directory")));
   }
 }

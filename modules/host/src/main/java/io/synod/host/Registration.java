@@ -123,10 +123,11 @@ final class Registration {
 
   Optional<String> problem() {
     if (!isCurrent()) {
-      return Optional.of(context.self() + " has not joined the master since its start ("
-          + lastFailure + "), so its groups of vertical-paxos wait. Start most hosts of the master;"
-          + " a new cluster needs all of " + context.founders().keySet()
-          + ". If their directories are lost, see 'Lost master' in docs/repair.md");
+      return Optional.of(context.self() + " has not joined the master since its start, because no"
+          + " quorum of the master answers (last try: " + lastFailure + "). Start most hosts of the"
+          + " master with their own directories; a new cluster needs all of "
+          + context.founders().keySet() + ". If those directories are lost or were emptied, see"
+          + " 'Lost master' in docs/repair.md");
     }
     return records.entries().host(context.self()).map(HostEntry::profile)
         .filter(context.profile()::equals).isPresent() ? Optional.empty()

@@ -5,7 +5,7 @@ import io.synod.api.model.InstanceId;
 import java.util.function.LongSupplier;
 
 /**
- * All signs of life of one peer. {@link PeerRecords} writes them, and {@link FailureDetector} says
+ * The observations of one peer. {@link PeerRecords} writes them, and {@link FailureDetector} says
  * what they mean.
  *
  * @param message its last message of any kind

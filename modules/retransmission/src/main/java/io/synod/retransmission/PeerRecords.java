@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * The table of a node with the {@link PeerFacts} of each peer. Whoever sees a sign of life or of
- * failure writes it here, and asks the {@link FailureDetector} what follows. Loop thread only.
+ * The table of a node with the {@link PeerFacts} of each peer. The layers record what they
+ * observe here, and ask the {@link FailureDetector} what follows. Loop thread only.
  */
 public final class PeerRecords {
   private final Clock clock;

@@ -89,7 +89,9 @@ abstract class RecoverCommand implements Callable<Integer> {
 
     @Override
     String nextSteps(StoppedHosts hosts) {
-      return "Start all hosts with empty directories, another synod.cluster than '"
+      return "No host starts with a directory that has the file 'retired'. If you have used copies,"
+          + " create it in the originals, too. "
+          + "Start all hosts with empty directories, another synod.cluster than '"
           + hosts.cluster() + "', synod.bootstrap = true and " + ServerSettings.KV_RESTORE.key()
           + " = true. Then run 'synod restore --server HOST:PORT " + to + "'.";
     }

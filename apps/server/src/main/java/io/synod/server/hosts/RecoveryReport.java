@@ -28,7 +28,8 @@ record RecoveryReport(List<SurvivingGroup> groups, List<NodeId> absent) {
     groups.forEach(group -> group.problems()
         .forEach(problem -> out.println(PlainText.line(group.spec().name() + ": " + problem))));
     if (!absent.isEmpty()) {
-      out.println("Not read: " + names(absent) + ". If one still has its directory, name it too.");
+      out.println("Not read: " + names(absent) + ". If one still has the directory that it had"
+          + " before the loss, name that too.");
     }
     out.print("Values that were only voted for count as decided, even if no client got an answer.");
     return text.toString();

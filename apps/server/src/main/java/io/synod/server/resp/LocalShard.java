@@ -31,6 +31,12 @@ final class LocalShard {
     return Optional.ofNullable(replica.get()).filter(ServiceState::serves);
   }
 
+  /** Whether no replica runs here, or one with a problem of its own. */
+  boolean isInTrouble() {
+    ServiceState known = replica.get();
+    return known == null || known.isLagging();
+  }
+
   /** Why the replica does not run, to be appended to a sentence; empty if that is not known. */
   String problem() {
     return problem;

@@ -7,6 +7,7 @@ import io.synod.runtime.host.ServerHost;
 import io.synod.server.shards.ShardKeeper;
 import io.synod.server.shards.ShardMap;
 import io.synod.server.shards.Shards;
+import io.synod.server.shards.UnavailableGroups;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -32,12 +33,14 @@ final class ShardedKeyspace implements Keyspace {
   private final ShardMap map;
   private final List<LocalShard> locals;
   private final Handovers handovers;
+  private final UnavailableGroups unavailable;
 
   ShardedKeyspace(ServerHost host, Shards shards, ShardKeeper keeper) {
     this.host = host;
     this.shards = shards;
     this.keeper = keeper;
     this.map = new ShardMap(host);
+    this.unavailable = new UnavailableGroups(host, System::nanoTime);
     this.handovers = new Handovers(shards.count());
     this.locals = IntStream.range(0, shards.count())
         .mapToObj(shard -> new LocalShard(host, Shards.name(shard))).toList();
@@ -67,7 +70,12 @@ final class ShardedKeyspace implements Keyspace {
 
   /** Without a quorum the last copy that is up must not take the clients of the others. */
   private Optional<List<ShardMap.Server>> servers(int shard) {
-    return copies(shard).map(up -> lacksQuorum(shard) && position(up) >= 0 ? List.of() : up);
+    return copies(shard).map(up -> (lacksQuorum(shard) || up.size() > 1 && isBrokenEverywhere(shard))
+        && position(up) >= 0 ? List.of() : up);
+  }
+
+  private boolean isBrokenEverywhere(int shard) {
+    return locals.get(shard).isInTrouble() && unavailable.contains(Shards.name(shard));
   }
 
   private boolean lacksQuorum(int shard) {
@@ -178,11 +186,14 @@ final class ShardedKeyspace implements Keyspace {
   @Override
   public void update() {
     own();
+    boolean trouble = false;
     for (int shard = 0; shard < shards.count(); shard++) {
       if (position(copies(shard).orElse(List.of())) >= 0) {
         locals.get(shard).update();
+        trouble |= locals.get(shard).isInTrouble();
       }
     }
+    unavailable.update(trouble);
   }
 
   /** Each shard has its own log. */

@@ -93,6 +93,8 @@ public final class ShardKeeper {
   public String absence(int shard) {
     if (awaitsRestore() && !hasExisted(shard)) {
       return Shards.name(shard) + " waits for its data: run 'synod restore'" + problem();
+    } else if (host.group(Shards.name(shard)).isPresent()) {
+      return Shards.name(shard) + " is served when this host has joined the master" + problem();
     }
     return Shards.name(shard) + (isDeleted(shard) ? " is deleted" + repair()
         : " does not exist" + problem());
@@ -246,8 +248,11 @@ public final class ShardKeeper {
 
   /** Whether this host knows the shards, and whether they are as its file wants them. */
   public Health health() {
-    return new Health(isAgreed() ? Optional.empty()
-        : Optional.of("this host serves no key until it knows the shards" + problem()), warning())
+    boolean complete = isAgreed() && (!isCreating() || awaitsRestore()
+        || IntStream.range(0, count).allMatch(this::hasExisted));
+    return new Health(complete ? Optional.empty()
+        : Optional.of("this host cannot serve all keys until it knows the shards" + problem()),
+        warning())
         .and(new Health(Optional.empty(), singleCopy()));
   }
 

@@ -16,7 +16,7 @@ import java.util.zip.CRC32C;
  * The list of the groups in a backup. It is written last, so a directory that has it is complete.
  *
  * @param constants those of the master, such as the number of shards
- * @param warnings what whoever makes or restores the backup must know about it
+ * @param warnings for the operator who makes or restores the backup
  */
 public record BackupIndex(
     SortedMap<String, String> constants, List<Group> groups, List<String> warnings) {
