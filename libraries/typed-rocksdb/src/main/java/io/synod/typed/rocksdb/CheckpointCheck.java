@@ -9,6 +9,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.BloomFilter;
+import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -26,6 +29,7 @@ import org.rocksdb.Status;
 public final class CheckpointCheck {
   /** With a limit, opening does not load the index of every file. */
   private static final int OPEN_FILES = 20;
+  private static final long CACHE_BYTES = 1 << 20;
 
   private CheckpointCheck() {}
 
@@ -36,8 +40,12 @@ public final class CheckpointCheck {
     } catch (RuntimeException | LinkageError e) {
       throw new IOException("RocksDB cannot open " + directory + ": " + e.getMessage(), e);
     }
-    try (Options options = new Options().setMaxOpenFiles(OPEN_FILES).setMaxFileOpeningThreads(1)
-            .setSkipStatsUpdateOnDbOpen(true);
+    // verifyChecksum leaves out the parts of a filter. A reader with a filter policy loads them.
+    try (BloomFilter filter = new BloomFilter();
+        LRUCache cache = new LRUCache(CACHE_BYTES);
+        Options options = new Options().setMaxOpenFiles(OPEN_FILES).setMaxFileOpeningThreads(1)
+            .setSkipStatsUpdateOnDbOpen(true).setTableFormatConfig(
+                new BlockBasedTableConfig().setFilterPolicy(filter).setBlockCache(cache));
         RocksDB rocks = RocksDB.openReadOnly(options, directory.toString());
         Stream<Path> files = Files.list(directory)) {
       requireSame(tables(files),
