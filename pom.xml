@@ -440,6 +440,16 @@
                   <include>io/netty/**/*.class</include>
                   <include>META-INF/native/*.so</include>
                 </includes>
+                <!-- Neither Synod nor the rest of Netty refers to these. -->
+                <excludes>
+                  <exclude>io/netty/channel/pool/**</exclude>
+                  <exclude>io/netty/handler/ipfilter/**</exclude>
+                  <exclude>io/netty/handler/pcap/**</exclude>
+                  <exclude>io/netty/handler/traffic/**</exclude>
+                  <exclude>io/netty/util/collection/Byte*</exclude>
+                  <exclude>io/netty/util/collection/Char*</exclude>
+                  <exclude>io/netty/util/collection/Short*</exclude>
+                </excludes>
               </filter>
             </filters>
             <!-- An application can have any Netty, so Synod has its own under another name. synod-transport-netty contains it;
