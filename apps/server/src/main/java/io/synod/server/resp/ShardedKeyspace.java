@@ -70,8 +70,9 @@ final class ShardedKeyspace implements Keyspace {
 
   /** Without a quorum the last copy that is up must not take the clients of the others. */
   private Optional<List<ShardMap.Server>> servers(int shard) {
-    return copies(shard).map(up -> (lacksQuorum(shard) || up.size() > 1 && isBrokenEverywhere(shard))
-        && position(up) >= 0 ? List.of() : up);
+    return copies(shard).map(up ->
+        (lacksQuorum(shard) || up.size() > 1 && isBrokenEverywhere(shard)) && position(up) >= 0
+            ? List.of() : up);
   }
 
   private boolean isBrokenEverywhere(int shard) {

@@ -33,8 +33,7 @@ public final class HostBudget {
 
   private final LogBudget logs;
   private final QueueBudget messages = new QueueBudget(HeapShare.ofQueues());
-  /** A command counts twice at its leader: for its caller, and as a proposal. */
-  private final QueueBudget requests = new QueueBudget(2 * HeapShare.ofQueues());
+  private final QueueBudget requests = new QueueBudget(HeapShare.ofQueues());
   /** One executor runs the callbacks of all groups, so their results wait in one queue. */
   private final AtomicLong results = new AtomicLong();
   private final Semaphore replays = new Semaphore(
