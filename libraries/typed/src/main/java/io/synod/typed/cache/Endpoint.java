@@ -1,16 +1,8 @@
 package io.synod.typed.cache;
 
-import io.synod.api.model.InstanceId;
 import io.synod.api.replication.Outcome;
-import io.synod.api.replication.ReadMode;
-import io.synod.api.replication.ReadOutcome;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** The methods {@code submit} and {@code read} of a node or a client, which take bytes. */
-public record Endpoint(Function<byte[], CompletionStage<Outcome>> commands, Queries queries) {
-  /** As {@code Node.read}. */
-  public interface Queries {
-    CompletionStage<ReadOutcome> read(ReadMode mode, InstanceId minIndex, byte[] query);
-  }
-}
+public record Endpoint(Function<byte[], CompletionStage<Outcome>> commands, Queries queries) {}
