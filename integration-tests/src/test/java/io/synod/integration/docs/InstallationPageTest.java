@@ -104,8 +104,8 @@ class InstallationPageTest extends PageTest {
   @Test
   void theImageRunsANodeAndIsPushedToARegistry() {
     RedisBenchmark.assumeInstalled("docker-registry");
-    shell.write("registry.yml", List.of("version: 0.1", "storage: {inmemory: {}}",
-        "http: {addr: '127.0.0.1:5000'}"));
+    shell.write("registry.yml", List.of("version: 0.1",
+        "storage: {filesystem: {rootdirectory: registry}}", "http: {addr: '127.0.0.1:5000'}"));
     shell.run(List.of("docker-registry serve registry.yml >registry.log 2>&1 &",
         "podman tag localhost/debian $(sed -n 's/^FROM //p' apps/packaging/Containerfile)",
         "export SYNOD_KV_STATE=disk SYNOD_MEMBERS=n1@127.0.0.1:7371 SYNOD_LISTEN=127.0.0.1:7371"
