@@ -59,7 +59,7 @@ enum Section {
   SIMULATE_HOSTS("docs/simulation.md", "## Hosts"),
   DIAGRAM("docs/simulation.md", "## Look at a run"),
   TRACE("docs/simulation.md", "## Traces"),
-  SABOTAGE("docs/simulation.md", "## Sabotage"),
+  SABOTAGE("docs/simulation.md", "## Mutations"),
   SPRING("docs/spring.md", "# Spring Boot"),
   WALLET("docs/wallet.md", "## Run it"),
   HISTORY("docs/testing.md", "## Check a history of any system"),
