@@ -13,6 +13,7 @@ import io.synod.reconfig.change.ReconfigurationClient;
 import io.synod.retransmission.VoteDelivery;
 import io.synod.testkit.diagram.Diagram;
 import io.synod.testkit.diagram.DiagramRange;
+import io.synod.testkit.diagram.ManualPictures;
 import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.oracle.Observer;
 import io.synod.testkit.simulator.node.SimulatedNode;
@@ -20,8 +21,6 @@ import io.synod.testkit.simulator.world.EventSimulator;
 import io.synod.testkit.trace.TraceEvent;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -29,18 +28,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The pictures in docs/images/variants show what the current code does. */
+/** The pictures of the variants and of a change of era show what the current code does. */
 class VariantDiagramsTest {
-  private static final Path PICTURES = Path.of("../../docs/images/variants");
-  /** With this property the test writes the pictures instead of comparing them. */
-  private static final boolean RENEW = Boolean.getBoolean("synod.renew-diagrams");
-  private static final String COMMAND = "mvn test -pl testkit/simulator -am"
-      + " -Dtest=VariantDiagramsTest -Dsurefire.failIfNoSpecifiedTests=false"
-      + " -Dsynod.renew-diagrams=true, and look at them";
   /** Of messages in the picture of a change. */
   private static final int MOST = 80;
   private static final long BEGIN = 400 * EventSimulator.MILLI;
@@ -144,20 +138,26 @@ class VariantDiagramsTest {
   @ParameterizedTest
   @MethodSource("pictures")
   void theDiagramsInTheDocumentationAreUpToDate(String variant, Scene scene) throws IOException {
-    List<TraceEvent> events = new ArrayList<>();
-    SimulationReport report = simulation(variant, scene).trace(events::add).run();
-    assertThat(report.firstViolation()).as(report.toString()).isEmpty();
+    List<TraceEvent> events = trace(variant, scene);
 
     Diagram diagram = Diagram.of(events, range(scene, events)).title(variant + ": " + scene.title);
     String picture = (scene == Scene.COMMAND ? diagram : diagram.withoutCommands()).svg();
 
-    Path file = PICTURES.resolve(variant + "-" + scene.name().toLowerCase(Locale.ROOT)
-        + ".svg");
-    if (RENEW) {
-      Files.createDirectories(PICTURES);
-      Files.writeString(file, picture);
-    }
-    assertThat(picture).as("renew the pictures by " + COMMAND).isEqualTo(Files.readString(file));
+    ManualPictures.assertUpToDate(
+        "variants/" + variant + "-" + scene.name().toLowerCase(Locale.ROOT), picture);
+  }
+
+  @Test
+  void thePictureOfAChangeOfEraIsUpToDate() throws IOException {
+    ManualPictures.assertUpToDate(
+        "era-change", EraChart.of(trace("multi-paxos", Scene.MEMBERS)).svg());
+  }
+
+  private static List<TraceEvent> trace(String variant, Scene scene) {
+    List<TraceEvent> events = new ArrayList<>();
+    SimulationReport report = simulation(variant, scene).trace(events::add).run();
+    assertThat(report.firstViolation()).as(report.toString()).isEmpty();
+    return events;
   }
 
   private static Simulation simulation(String variant, Scene scene) {

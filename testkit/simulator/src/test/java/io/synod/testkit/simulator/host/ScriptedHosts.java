@@ -156,7 +156,11 @@ final class ScriptedHosts implements NodeWatcher {
     return group().workload().orElseThrow();
   }
 
-  private SimulatedGroup group() {
+  HostWorld world() {
+    return world;
+  }
+
+  SimulatedGroup group() {
     return world.group(world.master.entries().group(GROUP).orElseThrow());
   }
 
