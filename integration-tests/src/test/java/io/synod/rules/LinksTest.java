@@ -20,8 +20,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The links of the documentation lead somewhere, and the README leads to every page. */
+/** The links of the documentation lead somewhere, and its index leads to every page. */
 class LinksTest {
+  private static final String INDEX = "docs/README.md";
   private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```");
   private static final Pattern CODE = Pattern.compile("`[^`\n]*`");
   private static final Pattern RELATIVE_LINK =
@@ -37,7 +38,7 @@ class LinksTest {
   }
 
   @Test
-  void theTableOfTheReadmeNamesEveryPage() throws IOException {
+  void theTablesOfTheIndexNameEveryPage() throws IOException {
     assertThat(unlisted(SourceTree.root())).isEmpty();
   }
 
@@ -63,7 +64,7 @@ class LinksTest {
 
   @Test
   void aPageThatOnlyTheTextNamesIsFound() throws IOException {
-    write("README.md", "See [b](docs/b.md).\n\n| [a](docs/a.md) | the first |\n");
+    write(INDEX, "See [b](b.md).\n\n| [a](a.md) | the first |\n");
     write("docs/a.md", "");
     write("docs/b.md", "");
 
@@ -89,10 +90,12 @@ class LinksTest {
   }
 
   private static List<String> unlisted(Path root) throws IOException {
-    List<String> listed = links(Files.readAllLines(root.resolve("README.md")).stream()
-        .filter(line -> line.startsWith("|")).collect(Collectors.joining("\n"))).toList();
+    List<String> listed = links(Files.readAllLines(root.resolve(INDEX)).stream()
+        .filter(line -> line.startsWith("|")).collect(Collectors.joining("\n")))
+        .map(link -> "docs/" + link).toList();
     return SourceTree.read(root).stream().filter(LinksTest::isPage).map(SourceFile::path)
-        .filter(page -> page.startsWith("docs/") && !listed.contains(page)).sorted().toList();
+        .filter(page -> page.startsWith("docs/") && !page.equals(INDEX) && !listed.contains(page))
+        .sorted().toList();
   }
 
   private static Stream<String> targets(SourceFile file) {

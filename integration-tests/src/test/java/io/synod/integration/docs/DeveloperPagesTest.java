@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The pages about programs that use the library, after the README's {@code mvn install}. */
+/** The pages about programs that use the library, after the tutorial's {@code mvn install}. */
 class DeveloperPagesTest extends PageTest {
   private static final String MEMBERS = "n1@127.0.0.1:7371,n2@127.0.0.1:7372,n3@127.0.0.1:7373";
 

@@ -44,7 +44,7 @@ class DocumentedCommandsTest {
             variables.put(set.group(1), set.group(2).replaceAll("['\"]", "")));
         continue;
       }
-      String command = line.substring(begin + SYNOD.length()).replaceAll(" +(#.*|&)$", "");
+      String command = line.substring(begin + SYNOD.length()).replaceAll(" +([#|&]|2>).*", "");
       String expanded = USE.matcher(command).replaceAll(use ->
           Matcher.quoteReplacement(variables.getOrDefault(use.group(1), "unknown")));
       assertThatCode(() -> Main.commandLine().parseArgs(expanded.split(" +")))

@@ -11,6 +11,15 @@ import java.util.regex.Pattern;
  */
 enum Section {
   TRY_IT("README.md", "## Try it"),
+  TUTORIAL_PROJECT("docs/tutorial.md", "## 1. Create a project"),
+  TUTORIAL_NODES("docs/tutorial.md", "## 4. Start three nodes"),
+  TUTORIAL_CLIENT("docs/tutorial.md", "## 5. Write a client"),
+  TUTORIAL_FAILOVER("docs/tutorial.md", "## 6. Kill the leader"),
+  TUTORIAL_REPLACE("docs/tutorial.md", "## 7. Replace a member"),
+  TUTORIAL_STORAGE("docs/tutorial.md", "## 8. Swap the storage"),
+  TUTORIAL_VERTICAL("docs/tutorial.md", "## 9. Change to Vertical Paxos"),
+  TUTORIAL_SURVIVOR("docs/tutorial.md", "## 10. Kill two of the three nodes"),
+  TUTORIAL_END("docs/tutorial.md", "## 11. Clean up"),
   WITNESS_DEMO("docs/witness.md", "## Try it"),
   CLUSTER("README.md", "### Change members"),
   FAULTS("docs/fault-tests.md", "# Fault tests with real processes"),

@@ -24,7 +24,12 @@ class ToolPagesTest extends PageTest {
 
   @Test
   void theDemosRunAndTheirHistoryIsLinearizable() {
-    shell.run(Section.TRY_IT.commands("demo$", "$0 --seconds 3 --keep demo", "play$", "$0 &"));
+    String demo = shell.run(
+        Section.TRY_IT.commands("demo$", "$0 --seconds 3 --keep demo", "play$", "$0 &"));
+    String numbersAndPadding = "[\\d, -]";
+    assertThat(demo.replaceAll(numbersAndPadding, "")).contains(Section.TRY_IT.code("text").stream()
+        .dropWhile(line -> !line.startsWith("check"))
+        .map(row -> row.replaceAll(numbersAndPadding, "")).toList());
     shell.run(Section.WITNESS_DEMO.commands());
     shell.run(Section.ABD.commands(FEW_SEEDS));
     shell.run(Section.PLAYGROUND.commands("$", " &"));

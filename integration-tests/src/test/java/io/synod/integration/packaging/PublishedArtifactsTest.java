@@ -74,7 +74,7 @@ class PublishedArtifactsTest {
     assertThat(counter("rocksdb")).contains("add the dependency io.synod:synod-storage-rocksdb");
   }
 
-  /** The output of the README's program with one node. */
+  /** The output of the program in docs/embedding.md with one node. */
   private static String counter(String storage, String... flags) throws Exception {
     Path configuration = Files.writeString(directory.resolve(storage + ".yaml"), """
         synod:

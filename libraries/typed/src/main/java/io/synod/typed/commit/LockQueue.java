@@ -11,6 +11,7 @@ import java.util.stream.Stream;
  * delays votes; atomicity does not depend on it. All replicas must have the same rules.
  */
 record LockQueue(Ledger ledger, long timeMillis) {
+  /** Bounds the state. Further requests still repeat, but transactions may overtake them. */
   static final int MAX_PLACES = 1_024;
   /** The lock of a dead client or an unavailable partner must not stop those on other keys. */
   private static final long STUCK_MILLIS = 1_000;

@@ -26,6 +26,7 @@ public final class LogFeed {
   private static final int MAX_WAITING = 1_024;
   /** Less than half of the time after which a client leaves a node. */
   private static final long WAIT_NANOS = Duration.ofMillis(400).toNanos();
+  /** A follower with waiting consumers asks the leader so often, to hear of decisions at once. */
   private static final long HURRY_NANOS = Duration.ofMillis(500).toNanos();
   private static final long PAUSE_NANOS = Duration.ofMillis(1).toNanos();
 

@@ -1,0 +1,56 @@
+package io.synod.integration.docs;
+
+import static io.synod.integration.harness.ShellWords.quoted;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.integration.packaging.PublishedArtifacts;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import org.junit.jupiter.api.Test;
+
+/** A reader takes all files and commands from the tutorial, and sees the output that it shows. */
+class TutorialPageTest extends PageTest {
+  /** The shell can give a free port only for a number that is written out. */
+  private static final String[] FREE_HTTP_PORTS = {"837\\$\\{1#n}",
+      Matcher.quoteReplacement("$(echo 8371 8372 8373 8374 | cut -d' ' -f${1#n})")};
+
+  @Test
+  void eachStepPrintsWhatThePageShows() throws IOException {
+    createProject();
+    saveClass("Inventory", "## 2. Write the state");
+    saveClass("ShopNode", "## 3. Write the node");
+    shell.write("shop.properties", Section.TUTORIAL_NODES.code("properties"));
+    expect(Section.TUTORIAL_NODES, Section.TUTORIAL_NODES.commands(FREE_HTTP_PORTS));
+    saveClass("ShopClient", Section.TUTORIAL_CLIENT.heading);
+    expect(Section.TUTORIAL_CLIENT, Section.TUTORIAL_CLIENT.commands());
+    expect(Section.TUTORIAL_FAILOVER, Section.TUTORIAL_FAILOVER.commands());
+    expect(Section.TUTORIAL_REPLACE, Section.TUTORIAL_REPLACE.commands());
+    expect(Section.TUTORIAL_STORAGE, Section.TUTORIAL_STORAGE.commands());
+    shell.write("master.properties", Section.TUTORIAL_VERTICAL.code("properties"));
+    expect(Section.TUTORIAL_VERTICAL, Section.TUTORIAL_VERTICAL.commands());
+    expect(Section.TUTORIAL_SURVIVOR, Section.TUTORIAL_SURVIVOR.commands());
+    shell.run("start n3; start n4");
+    shell.runUntil("admin n2 status", "acceptors [n2, n3, n4]");
+    shell.run(Section.TUTORIAL_END.commands());
+  }
+
+  /** Uses the jars of this build: {@link DeveloperPagesTest} already runs {@code mvn install}. */
+  private void createProject() throws IOException {
+    Path repository = new PublishedArtifacts(directory).repository();
+    shell.run("mvn() { command mvn -B -Dmaven.repo.local=" + quoted(repository) + " \"$@\"; }");
+    shell.run("mkdir sources && mv synod sources && cd sources");
+    shell.run(Section.TUTORIAL_PROJECT.commands("^mvn -q install -DskipTests\n", ""));
+    shell.write("pom.xml", Section.TUTORIAL_PROJECT.code("xml"));
+  }
+
+  private void saveClass(String name, String heading) {
+    shell.write("src/main/java/" + name + ".java",
+        DocumentedCommands.below("docs/tutorial.md", heading, "java"));
+  }
+
+  private void expect(Section step, List<String> commands) {
+    assertThat(shell.run(commands).lines()).as(step.heading).containsSubsequence(step.code("text"));
+  }
+}
