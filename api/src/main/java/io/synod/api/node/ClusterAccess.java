@@ -2,6 +2,7 @@ package io.synod.api.node;
 
 import io.synod.api.log.LogOutcome;
 import io.synod.api.log.Position;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
@@ -27,6 +28,14 @@ public interface ClusterAccess {
   /** The group of hosts to which requests go; empty at a single node, or if none is chosen. */
   default Optional<String> groupName() {
     return Optional.empty();
+  }
+
+  /**
+   * Tells these hosts from others that have groups of the same names. Only a host and its replicas
+   * know it; elsewhere it is {@link ClusterId#NONE}.
+   */
+  default ClusterId hostsId() {
+    return ClusterId.NONE;
   }
 
   /**

@@ -16,12 +16,12 @@ import io.synod.api.storage.SnapshotContent;
 import io.synod.typed.bytes.SortedBytes;
 import io.synod.typed.cache.Leases;
 import io.synod.typed.commit.BackupHold;
-import io.synod.typed.commit.CurrentTime;
 import io.synod.typed.commit.OwnFinisher;
 import io.synod.typed.commit.RecordsSignal;
 import io.synod.typed.commit.Retire;
 import io.synod.typed.commit.TransactionClient;
 import io.synod.typed.commit.Transactions;
+import io.synod.typed.commit.Whereabouts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -62,6 +62,7 @@ public final class TypedStateMachine<S> implements StateMachine {
   private Tables tables;
   private Guards guards;
   private RecordsSignal records = new RecordsSignal();
+  private Optional<ClusterAccess> access = Optional.empty();
   private ReplicatedState now;
   /** Empty until the first note. */
   private Optional<Agreement> agreement = Optional.empty();
@@ -306,6 +307,7 @@ public final class TypedStateMachine<S> implements StateMachine {
   @Override
   @SuppressWarnings("unchecked") // the state has transactions
   public Optional<NodeListener> background(ClusterAccess replica) {
+    access = Optional.of(replica);
     return !(now.state() instanceof Transactions.In) ? Optional.empty()
         : Optional.of(OwnFinisher.of(
             new TypedClient<>((Types<Transactions.In>) types, replica::submit, replica::read),
@@ -368,10 +370,11 @@ public final class TypedStateMachine<S> implements StateMachine {
     Optional<String> obstacle = guards.obstacle(decoded, context);
     if (obstacle.isPresent()) {
       return types.use(codec -> codec.encodeHeldBack(obstacle.get()));
+    } else if (decoded instanceof Whereabouts.Ask) {
+      return result(decoded, Whereabouts.of(context, access));
     }
-    long time = decoded instanceof CurrentTime ? CurrentTime.of(context) : context.timeMillis();
     Supplier<byte[]> answer =
-        () -> result(decoded, query(decoded).answer(state(), now.context(time)));
+        () -> result(decoded, query(decoded).answer(state(), now.context(context.timeMillis())));
     return now.state() instanceof Leases.In ? ContextUse.marking(answer) : answer.get();
   }
 
@@ -444,6 +447,7 @@ public final class TypedStateMachine<S> implements StateMachine {
   /** Takes the place of that machine in a running node, whose finisher stays. */
   void succeed(TypedStateMachine<S> earlier) {
     records = earlier.records;
+    access = earlier.access;
   }
 
   Tables tables() {

@@ -4,6 +4,7 @@ import io.synod.api.host.GroupId;
 import io.synod.api.host.HostInfo;
 import io.synod.api.log.LogOutcome;
 import io.synod.api.log.Position;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.InstanceId;
 import io.synod.api.node.ClusterAccess;
 import io.synod.api.plugin.Plugins;
@@ -38,6 +39,7 @@ final class HostClient implements AutoCloseable {
   /** All hosts, because they may be configured not to name each other to clients. */
   private final CopyOnWriteArrayList<PeerAddress> hosts;
   private volatile RunningClient running;
+  private volatile ClusterId cluster = ClusterId.NONE;
   private boolean closed;
 
   HostClient(NodeConfig config, PeerAddress self, Optional<Executor> executor) {
@@ -51,6 +53,10 @@ final class HostClient implements AutoCloseable {
     List<PeerAddress> addresses = all.stream().map(HostInfo::address).toList();
     hosts.addAllAbsent(addresses);
     hosts.removeIf(known -> !known.equals(self) && !addresses.contains(known));
+  }
+
+  void joined(ClusterId known) {
+    cluster = known;
   }
 
   ClusterAccess access() {
@@ -116,6 +122,11 @@ final class HostClient implements AutoCloseable {
     @Override
     public Optional<String> groupName() {
       return group;
+    }
+
+    @Override
+    public ClusterId hostsId() {
+      return cluster;
     }
 
     @Override

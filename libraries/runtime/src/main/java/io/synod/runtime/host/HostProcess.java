@@ -240,6 +240,7 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   @Override
   public void joined(ClusterId cluster) {
     label.set(cluster);
+    client.joined(cluster);
   }
 
   @Override

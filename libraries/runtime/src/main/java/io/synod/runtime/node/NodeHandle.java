@@ -5,6 +5,7 @@ import io.synod.api.effect.Timers;
 import io.synod.api.log.LogOutcome;
 import io.synod.api.log.Position;
 import io.synod.api.membership.Membership;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.InstanceId;
 import io.synod.api.node.ClusterAccess;
 import io.synod.api.node.Node;
@@ -160,6 +161,11 @@ final class NodeHandle implements Node {
   @Override
   public Optional<String> groupName() {
     return group.flatMap(ClusterAccess::groupName);
+  }
+
+  @Override
+  public ClusterId hostsId() {
+    return group.map(ClusterAccess::hostsId).orElse(ClusterId.NONE);
   }
 
   @Override

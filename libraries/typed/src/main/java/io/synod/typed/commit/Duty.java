@@ -4,7 +4,12 @@ package io.synod.typed.commit;
 interface Duty {
   Duty ALL = new Duty() {};
 
-  /** Whether its clients reach the groups that this transaction means by its names. */
+  /** Whether {@link #knowsGroups} is certain. If not, only groups with a record are believed. */
+  default boolean isSureOfGroups(Ledger.Entry entry) {
+    return true;
+  }
+
+  /** Whether its clients may reach the groups that this transaction means by its names. */
   default boolean knowsGroups(Ledger.Entry entry) {
     return true;
   }

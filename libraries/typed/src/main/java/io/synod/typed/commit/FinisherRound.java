@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Goes once through the records of a group that are due, with one request to a group per page. */
@@ -76,11 +77,23 @@ final class FinisherRound {
     Map<TransactionId, Queue<Phase>> answers = new LinkedHashMap<>();
     page.forEach(
         entry -> answers.put(entry.id(), new ConcurrentLinkedQueue<>(List.of(entry.phase()))));
-    return askPartners(page, Resolve::new, (ids, phases) -> {
-      for (int i = 0; i < ids.size(); i++) {
-        phases.get(i).ifPresent(answers.get(ids.get(i))::add);
-      }
-    }).thenApply(nothing -> answers);
+    Set<TransactionId> unsure = page.stream().filter(entry -> !duty.isSureOfGroups(entry))
+        .map(Ledger.Entry::id).collect(Collectors.toSet());
+    return askPartners(page, (group, ids) -> new Resolve(group, ids,
+        IntStream.range(0, ids.size()).filter(i -> unsure.contains(ids.get(i))).boxed().toList()),
+        (ids, phases) -> {
+          for (int i = 0; i < ids.size(); i++) {
+            phases.get(i).ifPresent(answers.get(ids.get(i))::add);
+            if (phases.get(i).isEmpty() && unsure.contains(ids.get(i))) {
+              noteUnknownGroups(ids.get(i));
+            }
+          }
+        }).thenApply(nothing -> answers);
+  }
+
+  private void noteUnknownGroups(TransactionId id) {
+    silent.put("unknown groups", id.groups() + " are not known to be the names of groups in these"
+        + " hosts: add a Finisher that reaches them to each replica");
   }
 
   /** Sends one command to each other group of these records, about those in which it takes part. */
@@ -90,8 +103,7 @@ final class FinisherRound {
     Map<String, List<TransactionId>> questions = new TreeMap<>();
     for (Ledger.Entry entry : records) {
       if (!duty.knowsGroups(entry)) {
-        silent.put("unknown groups", entry.id().groups() + " are not the names of groups in these"
-            + " hosts: add a Finisher that reaches them to each replica");
+        noteUnknownGroups(entry.id());
         continue;
       }
       for (int i = 0; i < entry.id().groups().size(); i++) {

@@ -36,8 +36,14 @@ record Ledger(SortedMap<String, Entry> entries, SortedMap<String, Held> held,
   private static final int MAX_NAMED_KEY = 800;
   private static final long MAX_AHEAD_MILLIS = Duration.ofDays(1).toMillis();
 
-  /** {@code group} is the index of the name under which this group has voted. */
-  record Entry(TransactionId id, int group, Phase phase) {}
+  /**
+   * The vote of this group, or the outcome.
+   *
+   * @param group the index of the name under which this group has voted
+   * @param local whether the client has seen that all names mean the groups of these hosts. That
+   *     stays true if they are restored together
+   */
+  record Entry(TransactionId id, int group, Phase phase, @Extension boolean local) {}
 
   /**
    * Has the keys, because a later release of the part may name others.
@@ -112,8 +118,14 @@ record Ledger(SortedMap<String, Entry> entries, SortedMap<String, Held> held,
       return isRetired() || id.isExpired(context) ? Optional.of(Phase.EXPIRED) : Optional.empty();
     }
     // If two names lead to this group, its yes for one part must not count for the other.
-    boolean same = entry.id.equals(id) && entry.group == id.groups().indexOf(group);
-    return Optional.of(same ? entry.phase : Phase.ABORTED);
+    return recorded(id, group).or(() -> Optional.of(Phase.ABORTED));
+  }
+
+  /** Empty unless this group has a record of its vote under that name. */
+  Optional<Phase> recorded(TransactionId id, String group) {
+    return Optional.ofNullable(entries.get(id.key()))
+        .filter(entry -> entry.id.equals(id) && entry.group == id.groups().indexOf(group))
+        .map(Entry::phase);
   }
 
   /** Why no vote can be stored now; empty if it can. */
@@ -126,8 +138,8 @@ record Ledger(SortedMap<String, Entry> entries, SortedMap<String, Held> held,
         + entries.size() + Reasons.FULL);
   }
 
-  void vote(TransactionId id, String group, Phase phase) {
-    entries.put(id.key(), new Entry(id, id.groups().indexOf(group), phase));
+  void vote(TransactionId id, String group, Phase phase, boolean local) {
+    entries.put(id.key(), new Entry(id, id.groups().indexOf(group), phase, local));
     freeBytes.set(0, freeBytes.get(0) - bytes(id));
     queue.remove(id.key());
   }
@@ -147,7 +159,7 @@ record Ledger(SortedMap<String, Entry> entries, SortedMap<String, Held> held,
     if (entry == null || entry.phase != Phase.PREPARED || !entry.id.equals(id)) {
       return Optional.empty();
     }
-    entries.put(key, new Entry(entry.id, entry.group, outcome));
+    entries.put(key, new Entry(entry.id, entry.group, outcome, entry.local));
     Held part = held.remove(key);
     part.keys.forEach(locks::remove);
     heldKeys.remove(id.unique());

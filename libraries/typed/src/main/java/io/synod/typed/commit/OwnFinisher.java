@@ -32,11 +32,17 @@ public final class OwnFinisher implements Duty {
         new OwnFinisher(group, others.surroundings(), records));
   }
 
-  /** An application may use other names, and the no of a wrong group would break atomicity. */
+  /** An application may use other names than those in the hosts. */
   @Override
   public boolean knowsGroups(Ledger.Entry entry) {
     List<String> names = entry.id().groups();
     return names.size() == 1 || group.equals(Optional.of(names.get(entry.group())));
+  }
+
+  /** A remote group may have the name of a local one, whose no would break atomicity. */
+  @Override
+  public boolean isSureOfGroups(Ledger.Entry entry) {
+    return entry.local();
   }
 
   /** Their application has a finisher of its own, and gets the time to add it. */

@@ -21,11 +21,12 @@ import java.util.stream.Stream;
  * Asks a group for its vote. A rejection of this command is no vote.
  *
  * @param more the parts for this group after the first one
+ * @param local see {@link Ledger.Entry#local}
  */
-record Prepare(TransactionId id, String group, Part<?, ?> part, @Extension List<Part<?, ?>> more)
-    implements Executed<Transactions.In, Vote> {
+record Prepare(TransactionId id, String group, Part<?, ?> part, @Extension List<Part<?, ?>> more,
+    @Extension boolean local) implements Executed<Transactions.In, Vote> {
   Prepare(TransactionId id, String group, Part<?, ?> part) {
-    this(id, group, part, List.of());
+    this(id, group, part, List.of(), false);
   }
 
   private List<Part<?, ?>> parts() {
@@ -75,10 +76,10 @@ record Prepare(TransactionId id, String group, Part<?, ?> part, @Extension List<
       Vote yes = more.isEmpty() ? prepareOne(state, execution) : prepareAll(state, execution);
       ledger.lock(id, new Ledger.Held(part, new ArrayList<>(Keys.of(this, log)),
           context.timeMillis(), Ledger.isExtended(log) ? context.version() : 0, more), log);
-      ledger.vote(id, group, Phase.PREPARED);
+      ledger.vote(id, group, Phase.PREPARED, local);
       return yes;
     } catch (CommandRejectedException e) {
-      ledger.vote(id, group, Phase.ABORTED);
+      ledger.vote(id, group, Phase.ABORTED, false);
       return Vote.of(Phase.ABORTED, String.valueOf(e.getMessage()));
     }
   }

@@ -47,9 +47,10 @@ final class Tally {
   }
 
   /** {@code abandon} hears of each group that has not got its part, and says if that aborts. */
-  CompletionStage<TransactionResult> prepare(boolean isFirst, Predicate<String> abandon) {
+  CompletionStage<TransactionResult> prepare(
+      boolean isFirst, boolean local, Predicate<String> abandon) {
     return collect(group -> {
-      CompletableFuture<Vote> vote = vote(group, isFirst, abandon);
+      CompletableFuture<Vote> vote = vote(group, isFirst, local, abandon);
       return surroundings.ask(() -> vote.thenApply(given -> noted(group, given)))
           .exceptionallyCompose(failure -> {
             note(group, Surroundings.reason(failure));
@@ -59,10 +60,11 @@ final class Tally {
     });
   }
 
-  private CompletableFuture<Vote> vote(String group, boolean isFirst, Predicate<String> abandon) {
+  private CompletableFuture<Vote> vote(
+      String group, boolean isFirst, boolean local, Predicate<String> abandon) {
     List<Part<?, ?>> own = parts.get(group);
     return CompletableFuture
-        .completedFuture(new Prepare(id, group, own.get(0), own.subList(1, own.size())))
+        .completedFuture(new Prepare(id, group, own.get(0), own.subList(1, own.size()), local))
         .thenCompose(groups.get(group)::submitAsync).thenApply(vote -> given(group, vote, isFirst))
         .exceptionallyCompose(failure -> withoutVote(group, failure.getCause(), abandon)
             .map(CompletableFuture::completedFuture)

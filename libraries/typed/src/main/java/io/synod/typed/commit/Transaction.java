@@ -19,7 +19,7 @@ public final class Transaction {
   private int attempts;
   /** Null until it is needed: by then the groups may have told their log times. */
   private TransactionId id;
-  /** The result, if it had expired before anything was sent. */
+  /** The result, if it has ended before anything was sent. */
   private Optional<TransactionResult> unsent = Optional.empty();
 
   Transaction(Supplier<TransactionId> dating, Map<String, List<Part<?, ?>>> parts,
@@ -42,7 +42,7 @@ public final class Transaction {
   }
 
   /**
-   * Sends the parts to all groups at once, and blocks until the outcome is known, for about 10 s at
+   * Sends the parts to all groups at once, and blocks until the outcome is known, for about 15 s at
    * most. So do not call it on a thread of a node or client. After an interrupt the outcome is
    * unknown, and the flag stays set. You may call it again: no part takes effect twice.
    *
@@ -59,16 +59,19 @@ public final class Transaction {
   public CompletionStage<TransactionResult> commitAsync() {
     var groups = client.groups(parts.keySet());
     return client.clocks().refresh(groups)
-        .thenCompose(known -> attempt(new Tally(id(), parts, groups, client.surroundings())).get())
+        .thenCompose(silence ->
+            attempt(new Tally(id(), parts, groups, client.surroundings()), silence).get())
         .thenApply(this::noted).minimalCompletionStage();
   }
 
   /** The caller runs the result outside of the monitor, because sending may block. */
-  private synchronized Supplier<CompletionStage<TransactionResult>> attempt(Tally tally) {
+  private synchronized Supplier<CompletionStage<TransactionResult>> attempt(
+      Tally tally, Optional<String> silence) {
     if (attempts == 0 && unsent.isEmpty()) {
-      unsent = client.clocks().past(id).map(group -> TransactionResult.failed(id, Kind.UNAVAILABLE,
-          group + ": its log time is past the expiry, so nothing was sent. Begin a new transaction",
-          CompletableFuture.completedStage(true)));
+      unsent = client.clocks().past(id).map(group -> group + ": its log time is past the expiry")
+          .or(() -> silence).map(why -> TransactionResult.failed(id, Kind.UNAVAILABLE,
+              why + ", so nothing was sent. Begin a new transaction",
+              CompletableFuture.completedStage(true)));
     }
     if (unsent.isPresent()) {
       TransactionResult result = unsent.get();
@@ -77,7 +80,7 @@ public final class Transaction {
       return tally::resolve;
     }
     boolean isFirst = ++attempts == 1;
-    return () -> tally.prepare(isFirst, this::hadNoEffect);
+    return () -> tally.prepare(isFirst, client.clocks().areLocal(parts.keySet()), this::hadNoEffect);
   }
 
   private TransactionResult noted(TransactionResult result) {

@@ -3,8 +3,12 @@ package io.synod.typed.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.synod.api.log.LogOutcome;
+import io.synod.api.log.Position;
+import io.synod.api.model.ClusterId;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
+import io.synod.api.node.ClusterAccess;
 import io.synod.api.replication.CommandRejectedException;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadMode;
@@ -69,6 +73,24 @@ final class Banks implements Surroundings {
   private record Alone(NodeId self, boolean leads, List<NodeId> replicas, boolean takesNotes,
       long nanos) implements StateMachine.Cluster {}
 
+  private record Hosted(Group own, ClusterId hostsId, Optional<String> groupName)
+      implements ClusterAccess {
+    @Override
+    public CompletionStage<Outcome> submit(byte[] command) {
+      return own.submit(command);
+    }
+
+    @Override
+    public CompletionStage<ReadOutcome> read(ReadMode mode, InstanceId least, byte[] query) {
+      return own.read(mode, least, query);
+    }
+
+    @Override
+    public CompletionStage<LogOutcome> readLog(Position after, int maxBytes) {
+      throw new UnsupportedOperationException("these groups keep no log");
+    }
+  }
+
   final class Group {
     final TypedStateMachine<Bank> machine = Bank.machine();
     int logFormat = Extension.LOG_FORMAT;
@@ -78,6 +100,10 @@ final class Banks implements Surroundings {
     long tokenFloor;
     private long lastEntry = 1;
     private long instance;
+
+    void runIn(long hosts, String name) {
+      machine.background(new Hosted(this, new ClusterId(hosts), Optional.of(name)));
+    }
 
     TypedClient<Bank> client() {
       return time.client(Bank.TYPES, this::submit, this::read);

@@ -1,0 +1,36 @@
+package io.synod.typed.commit;
+
+import io.synod.api.node.ClusterAccess;
+import io.synod.api.replication.StateMachine;
+import io.synod.typed.Context;
+import io.synod.typed.Extension;
+import io.synod.typed.Housekeeping;
+import io.synod.typed.Query;
+import java.util.Optional;
+
+/**
+ * What a group tells a client before a transaction. No log or snapshot contains it.
+ *
+ * @param timeMillis the log time that a command would get now; 0 if the log has no time yet
+ * @param hosts the {@link ClusterAccess#hostsId}; 0 outside of hosts
+ * @param name that of the group in these hosts
+ * @param extended whether its log takes {@linkplain Extension extensions}
+ */
+@Extension
+public record Whereabouts(long timeMillis, long hosts, String name, boolean extended) {
+  /** The question. The state machine answers it itself, with {@link #of}. */
+  @Extension
+  public record Ask() implements Query<Transactions.In, Whereabouts>, Housekeeping {
+    @Override
+    public Whereabouts answer(Transactions.In state, Context context) {
+      return new Whereabouts(context.timeMillis(), 0, "", false);
+    }
+  }
+
+  /** The time of the last entry would be old in an idle group. */
+  public static Whereabouts of(StateMachine.Context log, Optional<ClusterAccess> replica) {
+    return new Whereabouts(log.timeMillis() == 0 ? 0 : log.nowMillis(),
+        replica.map(own -> own.hostsId().number()).orElse(0L),
+        replica.flatMap(ClusterAccess::groupName).orElse(""), Ledger.isExtended(log));
+  }
+}
