@@ -276,6 +276,7 @@ public interface StateMachine {
    * break; otherwise the host discards the snapshots. If {@link #apply} rejects the first command,
    * the backup gets a warning. As in {@link #beforeDeletion}, the method must change nothing, and
    * whether there is a command must not depend on the state. If it throws, the backup fails.
+   * So it does if this method is not overridden, but a state machine in a field has a command.
    *
    * @param backup tells backups apart that run at the same time
    * @param time after so much log time the hold must end by itself, because the host may have died

@@ -6,19 +6,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.synod.api.host.GroupSpec;
 import io.synod.api.host.Host;
 import io.synod.api.replication.Outcome;
+import io.synod.api.replication.StateMachine;
 import io.synod.examples.embedding.Counter;
+import io.synod.examples.wallet.Wallets;
 import io.synod.runtime.Synod;
 import io.synod.testkit.cluster.NodeAddresses;
+import io.synod.typed.TypedStateMachine;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The backup of all groups in a Java program, for groups whose shapes depend on files. */
+/** The backup of all groups in a Java program. */
 @Tag("slow")
 @Tag("realtime")
 class AllGroupsBackupTest {
@@ -26,11 +34,15 @@ class AllGroupsBackupTest {
   private Path directory;
 
   private Host start(String cluster) throws Exception {
+    return start(cluster, Counter::new);
+  }
+
+  private Host start(String cluster, Supplier<StateMachine> machines) throws Exception {
     return Synod.host().set("synod.node", "h1").set("synod.cluster", cluster)
         .set("synod.members", "h1@" + NodeAddresses.free(1).get(0).listen())
         .set("synod.data", directory.resolve(cluster).toString())
         .set("synod.passive.allowed", directory.toString())
-        .set("synod.storage.file.segment", "256K").machines(group -> new Counter()).start();
+        .set("synod.storage.file.segment", "256K").machines(group -> machines.get()).start();
   }
 
   private static List<Long> count(Host host) {
@@ -59,6 +71,44 @@ class AllGroupsBackupTest {
       assertThat(count(host)).containsExactly(2L, 2L);
       assertThat(join(host.overview()).groups().get(0).keys())
           .containsEntry("synod.broadcast.window", "5");
+    }
+  }
+
+  /** As written before the interface had {@code holdForBackup}. */
+  private record Decorator(StateMachine inner) implements StateMachine {
+    @Override
+    public byte[] apply(Context context, ByteBuffer command) {
+      return inner.apply(context, command);
+    }
+
+    @Override
+    public byte[] query(ByteBuffer query) {
+      return inner.query(query);
+    }
+
+    @Override
+    public SnapshotContent snapshot() {
+      return inner.snapshot();
+    }
+
+    @Override
+    public void restore(InputStream snapshot) throws IOException {
+      inner.restore(snapshot);
+    }
+  }
+
+  @Test
+  void aDecoratorFailsTheBackupOnlyIfItHidesAHold() throws Exception {
+    Iterator<StateMachine> inner =
+        List.of(new Counter(), new TypedStateMachine<>(Wallets.TYPES, Wallets.empty())).iterator();
+    try (Host host = start("old", () -> new Decorator(new Decorator(inner.next())))) {
+      join(host.create(GroupSpec.named("counter")));
+      join(host.backupAll(directory.resolve("first"), line -> {}));
+      join(host.create(GroupSpec.named("wallets")));
+      assertThat(host.backupAll(directory.resolve("second"), line -> {}))
+          .failsWithin(Duration.ofMinutes(1)).withThrowableThat()
+          .withMessageContaining("Decorator hides holdForBackup()");
+      assertThat(directory.resolve("second")).doesNotExist();
     }
   }
 }

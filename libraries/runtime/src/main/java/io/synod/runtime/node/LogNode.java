@@ -271,9 +271,15 @@ final class LogNode implements NodeKind<Node> {
         shutdown, notifier, new NodeHandle.Backups(environment.snapshots().stored(), variant),
         new NodeMembership.MembershipServices(threads.timers(), threads.clock(),
             threads.completions(), config));
-    threads.loop().post(
-        () -> environment.machine().background(node).ifPresent(notifier::addReplaceable));
+    threads.loop().post(() -> startBackground(environment.machine(), node));
     return node;
+  }
+
+  private void startBackground(StateMachine machine, Node node) {
+    machine.background(node).ifPresentOrElse(notifier::addReplaceable,
+        () -> HiddenMethods.find(machine, "background", inner -> inner.background(node).isPresent())
+            .ifPresent(why -> LOG.warn("[{}] does no work in the background, such as ending the"
+                + " transactions of dead clients, because {}", config.node(), why)));
   }
 
   @Override

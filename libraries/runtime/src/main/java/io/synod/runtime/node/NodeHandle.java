@@ -246,7 +246,13 @@ final class NodeHandle implements Node {
   CompletionStage<Optional<byte[]>> holdForBackup(StateMachine own, long backup, Duration time) {
     return ask(query -> {
       try {
-        query.answer(Objects.requireNonNull(own.holdForBackup(backup, time), "the result is null"));
+        Optional<byte[]> command =
+            Objects.requireNonNull(own.holdForBackup(backup, time), "the result is null");
+        Optional<String> hidden = command.isPresent() ? Optional.empty() : HiddenMethods.find(
+            own, "holdForBackup", inner -> inner.holdForBackup(backup, time).isPresent());
+        hidden.ifPresentOrElse(why -> query.refuse(new IllegalStateException(
+            "the backup could contain only a part of a transaction, because " + why)),
+            () -> query.answer(command));
       } catch (Throwable e) { // user code may throw anything
         query.refuse(new IllegalStateException(UserCode.threw("holdForBackup()", e), e));
       }
