@@ -47,6 +47,7 @@ public final class Administration {
   private final Calls calls;
   private final Registration registration;
   private final Supplier<Placer.Absences> hosts;
+  private final HostPeers peers;
   private final GroupJudge judge;
   private final Queue<Runnable> waiting = new ArrayDeque<>();
   private final List<BooleanSupplier> conditions = new ArrayList<>();
@@ -74,7 +75,8 @@ public final class Administration {
   public record NewShape(GroupEntry group, Shape shape, boolean durable) {}
 
   Administration(HostContext context, Entries entries, Calls calls, Registration registration,
-      Supplier<Placer.Absences> hosts, GroupJudge judge) {
+      Supplier<Placer.Absences> hosts, HostPeers peers, GroupJudge judge) {
+    this.peers = peers;
     this.judge = judge;
     this.context = context;
     this.entries = entries;
@@ -95,6 +97,10 @@ public final class Administration {
   private boolean hasHostsFor(NewGroup group) {
     List<HostEntry> known = entries.hosts();
     Set<NodeId> live = hosts.get().live();
+    if (group.restored() && known.stream().map(HostEntry::name)
+        .anyMatch(host -> !live.contains(host) && !peers.downFor(GATHER_NANOS).contains(host))) {
+      return false; // a restore keeps new hosts so busy that one may seem to be down for a moment
+    }
     return context.clock().nanos() - startedAt >= GATHER_NANOS
         || known.size() >= Math.max(context.founders().size(), group.spec().copies())
         && known.stream().map(HostEntry::name).collect(Collectors.toCollection(TreeSet::new))

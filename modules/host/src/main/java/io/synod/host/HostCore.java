@@ -68,7 +68,7 @@ public final class HostCore {
     readiness = new Readiness(context.self(), context.clock(), records.entries(), replicas);
     placement = new Placement(context, peers, records.entries(), calls, judge);
     administration = new Administration(
-        context, records.entries(), calls, registration, placement::absences, judge);
+        context, records.entries(), calls, registration, placement::absences, peers, judge);
     peers.onChange(this::onLiveness);
   }
 

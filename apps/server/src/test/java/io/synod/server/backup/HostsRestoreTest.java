@@ -3,6 +3,7 @@ package io.synod.server.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.synod.retransmission.Durations;
 import io.synod.runtime.host.ServerHost;
 import io.synod.runtime.host.backup.Blocking;
 import io.synod.runtime.host.backup.ClusterRestore;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
@@ -119,6 +121,30 @@ class HostsRestoreTest {
       assertThat(hosts.run(0, "restore", backup, "--json")).contains("\"restored\":1");
       assertThat(hosts.ask("GET", "a")).isEqualTo("of shard-1");
       assertThat(hosts.ask("GET", "b")).isEqualTo("of shard-0, changed");
+    }
+  }
+
+  @Test
+  void theRestoreWaitsForAHostThatIsAwayForAMoment() throws Exception {
+    Path backup = directory.resolve("backup");
+    try (OperatedHosts hosts = start("new", 3, "synod.kv.shards = 1", WAITING)) {
+      long began = System.nanoTime();
+      try (OperatedHosts old = start("old", 1)) {
+        old.ask("SET", "a", "saved");
+        old.run(0, "backup", backup);
+      }
+      // For so long after its start, a host waits for the others anyway.
+      await().atMost(Duration.ofMinutes(1)).until(() -> hosts.host(0).hosts().size() == 3
+          && System.nanoTime() - began > Durations.PATIENCE);
+      hosts.stop(2);
+      await().until(() -> !hosts.host(0).hosts().get(2).live());
+      CompletableFuture<String> restore =
+          Blocking.on(Blocking.threads("restore"), () -> hosts.run(0, "restore", backup));
+      assertThat(restore.copy().completeOnTimeout("waits", 3, TimeUnit.SECONDS).join())
+          .isEqualTo("waits");
+      hosts.start(2, Map.of());
+      assertThat(restore).succeedsWithin(Duration.ofMinutes(1));
+      assertThat(hosts.ask("GET", "a")).isEqualTo("saved");
     }
   }
 
