@@ -7,6 +7,7 @@ import io.synod.api.host.GroupSpec;
 import io.synod.api.host.Host;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.StateMachine;
+import io.synod.api.storage.SnapshotContent;
 import io.synod.examples.embedding.Counter;
 import io.synod.examples.wallet.Wallets;
 import io.synod.runtime.Synod;

@@ -1,5 +1,7 @@
 package io.synod.integration.hosts;
 
+import static io.synod.integration.hosts.DeadClient.PATIENCE;
+import static io.synod.integration.hosts.DeadClient.awaitAnn;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,7 +14,6 @@ import io.synod.api.model.NodeId;
 import io.synod.api.node.ClusterAccess;
 import io.synod.api.node.Node;
 import io.synod.api.node.OpenWork;
-import io.synod.api.replication.Outcome;
 import io.synod.api.replication.StateMachine;
 import io.synod.examples.wallet.Wallets;
 import io.synod.examples.wallet.Wallets.Balance;
@@ -27,23 +28,19 @@ import io.synod.runtime.Synod;
 import io.synod.server.Main;
 import io.synod.testkit.cluster.FreePorts;
 import io.synod.typed.Feed;
-import io.synod.typed.RequestFailedException;
 import io.synod.typed.StateClient;
 import io.synod.typed.TypedClient;
 import io.synod.typed.TypedStateMachine;
 import io.synod.typed.Types;
 import io.synod.typed.Watch;
 import io.synod.typed.cache.Leases;
-import io.synod.typed.commit.TransactionClient;
 import io.synod.typed.commit.Transactions;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
@@ -58,7 +55,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Tag("realtime")
 class StateClientTest {
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
   /** The blocks have each other's numbers. */
   private static final Types<Wallets> RENUMBERED = Types.of(1, Wallets.class)
       .add(2, Book.class).add(3, Booked.class).add(4, Balance.class).add(5, Total.class)
@@ -88,23 +84,10 @@ class StateClientTest {
     return client.group(name);
   }
 
-  /** Books 5 for ann under each name, and dies when the groups of these names have voted. */
-  private static void abandon(ClusterAccess hosts, Map<String, String> groups) {
-    Map<String, CompletableFuture<Outcome>> votes = new ConcurrentHashMap<>();
-    new TransactionClient(name -> new TypedClient<>(types(groups.get(name)), command -> {
-      votes.computeIfAbsent(
-          name, first -> hosts.group(groups.get(name)).submit(command).toCompletableFuture());
-      return new CompletableFuture<>();
-    }, hosts.group(groups.get(name))::read))
-        .begin(groups.keySet().stream().map(to -> Map.entry(to, new Book("ann", 5, ""))).toList())
-        .commitAsync();
-    await().atMost(PATIENCE).until(() -> votes.size() == groups.size());
-    votes.values().forEach(CompletableFuture::join);
-  }
-
-  private static void awaitAnn(StateClient<Wallets> group, long balance) {
-    await().atMost(PATIENCE).ignoreExceptionsInstanceOf(RequestFailedException.class)
-        .until(() -> group.query(new Balance("ann")) == balance);
+  private static void abandon(ClusterAccess hosts, Map<String, String> groups, String... lost) {
+    Map<String, ClusterAccess> byName = new TreeMap<>();
+    groups.forEach((name, group) -> byName.put(name, hosts.group(group)));
+    DeadClient.abandon(byName, StateClientTest::types, lost);
   }
 
   @AfterEach
@@ -155,6 +138,44 @@ class StateClientTest {
 
     awaitAnn(usual, 5);
     awaitAnn(StateClient.of(RENUMBERED, host).group("renumbered"), 5);
+  }
+
+  @Test
+  void cheapAndVerticalGroupsHaveTheClientAndTheFinisher() {
+    List<String> names = List.of("cheap", "vertical");
+    List<NodeId> hosts = List.of(NodeId.of("n2"), NodeId.of("n3"), NodeId.of("n1"));
+    join(host.create(GroupSpec.named("vertical").variant("vertical-paxos")));
+    join(host.create(GroupSpec.named("cheap").variant("cheap-paxos").on(hosts))); // n1 has no state
+    Map<String, String> both = Map.of("cheap", "cheap", "vertical", "vertical");
+    for (String lost : names) {
+      abandon(host.client(), both, lost);
+      names.forEach(name -> awaitAnn(client.group(name), 0));
+    }
+    client.sharded(names, "accounts/*").transactInEachGroup(() -> new Book("ann", 7, ""));
+    for (String name : names) {
+      AtomicLong seen = new AtomicLong();
+      client.group(name).watch(new Balance("ann"), seen::set);
+      await().atMost(PATIENCE).until(() -> seen.get() == 7);
+      assertThat(client.group(name).cached(new Balance("ann"))).isEqualTo(7);
+      assertThat(client.group(name).feed(Position.START).next()).flatMap(Feed.Change::events)
+          .containsExactly(new Booked("ann", 7, ""));
+    }
+  }
+
+  @Test
+  void aLocalGroupDoesNotVoteForARemoteOneOfItsName(@TempDir Path directory) throws Exception {
+    StateClient<Wallets> near = create("near", "n2");
+    create("far", "n3");
+    HostBuilder builder = Synod.host().machines(any -> machine(""));
+    alone(directory).forEach(builder::set);
+    try (Host other = builder.start()) {
+      join(other.create(GroupSpec.named("far")));
+      DeadClient.abandon(
+          Map.of("near", host.client().group("near"), "far", other.client().group("far")),
+          StateClientTest::types);
+      await().atMost(PATIENCE)
+          .until(() -> near.openTransactions().get("near").get(0).age().toSeconds() >= 3);
+    }
   }
 
   @Test

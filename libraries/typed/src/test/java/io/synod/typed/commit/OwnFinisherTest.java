@@ -4,14 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.typed.Extension;
 import io.synod.typed.RequestFailedException.Kind;
+import io.synod.typed.Table;
 import io.synod.typed.TypedClient;
+import io.synod.typed.cache.Leases;
 import io.synod.typed.commit.Bank.Book;
 import io.synod.typed.commit.Bank.Sum;
 import io.synod.typed.commit.Transactions.Counts;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -30,7 +32,7 @@ class OwnFinisherTest {
     banks.west.runIn(1, "west");
     remote.runIn(2, "west");
     RecordsSignal records = new RecordsSignal();
-    Bank withRecord = new Bank(new TreeMap<>(), new Transactions());
+    Bank withRecord = new Bank(Table.empty(), List.of(), new Transactions(), new Leases());
     Ledger.of(withRecord).vote(banks.transfer("any", 0).id(), "east", Phase.ABORTED, false);
     records.lookAt(withRecord);
     OwnFinisher.of(banks.east.client(), Optional.of("east"), banks.transactions, records)
