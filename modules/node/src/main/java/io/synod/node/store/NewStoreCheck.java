@@ -245,21 +245,13 @@ final class NewStoreCheck {
 
   void onMessage(NodeId from, StoreCheckMessage message) {
     if (message instanceof AnnounceStore announceStore) {
-      onAnnounce(from, announceStore);
+      meet(from, announceStore);
     } else if (message instanceof KnownStore knownStore) {
       onAcknowledge(from, knownStore);
     } else if (message instanceof StoreLost gone) {
       onStoreLost(from, gone);
     } else {
       throw Invariant.broken("message %s of %s is of no known kind", message, from);
-    }
-  }
-
-  private void onAnnounce(NodeId from, AnnounceStore announced) {
-    if (hasForgotten(from)) {
-      context.effects().sendNow(from, new KnownStore(announced.incarnation(), UNKNOWN_STORE));
-    } else {
-      meet(from, announced);
     }
   }
 
@@ -285,7 +277,10 @@ final class NewStoreCheck {
 
   /** Records the first store of that peer, and tells it which one that is. */
   void meet(NodeId from, AnnounceStore announceStore) {
-    if (!matters(from)) {
+    if (hasForgotten(from)) { // perhaps only since the announcement has begun to wait
+      context.effects().sendNow(from, new KnownStore(announceStore.incarnation(), UNKNOWN_STORE));
+      return;
+    } else if (!matters(from)) {
       return;
     } else if (isWaiting() && !seenStores.containsKey(from) && isProcess(from)) {
       // This store may have replaced the one that met the sender's first store.

@@ -95,6 +95,16 @@ class NewStoreCheckTest {
   }
 
   @Test
+  void aStoreThatIsNamedWhileAnAnnouncementWaitsDoesNotConfirmIt() {
+    NewStoreCheck check = of(3);
+    assertThat(check.awaitsFirstStoreOf(N2)).isTrue();
+    active = active.members(active.members().stream()
+        .map(member -> new Member(member.id(), STORE, member.acceptor(), member.role())).toList());
+    check.meet(N2, new AnnounceStore(OTHER));
+    assertThat(check.seenStores()).isEmpty();
+  }
+
+  @Test
   void aConfirmedStoreWaitsForItsDisk() {
     NewStoreCheck check = of(3);
     check.start();
