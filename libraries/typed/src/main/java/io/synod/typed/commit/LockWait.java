@@ -12,6 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -38,15 +40,20 @@ public final class LockWait {
 
   /** Blocks. Throws what the last attempt has thrown. An interrupt ends the waiting. */
   public static <R> R repeat(Supplier<R> request) {
-    long began = System.nanoTime();
-    for (long pause = FIRST_PAUSE_NANOS;; pause = Math.min(2 * pause, LONGEST_PAUSE_NANOS)) {
+    return repeat(request, LockWait::isLocked, LONGEST_PAUSE_NANOS, pause -> pause);
+  }
+
+  private static <R> R repeat(Supplier<R> request, Predicate<RequestFailedException> mayPass,
+      long longestPause, LongUnaryOperator jitter) {
+    Backoff backoff = new Backoff(System::nanoTime, longestPause);
+    while (true) {
       try {
         return request.get();
       } catch (RequestFailedException e) {
-        if (!isLocked(e) || System.nanoTime() - began > PATIENCE_NANOS) {
+        if (!mayPass.test(e) || backoff.isOver()) {
           throw e;
         }
-        LockSupport.parkNanos(pause);
+        LockSupport.parkNanos(jitter.applyAsLong(backoff.nextPause()));
         if (Thread.currentThread().isInterrupted()) {
           throw e;
         }
@@ -59,19 +66,8 @@ public final class LockWait {
    * two transactions on the same keys can abort each other.
    */
   public static TransactionResult commit(Supplier<Transaction> next) {
-    long began = System.nanoTime();
-    for (long pause = FIRST_PAUSE_NANOS;; pause = Math.min(2 * pause, PATIENCE_NANOS / 20)) {
-      TransactionResult result = next.get().commit();
-      if (result.failure().filter(kind -> kind == RequestFailedException.Kind.CONFLICT
-          || kind == RequestFailedException.Kind.UNAVAILABLE).isEmpty()
-          || System.nanoTime() - began > PATIENCE_NANOS) {
-        return result.orThrow();
-      }
-      LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(2 * pause));
-      if (Thread.currentThread().isInterrupted()) {
-        return result.orThrow();
-      }
-    }
+    return repeat(() -> next.get().commit().orThrow(), RequestFailedException::isRetryable,
+        PATIENCE_NANOS / 20, pause -> ThreadLocalRandom.current().nextLong(2 * pause));
   }
 
   /** As {@link #repeat}, without blocking, for a request whose order does not matter. */
@@ -115,7 +111,7 @@ public final class LockWait {
   private <R> CompletionStage<R> repeatAfter(
       CompletionStage<R> first, Supplier<Optional<CompletionStage<R>>> again) {
     Repetition<R> repetition = new Repetition<>(again);
-    repetition.await(first, FIRST_PAUSE_NANOS);
+    repetition.await(first);
     return repetition.result;
   }
 
@@ -125,33 +121,54 @@ public final class LockWait {
         && Reasons.kindOf(failed.getMessage()) == RequestFailedException.Kind.CONFLICT;
   }
 
+  /** When one request is repeated, and for how long. */
+  private static final class Backoff {
+    private final LongSupplier clock;
+    private final long began;
+    private final long longestPause;
+    private long pause;
+
+    Backoff(LongSupplier clock, long longestPause) {
+      this.clock = clock;
+      this.began = clock.getAsLong();
+      this.longestPause = longestPause;
+    }
+
+    boolean isOver() {
+      return clock.getAsLong() - began > PATIENCE_NANOS;
+    }
+
+    long nextPause() {
+      pause = Math.max(FIRST_PAUSE_NANOS, Math.min(2 * pause, longestPause));
+      return pause;
+    }
+  }
+
   /** The attempts of one request. {@code again} is empty if it may not be sent any more. */
   private final class Repetition<R> {
     private final CompletableFuture<R> result = new CompletableFuture<>();
-    private final long began = clock.getAsLong();
+    private final Backoff backoff = new Backoff(clock, LONGEST_PAUSE_NANOS);
     private final Supplier<Optional<CompletionStage<R>>> again;
 
     Repetition(Supplier<Optional<CompletionStage<R>>> again) {
       this.again = again;
     }
 
-    void await(CompletionStage<R> attempt, long pause) {
+    void await(CompletionStage<R> attempt) {
       attempt.whenComplete((value, failure) -> {
         if (failure == null) {
           result.complete(value);
-        } else if (isLocked(failure) && !result.isDone()
-            && clock.getAsLong() - began <= PATIENCE_NANOS) {
-          timers.after(pause, () -> retry(failure, Math.min(2 * pause, LONGEST_PAUSE_NANOS)));
+        } else if (isLocked(failure) && !result.isDone() && !backoff.isOver()) {
+          timers.after(backoff.nextPause(), () -> retry(failure));
         } else {
           result.completeExceptionally(failure);
         }
       });
     }
 
-    private void retry(Throwable failure, long pause) {
+    private void retry(Throwable failure) {
       try {
-        again.get().ifPresentOrElse(
-            attempt -> await(attempt, pause), () -> result.completeExceptionally(failure));
+        again.get().ifPresentOrElse(this::await, () -> result.completeExceptionally(failure));
       } catch (RuntimeException e) {
         result.completeExceptionally(e);
       }
