@@ -35,4 +35,9 @@ public record GroupInfo(
       NodeId preferredLeader, boolean moving) {
     this(id, variant, hosts, leaving, preferredLeader, moving, Optional.empty());
   }
+
+  /** Whether that host has a replica, also one that is leaving. */
+  public boolean isAt(NodeId host) {
+    return hosts.contains(host) || leaving.contains(host);
+  }
 }

@@ -5,6 +5,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.node.Health;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -57,6 +58,36 @@ public record Overview(
     }
     return Stream.concat(master.stream(), groups.stream())
         .filter(group -> group.needs().contains(host)).toList();
+  }
+
+  /** The {@link #groups}, followed by that of the master. */
+  public Stream<GroupStatus> withMaster() {
+    return Stream.concat(groups.stream(), master.stream());
+  }
+
+  /** Whether the master is known and available. */
+  public boolean hasMaster() {
+    return master.filter(group -> group.health() != GroupStatus.Health.UNAVAILABLE).isPresent();
+  }
+
+  /** The number of such {@link #groups}. */
+  public int countGroups(Predicate<GroupStatus> which) {
+    return (int) groups.stream().filter(which).count();
+  }
+
+  /** The number of such {@link #hosts}. */
+  public int countHosts(Predicate<HostInfo> which) {
+    return (int) hosts.stream().filter(which).count();
+  }
+
+  /** The number of replicas at that host, with that of the master and those that are leaving. */
+  public int replicasAt(NodeId host) {
+    return (int) withMaster().filter(group -> group.info().isAt(host)).count();
+  }
+
+  /** The number of {@link #groups} that this host leads now. */
+  public int ledBy(NodeId host) {
+    return countGroups(group -> group.leader().equals(Optional.of(host)));
   }
 
   private static Optional<String> joined(List<String> sentences) {

@@ -152,6 +152,8 @@ class StateClientTest {
       names.forEach(name -> awaitAnn(client.group(name), 0));
     }
     client.sharded(names, "accounts/*").transactInEachGroup(() -> new Book("ann", 7, ""));
+    assertThat(join(host.replica("cheap")).orElseThrow().openWork()).as("an auxiliary's metrics")
+        .succeedsWithin(PATIENCE);
     for (String name : names) {
       AtomicLong seen = new AtomicLong();
       client.group(name).watch(new Balance("ann"), seen::set);

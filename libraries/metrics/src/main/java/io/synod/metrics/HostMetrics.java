@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -67,30 +68,39 @@ public final class HostMetrics implements NodeObserver {
     HealthGauges.register(registry, () -> recent().map(now -> now.overview().health())
         .orElse(Health.failing("the host does not answer")).and(surroundings.get()),
         () -> recent().map(any -> resources));
-    new OpenWorkGauges(registry, () -> recent().map(HostReading::work)).register();
+    new OpenWorkGauges(registry, () -> recent().flatMap(HostReading::work)).register();
   }
 
   private void watchCluster() {
     for (GroupStatus.Health health : GroupStatus.Health.values()) {
-      gauge("synod.groups", "groups of the cluster",
-          now -> now.groups(group -> group.health() == health),
+      gauge("synod.groups", "groups of the cluster", groups(group -> group.health() == health),
           "health", health.name().toLowerCase(Locale.ROOT));
     }
     gauge("synod.groups.moving", "groups whose copies are being moved",
-        now -> now.groups(group -> group.info().moving()));
-    gauge("synod.groups.resting", "groups without work", now -> now.groups(GroupStatus::resting));
-    gauge("synod.hosts", "hosts of the cluster", now -> now.hosts(HostInfo::live), "state", "up");
-    gauge("synod.hosts", "hosts of the cluster", now -> now.hosts(peer -> !peer.live()),
-        "state", "down");
-    gauge("synod.hosts.draining", "hosts that are drained", now -> now.hosts(HostInfo::draining));
+        groups(group -> group.info().moving()));
+    gauge("synod.groups.resting", "groups without work", groups(GroupStatus::resting));
+    gauge("synod.hosts", "hosts of the cluster", hosts(HostInfo::live), "state", "up");
+    gauge("synod.hosts", "hosts of the cluster", hosts(peer -> !peer.live()), "state", "down");
+    gauge("synod.hosts.draining", "hosts that are drained", hosts(HostInfo::draining));
     gauge("synod.master.available", "1 if enough copies of the master run",
-        now -> now.hasMaster() ? 1 : 0);
+        now -> now.overview().hasMaster() ? 1 : 0);
+  }
+
+  private static Function<HostReading, Number> groups(Predicate<GroupStatus> which) {
+    return now -> now.overview().countGroups(which);
+  }
+
+  private static Function<HostReading, Number> hosts(Predicate<HostInfo> which) {
+    return now -> now.overview().countHosts(which);
   }
 
   private void watchReplicas() {
-    gauge("synod.host.copies", "replicas at this host", HostReading::ownCopies);
-    gauge("synod.host.leading", "groups that this host leads", HostReading::ownLeaders);
-    gauge("synod.leading", "1 if this host leads a group", now -> Math.min(1, now.ownLeaders()));
+    gauge("synod.host.copies", "replicas at this host",
+        now -> now.overview().replicasAt(now.self()));
+    gauge("synod.host.leading", "groups that this host leads",
+        now -> now.overview().ledBy(now.self()));
+    gauge("synod.leading", "1 if this host leads a group",
+        now -> Math.min(1, now.overview().ledBy(now.self())));
     gauge("synod.leader.known", "0 if this host knows a working leader of no group",
         now -> now.knowsLeader() ? 1 : 0);
     gauge("synod.snapshot.problem", "1 if a snapshot that is due does not exist",

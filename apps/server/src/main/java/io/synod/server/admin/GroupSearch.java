@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The groups that the parameters of a request ask for. Wrong ones are refused at once. */
 final class GroupSearch {
@@ -28,7 +29,8 @@ final class GroupSearch {
     this.wanted = request.optional("state").map(GroupSearch::inState).orElse(group -> true)
         .and(group -> group.info().id().name().toLowerCase(Locale.ROOT).contains(part))
         .and(group -> host.isEmpty()
-            || HostView.places(group.info()).anyMatch(place -> place.name().equals(host.get())));
+            || Stream.concat(group.info().hosts().stream(), group.info().leaving().stream())
+                .anyMatch(place -> place.name().equals(host.get())));
     this.byName = switch (request.optional("order").orElse("problems")) {
       case "name" -> true;
       case "problems" -> false;

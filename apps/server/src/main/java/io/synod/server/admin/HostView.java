@@ -10,14 +10,12 @@ import io.synod.api.node.Health;
 import io.synod.api.node.NodeResources;
 import io.synod.server.http.AdminResponse;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The cluster as one host has seen it at one moment, and its fields in JSON. Immutable. */
@@ -27,9 +25,6 @@ final class HostView {
   private final Health health;
   private final long diskFree;
   private final Optional<Instant> certificateEnd;
-  private final Map<NodeId, Integer> held = new HashMap<>();
-  private final Map<NodeId, Integer> leaving = new HashMap<>();
-  private final Map<NodeId, Integer> leading = new HashMap<>();
 
   HostView(NodeId self, Overview overview, Health surroundings, NodeResources resources) {
     this.self = self;
@@ -37,22 +32,11 @@ final class HostView {
     this.health = overview.health().and(surroundings);
     this.diskFree = resources.freeDiskBytes().orElse(0);
     this.certificateEnd = resources.certificateEnd();
-    all().forEach(group -> {
-      places(group.info()).forEach(host -> held.merge(host, 1, Integer::sum));
-      group.info().leaving().forEach(host -> leaving.merge(host, 1, Integer::sum));
-    });
-    overview.groups().forEach(
-        group -> group.leader().ifPresent(host -> leading.merge(host, 1, Integer::sum)));
-  }
-
-  /** The hosts of all copies, also of those that are leaving. */
-  static Stream<NodeId> places(GroupInfo group) {
-    return Stream.concat(group.hosts().stream(), group.leaving().stream()).distinct();
   }
 
   /** With the group of the master. */
   Stream<GroupStatus> all() {
-    return Stream.concat(overview.groups().stream(), overview.master().stream());
+    return overview.withMaster();
   }
 
   Overview overview() {
@@ -63,27 +47,6 @@ final class HostView {
     return health;
   }
 
-  boolean hasMaster() {
-    return overview.master()
-        .filter(master -> master.health() != GroupStatus.Health.UNAVAILABLE).isPresent();
-  }
-
-  long groups(Predicate<GroupStatus> which) {
-    return overview.groups().stream().filter(which).count();
-  }
-
-  long hosts(Predicate<HostInfo> which) {
-    return overview.hosts().stream().filter(which).count();
-  }
-
-  int ownCopies() {
-    return held.getOrDefault(self, 0);
-  }
-
-  int ownLeaders() {
-    return leading.getOrDefault(self, 0);
-  }
-
   Map<String, Object> status() {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("host", self.name());
@@ -91,15 +54,15 @@ final class HostView {
     fields.put("warning", health.warning().orElse(null));
     fields.put("master", overview.master().map(master -> label(master.health())).orElse(null));
     fields.put("hosts", overview.hosts().size());
-    fields.put("hostsDown", hosts(host -> !host.live()));
+    fields.put("hostsDown", overview.countHosts(host -> !host.live()));
     fields.put("groups", overview.groups().size());
     for (GroupStatus.Health kind : GroupStatus.Health.values()) {
-      fields.put(label(kind), groups(group -> group.health() == kind));
+      fields.put(label(kind), overview.countGroups(group -> group.health() == kind));
     }
-    fields.put("moving", groups(group -> group.info().moving()));
-    fields.put("resting", groups(GroupStatus::resting));
-    fields.put("copies", ownCopies());
-    fields.put("leading", ownLeaders());
+    fields.put("moving", overview.countGroups(group -> group.info().moving()));
+    fields.put("resting", overview.countGroups(GroupStatus::resting));
+    fields.put("copies", overview.replicasAt(self));
+    fields.put("leading", overview.ledBy(self));
     fields.put("diskFree", diskFree);
     fields.put("certificateEnd", certificateEnd.map(Object::toString).orElse(null));
     return fields;
@@ -138,7 +101,7 @@ final class HostView {
     } else if (group.tolerates().equals(OptionalInt.of(0)) || group.info().hosts().size() == 1) {
       return "it tolerates no failure: it needs more copies, on more hosts";
     }
-    return hasMaster() ? "it is not known to have enough voters: ask again in a moment"
+    return overview.hasMaster() ? "it is not known to have enough voters: ask again in a moment"
         : "the master is unavailable: start its hosts";
   }
 
@@ -149,9 +112,9 @@ final class HostView {
     fields.put("zone", host.zone().isEmpty() ? null : host.zone());
     fields.put("live", host.live());
     fields.put("draining", host.draining());
-    fields.put("copies", held.getOrDefault(host.name(), 0));
-    fields.put("leaving", leaving.getOrDefault(host.name(), 0));
-    fields.put("leading", leading.getOrDefault(host.name(), 0));
+    fields.put("copies", overview.replicasAt(host.name()));
+    fields.put("leaving", all().filter(one -> one.info().leaving().contains(host.name())).count());
+    fields.put("leading", overview.ledBy(host.name()));
     fields.put("labels", host.labels());
     return fields;
   }

@@ -1,5 +1,6 @@
 package io.synod.host.directory;
 
+import io.synod.api.host.ReplicaName;
 import io.synod.api.membership.Seat;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
@@ -25,19 +26,12 @@ public record Copy(long number, NodeId host, long store) {
   }
 
   public static NodeId id(long number, NodeId host) {
-    return NodeId.of(number + "-" + host);
+    return new ReplicaName(number, host).id();
   }
 
   /** The reverse of {@link #id}, without the store; empty for any other name. */
   public static Optional<Copy> named(NodeId id) {
-    int dash = id.name().indexOf('-');
-    try {
-      Copy copy = new Copy(Long.parseLong(id.name().substring(0, Math.max(0, dash))),
-          NodeId.of(id.name().substring(dash + 1)), ANY_STORE);
-      return Optional.of(copy).filter(named -> named.id().equals(id));
-    } catch (IllegalArgumentException e) {
-      return Optional.empty();
-    }
+    return ReplicaName.of(id).map(name -> new Copy(name.number(), name.host(), ANY_STORE));
   }
 
   /** Hosts find a replica by its name, so its address only has to differ from the others. */
