@@ -45,6 +45,12 @@ public sealed interface HostChange {
   record Lead(String group, NodeId host) implements HostChange {}
 
   /**
+   * Lets the master move this group and its leader again to balance the hosts: after a {@link Move}
+   * or {@link Lead}, or if the group was created on given hosts.
+   */
+  record Unpin(String group) implements HostChange {}
+
+  /**
    * Changes the variant, the quorums or the number of copies of groups while they serve. Begin with
    * {@link #of}; what is not given stays. Later releases may add components.
    *

@@ -290,6 +290,10 @@ public final class Administration {
       return move(c);
     } else if (change instanceof HostChange.Lead c) {
       return lead(c);
+    } else if (change instanceof HostChange.Unpin c) {
+      Order unpin = new Order.Unpin(group(c.group()).id(), group(c.group()).version());
+      Directory.trial(entries).run(unpin); // refuses it while an earlier release could get it
+      return unpin;
     } else if (change instanceof HostChange.Drain c) {
       return assign(c.host(), HostEntry.Duty.DRAINING);
     } else if (change instanceof HostChange.Resume c) {

@@ -43,6 +43,7 @@ public final class HostChangeRequest {
           GroupId.checkedName(text(fields, "group")), flag(fields, "force")));
       case "move" -> List.of(new HostChange.Move(GroupId.checkedName(text(fields, "group")),
           NodeId.of(text(fields, "from")), NodeId.of(text(fields, "to"))));
+      case "unpin" -> List.of(new HostChange.Unpin(GroupId.checkedName(text(fields, "group"))));
       case "drain" -> List.of(new HostChange.Drain(NodeId.of(text(fields, "host"))));
       case "resume" -> List.of(new HostChange.Resume(NodeId.of(text(fields, "host"))));
       default -> List.of(new HostChange.Remove(NodeId.of(text(fields, "host"))));
@@ -55,9 +56,10 @@ public final class HostChangeRequest {
       case "change" -> List.of("groups", "variant", "quorum", "copies", "passives");
       case "delete" -> List.of("group", "force");
       case "move" -> List.of("group", "from", "to");
+      case "unpin" -> List.of("group");
       case "drain", "resume", "remove" -> List.of("host");
       default -> throw new IllegalArgumentException(
-          "unknown kind '" + kind + "'; known: create, change, delete, move, drain, resume,"
+          "unknown kind '" + kind + "'; known: create, change, delete, move, unpin, drain, resume,"
               + " remove");
     };
   }

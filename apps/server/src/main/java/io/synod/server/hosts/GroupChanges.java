@@ -134,8 +134,8 @@ final class GroupChanges {
 
   @Command(name = "move", sortOptions = false, mixinStandardHelpOptions = true,
       description = {"Moves one copy of a group to another host, and waits until it is there.",
-        "The master then no longer moves this group to balance the hosts. With the same host",
-        "twice, it replaces a damaged copy."},
+        "The master then no longer moves this group to balance the hosts, until 'groups unpin'.",
+        "With the same host twice, it replaces a damaged copy."},
       footer = {"", "Example: synod groups move --server 127.0.0.1:8371 orders h1 h4"})
   static final class Move extends ChangeCommand {
     @Parameters(index = "0", paramLabel = "NAME", description = "the name of the group")
@@ -175,6 +175,27 @@ final class GroupChanges {
       }
       host.print(result, name + (group.path("moving").asBoolean() ? " is moving to " : " is at ")
           + String.join(", ", now));
+    }
+  }
+
+  @Command(name = "unpin", sortOptions = false, mixinStandardHelpOptions = true,
+      description = {"Lets a group and its leader be rebalanced again.",
+        "A group is pinned by 'groups move', 'leader transfer' and 'groups create --hosts'."},
+      footer = {"", "Example: synod groups unpin --server 127.0.0.1:8371 orders"})
+  static final class Unpin extends ChangeCommand {
+    @Parameters(paramLabel = "NAME", description = "the name of the group")
+    private String name;
+
+    @Override
+    ObjectNode change() {
+      return object().put("kind", "unpin")
+          .put("group", HostConnection.checked(() -> GroupId.checkedName(name)));
+    }
+
+    @Override
+    void make(HostConnection host) {
+      host.change(change());
+      host.print(object().put("group", name), name + " is not pinned");
     }
   }
 }

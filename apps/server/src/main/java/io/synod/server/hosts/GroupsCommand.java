@@ -21,8 +21,8 @@ import picocli.CommandLine.Spec;
     description = {"Shows, creates, changes, moves and deletes the groups of hosts, at any host.",
       "For one group, backup, snapshot, verify and limits take --group."},
     subcommands = {GroupChanges.Create.class, GroupChanges.Delete.class, GroupChanges.Move.class,
-      ChangeGroupsCommand.class, RestoreGroupCommand.class, PlanCommand.OfGroups.class,
-      RecoverCommand.OfGroups.class},
+      GroupChanges.Unpin.class, ChangeGroupsCommand.class, RestoreGroupCommand.class,
+      PlanCommand.OfGroups.class, RecoverCommand.OfGroups.class},
     footer = {"", "Example: synod groups --server 127.0.0.1:8371 list --state unavailable"})
 public final class GroupsCommand implements Callable<Integer>, HostConnection.Owner {
   @Spec

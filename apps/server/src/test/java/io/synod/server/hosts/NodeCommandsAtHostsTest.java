@@ -24,7 +24,7 @@ class NodeCommandsAtHostsTest {
   private Path directory;
 
   @Test
-  void aTransferredLeaderStaysThroughTheSwapOfTheTransport() throws Exception {
+  void aTransferredLeaderStaysThroughTheSwapOfTheTransportUntilItIsUnpinned() throws Exception {
     try (OperatedHosts hosts = new OperatedHosts(directory, 3, "synod.kv.shards = 2")) {
       hosts.ask("SET", "a", "0");
       hosts.ask("SET", "b", "0");
@@ -50,6 +50,10 @@ class NodeCommandsAtHostsTest {
           .allMatch(shard -> hosts.run(0, "leader", "show", "--group", "shard-" + shard)
               .contains("h2 leads")));
       hosts.run(0, "verify");
+
+      hosts.run(0, "groups", "unpin", "shard-0");
+      await().atMost(Duration.ofSeconds(30)).until(() ->
+          !hosts.host(0).group("shard-0").orElseThrow().preferredLeader().name().equals("h2"));
     }
   }
 

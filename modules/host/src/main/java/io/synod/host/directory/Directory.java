@@ -120,6 +120,8 @@ public final class Directory implements StateMachine {
       delete(o.group());
     } else if (order instanceof Order.Place o) {
       place(o);
+    } else if (order instanceof Order.Unpin o) {
+      unpin(o);
     } else if (order instanceof Order.Resolve o) {
       resolve(o);
     } else if (order instanceof Order.Reshape o) {
@@ -256,6 +258,15 @@ public final class Directory implements StateMachine {
     put(group, new Layout(copies, old.all().stream().filter(c -> !copies.contains(c)).toList(),
         order.leader(), old.moving() || !copies.equals(old.copies()), old.pinned() || order.pins(),
         old.degraded()));
+  }
+
+  private void unpin(Order.Unpin order) {
+    require(Wire.GROWTH);
+    GroupEntry group = group(order.group());
+    if (group.layout().pinned()) {
+      refuseIf(group.version() != order.version(), "the group has changed meanwhile: try again");
+      put(group, group.layout().unpinned());
+    }
   }
 
   private void resolve(Order.Resolve order) {

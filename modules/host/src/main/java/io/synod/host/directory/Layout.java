@@ -56,6 +56,10 @@ public record Layout(List<Copy> copies, List<Copy> leaving, int leader, boolean 
     return new Layout(copies, List.of(), leader, false, pinned, degraded);
   }
 
+  Layout unpinned() {
+    return new Layout(copies, leaving, leader, moving, false, degraded);
+  }
+
   Layout degraded(boolean is) {
     return new Layout(copies, leaving, leader, moving, pinned, is);
   }

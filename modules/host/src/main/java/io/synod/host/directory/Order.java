@@ -63,6 +63,9 @@ public sealed interface Order {
   record Place(GroupId group, long version, List<NodeId> hosts, int renewed, int leader,
       boolean pins) implements Order {}
 
+  /** Ends what {@link Place#pins} has begun, unless the entry has changed since. */
+  record Unpin(GroupId group, long version) implements Order {}
+
   /** Stores what a group runs, unless its variant is resolved already. */
   record Resolve(GroupId group, ResolvedVariant variant) implements Order {}
 

@@ -58,6 +58,9 @@ final class OrderFormat {
       out.writeByte(o.renewed());
       out.writeByte(o.leader());
       out.writeBoolean(o.pins());
+    } else if (order instanceof Order.Unpin o) {
+      begin('U', o.group(), out);
+      Wire.added(Wire.GROWTH, o.version(), 0L, (number, to) -> to.writeLong(number), out);
     } else if (order instanceof Order.Resolve o) {
       begin('E', o.group(), out);
       Wire.variant(o.variant(), out);
@@ -113,6 +116,8 @@ final class OrderFormat {
       case 'D' -> new Order.Delete(Wire.group(in));
       case 'P' -> new Order.Place(Wire.group(in), in.readLong(), names(in), in.readByte(),
           in.readByte(), in.readBoolean());
+      case 'U' -> new Order.Unpin(
+          Wire.group(in), Wire.added(Wire.GROWTH, in, 0L, DataInputStream::readLong));
       case 'E' -> new Order.Resolve(Wire.group(in), Wire.variant(in));
       case 'H' -> new Order.Reshape(
           Wire.group(in), in.readLong(), Shape.readFrom(in), names(in), in.readBoolean());

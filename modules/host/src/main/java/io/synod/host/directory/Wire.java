@@ -25,8 +25,8 @@ import java.util.TreeMap;
 /**
  * The bytes of the directory and of its orders. All are stored, so each begins with a version.
  * Format 2 adds floors of fencing tokens and constants. Format 3 adds resolved variants and their
- * changes. Format 4 adds groups that begin with fewer copies than their shape has. A value is
- * written in the lowest format that has room for it.
+ * changes. Format 4 adds groups that begin with fewer copies than their shape has, and unpinning.
+ * A value is written in the lowest format that has room for it.
  */
 public final class Wire {
   public static final int FLOORS = 2;

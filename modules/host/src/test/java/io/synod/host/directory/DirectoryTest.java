@@ -62,6 +62,19 @@ class DirectoryTest {
   }
 
   @Test
+  void aLateUnpinningSparesTheNextPin() {
+    GroupEntry group = cluster.create("g", shape(3, false));
+    Runnable pin = () -> directory.run(new Order.Place(
+        group.id(), cluster.group("g").version(), group.layout().hosts(), -1, 1, true));
+    pin.run();
+    Order unpin = new Order.Unpin(group.id(), cluster.group("g").version());
+    directory.run(Order.decode(unpin.encode()));
+    assertThat(cluster.group("g").layout().pinned()).isFalse();
+    pin.run();
+    assertRefused(unpin, "changed meanwhile");
+  }
+
+  @Test
   void aLateDeletionSparesTheNextGroupOfThatName() {
     GroupEntry first = cluster.create("g", shape(3, false));
     directory.run(new Order.Delete(first.id()));
