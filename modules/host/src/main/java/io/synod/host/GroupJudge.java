@@ -9,6 +9,7 @@ import io.synod.host.directory.Directory;
 import io.synod.host.directory.Entries;
 import io.synod.host.directory.Forecast;
 import io.synod.host.directory.GroupEntry;
+import io.synod.host.directory.Layout;
 import io.synod.host.directory.Order;
 import io.synod.host.directory.Placer;
 import io.synod.host.directory.Shape;
@@ -53,6 +54,14 @@ public final class GroupJudge implements Placer.Health {
     }
     return !running.contains(false) || running.contains(true)
         && tolerates(group, running).orElse(usuallySuffice(group.shape(), running) ? 0 : -1) >= 0;
+  }
+
+  /** The same with the master in mind: only that can suspend a copy of its groups. */
+  boolean serves(GroupEntry group, Entries entries, Predicate<Copy> works) {
+    Layout layout = group.layout();
+    return mayWork(group, works) && (!group.usesMaster() || layout.degraded()
+        || layout.copies().stream().allMatch(works)
+        || entries.group(GroupEntry.MASTER.name()).filter(one -> mayWork(one, works)).isPresent());
   }
 
   /** For a host that lacks the plugins of the group. */

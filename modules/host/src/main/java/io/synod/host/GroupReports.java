@@ -60,11 +60,8 @@ final class GroupReports {
         && layout.all().stream().map(this::of).noneMatch(ReplicaReport::hasGivenUp);
   }
 
-  /** Only the master can suspend a copy of its groups. */
   boolean serves(GroupEntry group) {
-    Layout layout = group.layout();
-    return judge.mayWork(group, this::works) && (!lacksMaster(group) || layout.degraded()
-        || layout.copies().stream().allMatch(this::works));
+    return judge.serves(group, entries, this::works);
   }
 
   /** Whether too many copies were lost with their directories. */

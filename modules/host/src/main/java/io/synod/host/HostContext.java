@@ -61,6 +61,9 @@ public record HostContext(
     /** The host belongs to that cluster, and shows it in its handshakes. */
     default void joined(ClusterId cluster) {}
 
+    /** Whether that group could serve if its replicas worked at all hosts that are not down. */
+    default void reachesQuorum(String group, boolean reaches) {}
+
     /** Whether many replicas wait for a thread, so that what can wait should. */
     default boolean isBusy() {
       return false;

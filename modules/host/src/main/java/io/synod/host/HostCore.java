@@ -16,6 +16,7 @@ import io.synod.host.replica.ReplicaReport;
 import io.synod.node.store.StoreRefusedException;
 import io.synod.retransmission.Schedule;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -188,6 +189,7 @@ public final class HostCore {
       GroupEntry group = records.entries().last(changed.id().name()).orElseThrow();
       replicas.changed(group);
       context.environment().changed(group);
+      judgeReach(group.isMaster() ? records.entries().groups() : List.of(group));
     }
     replicas.startMore();
     peers.directoryChanged();
@@ -198,7 +200,14 @@ public final class HostCore {
   private void onLiveness() {
     replicas.onLiveness();
     calls.check();
+    judgeReach(records.entries().groups());
     context.environment().changed(peers.infos());
+  }
+
+  /** The rule of the overview, without the time that reports need. */
+  private void judgeReach(Collection<GroupEntry> groups) {
+    groups.forEach(group -> context.environment().reachesQuorum(group.id().name(),
+        judge.serves(group, records.entries(), copy -> !peers.liveness().isDown(copy.host()))));
   }
 
   private void onRegistered() {

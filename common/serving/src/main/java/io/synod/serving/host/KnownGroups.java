@@ -6,6 +6,7 @@ import io.synod.host.directory.GroupEntry;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -13,16 +14,14 @@ import java.util.concurrent.atomic.AtomicLong;
 /** What the loop of a host has last said about groups and hosts, for any thread. */
 public final class KnownGroups {
   private final Map<String, GroupEntry> groups = new ConcurrentHashMap<>();
+  private final Set<String> withoutQuorum = ConcurrentHashMap.newKeySet();
   private final AtomicLong changes = new AtomicLong();
   private volatile Map<String, String> constants = Map.of();
   private volatile List<HostInfo> hosts = List.of();
-  private volatile Optional<GroupEntry> master = Optional.empty();
 
   public void changed(GroupEntry group) {
     if (!group.isMaster()) {
       groups.put(group.id().name(), group);
-    } else {
-      master = Optional.of(group);
     }
     changes.incrementAndGet();
   }
@@ -62,21 +61,17 @@ public final class KnownGroups {
     return Optional.ofNullable(groups.get(name));
   }
 
-  /** Whether the hosts that are up usually suffice for that group. Its replicas know better. */
+  /** Whether the hosts that are up suffice for that group. Its replicas know better. */
   public boolean reachesQuorum(String name) {
-    return entry(name).filter(group -> group.usesMaster()
-        ? live(group) == group.layout().all().size() || master.filter(this::hasMajority).isPresent()
-        : hasMajority(group)).isPresent();
+    return !withoutQuorum.contains(name);
   }
 
-  private boolean hasMajority(GroupEntry group) {
-    return 2 * live(group) > group.layout().copies().size();
-  }
-
-  private long live(GroupEntry group) {
-    return group.layout().all().stream().filter(
-        copy -> hosts.stream().anyMatch(host -> host.live() && host.name().equals(copy.host())))
-        .count();
+  public void reachesQuorum(String name, boolean reaches) {
+    if (reaches) {
+      withoutQuorum.remove(name);
+    } else {
+      withoutQuorum.add(name);
+    }
   }
 
   /** Rises after each change. */

@@ -238,6 +238,11 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   }
 
   @Override
+  public void reachesQuorum(String group, boolean reaches) {
+    known.reachesQuorum(group, reaches);
+  }
+
+  @Override
   public void joined(ClusterId cluster) {
     label.set(cluster);
     client.joined(cluster);
