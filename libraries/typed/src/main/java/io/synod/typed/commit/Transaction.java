@@ -80,7 +80,8 @@ public final class Transaction {
       return tally::resolve;
     }
     boolean isFirst = ++attempts == 1;
-    return () -> tally.prepare(isFirst, client.clocks().areLocal(parts.keySet()), this::hadNoEffect);
+    boolean local = client.clocks().areLocal(parts.keySet());
+    return () -> tally.prepare(isFirst, local, this::hadNoEffect);
   }
 
   private TransactionResult noted(TransactionResult result) {
