@@ -1,5 +1,6 @@
 package io.synod.integration.hosts;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.synod.api.node.ClusterAccess;
@@ -15,6 +16,7 @@ import io.synod.typed.commit.TransactionClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -37,7 +39,8 @@ final class DeadClient {
         .begin(groups.keySet().stream().map(to -> Map.entry(to, new Book("ann", 5, ""))).toList())
         .commitAsync();
     await().atMost(PATIENCE).until(() -> votes.size() == groups.size());
-    votes.values().forEach(CompletableFuture::join);
+    assertThat(votes.values()).map(CompletableFuture::join).filteredOn(Objects::nonNull)
+        .hasOnlyElementsOfType(Outcome.Applied.class);
   }
 
   static void awaitAnn(StateClient<Wallets> group, long balance) {

@@ -30,6 +30,7 @@ import io.synod.server.command.ConfigurationLoader;
 import io.synod.testkit.cluster.FreePorts;
 import io.synod.typed.RequestFailedException;
 import io.synod.typed.StateClient;
+import io.synod.typed.TypedClient;
 import io.synod.typed.TypedStateMachine;
 import io.synod.typed.commit.Transactions;
 import io.synod.typed.rocksdb.RocksStateMachine;
@@ -117,8 +118,8 @@ class OpenTransactionsTest {
   void aReplicaOnDiskFinishesAfterItHasInstalledASnapshot() throws Exception {
     create("east", "multi-paxos", "n1");
     create("west", "multi-paxos", "n3");
-    wallets().group("east").submit(new Book("bob", 1, ""));
     Node first = join(hosts.host("n1").replica("east")).orElseThrow();
+    new TypedClient<>(Wallets.TYPES, first::submit, first::read).submit(new Book("bob", 1, ""));
     byte[] saved = join(first.backup()).readAllBytes();
     join(hosts.host("n1").change(new HostChange.Delete("east")));
     // No log leads to a restored state, so a new replica needs the snapshot.

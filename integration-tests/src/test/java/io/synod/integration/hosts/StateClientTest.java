@@ -41,6 +41,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
@@ -106,7 +107,7 @@ class StateClientTest {
           .watch(new Balance("ann"), any -> {});
 
       join(host.change(new HostChange.Move("moving", NodeId.of("n1"), NodeId.of("n3"))));
-      assertThat(local.ended()).failsWithin(PATIENCE);
+      assertThat(local.ended()).failsWithin(PATIENCE).withThrowableOfType(ExecutionException.class);
       assertThat(local.problem().orElseThrow()).contains("stopped");
       group.submit(new Book("ann", 7, "new in version 2"));
 
@@ -255,7 +256,7 @@ class StateClientTest {
       assertThat(group.submit(new Book("ann", 1, ""))).isOne();
       assertThat(group.feed(Position.START).next()).hasSize(1);
     }
-    assertThat(watch.ended()).failsWithin(PATIENCE);
+    assertThat(watch.ended()).failsWithin(PATIENCE).withThrowableOfType(ExecutionException.class);
     assertThat(watch.problem().orElseThrow()).contains("closed");
   }
 }

@@ -68,6 +68,12 @@ class DirectoryTest {
         group.id(), cluster.group("g").version(), group.layout().hosts(), -1, 1, true));
     pin.run();
     Order unpin = new Order.Unpin(group.id(), cluster.group("g").version());
+    assertRefused(unpin, "upgrade them");
+    for (int host = 1; host <= 3; host++) {
+      Order.Register start = cluster.start(host, host, "", 1, 100 + host);
+      directory.run(new Order.Register(start.host().ofThisRelease(), start.mark(), start.token(),
+          start.known(), start.founders()));
+    }
     directory.run(Order.decode(unpin.encode()));
     assertThat(cluster.group("g").layout().pinned()).isFalse();
     pin.run();
