@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param timeMillis the log time that a command would get now; 0 if the log has no time yet
  * @param hosts the {@link ClusterAccess#hostsId}; 0 outside of hosts
  * @param name that of the group in these hosts
- * @param extended whether its log takes {@linkplain Extension extensions}
+ * @param extended in hosts, whether its log takes {@linkplain Extension extensions}
  */
 @Extension
 public record Whereabouts(long timeMillis, long hosts, String name, boolean extended) {
@@ -29,8 +29,9 @@ public record Whereabouts(long timeMillis, long hosts, String name, boolean exte
 
   /** The time of the last entry would be old in an idle group. */
   public static Whereabouts of(StateMachine.Context log, Optional<ClusterAccess> replica) {
-    return new Whereabouts(log.timeMillis() == 0 ? 0 : log.nowMillis(),
-        replica.map(own -> own.hostsId().number()).orElse(0L),
-        replica.flatMap(ClusterAccess::groupName).orElse(""), Ledger.isExtended(log));
+    long time = log.timeMillis() == 0 ? 0 : log.nowMillis();
+    return replica.flatMap(own -> own.groupName().map(
+            name -> new Whereabouts(time, own.hostsId().number(), name, Ledger.isExtended(log))))
+        .orElseGet(() -> new Whereabouts(time, 0, "", false));
   }
 }
