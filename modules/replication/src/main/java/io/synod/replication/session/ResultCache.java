@@ -59,6 +59,9 @@ final class ResultCache {
     }
     kept.older.newer = kept.newer;
     kept.newer.older = kept.older;
+    // A removed answer in the old generation would keep all later ones alive in young collections.
+    kept.newer = kept;
+    kept.older = kept;
     bytes -= size(kept.outcome);
     count--;
   }
