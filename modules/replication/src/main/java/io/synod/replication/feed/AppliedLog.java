@@ -8,9 +8,8 @@ import io.synod.api.model.LogPoint;
 import io.synod.api.model.Value;
 import java.util.ArrayDeque;
 import java.util.BitSet;
-import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
@@ -28,8 +27,7 @@ public final class AppliedLog {
   private final LongSupplier memory;
   /** Of the values that are delivered and not applied yet. */
   private final ArrayDeque<LogPoint> digests = new ArrayDeque<>();
-  private final TreeMap<InstanceId, AppliedValue> recent = new TreeMap<>();
-  private long recentBytes;
+  private final RecentValues recent = new RecentValues();
   private long newestBytes;
   private long newEventBytes;
   private LogPoint last = new LogPoint(InstanceId.NONE, 0);
@@ -55,16 +53,15 @@ public final class AppliedLog {
     last = applied.point();
     archive.append(applied);
     newEventBytes += applied.eventBytes();
-    recent.put(applied.instance(), applied);
-    recentBytes += applied.size();
+    recent.add(applied);
     newestBytes = applied.size();
     dropOlder();
   }
 
   /** The newest value does not count, so that a large one does not drive out all others at once. */
   private void dropOlder() {
-    for (long limit = memory.getAsLong(); recentBytes - newestBytes > limit; ) {
-      recentBytes -= recent.pollFirstEntry().getValue().size();
+    for (long limit = memory.getAsLong(); recent.bytes() - newestBytes > limit; ) {
+      recent.removeFirst();
     }
   }
 
@@ -78,7 +75,6 @@ public final class AppliedLog {
 
   private void clear() {
     recent.clear();
-    recentBytes = 0;
     newestBytes = 0;
   }
 
@@ -106,11 +102,11 @@ public final class AppliedLog {
 
   /** Values from this instance on are in memory, or not applied yet. */
   InstanceId firstRecent() {
-    return last.instance().plus(1L - recent.size());
+    return last.instance().plus(1L - recent.count());
   }
 
   /** The values in memory from that instance on. A view. */
-  Collection<AppliedValue> recentFrom(InstanceId from) {
-    return recent.tailMap(from).values();
+  Iterator<AppliedValue> recentFrom(InstanceId from) {
+    return recent.newest((int) last.instance().minus(from) + 1);
   }
 }

@@ -163,7 +163,7 @@ public final class LogFeed {
       if (values.isEmpty()) {
         waiting.add(read);
       } else {
-        answer(read, read.page().of(values));
+        answer(read, read.page().of(values.iterator()));
       }
     });
     return true;

@@ -10,7 +10,7 @@ import io.synod.replication.log.LogDigests;
 import io.synod.replication.log.LogEntry;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
 
 /** Collects the commands after a position for one answer. */
@@ -30,24 +30,28 @@ final class LogPage {
   }
 
   /** The answer from values that begin with the first unread instance; there is at least one. */
-  LogOutcome of(Collection<AppliedValue> values) {
-    AppliedValue first = values.iterator().next();
+  LogOutcome of(Iterator<AppliedValue> values) {
+    AppliedValue first = values.next();
     if (!fits(first.instance().equals(after.instance())
         ? first.point().digest() : first.digestBefore())) {
       return ofOtherHistory();
     }
-    for (AppliedValue applied : values) {
-      nextEvent = 0;
-      searchedBytes += applied.size();
-      if (!applied.commands().isEmpty()) {
-        Batch.forEach(applied.value(), (index, entry) -> add(applied, index, entry));
-      }
-      if (room < 0) {
-        break;
-      }
-      next = position(applied.point(), Position.END);
+    search(first);
+    while (room >= 0 && values.hasNext()) {
+      search(values.next());
     }
     return new LogOutcome.Commands(commands, next);
+  }
+
+  private void search(AppliedValue applied) {
+    nextEvent = 0;
+    searchedBytes += applied.size();
+    if (!applied.commands().isEmpty()) {
+      Batch.forEach(applied.value(), (index, entry) -> add(applied, index, entry));
+    }
+    if (room >= 0) {
+      next = position(applied.point(), Position.END);
+    }
   }
 
   /** The work for the answer. Even for one command, its whole value is searched. */
