@@ -36,7 +36,7 @@ final class Codec {
   private static final int VERSION_BYTES = 2;
   private static final int MAX_REQUEST_DEPTH = 100;
   /** A state and a result contain what commands contained, inside other records. */
-  private static final int MAX_DEPTH = 150;
+  static final int MAX_DEPTH = 150;
   /** Kryo registers its own serializers below this number; they are removed. */
   private static final int FIRST_SCALAR = 10;
   private static final int ANNOUNCEMENT = 50;
@@ -120,7 +120,12 @@ final class Codec {
 
   /** For encoders and decoders of a whole state. */
   Kryo forState() {
-    kryo.setMaxDepth(MAX_DEPTH);
+    return forState(0);
+  }
+
+  /** The same for a part that lies inside of so many records. */
+  Kryo forState(int depth) {
+    kryo.setMaxDepth(MAX_DEPTH - depth);
     return kryo;
   }
 

@@ -13,7 +13,7 @@ import java.util.SortedSet;
  * writes only the content, in version 1 of the encoding.
  */
 class Encoder extends Output {
-  private static final int FIRST_BYTES = 256;
+  private static final int FIRST_BYTES = 48;
 
   private final Kryo kryo;
   private final int fieldsUpTo;
@@ -97,12 +97,20 @@ class Encoder extends Output {
 
   void collection(Collection<?> elements, Container declared, ValueCodec element) {
     requireNaturalOrder(elements instanceof SortedSet<?> set ? set.comparator() : null);
+    elements(elements, element);
+  }
+
+  void elements(Collection<?> elements, ValueCodec element) {
     writeVarInt(elements.size(), true);
     elements.forEach(one -> element.write(this, one));
   }
 
   void map(Map<?, ?> map, Container declared, ValueCodec key, ValueCodec value) {
     requireNaturalOrder(map instanceof SortedMap<?, ?> sorted ? sorted.comparator() : null);
+    entries(map, key, value);
+  }
+
+  void entries(Map<?, ?> map, ValueCodec key, ValueCodec value) {
     writeVarInt(map.size(), true);
     map.forEach((k, v) -> {
       key.write(this, k);

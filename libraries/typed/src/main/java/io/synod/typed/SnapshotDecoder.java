@@ -51,15 +51,20 @@ class SnapshotDecoder extends Decoder {
 
   @Override
   final Object collection(Container declared, ValueCodec element) {
-    return tagged(tag -> super.collection(container(tag), element));
+    return tagged(tag -> container(() -> super.collection(kind(tag), element)));
   }
 
   @Override
   final Object map(Container declared, ValueCodec key, ValueCodec value) {
-    return tagged(tag -> super.map(container(tag), key, value));
+    return tagged(tag -> container(() -> super.map(kind(tag), key, value)));
   }
 
-  private Container container(int tag) {
+  /** {@code content} reads the collection or map whose size comes next. */
+  Object container(Supplier<Object> content) {
+    return content.get();
+  }
+
+  private Container kind(int tag) {
     int position = tag - SnapshotEncoder.CONTAINER;
     if (position < 0 || position >= containers.length) {
       throw new KryoException("a collection of the kind " + tag);

@@ -1,6 +1,7 @@
 package io.synod.typed;
 
 import com.esotericsoftware.kryo.kryo5.Kryo;
+import com.esotericsoftware.kryo.kryo5.KryoException;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -16,7 +17,7 @@ import java.util.Set;
  * <p>A tag precedes each record, array, collection and map. These objects are numbered as they end.
  * An object that can change, or that contains one, is written once, and later as its number.
  */
-final class SnapshotEncoder extends Encoder {
+class SnapshotEncoder extends Encoder {
   static final int REFERENCE = 0;
   /** A record or an array. */
   static final int PLAIN = 1;
@@ -30,15 +31,37 @@ final class SnapshotEncoder extends Encoder {
   private final Set<Class<?>> writtenClasses = new HashSet<>();
   private int objects;
   private long mutables;
-  private String where = "the state";
+  private String where;
   private Optional<String> beyondContent = Optional.empty();
 
   private record Written(int number, String where) {}
 
   /** {@code active} is the active version of the application. */
   SnapshotEncoder(Kryo kryo, int active) {
+    this(kryo, active, "the state");
+  }
+
+  /** For the content of that field. */
+  SnapshotEncoder(Kryo kryo, int active, String where) {
     super(kryo);
     this.active = active;
+    this.where = where;
+  }
+
+  /** How many objects have ended. */
+  final int objects() {
+    return objects;
+  }
+
+  /** Writes the number of an earlier object. */
+  void reference(int number) {
+    writeVarInt(number, true);
+  }
+
+  /** The depth is all that Kryo checks. */
+  final IllegalArgumentException tooDeep(KryoException cause) {
+    return new IllegalArgumentException(where + " is nested too deeply, or contains itself: refer"
+        + " to other records by a key", cause);
   }
 
   /** The field that is being written, also after an exception. */
@@ -62,7 +85,7 @@ final class SnapshotEncoder extends Encoder {
         found("shares a " + value.getClass().getSimpleName() + " with " + before.where());
       }
       writeByte(REFERENCE);
-      writeVarInt(before.number(), true);
+      reference(before.number());
       mutables++;
       return;
     }

@@ -3,7 +3,9 @@ package io.synod.typed;
 import com.esotericsoftware.kryo.kryo5.Kryo;
 import com.esotericsoftware.kryo.kryo5.KryoException;
 import io.synod.api.model.Release;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
@@ -35,26 +37,55 @@ final class SnapshotFormat {
   Encoded encode(ReplicatedState state, Optional<Agreement> agreement) {
     return types.use(codec -> {
       SnapshotEncoder out = new SnapshotEncoder(codec.forState(), state.version());
-      out.writeBytes(new byte[] {0, 0, FORMAT});
-      out.writeVarInt(state.version(), true);
-      out.writeBoolean(agreement.isPresent());
-      agreement.ifPresent(known -> known.writeTo(out));
-      try {
-        out.object(state);
-      } catch (KryoException e) { // the depth is all that Kryo checks
-        throw new IllegalArgumentException(out.where() + " is nested too deeply, or contains"
-            + " itself: refer to other records by a key", e);
-      }
-      requireActive(out.version(), state);
-      return new Encoded(out.toBytes(), out.beyondContent());
+      return new Encoded(write(out, state, agreement), out.beyondContent());
     });
   }
 
+  /** Does only the part of {@link #encode} for which the state must stand still. */
+  Draft draft(ReplicatedState state, Optional<Agreement> agreement) {
+    return types.use(codec -> {
+      DraftEncoder out = new DraftEncoder(codec.forState(), state.version());
+      return new Draft(state.version(), write(out, state, agreement), out.gaps());
+    });
+  }
+
+  private static byte[] write(
+      SnapshotEncoder out, ReplicatedState state, Optional<Agreement> agreement) {
+    out.writeBytes(new byte[] {0, 0, FORMAT});
+    out.writeVarInt(state.version(), true);
+    out.writeBoolean(agreement.isPresent());
+    agreement.ifPresent(known -> known.writeTo(out));
+    try {
+      out.object(state);
+    } catch (KryoException e) {
+      throw out.tooDeep(e);
+    }
+    requireActive(out.version(), state.version());
+    return out.toBytes();
+  }
+
+  /** Writes the snapshot, unless the state could not be restored from it. */
+  void finish(Draft draft, OutputStream out) throws IOException {
+    if (types.use(codec -> OutlineTrial.passes(codec, draft))) {
+      draft.writeTo(types, out);
+    } else {
+      byte[] whole = bytes(draft);
+      requireRestorable(whole, Optional.empty());
+      out.write(whole);
+    }
+  }
+
+  private byte[] bytes(Draft draft) throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    draft.writeTo(types, out);
+    return out.toByteArray();
+  }
+
   /** A release that supports only the active version must be able to read the snapshot. */
-  static void requireActive(int needed, ReplicatedState state) {
-    if (needed > state.version()) {
+  static void requireActive(int needed, int active) {
+    if (needed > active) {
       throw new IllegalStateException("the state contains something that version " + needed
-          + " of the application has added, but version " + state.version()
+          + " of the application has added, but version " + active
           + " is active: commands must check Context.version() before they use it");
     }
   }
@@ -83,21 +114,23 @@ final class SnapshotFormat {
   }
 
   private ReplicatedState decode(byte[] snapshot, BiFunction<Kryo, byte[], Decoder> decoder) {
-    return types.use(codec -> {
-      Decoder in = decoder.apply(codec.forState(), snapshot);
-      head(in);
-      ReplicatedState state = (ReplicatedState) in.object();
-      if (!in.isAtEnd()) {
-        throw new IllegalArgumentException("more bytes follow the state");
-      }
-      return state;
-    });
+    return types.use(codec -> read(decoder.apply(codec.forState(), snapshot)));
+  }
+
+  /** Reads a whole snapshot in format 2. */
+  static ReplicatedState read(Decoder in) {
+    head(in);
+    ReplicatedState state = (ReplicatedState) in.object();
+    if (!in.isAtEnd()) {
+      throw new IllegalArgumentException("more bytes follow the state");
+    }
+    return state;
   }
 
   /** Restores a copy of the state, and throws if that fails or gives another state. */
-  void requireRestorable(Encoded state, Optional<byte[]> inFormatOne) throws IOException {
+  void requireRestorable(byte[] state, Optional<byte[]> inFormatOne) throws IOException {
     try {
-      decode(state.bytes(), TrialDecoder::new);
+      decode(state, TrialDecoder::new);
       inFormatOne.ifPresent(this::decode);
     } catch (RuntimeException e) {
       throw new IOException("the state could not be restored from this snapshot: "
@@ -106,8 +139,8 @@ final class SnapshotFormat {
   }
 
   /** The same bytes for equal states. */
-  byte[] canonical(Encoded state) {
-    ReplicatedState copy = decode(state.bytes());
+  byte[] canonical(Draft state) throws IOException {
+    ReplicatedState copy = decode(bytes(state));
     return types.use(codec -> {
       Encoder out = new CanonicalEncoder(codec.forState());
       out.object(copy);

@@ -15,7 +15,7 @@ import java.util.Set;
  * Reads a snapshot that was just encoded, and fails unless it gets the state that was saved.
  * Decoding calls code of the application: constructors, {@code equals} and {@code compareTo}.
  */
-final class TrialDecoder extends SnapshotDecoder {
+class TrialDecoder extends SnapshotDecoder {
   private final Kryo kryo;
   private final Wrappers wrappers = new Wrappers();
   private final Set<Object> shared = Collections.newSetFromMap(new IdentityHashMap<>());

@@ -40,9 +40,10 @@ import java.util.function.Supplier;
  * <p>The leader writes its {@link Layout} into the log. From then on a replica stops if its own
  * layout does not fit, or if a constructor refuses a command that the log contains.
  *
- * <p>A snapshot is encoded on the event loop of the node, which answers no request meanwhile. This
- * takes 0.2 to 0.8 s for a million small entries. Another thread then restores a copy of the state
- * from it, and the snapshot fails unless the copy is equal. Keep a larger state in
+ * <p>A snapshot begins on the event loop of the node, which answers no request meanwhile. Of large
+ * collections with immutable content it only copies the references there. It encodes all other
+ * content there, such as records that hold a collection or an array. Another thread does the rest,
+ * and the snapshot fails unless an equal state can be restored from it. Keep a large state in
  * {@linkplain Table tables} on disk.
  *
  * @param <S> the state
@@ -388,31 +389,34 @@ public final class TypedStateMachine<S> implements StateMachine {
   @Override
   public SnapshotContent snapshot() {
     if (disk.isPresent()) { // tables in the heap are checked while they are encoded
-      SnapshotFormat.requireActive(tables.version(), now);
+      SnapshotFormat.requireActive(tables.version(), now.version());
+    }
+    if (agreement.isPresent()) {
+      Draft draft = snapshots.draft(now, agreement);
+      return out -> snapshots.finish(draft, out);
     }
     SnapshotFormat.Encoded whole = snapshots.encode(now, agreement);
-    if (besideOlderSynod && agreement.isEmpty() && whole.beyondContent().isPresent()) {
+    if (besideOlderSynod && whole.beyondContent().isPresent()) {
       throw new IllegalStateException(whole.beyondContent().get() + ", which a snapshot can keep"
           + " only from log format 3 on: upgrade Synod on all members");
     }
-    Optional<byte[]> plain =
-        agreement.isEmpty() && whole.beyondContent().isEmpty() && disk.isEmpty()
-            ? Optional.of(types.encode(now)) : Optional.empty();
+    Optional<byte[]> plain = whole.beyondContent().isEmpty() && disk.isEmpty()
+        ? Optional.of(types.encode(now)) : Optional.empty();
     return out -> {
-      snapshots.requireRestorable(whole, plain);
+      snapshots.requireRestorable(whole.bytes(), plain);
       out.write(plain.orElse(whole.bytes()));
     };
   }
 
   @Override
   public Optional<LogicalState> logicalState(Context context) {
-    SnapshotFormat.Encoded whole = snapshots.encode(now, Optional.empty());
+    Draft whole = snapshots.draft(now, Optional.empty());
     return Optional.of(new LogicalState(
         types.version() + " (typed " + CanonicalEncoder.FORM + ")",
         out -> out.write(snapshots.canonical(whole))));
   }
 
-  /** For a {@link StateCopy}. Pauses the node as long as a snapshot does. */
+  /** For a {@link StateCopy}. Pauses the node until all of it is encoded. */
   @Override
   public Optional<InputStream> openState(Context context) {
     return Optional.of(StateCopy.streamOf(snapshots.encode(now, Optional.empty()).bytes()));

@@ -1,0 +1,83 @@
+package io.synod.typed;
+
+import com.esotericsoftware.kryo.kryo5.io.Output;
+import com.esotericsoftware.kryo.kryo5.Kryo;
+import com.esotericsoftware.kryo.kryo5.KryoException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The immutable elements of one collection, or the keys and values of one map in turn. */
+final class Postponed {
+  static final int PIECE_BYTES = 64 << 10;
+  /** One large array would begin in the old generation, where each write costs more. */
+  private static final int CHUNK = 8 << 10;
+
+  private final List<ValueCodec> codecs;
+  private final String where;
+  private final int depth;
+  private final int length;
+  private final List<Object[]> chunks = new ArrayList<>();
+  private Object[] last = {};
+  private int filled;
+
+  /** For so many elements or entries in that field, inside of {@code depth} records. */
+  Postponed(List<ValueCodec> codecs, int size, String where, int depth) {
+    this.codecs = codecs;
+    this.length = size * codecs.size();
+    this.where = where;
+    this.depth = depth;
+  }
+
+  void add(Object value) {
+    if (filled == last.length) {
+      last = new Object[Math.min(CHUNK, length - CHUNK * chunks.size())];
+      chunks.add(last);
+      filled = 0;
+    }
+    last[filled++] = value;
+  }
+
+  /** Returns the number of objects that it has written. */
+  int writeTo(Codec codec, int active, Output out) {
+    SnapshotEncoder piece = new SnapshotEncoder(codec.forState(depth), active, where);
+    out.writeVarInt(length / codecs.size(), true);
+    for (int next = 0; next < length; ) {
+      next = encode(piece, next);
+      out.writeBytes(piece.getBuffer(), 0, piece.position());
+    }
+    SnapshotFormat.requireActive(piece.version(), active);
+    return piece.objects();
+  }
+
+  /** Restores each record, and drops it at once. Other values need no code of the application. */
+  void tryOut(Codec codec, int active) {
+    if (codecs.stream().noneMatch(ValueCodec::isComposed)) {
+      return;
+    }
+    Kryo kryo = codec.forState(depth);
+    SnapshotEncoder piece = new SnapshotEncoder(kryo, active, where);
+    for (int next = 0; next < length; ) {
+      next = encode(piece, next);
+      Decoder in = new TrialDecoder(kryo, piece.toBytes());
+      while (!in.isAtEnd()) {
+        codecs.forEach(one -> one.read(in));
+      }
+    }
+  }
+
+  /** Replaces the content of the piece by whole entries; returns where the next one begins. */
+  private int encode(SnapshotEncoder piece, int from) {
+    piece.reset();
+    int next = from;
+    try {
+      while (next < length && piece.position() < PIECE_BYTES) {
+        for (int i = 0; i < codecs.size(); i++, next++) {
+          codecs.get(i).write(piece, chunks.get(next / CHUNK)[next % CHUNK]);
+        }
+      }
+    } catch (KryoException e) {
+      throw piece.tooDeep(e);
+    }
+    return next;
+  }
+}

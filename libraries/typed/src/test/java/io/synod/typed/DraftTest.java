@@ -1,0 +1,133 @@
+package io.synod.typed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class DraftTest {
+  private static final int MANY = 5_000;
+  private static final Types<State> TYPES = Types.of(1, State.class).add(2, Point.class)
+      .add(3, Basket.class).add(4, Growing.class).add(5, Bounded.class).add(6, Sorted.class)
+      .add(7, Later.class).add(8, Index.class).add(9, Blobs.class).version(2);
+
+  private final SnapshotFormat format = new SnapshotFormat(TYPES);
+
+  record State(List<Object> parts) {}
+
+  record Point(int number, Optional<String> name) {}
+
+  record Basket(List<Object> items) {}
+
+  record Index(Map<String, Object> entries) {}
+
+  record Blobs(List<byte[]> all) {}
+
+  record Sorted(TreeMap<String, Object> entries) {}
+
+  @Since(2)
+  record Later() {}
+
+  record Growing(int number) {
+    Growing {
+      number++;
+    }
+  }
+
+  record Bounded(List<Object> items) {
+    Bounded {
+      boolean fits;
+      try {
+        fits = items.size() < MANY;
+      } catch (RuntimeException e) {
+        fits = true;
+      }
+      if (!fits) {
+        throw new IllegalArgumentException("too many items");
+      }
+    }
+  }
+
+  @Test
+  void finishedDraftHasTheBytesOfWholeEncoding() throws IOException {
+    Basket before = new Basket(new ArrayList<>());
+    Basket after = new Basket(new ArrayList<>());
+    Basket points = new Basket(many(i -> new Point(i, Optional.of("the number " + i))));
+    ReplicatedState state = state(before, points, after, new Index(byName(points.items())), before,
+        after, points, new Basket(points.items()), new Basket(many(i -> "" + i)), after);
+    Draft draft = format.draft(state, Optional.empty());
+
+    assertThat(draft.outline().length).isLessThan(100);
+    assertThat(TYPES.<Boolean>use(codec -> OutlineTrial.passes(codec, draft))).isTrue();
+    assertThat(finished(draft)).isEqualTo(format.encode(state, Optional.empty()).bytes());
+  }
+
+  @Test
+  void laterCommandsDoNotChangeTheDraft() throws IOException {
+    Basket inner = new Basket(new ArrayList<>());
+    Basket mixed = new Basket(many(i -> i == MANY - 1 ? inner : i));
+    Sorted sorted = new Sorted(byName(many(i -> i)));
+    Blobs blobs = new Blobs(many(i -> new byte[1]));
+    ReplicatedState state = state(new Index(byName(mixed.items())), mixed, sorted, blobs);
+    final byte[] expected = format.encode(state, Optional.empty()).bytes();
+    final Draft draft = format.draft(state, Optional.empty());
+
+    inner.items().add(1);
+    sorted.entries().clear();
+    blobs.all().get(0)[0] = 1;
+
+    assertThat(finished(draft)).isEqualTo(expected);
+  }
+
+  @Test
+  void theConstructorsOfPostponedRecordsAreTried() {
+    assertRefused(new Basket(many(i -> i == MANY - 1 ? new Growing(i) : i)), "changes Growing");
+  }
+
+  @Test
+  void constructorThatLooksAtCollectionGetsAllOfIt() {
+    Bounded bounded = new Bounded(new ArrayList<>());
+    bounded.items().addAll(many(i -> i));
+
+    assertRefused(bounded, "too many items");
+  }
+
+  @Test
+  void postponedRecordsMustBeOfTheActiveVersion() {
+    assertRefused(new Basket(many(i -> new Later())), "version 1 is active");
+  }
+
+  private void assertRefused(Object part, String reason) {
+    Draft draft = format.draft(state(part), Optional.empty());
+    assertThatThrownBy(() -> finished(draft)).hasMessageContaining(reason);
+  }
+
+  private byte[] finished(Draft draft) throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    format.finish(draft, out);
+    return out.toByteArray();
+  }
+
+  private static ReplicatedState state(Object... parts) {
+    return new ReplicatedState(0, 1, new TreeMap<>(), new State(List.of(parts)));
+  }
+
+  private static <T> List<T> many(IntFunction<T> element) {
+    return new ArrayList<>(IntStream.range(0, MANY).mapToObj(element).toList());
+  }
+
+  private static TreeMap<String, Object> byName(List<Object> values) {
+    TreeMap<String, Object> map = new TreeMap<>();
+    values.forEach(value -> map.put("key " + map.size(), value));
+    return map;
+  }
+}
