@@ -48,6 +48,9 @@ final class Guards {
 
   /** Throws a {@link CommandRejectedException} if a guard holds the command back. */
   void check(Command<?, ?> command, StateMachine.Context log) {
+    if (all.isEmpty()) {
+      return;
+    }
     leases.ifPresent(timer -> timer.before(command, log));
     for (Guard guard : all) {
       if (guard instanceof Leases) {

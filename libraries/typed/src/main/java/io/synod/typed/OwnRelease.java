@@ -84,8 +84,11 @@ final class OwnRelease {
   private List<String> conflicts(Layout agreed, int active, StoredTypes scope) {
     boolean known = compared != null && compared.active() == active && compared.scope() == scope
         && compared.agreed().equals(agreed);
-    compared = new Compared(agreed, active, scope,
-        known ? compared.conflicts() : layout.conflicts(agreed, active, scope));
+    if (!known) {
+      compared = new Compared(agreed, active, scope, layout.conflicts(agreed, active, scope));
+    } else if (compared.agreed() != agreed) { // the same object is compared much faster
+      compared = new Compared(agreed, active, scope, compared.conflicts());
+    }
     return compared.conflicts();
   }
 

@@ -1,6 +1,5 @@
 package io.synod.typed;
 
-import com.esotericsoftware.kryo.kryo5.util.Pool;
 import io.synod.api.log.AppliedCommand;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
@@ -29,7 +28,6 @@ import java.util.stream.Stream;
 public final class Types<S> {
   private static final int MAX_NUMBER = 1_000_000;
   private static final int MAX_VERSION = 0xffff;
-  private static final int IDLE_CODECS = 16;
 
   private final Class<S> state;
   private final int version;
@@ -37,12 +35,7 @@ public final class Types<S> {
   private final SortedMap<Integer, Class<?>> numbers;
   private final List<Block> blocks;
   private final AtomicReference<Layout> layout = new AtomicReference<>();
-  private final Pool<Codec> codecs = new Pool<>(true, false, IDLE_CODECS) {
-    @Override
-    protected Codec create() {
-      return new Codec(Types.this);
-    }
-  };
+  private final CodecPool codecs = new CodecPool(() -> new Codec(this));
 
   /** The types of a building block, its field in the state, and the first value of that. */
   record Block(List<Class<?>> types, RecordComponent field, Supplier<? extends Record> initial) {}
@@ -171,12 +164,7 @@ public final class Types<S> {
 
   /** Lends a codec, which only one thread may use at a time. */
   <T> T use(Function<Codec, T> user) {
-    Codec codec = codecs.obtain();
-    try {
-      return user.apply(codec);
-    } finally {
-      codecs.free(codec);
-    }
+    return codecs.use(user);
   }
 
   /** The version of this release of the application. */

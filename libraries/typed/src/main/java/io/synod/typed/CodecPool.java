@@ -1,0 +1,54 @@
+package io.synod.typed;
+
+import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Lends codecs without a lock, because each command needs several. A thread usually gets the same
+ * one again. Thread-safe, and reentrant.
+ */
+final class CodecPool {
+  private static final int PLACES = 32;
+  /** Each flag has a cache line of its own. */
+  private static final int STRIDE = 16;
+
+  private final Supplier<Codec> factory;
+  private final AtomicIntegerArray lent = new AtomicIntegerArray(PLACES * STRIDE);
+  /** Each is guarded by its flag. */
+  private final Codec[] codecs = new Codec[PLACES];
+  /** Threads begin their search in so many places. It grows when they meet. */
+  private volatile int spread = 1;
+
+  CodecPool(Supplier<Codec> factory) {
+    this.factory = factory;
+  }
+
+  /** Returns -1 if all places are lent. */
+  private int take() {
+    int first = System.identityHashCode(Thread.currentThread()) % spread;
+    for (int i = 0; i < PLACES; i++) {
+      int place = (first + i) % PLACES;
+      if (lent.compareAndSet(place * STRIDE, 0, 1)) {
+        return place;
+      }
+    }
+    return -1;
+  }
+
+  <T> T use(Function<Codec, T> user) {
+    int place = take();
+    if (place < 0) {
+      return user.apply(factory.get());
+    }
+    try {
+      if (codecs[place] == null) {
+        codecs[place] = factory.get();
+        spread = place + 1;
+      }
+      return user.apply(codecs[place]);
+    } finally {
+      lent.setRelease(place * STRIDE, 0);
+    }
+  }
+}
