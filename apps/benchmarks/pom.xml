@@ -20,6 +20,7 @@
   <modules>
     <module>aeron</module>
     <module>jgroups</module>
+    <module>jgroups-1.1</module>
     <module>jraft</module>
     <module>ratis</module>
   </modules>

@@ -11,7 +11,6 @@
   <artifactId>synod-benchmarks-jgroups-raft</artifactId>
   <name>Synod benchmarks: jgroups-raft</name>
   <dependencies>
-    <!-- 1.1.4.Final also works, and is no faster. -->
     <dependency><groupId>org.jgroups</groupId><artifactId>jgroups-raft</artifactId><version>1.0.14.Final</version></dependency>
   </dependencies>
 </project>

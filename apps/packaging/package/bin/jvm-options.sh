@@ -45,6 +45,12 @@ case ${1:-} in
     # calls the few methods that it needs by reflection, which takes less time than to generate classes for them.
     options+=(-XX:CompileThresholdScaling=3 -Dguice_bytecode_gen_option=DISABLED)
     ;;
+  bench)
+    # The first use of a page is slow, and must not be part of a measurement. Subcommands start JVMs of their own.
+    if [[ ${2:--} == -* && $user_options != *-Xms* && ! $* =~ --(help|peers|move|failover) ]]; then
+      options+=(-XX:InitialRAMPercentage=12 -XX:MaxHeapFreeRatio=100 -XX:+AlwaysPreTouch)
+    fi
+    ;;
   sim)
     # The simulator runs a lot of code equally often. With less inlining the JVM compiles it much sooner.
     options+=(-XX:FreqInlineSize=50 -XX:InlineSmallCode=500)

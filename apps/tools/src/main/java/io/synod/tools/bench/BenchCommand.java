@@ -11,6 +11,7 @@ import io.synod.tools.bench.move.ReconfigurationBench;
 import io.synod.tools.bench.peers.Comparison;
 import io.synod.tools.bench.peers.Load;
 import io.synod.tools.bench.scaling.ScalingCommand;
+import io.synod.tools.bench.typed.TypedBench;
 import io.synod.tools.load.Deployment;
 import io.synod.tools.scenario.DirectoryOption;
 import io.synod.tools.scenario.NumberOption;
@@ -53,6 +54,7 @@ import picocli.CommandLine.Option;
       "         synod bench --via client --tls --baseline",
       "         synod bench --delay 40 --think 80 --outstanding 1,20",
       "         synod bench --nodes 5 --bandwidth 100 --payload 65536 --outstanding 64 --chain",
+      "         synod bench --typed 100000,1000000 --seconds 20",
       "         synod bench --failover --variant cheap-paxos",
       "         synod bench --move --seconds 10 --rounds 5",
       "         synod bench --peers --rounds 5",
@@ -63,6 +65,7 @@ import picocli.CommandLine.Option;
 public final class BenchCommand implements Tool {
   private static final int MAX_OUTSTANDING = 1 << 16;
   private static final int MAX_PAYLOAD = 1 << 20;
+  private static final int MAX_ENTRIES = 20_000_000;
   private static final int MAX_MILLIS = 1_000;
   private static final int MAX_MEGABITS = 10_000;
   private static final int MOVE_OUTSTANDING = 64;
@@ -80,7 +83,8 @@ public final class BenchCommand implements Tool {
 
   @Option(names = "--outstanding", paramLabel = "N", split = ",",
       description = "commands outstanding in total; several numbers are measured one after the"
-          + " other (default: 1,1024; with --move and --failover 64; with --via redis 50)")
+          + " other (default: 1,1024; with --move and --failover 64; with --via redis 50; with"
+          + " --typed 1024)")
   private List<Integer> outstanding;
 
   @Option(names = "--payload", paramLabel = "B",
@@ -140,6 +144,11 @@ public final class BenchCommand implements Tool {
       description = "measures linearizable reads at the leader's node instead of commands")
   private boolean reads;
 
+  @Option(names = "--typed", paramLabel = "ENTRIES", split = ",",
+      description = "compares a typed state machine with one for bytes. Both keep a map with so"
+          + " many entries, and take snapshots; several numbers are measured one after the other")
+  private List<Integer> typed = List.of();
+
   @Option(names = "--recovery",
       description = "also measures the restart of a node from its files and the failover after a"
           + " killed leader")
@@ -191,6 +200,8 @@ public final class BenchCommand implements Tool {
       return new ReconfigurationBench(plan, systems(plan))::measure;
     } else if (failover) {
       return new FailoverBench(plan)::measure;
+    } else if (!typed.isEmpty()) {
+      return new TypedBench(plan, typed)::measure;
     } else if (via == BenchPlan.Via.redis) {
       return new RedisBench(plan, baseline)::measure;
     } else if (hasPeers()) {
@@ -205,7 +216,8 @@ public final class BenchCommand implements Tool {
     boolean usual = outstanding == null && payload == null;
     if (outstanding == null) {
       outstanding = move || failover ? List.of(MOVE_OUTSTANDING)
-          : via == BenchPlan.Via.redis ? List.of(REDIS_CLIENTS) : List.of(1, 1_024);
+          : via == BenchPlan.Via.redis ? List.of(REDIS_CLIENTS)
+          : typed.isEmpty() ? List.of(1, 1_024) : List.of(1_024);
     }
     payload = payload == null ? PAYLOAD : payload;
     return usual ? Load.USUAL : outstanding.stream().map(n -> new Load(n, payload)).toList();
@@ -257,10 +269,15 @@ public final class BenchCommand implements Tool {
       NumberOption.check("--bandwidth", bandwidth, 1, MAX_MEGABITS);
       given.add("--bandwidth");
     }
+    for (int entries : typed) {
+      NumberOption.check("--typed", entries, 1, MAX_ENTRIES);
+      given.add("--typed");
+    }
     Combinations.check(given);
-    if (outstanding.size() > 1 && (move || failover || via == BenchPlan.Via.redis)) {
+    if (outstanding.size() > 1
+        && (move || failover || via == BenchPlan.Via.redis || !typed.isEmpty())) {
       throw CommandFailedException.usage(
-          "--move, --failover and --via redis allow only one number for --outstanding");
+          "--typed, --move, --failover and --via redis allow only one number for --outstanding");
     }
     if (failover && (nodes.get() < 2 || !durable)) {
       throw CommandFailedException.usage("--failover needs --durable true and at least --nodes 2");

@@ -3,6 +3,7 @@ package io.synod.tools.bench;
 import io.synod.api.plugin.VariantNames;
 import io.synod.register.proposer.RegisterSettings;
 import io.synod.runtime.config.Variant;
+import io.synod.tools.load.ClosedLoop;
 import io.synod.tools.load.Deployment;
 import io.synod.tools.report.Row;
 import java.util.LinkedHashMap;
@@ -41,9 +42,9 @@ public record BenchPlan(
         false, megabits);
   }
 
-  /** How long the JVM may compile before the first round. A quick run does not wait for all. */
+  /** How long the JVM may compile before the first round. */
   public long compileMillis() {
-    return Math.min(30, 3L * seconds * rounds) * 1_000;
+    return ClosedLoop.warmUpFor(millis() * rounds);
   }
 
   /** The length of one measurement. */

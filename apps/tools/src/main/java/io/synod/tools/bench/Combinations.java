@@ -17,6 +17,9 @@ final class Combinations {
       "--peers", List.of("--reads", "--recovery", "--parts", "--baseline"),
       // Its proxies tell the senders apart by the handshake, which TLS hides.
       "--bandwidth", List.of("--tls", "--delay", "--peers", "--move", "--failover", "--via redis"),
+      "--typed", List.of("--tls", "--delay", "--think", "--reads", "--recovery", "--parts",
+          "--peers", "--move", "--failover", "--baseline", "--bandwidth", "--via client",
+          "--via redis"),
       "--parts", List.of("--reads", "--baseline"),
       "--reads", List.of("--via client"));
 

@@ -4,6 +4,7 @@ import com.sun.management.OperatingSystemMXBean;
 import io.synod.api.node.Node;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadOutcome;
+import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 
@@ -30,6 +32,10 @@ public final class ClosedLoop implements AutoCloseable {
   private static final long MAX_MICROS = TimeUnit.MINUTES.toMicros(10);
   private static final int THREE_DIGITS = 3;
   private static final double NANOS_PER_MICRO = 1_000;
+  private static final long MAX_WARM_UP_MILLIS = 60_000;
+  private static final long STEP_MILLIS = 2_000;
+  private static final int LEVEL_STEPS = 3;
+  private static final double LITTLE = 0.1;
 
   private final Function<byte[], ? extends CompletionStage<?>> sender;
   private final int outstanding;
@@ -113,12 +119,35 @@ public final class ClosedLoop implements AutoCloseable {
     return this;
   }
 
-  /** The usual steps: begins, warms up, measures, and ends. */
+  /** How long to warm up at most for measurements of that total. A quick run hardly waits. */
+  public static long warmUpFor(long millis) {
+    return Math.min(MAX_WARM_UP_MILLIS, 2 * millis * millis / 1_000);
+  }
+
+  /** The usual steps: begins, warms up for at most that time, measures, and ends. */
   public Stretch run(long warmUpMillis, long millis) throws InterruptedException {
     try (ClosedLoop load = begin()) {
-      load.measure(warmUpMillis);
-      return load.measure(millis);
+      return load.warmUp(warmUpMillis).measure(millis);
     }
+  }
+
+  /**
+   * Goes on until the throughput is level, or this time has passed. It is level if it has not risen
+   * in several steps, in which the JVM has compiled little.
+   */
+  public ClosedLoop warmUp(long mostMillis) throws InterruptedException {
+    CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
+    LongSupplier compiled = compiler == null ? () -> 0 : compiler::getTotalCompilationTime;
+    double best = 0;
+    int level = 0;
+    for (long left = mostMillis; left > 0 && level < LEVEL_STEPS; left -= STEP_MILLIS) {
+      long before = compiled.getAsLong();
+      double throughput = measure(Math.min(left, STEP_MILLIS)).throughput();
+      boolean compiles = compiled.getAsLong() - before > LITTLE * STEP_MILLIS;
+      level = compiles || throughput > best * (1 + LITTLE) ? 0 : level + 1;
+      best = Math.max(best, throughput);
+    }
+    return this;
   }
 
   /** Sends the first commands. The caller measures each step, and closes this load. */

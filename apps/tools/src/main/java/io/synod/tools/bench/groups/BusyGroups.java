@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Measures groups under load. Blocks. */
@@ -32,9 +33,16 @@ record BusyGroups(Run run, long millis) {
     system.start(run.directory());
     for (int size : sizes) {
       system.grow(size);
-      ClosedLoop.Stretch measured = GroupLoad.of(size, size, system::submit)
-          .run(size == sizes.get(0) ? 3 * millis : millis, millis);
       String of = " of " + system.name();
+      ClosedLoop.Stretch measured;
+      try (ClosedLoop load = GroupLoad.of(size, size, system::submit).begin()) {
+        load.warmUp(ClosedLoop.warmUpFor(millis));
+        Map<String, Long> before = system.counts();
+        measured = load.measure(millis);
+        double commands = Math.max(1, measured.nanos().getTotalCount());
+        system.counts().forEach((what, count) ->
+            send(size, what + " per command" + of, (count - before.get(what)) / commands));
+      }
       send(size, "commands/s" + of, measured.throughput());
       send(size, "p99 in ms" + of, measured.micros(99) / 1_000);
       send(size, "processor microseconds per command" + of, measured.cpuMicrosPerCommand());

@@ -2,6 +2,7 @@ package io.synod.tools.bench.groups;
 
 import io.synod.api.replication.Outcome;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -26,4 +27,9 @@ public interface ManyGroups {
 
   /** The number of commands that all replicas together have applied. */
   long applied();
+
+  /** How much of each kind of work the system has done so far. */
+  default Map<String, Long> counts() {
+    return Map.of();
+  }
 }

@@ -1,12 +1,19 @@
 package io.synod.tools.bench.groups;
 
+import com.sun.management.ThreadMXBean;
 import io.synod.api.host.GroupSpec;
 import io.synod.api.node.Node;
 import io.synod.api.replication.Outcome;
 import io.synod.tools.scenario.Run;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** This build among the compared systems. */
 final class SynodGroups implements ManyGroups {
@@ -41,5 +48,16 @@ final class SynodGroups implements ManyGroups {
   @Override
   public long applied() {
     return hosts.applied();
+  }
+
+  /** A thread that has ended no longer counts, but few do under a steady load. */
+  @Override
+  public Map<String, Long> counts() {
+    ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+    long[] all = threads.getAllThreadIds();
+    return new TreeMap<>(Map.of("messages", hosts.messages(),
+        "allocated bytes", LongStream.of(threads.getThreadAllocatedBytes(all)).sum(),
+        "waits for another thread", Stream.of(threads.getThreadInfo(all)).filter(Objects::nonNull)
+            .mapToLong(thread -> thread.getWaitedCount() + thread.getBlockedCount()).sum()));
   }
 }

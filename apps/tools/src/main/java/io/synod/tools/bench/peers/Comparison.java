@@ -113,6 +113,8 @@ public final class Comparison {
     return List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-Dorg.slf4j.simpleLogger.defaultLogLevel=error",
+        // As in jvm-options.sh: the first use of a page would be part of the measurement.
+        "-XX:InitialRAMPercentage=12", "-XX:MaxHeapFreeRatio=100", "-XX:+AlwaysPreTouch",
         "-XX:+IgnoreUnrecognizedVMOptions", "--sun-misc-unsafe-memory-access=allow",
         "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
         "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED");

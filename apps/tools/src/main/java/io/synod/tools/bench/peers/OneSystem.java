@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 public final class OneSystem {
   /** The JVM needs some 15 seconds to compile the code of a system completely. */
-  private static final long WARM_UP_MILLIS = 18_000;
+  private static final long WARM_UP_MILLIS = 30_000;
   private static final long SETTLE_MILLIS = 1_000;
   private static final int APPLY_SECONDS = 60;
   static final int ATTEMPTS = 3;
@@ -60,7 +60,8 @@ public final class OneSystem {
         ComparedSystem system = provider.start(setup, wiring)) {
       OneSystem one = new OneSystem(system, setup);
       for (Load load : loads) {
-        one.run(load, WARM_UP_MILLIS / loads.size());
+        new ClosedLoop(system::submit, load.outstanding(), load.payload())
+            .run(WARM_UP_MILLIS / loads.size(), 0);
       }
       for (Load load : loads) {
         Row measured = one.measure(load, millis);
@@ -70,11 +71,12 @@ public final class OneSystem {
     }
   }
 
+  /** The name may end with a version. */
   private static ComparedSystem.Provider provider(String name) {
     return Stream.concat(Stream.of(new SynodSystem.Offer()),
             ServiceLoader.load(ComparedSystem.Provider.class).stream()
                 .map(ServiceLoader.Provider::get))
-        .filter(offer -> offer.name().equals(name)).findFirst().orElseThrow();
+        .filter(offer -> name.startsWith(offer.name())).findFirst().orElseThrow();
   }
 
   /** The least disturbed attempt, whatever its result is. */

@@ -24,12 +24,13 @@ import picocli.CommandLine.Option;
 @Command(name = "scaling", mixinStandardHelpOptions = true, sortOptions = false,
     description = {
       "Measures how the speed depends on command size, nodes, connections, time and state size.",
+      "'start' shows how soon new servers reach their speed.",
       "The state grows to 1 GiB, or less if memory is scarce. Draws a chart of each series.",
       ""},
     footer = {"", "Example: synod bench scaling --only sizes,nodes"})
 public final class ScalingCommand implements Callable<Integer> {
   /** The available series. */
-  enum What { sizes, nodes, connections, time, state }
+  enum What { sizes, nodes, connections, time, state, start }
 
   private static final Picture PICTURE = new Picture(Picture.Style.TWO_AXES, "", 760, 340);
 
@@ -70,6 +71,7 @@ public final class ScalingCommand implements Callable<Integer> {
           case nodes -> load.nodes();
           case connections -> new ConnectionSeries(part, seconds.get()).measure();
           case time -> load.time(minutes);
+          case start -> new StartSeries(part, seconds.millis()).measure();
           case state -> new LargeStateSeries(part, seconds.millis()).measure();
         });
       }

@@ -1,0 +1,24 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.synod</groupId>
+    <artifactId>synod-benchmarks</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+  <artifactId>synod-benchmarks-jgroups-raft-1.1</artifactId>
+  <name>Synod benchmarks: jgroups-raft 1.1</name>
+  <dependencies>
+    <dependency><groupId>org.jgroups</groupId><artifactId>jgroups-raft</artifactId><version>1.1.4.Final</version></dependency>
+  </dependencies>
+
+  <!-- The same adapter as for 1.0. Which version is faster depends on the load. -->
+  <build>
+    <sourceDirectory>../jgroups/src/main/java</sourceDirectory>
+    <resources>
+      <resource><directory>../jgroups/src/main/resources</directory></resource>
+    </resources>
+  </build>
+</project>

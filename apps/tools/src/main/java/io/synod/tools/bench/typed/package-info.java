@@ -1,0 +1,2 @@
+/** {@code synod bench --typed}: the same map with records and with bytes. */
+package io.synod.tools.bench.typed;
