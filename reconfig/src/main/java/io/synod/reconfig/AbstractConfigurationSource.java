@@ -24,6 +24,8 @@ public abstract class AbstractConfigurationSource implements ConfigurationSource
   private Era active = Era.ZERO;
   private Era latestDecided = Era.ZERO;
   private List<NodeId> learners;
+  /** That of the active era, for which each message asks. */
+  private Configuration ofActive;
   /** Whether era 0 is that of the cluster, and not only that of the file. Nothing replaces it. */
   private boolean founded;
 
@@ -31,6 +33,7 @@ public abstract class AbstractConfigurationSource implements ConfigurationSource
   protected AbstractConfigurationSource(Configuration initial) {
     known.put(Era.ZERO, initial);
     learners = initial.learners();
+    ofActive = initial;
   }
 
   @Override
@@ -45,8 +48,10 @@ public abstract class AbstractConfigurationSource implements ConfigurationSource
 
   @Override
   public final Configuration configuration(Era era) {
-    Configuration found = known.get(era);
-    Invariant.check(found != null, "era %s is unknown; known are %s", era, known.keySet());
+    Configuration found = era.equals(active) ? ofActive : known.get(era);
+    if (found == null) {
+      throw Invariant.broken("era %s is unknown; known are %s", era, known.keySet());
+    }
     return found;
   }
 
@@ -180,6 +185,7 @@ public abstract class AbstractConfigurationSource implements ConfigurationSource
     if (keep != null) {
       known.headMap(keep).clear();
     }
+    ofActive = known.get(active);
     TreeSet<NodeId> ids = new TreeSet<>();
     known.tailMap(active).values().forEach(c -> ids.addAll(c.learners()));
     learners = List.copyOf(new ArrayList<>(ids));

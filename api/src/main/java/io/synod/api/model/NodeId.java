@@ -13,7 +13,7 @@ public record NodeId(String name) implements Comparable<NodeId> {
   /** Refuses names that are not possible in a file name, a log line or a configuration key. */
   public NodeId {
     Objects.requireNonNull(name, "name");
-    if (name.isEmpty() || name.length() > MAX || !name.chars().allMatch(NodeId::allowed)) {
+    if (name.isEmpty() || name.length() > MAX || !allowed(name)) {
       throw new IllegalArgumentException(
           "a node id is 1 to 64 letters, digits, '-' or '_', but was "
               + (name.length() > MAX ? name.length() + " characters long" : "'" + name + "'"));
@@ -26,8 +26,14 @@ public record NodeId(String name) implements Comparable<NodeId> {
     return new NodeId(name);
   }
 
-  private static boolean allowed(int c) {
-    return c < 128 && (Character.isLetterOrDigit(c) || c == '-' || c == '_');
+  private static boolean allowed(String name) {
+    for (int i = 0; i < name.length(); i++) {
+      char c = name.charAt(i);
+      if (c >= 128 || !(Character.isLetterOrDigit(c) || c == '-' || c == '_')) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Names are interned, so equal names are the same object. */

@@ -64,6 +64,15 @@ class BenchCommandTest {
   }
 
   @Test
+  void comparesTypedCommandsWithBytes() throws IOException {
+    assertThat(bench("--typed", "1000", "--seconds", "1", "--json")).as(err.toString()).isZero();
+
+    assertThat(json().findValuesAsText("commands")).containsExactly("bytes", "typed");
+    assertThat(json().findValuesAsText("failed")).containsOnly("0");
+    assertThat(json().at("/ratioToBytes/0/throughput").asDouble()).isPositive();
+  }
+
+  @Test
   void measuresThroughTheClientAndInMemory() throws IOException {
     assertThat(bench("--seconds", "1", "--outstanding", "32", "--via", "client", "--durable",
         "false", "--json")).as(err.toString()).isZero();

@@ -26,12 +26,15 @@ public final class LogBudget {
   private final Set<Share> shares = ConcurrentHashMap.newKeySet();
   private final AtomicLong written = new AtomicLong();
   private long disk;
+  /** The memory at the last review. Each turn of each log asks for it. */
+  private volatile long heap;
 
   /** All logs together have so many bytes in the heap, and in the journal. */
   public LogBudget(LongSupplier memory, long usualMemory, long journal) {
     this.memory = memory;
     this.journal = journal;
     this.disk = journal;
+    this.heap = memory.getAsLong();
     this.window = usualMemory / WINDOW;
   }
 
@@ -56,9 +59,9 @@ public final class LogBudget {
   private synchronized void review() {
     // Older writes fade so that all of them add up to the window.
     double kept = (double) window / (window + written.getAndSet(0));
-    long heap = memory.getAsLong();
+    heap = memory.getAsLong();
     for (Share share : shares) {
-      share.renew(kept, heap);
+      share.renew(kept);
     }
   }
 
@@ -86,7 +89,7 @@ public final class LogBudget {
       }
     }
 
-    private void renew(double kept, long heap) {
+    private void renew(double kept) {
       mostMemory = Math.max(mostMemory, share() * heap);
       mostDisk = Math.max(mostDisk, share() * disk);
       latest.updateAndGet(bytes -> (long) (bytes * kept));
@@ -112,7 +115,7 @@ public final class LogBudget {
 
     @Override
     public long memory() {
-      return Math.max(LEAST_MEMORY, (long) (share() * memory.getAsLong()));
+      return Math.max(LEAST_MEMORY, (long) (share() * heap));
     }
 
     @Override

@@ -11,6 +11,9 @@ import io.synod.api.node.Node;
 import io.synod.api.plugin.Slot;
 import io.synod.api.reconfig.CompareAndSetRegister;
 import io.synod.api.replication.StateMachine;
+import io.synod.api.storage.ForwardingJournal;
+import io.synod.api.storage.ForwardingStorage;
+import io.synod.api.storage.Journal;
 import io.synod.api.storage.Storage;
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.ClientReceiver;
@@ -49,6 +52,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -68,6 +72,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
   private final NodeThreads threads;
   private final HostedReplica replica;
   private final HostBudget.Part budget;
+  private final Executor outlet;
   private final CompletableFuture<Started> started = new CompletableFuture<>();
   /** These are null until the node is created. */
   private volatile EventLoop.Turn turn;
@@ -142,6 +147,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     // Groups that recover wait for the master, so it must not queue behind them.
     EventLoop loop = plan.group().isMaster() ? new EventLoop(toString(), timers, 0)
         : new EventLoop(toString(), timers, parts.pool());
+    this.outlet = plan.group().isMaster() ? Runnable::run : parts.pool().outlet();
     this.budget = parts.budget().join(plan.group().isMaster(), () -> loop.post(() -> {}));
     this.threads = new NodeThreads(clock, timers, loop, parts.callbacks(),
         new CallerFutures(parts.callbacks(), loop, budget.results()), true);
@@ -155,7 +161,7 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
 
   /** Returns at once. {@code then} runs last, when the replica has closed everything. */
   public void start(Runnable then) {
-    Transport network = new ReplicaTransport(replica, plan.link());
+    Transport network = new ReplicaTransport(replica, plan.link(), outlet);
     threads.callbacks().watchdog().add(threads.loop());
     threads.loop().start(this, network, () -> boot(network), failure -> {
       ended(failure.map(cause -> cause instanceof ApplyFailedException failed
@@ -327,14 +333,31 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
 
     @Override
     public AssembledNode compose(NodeEnvironment environment) throws StorageException {
+      Storage storage = budget.counted(parts.storage(store, composition.config()));
       return composition.factory().compose(composition.config(),
           new HostedEnvironment(environment, timers, new Log(), master),
-          budget.counted(parts.storage(store, composition.config())), network);
+          new ForwardingStorage(storage, new SharedSyncs(storage.journal())), network);
     }
 
     @Override
     public boolean willAnswer(NodeId id) {
       return replica.willAnswer(id);
+    }
+  }
+
+  /** A replica that starts or stops blocks for its fsync, which must not wait for other turns. */
+  private final class SharedSyncs extends ForwardingJournal {
+    SharedSyncs(Journal inner) {
+      super(inner);
+    }
+
+    @Override
+    public void sync(Journal.SyncListener listener) {
+      if (turn == null || threads.loop().isStopping()) {
+        inner.sync(listener);
+      } else {
+        outlet.execute(() -> inner.sync(listener));
+      }
     }
   }
 

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 
 /**
  * Gives the messages of a replica to its host, once in each turn. The host finds a receiver by its
@@ -22,9 +23,11 @@ final class ReplicaTransport implements Transport {
 
   private final HostedReplica replica;
   private final HostLink host;
+  private final Executor outlet;
   private List<HostLink.Outgoing> queued = new ArrayList<>();
 
-  ReplicaTransport(HostedReplica replica, HostLink host) {
+  ReplicaTransport(HostedReplica replica, HostLink host, Executor outlet) {
+    this.outlet = outlet;
     this.replica = replica;
     this.host = host;
   }
@@ -37,7 +40,8 @@ final class ReplicaTransport implements Transport {
   @Override
   public void flush() {
     if (!queued.isEmpty()) {
-      host.send(queued);
+      List<HostLink.Outgoing> ofTurn = queued;
+      outlet.execute(() -> host.send(ofTurn));
       queued = new ArrayList<>();
     }
   }

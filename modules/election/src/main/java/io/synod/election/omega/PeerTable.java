@@ -169,7 +169,7 @@ final class PeerTable {
         ids.add(peer.id());
       }
     }
-    return Collections.unmodifiableSet(ids);
+    return ids.isEmpty() ? Collections.emptySet() : Collections.unmodifiableSet(ids);
   }
 
   /** The other processes that stand for election. */

@@ -32,6 +32,8 @@ final class PeerReplica {
   /** When it was first given work after its last report. */
   private OptionalLong owesSince = OptionalLong.empty();
   private boolean overdue;
+  private Liveness known = Liveness.UNKNOWN;
+  private Liveness.Presence presence = new Liveness.Down();
 
   private enum Standing {
     UNHEARD,
@@ -98,7 +100,7 @@ final class PeerReplica {
   /** Whether it probably gets what is sent to it. */
   boolean isReachable(Liveness hosts) {
     return standing == Standing.HEARD && !overdue
-        && hosts.of(copy.host()) instanceof Liveness.Up up && up.run() == run && up.mutual();
+        && presence(hosts) instanceof Liveness.Up up && up.run() == run && up.mutual();
   }
 
   /** Whether it has not been heard since the start of this replica, or since its failure. */
@@ -126,7 +128,7 @@ final class PeerReplica {
 
   /** Whether it has failed, and the node does not know that. */
   boolean hasFailed(Liveness hosts) {
-    Liveness.Presence host = hosts.of(copy.host());
+    Liveness.Presence host = presence(hosts);
     return standing == Standing.MISSING || standing == Standing.HEARD
         && (host instanceof Liveness.Down || host instanceof Liveness.Up up && up.run() != run);
   }
@@ -134,5 +136,14 @@ final class PeerReplica {
   void tellFailure(MessageHandler node) {
     standing = Standing.DOWN;
     node.onDown(id);
+  }
+
+  /** Each message asks, and the answer seldom changes. */
+  private Liveness.Presence presence(Liveness hosts) {
+    if (hosts != known) {
+      known = hosts;
+      presence = hosts.of(copy.host());
+    }
+    return presence;
   }
 }

@@ -27,6 +27,8 @@ final class StoredSettings {
   private final NodeContext context;
   private final JournalClues clues = new JournalClues();
   private final Map<String, String> stored = new TreeMap<>();
+  /** Each turn asks, and no key is ever removed. */
+  private boolean recorded;
 
   StoredSettings(NodeContext context, ConfigurationSource configurations, LocalAcceptor acceptor,
       boolean stable) {
@@ -133,7 +135,8 @@ final class StoredSettings {
   }
 
   boolean isRecorded() {
-    return stored.keySet().containsAll(NodeSettings.FIXED);
+    recorded = recorded || stored.keySet().containsAll(NodeSettings.FIXED);
+    return recorded;
   }
 
   /** These settings are the right ones. */

@@ -76,7 +76,11 @@ public final class MemberView {
 
   /** Why this node cannot talk to some of these, although they run. */
   List<String> mismatches(Collection<NodeId> silent) {
-    return silent.stream().flatMap(id -> peers.incompatibility(id).stream()).toList();
+    return silent.stream().flatMap(id -> mismatchOf(id).stream()).toList();
+  }
+
+  Optional<String> mismatchOf(NodeId id) {
+    return peers.incompatibility(id);
   }
 
   /** What to do about members that do not answer. */

@@ -2,6 +2,7 @@ package io.synod.node.status;
 
 import io.synod.api.membership.MembershipStatus.MemberStatus;
 import io.synod.api.model.Configuration;
+import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.node.finding.Finding;
 import io.synod.node.finding.MemberText;
@@ -33,18 +34,25 @@ final class Risks {
   }
 
   private Optional<Finding> mismatch(Configuration active) {
-    List<NodeId> silent =
-        active.ids().stream().filter(id -> !members.statusOf(id).isHeard()).toList();
-    return members.mismatches(silent).stream().findFirst().flatMap(text -> warning(text, ""));
+    for (Member member : active.members()) {
+      Optional<String> mismatch = members.mismatchOf(member.id());
+      if (mismatch.isPresent() && !members.statusOf(member.id()).isHeard()) {
+        return warning(mismatch.get(), "");
+      }
+    }
+    return Optional.empty();
   }
 
   private Optional<Finding> oneDisk(Configuration active) {
+    boolean goesOn = !active.auxiliaries().isEmpty()
+        || hasMaster.getAsBoolean() && active.acceptors().size() == 1;
+    if (!goesOn) {
+      return Optional.empty();
+    }
     List<NodeId> away = new ArrayList<>(active.learners());
     List<NodeId> storing = away.stream().filter(id -> members.statusOf(id).isVoting()).toList();
     away.removeAll(storing);
-    boolean goesOn = !active.auxiliaries().isEmpty()
-        || hasMaster.getAsBoolean() && active.acceptors().size() == 1;
-    if (!goesOn || storing.size() != 1 || away.isEmpty()) {
+    if (storing.size() != 1 || away.isEmpty()) {
       return Optional.empty();
     }
     List<NodeId> returning = away.stream()

@@ -23,6 +23,7 @@ final class PeerClocks {
   private final LogClock clock;
   private final StoredOffset offset;
   private final Map<NodeId, PeerTime> replies = new TreeMap<>();
+  private long newestReported = Long.MIN_VALUE;
 
   PeerClocks(NodeContext context, Replicas replicas, LogClock clock, StoredOffset offset) {
     this.context = context;
@@ -90,6 +91,7 @@ final class PeerClocks {
     boolean late = before != null && time.asked() - before.time().asked() < 0;
     if (!late && answer.arrivedWithin(PeerTime.FRESH_NANOS)) {
       replies.put(from, answer);
+      newestReported = Math.max(newestReported, time.entryMillis());
     }
   }
 
@@ -106,6 +108,9 @@ final class PeerClocks {
 
   /** Nodes that had the entry with this time earlier may have reported its age. */
   OptionalLong reportedAge(long millis, long now) {
+    if (millis > newestReported) {
+      return OptionalLong.empty(); // the usual case under load
+    }
     return replies.values().stream()
         .filter(t -> t.time().entryMillis() == millis && t.hasExactAge())
         .mapToLong(t -> t.ageNanos(now)).max();

@@ -191,7 +191,7 @@ public final class PassiveAcceptorThreads implements PassiveAcceptors, AutoClose
 
   @Override
   public long room() {
-    return threads.values().stream()
+    return threads.isEmpty() ? Long.MAX_VALUE : threads.values().stream()
         .mapToLong(thread -> thread.room() - unusedBytes.get(thread.member().id())).min()
         .orElse(Long.MAX_VALUE);
   }

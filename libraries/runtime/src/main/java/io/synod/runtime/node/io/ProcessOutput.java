@@ -125,8 +125,12 @@ public final class ProcessOutput implements DurabilityRule.Output {
   /** Empty for passive acceptors, because they would act on the messages at once. */
   @Override
   public Optional<Runnable> prepare(List<NodeId> receivers, List<Message> messages) {
-    return receivers.stream().allMatch(to -> sendsTo.test(to) && !isPassive(to))
-        ? transport.prepare(receivers, messages) : Optional.empty();
+    for (NodeId to : receivers) {
+      if (!sendsTo.test(to) || isPassive(to)) {
+        return Optional.empty();
+      }
+    }
+    return transport.prepare(receivers, messages);
   }
 
   private boolean isPassive(NodeId id) {

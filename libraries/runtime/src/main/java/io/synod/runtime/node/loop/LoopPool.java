@@ -2,6 +2,7 @@ package io.synod.runtime.node.loop;
 
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -19,6 +20,9 @@ public final class LoopPool implements AutoCloseable {
   /** A thread that runs may only lack a processor, and then more threads would do harm. */
   private static final long RUNNING_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
   private static final long WAITING_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+  /** Long sleeps end at multiples of this, so that one wake-up serves the alarms of many loops. */
+  private static final long TICK_NANOS = 1 << 22;
+  private static final long LONG_SLEEP_NANOS = 8 * TICK_NANOS;
   private static final int MAX_MORE = 512;
   private static final int CROWD_PER_THREAD = 32;
   private static final long SPARE_SECONDS = 10;
@@ -27,6 +31,7 @@ public final class LoopPool implements AutoCloseable {
   private final Set<Worker> workers = ConcurrentHashMap.newKeySet();
   private final ThreadPoolExecutor threads;
   private final ScheduledThreadPoolExecutor alarms;
+  private final Outlet outlet;
 
   /** {@code name} begins the names of the threads. */
   @SuppressWarnings("FutureReturnValueIgnored") // resizing does not fail
@@ -34,6 +39,7 @@ public final class LoopPool implements AutoCloseable {
     threads = new ThreadPoolExecutor(size, size + MAX_MORE, SPARE_SECONDS, TimeUnit.SECONDS,
         new LinkedBlockingQueue<>(), task -> new Worker(task, name + "-groups"),
         new ThreadPoolExecutor.DiscardPolicy());
+    outlet = new Outlet(threads);
     alarms = new ScheduledThreadPoolExecutor(1, task -> {
       Thread thread = new Thread(task, name + "-timers");
       thread.setDaemon(true);
@@ -56,6 +62,11 @@ public final class LoopPool implements AutoCloseable {
   /** Whether many loops wait for their turn. Any thread. */
   public boolean isCrowded() {
     return threads.getQueue().size() > CROWD_PER_THREAD * size;
+  }
+
+  /** For what the turns hand to the disk and the network; see {@link Outlet}. */
+  public Executor outlet() {
+    return outlet;
   }
 
   LoopRunner runner(EventLoop loop) {
@@ -151,11 +162,13 @@ public final class LoopPool implements AutoCloseable {
     private boolean setAlarm() {
       long sleep = loop.sleepNanos();
       long now = System.nanoTime();
-      boolean kept = alarm != null && alarmNanos - now > 0 && alarmNanos - now <= sleep;
-      if (sleep > 0 && sleep != LoopTimers.NEVER && !kept) {
-        cancelAlarm();
-        alarmNanos = now + sleep;
-        alarm = alarms.schedule(this::wake, sleep, TimeUnit.NANOSECONDS);
+      if (sleep > 0 && sleep != LoopTimers.NEVER) {
+        long due = sleep < LONG_SLEEP_NANOS ? now + sleep : (now + sleep) | (TICK_NANOS - 1);
+        if (alarm == null || alarmNanos - now <= 0 || alarmNanos - due > 0) {
+          cancelAlarm();
+          alarmNanos = due;
+          alarm = alarms.schedule(this::wake, due - now, TimeUnit.NANOSECONDS);
+        }
       }
       return sleep > 0;
     }
