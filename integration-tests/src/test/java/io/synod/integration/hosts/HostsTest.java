@@ -15,6 +15,7 @@ import io.synod.api.host.Overview;
 import io.synod.api.model.Ballot;
 import io.synod.api.model.NodeId;
 import io.synod.api.node.Node;
+import io.synod.api.storage.StorageException;
 import io.synod.examples.disk.Inventory;
 import io.synod.examples.disk.Warehouse;
 import io.synod.examples.embedding.Counter;
@@ -22,6 +23,7 @@ import io.synod.testkit.decorator.ForwardingMachine;
 import io.synod.tools.cluster.Directories;
 import io.synod.typed.Context;
 import io.synod.typed.TypedClient;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +33,8 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -64,6 +68,32 @@ class HostsTest {
     hosts.assertCountTo(2, groups);
     hosts.stop(1);
     hosts.assertCountTo(3, groups.subList(0, 2));
+  }
+
+  @Test
+  @Tag("slow")
+  void replicaThatFailedOnFullDiskStartsAgainWhenThereIsSpace() throws Exception {
+    AtomicBoolean full = new AtomicBoolean(true);
+    AtomicInteger starts = new AtomicInteger();
+    hosts.machines = group -> {
+      starts.incrementAndGet();
+      return new ForwardingMachine(new Counter()) {
+        @Override
+        public byte[] apply(Context context, ByteBuffer command) {
+          if (full.getAndSet(false)) {
+            throw new UncheckedIOException(new StorageException("No space left on device"));
+          }
+          return super.apply(context, command);
+        }
+      };
+    };
+    hosts.start(1, 2, 3);
+    List<String> groups = hosts.create("multi-paxos");
+
+    hosts.replica("g0").submit(new byte[0]);
+
+    hosts.untilAll(group -> starts.get() == 4 && CounterHosts.isWhole(group));
+    hosts.assertCountTo(2, groups);
   }
 
   @Test

@@ -128,6 +128,9 @@ public final class HostCore {
       shortage = now;
       replicas.onLiveness();
     }
+    if (now.isEmpty()) {
+      replicas.onSpace();
+    }
   }
 
   /** A message of the host that the transport has authenticated. */

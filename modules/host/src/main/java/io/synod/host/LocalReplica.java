@@ -3,6 +3,7 @@ package io.synod.host;
 import io.synod.api.message.HostMessage;
 import io.synod.api.model.Incarnation;
 import io.synod.api.replication.StateMachine;
+import io.synod.api.storage.StorageException;
 import io.synod.host.directory.Copy;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Order;
@@ -16,9 +17,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** One replica of this host, as the host's loop sees it, and the link through which it answers. */
 final class LocalReplica implements ReplicaPlan.Link {
+  private static final String NO_SPACE = "No space left on device";
+  private static final int MAX_CAUSES = 8;
+
   private final HostContext context;
   private final Owner owner;
   private final Copy copy;
@@ -70,7 +75,8 @@ final class LocalReplica implements ReplicaPlan.Link {
   /** It stops, and will start again. {@code waiting} runs then. */
   private record Restarting(List<Runnable> waiting) implements Stage {}
 
-  private record Ended() implements Stage {}
+  /** {@code forSpace}: a write has failed on a full disk. */
+  private record Ended(boolean forSpace) implements Stage {}
 
   LocalReplica(HostContext context, Owner owner, GroupEntry group, Copy copy, Standing standing) {
     this.standing = standing;
@@ -179,7 +185,7 @@ final class LocalReplica implements ReplicaPlan.Link {
   boolean retire() {
     boolean runs = stage instanceof Started || stage instanceof Restarting;
     running().ifPresent(HostContext.Running::stop);
-    enter(runs ? new Stopping() : new Ended());
+    enter(runs ? new Stopping() : new Ended(false));
     return !runs;
   }
 
@@ -216,11 +222,35 @@ final class LocalReplica implements ReplicaPlan.Link {
   @Override
   public void ended(Optional<Throwable> failure) {
     context.environment().post(() -> {
-      enter(stage instanceof Restarting && failure.isEmpty() ? new Waiting() : new Ended());
+      enter(stage instanceof Restarting && failure.isEmpty() ? new Waiting()
+          : new Ended(failure.filter(this::isForSpace).isPresent()));
       report = isWaiting() ? ReplicaReport.WAITING : ReplicaReport.stopped(failure
           .map(cause -> Objects.requireNonNullElse(cause.getMessage(), cause.toString()))
           .orElse("the application has closed it"));
       owner.ended(this, failure);
     });
+  }
+
+  /**
+   * The space may be back before the host has seen that it was gone. Of a start that fails, the
+   * text alone does not count: a disk without free inodes would cause one start after the other.
+   */
+  private boolean isForSpace(Throwable failure) {
+    boolean isFull = context.environment().shortage().isPresent();
+    boolean hasRun = !report.equals(ReplicaReport.STARTING);
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES)
+        .filter(StorageException.class::isInstance)
+        .anyMatch(cause -> isFull || hasRun && cause.toString().contains(NO_SPACE));
+  }
+
+  boolean waitsForSpace() {
+    return stage instanceof Ended ended && ended.forSpace();
+  }
+
+  /** It may start again, as a single node does through its service manager. */
+  void onSpace() {
+    if (waitsForSpace()) {
+      stage = new Waiting();
+    }
   }
 }

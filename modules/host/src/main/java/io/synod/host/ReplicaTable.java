@@ -46,6 +46,7 @@ final class ReplicaTable {
   private final Window starting = new Window();
   private final Set<LocalReplica> untold = new LinkedHashSet<>();
   private final Set<LocalReplica> unresolved = new LinkedHashSet<>();
+  private final Set<LocalReplica> withoutSpace = new LinkedHashSet<>();
 
   ReplicaTable(HostContext context, HostRecords records, LocalReplica.Owner owner,
       Predicate<GroupEntry> mayStart, Supplier<StateMachine> masters) {
@@ -114,7 +115,16 @@ final class ReplicaTable {
     } else if (replica.isWaiting()) {
       waiting.add(replica);
       need(replica);
+    } else if (replica.waitsForSpace()) {
+      withoutSpace.add(replica);
     }
+  }
+
+  /** The disk is not full. */
+  void onSpace() {
+    withoutSpace.forEach(LocalReplica::onSpace);
+    withoutSpace.stream().filter(LocalReplica::isWaiting).forEach(waiting::add);
+    withoutSpace.clear();
   }
 
   private void erase(long number) {
