@@ -46,6 +46,7 @@ final class Codec {
   private static final int FIRST_OF_TRANSACTIONS = 80;
   private static final int FIRST_OF_APPLICATION = 100;
 
+  private static final byte[] NO_BYTES = {};
   private static final byte NULL = 0;
   private static final byte VALUE = 1;
   private static final byte NOT_ENCODED = 2;
@@ -61,6 +62,9 @@ final class Codec {
   };
   private final Map<Class<?>, ValueCodec> results = new HashMap<>();
   private final ValueCodecs values;
+  /** New ones for each command would be half of its garbage. */
+  private final Encoder encoder = new Encoder(kryo);
+  private final Decoder decoder = new Decoder(kryo, NO_BYTES);
 
   /** Refuses classes by name, which Kryo would load before it finds that they have no number. */
   private static final class NumbersOnly extends DefaultClassResolver {
@@ -175,12 +179,12 @@ final class Codec {
   /** Without the fields of later versions than the active one. */
   byte[] encode(Object value, int active) {
     kryo.setMaxDepth(maxDepth(value.getClass()));
-    Encoder out = new Encoder(kryo, active);
+    Encoder out = encoder.restart(active);
     out.writeShort(0);
     out.object(value);
     out.getBuffer()[0] = (byte) (out.version() >> 8);
     out.getBuffer()[1] = (byte) out.version();
-    return out.toBytes();
+    return out.take();
   }
 
   /** The version of the application that these bytes need. */
@@ -241,15 +245,16 @@ final class Codec {
     }
     kryo.setMaxDepth(maxDepth(family));
     try {
-      Decoder in = new Decoder(kryo, bytes);
-      in.inLogFormat(logFormat);
-      in.setPosition(VERSION_BYTES);
-      Object value = in.object();
-      if (in.isAtEnd() && in.version() <= version) {
+      decoder.restart(bytes, logFormat);
+      decoder.setPosition(VERSION_BYTES);
+      Object value = decoder.object();
+      if (decoder.isAtEnd() && decoder.version() <= version) {
         return family.cast(value);
       }
     } catch (RuntimeException e) {
       throw malformed(family, version, e);
+    } finally {
+      decoder.setBuffer(NO_BYTES);
     }
     throw malformed(family, version, null);
   }
@@ -270,10 +275,10 @@ final class Codec {
    */
   byte[] encodeResult(Object request, Object result, int active) {
     kryo.setMaxDepth(MAX_DEPTH);
-    Encoder out = new Encoder(kryo, active);
+    Encoder out = encoder.restart(active);
     if (result == null) {
       out.writeByte(NULL);
-      return out.toBytes();
+      return out.take();
     }
     try {
       out.writeByte(VALUE);
@@ -282,7 +287,7 @@ final class Codec {
       return withoutResult(NOT_ENCODED, String.valueOf(e.getMessage()));
     }
     if (out.version() <= active || isNewQuery(request, active)) {
-      return out.toBytes();
+      return out.take();
     }
     return withoutResult(NOT_ENCODED,
         "it " + tooNew(out.version(), active) + ": check Context.version() before you return it");
@@ -309,15 +314,21 @@ final class Codec {
   }
 
   private byte[] withoutResult(byte kind, String reason) {
-    Encoder out = new Encoder(kryo);
+    Encoder out = encoder.restart(1);
     out.writeByte(kind);
     out.block(reason.getBytes(StandardCharsets.UTF_8));
-    return out.toBytes();
+    return out.take();
   }
 
   /** Throws a {@link ResultNotEncodedException} if there is no result. */
   Object decodeResult(Object request, byte[] bytes) {
-    return readResult(request, new Decoder(forState(), bytes));
+    kryo.setMaxDepth(MAX_DEPTH);
+    decoder.restart(bytes, Extension.LOG_FORMAT);
+    try {
+      return readResult(request, decoder);
+    } finally {
+      decoder.setBuffer(NO_BYTES);
+    }
   }
 
   /** Whether an answer that can be decoded has the mark of {@link ContextUse}. */

@@ -29,7 +29,9 @@ class Decoder extends Input {
   }
 
   String text() {
-    return new String(block(), StandardCharsets.UTF_8);
+    int size = size();
+    position += size;
+    return new String(buffer, position - size, size, StandardCharsets.UTF_8);
   }
 
   byte[] array() {
@@ -101,8 +103,10 @@ class Decoder extends Input {
     return position == limit;
   }
 
-  /** The bytes are a command in a log of that format. */
-  void inLogFormat(int format) {
+  /** Begins again with other bytes. A command among them is from a log of that format. */
+  final void restart(byte[] bytes, int format) {
+    setBuffer(bytes);
+    version = 1;
     logFormat = format;
   }
 

@@ -13,21 +13,33 @@ import java.util.SortedSet;
  * writes only the content, in version 1 of the encoding.
  */
 class Encoder extends Output {
-  private static final int FIRST_BYTES = 48;
+  private static final int FIRST_BYTES = 256;
+  private static final int KEPT_BYTES = 16 << 10;
 
   private final Kryo kryo;
-  private final int fieldsUpTo;
+  private int fieldsUpTo = Integer.MAX_VALUE;
   private int version = 1;
 
   Encoder(Kryo kryo) {
-    this(kryo, Integer.MAX_VALUE);
+    super(FIRST_BYTES, -1);
+    this.kryo = kryo;
   }
 
-  /** Leaves out the fields that later versions than {@code fieldsUpTo} have added. */
-  Encoder(Kryo kryo, int fieldsUpTo) {
-    super(FIRST_BYTES, -1);
-    this.fieldsUpTo = fieldsUpTo;
-    this.kryo = kryo;
+  /** Begins again, and leaves out the fields that later versions than {@code active} have added. */
+  final Encoder restart(int active) {
+    reset();
+    fieldsUpTo = active;
+    version = 1;
+    return this;
+  }
+
+  /** The bytes. A large buffer is not kept for the next object. */
+  final byte[] take() {
+    byte[] bytes = toBytes();
+    if (buffer.length > KEPT_BYTES) {
+      setBuffer(new byte[FIRST_BYTES], -1);
+    }
+    return bytes;
   }
 
   /** Writes an object of a registered type with its number. */
