@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Replicates one record as the state of an application; see {@link Types}. All replicas reject
@@ -53,6 +54,16 @@ public final class TypedStateMachine<S> implements StateMachine {
   private static final int PREPARE_ONLY_READS_SINCE = 4;
   private static final String NEW_CHECKS = "Start this node with a release that accepts what was"
       + " accepted before; a new check belongs into apply(), from a new version on";
+
+  /** Java 17 needs as long to find that a command lacks these interfaces as to decode it. */
+  private static final ClassValue<Boolean> IS_ORDINARY = new ClassValue<>() {
+    @Override
+    protected Boolean computeValue(Class<?> type) {
+      return Command.class.isAssignableFrom(type) && Stream.of(
+          Wrapping.class, Executed.class, Housekeeping.class, Positioned.class, Corrected.class)
+          .noneMatch(special -> special.isAssignableFrom(type));
+    }
+  };
 
   private final Types<S> types;
   private final Layout layout;
@@ -130,7 +141,9 @@ public final class TypedStateMachine<S> implements StateMachine {
     agreement.ifPresent(
         known -> release.requireSameEvents(known.layout(), now.version(), context.logFormat()));
     Object decoded = decode(bytes(command), context.logFormat());
-    if (decoded instanceof Announcement announcement) {
+    if (IS_ORDINARY.get(decoded.getClass())) {
+      return applyOrdinary(command(decoded), context);
+    } else if (decoded instanceof Announcement announcement) {
       announce(announcement, context.logFormat());
       return result(announcement, now.version());
     } else if (!(decoded instanceof Command<?, ?>)) {
@@ -152,6 +165,15 @@ public final class TypedStateMachine<S> implements StateMachine {
       }
       throw e;
     }
+  }
+
+  private byte[] applyOrdinary(Command<S, ?> command, Context log) {
+    guards.check(command, log);
+    ReplicatedState next = now.applied(log.tokenFloor());
+    Object result = tables.change(
+        Tables.Access.WRITE, () -> command.apply(state(), next.context(log.timeMillis())));
+    now = next;
+    return result(command, emit(command, result, log));
   }
 
   private byte[] execute(Command<S, ?> whole, Command<S, ?> content, Context context) {
@@ -186,6 +208,9 @@ public final class TypedStateMachine<S> implements StateMachine {
   private <R> Object emit(Command<S, R> command, Object result, Context context) {
     try {
       List<?> all = command.events(state(), (R) result);
+      if (all.isEmpty()) {
+        return result;
+      }
       List<?> events = release.eventsOf(now.version(), all);
       events.forEach(one -> context.emit(release.event(one, now.version(), context.logFormat())));
       return all.equals(result) ? events : result;
