@@ -14,6 +14,7 @@ import io.synod.testkit.simulator.Alteration;
 import io.synod.testkit.simulator.HostSimulations;
 import io.synod.testkit.simulator.OptionsAccess;
 import io.synod.testkit.simulator.Variant;
+import io.synod.testkit.simulator.machine.Application;
 import io.synod.testkit.simulator.node.NodeWatcher;
 import io.synod.testkit.simulator.node.SimulatedMachine;
 import io.synod.testkit.simulator.node.StopReason;
@@ -150,6 +151,10 @@ final class ScriptedHosts implements NodeWatcher {
 
   HostConsole console() {
     return new HostConsole(world, new Patience(world.simulator, world.findings));
+  }
+
+  Application application() {
+    return world.application;
   }
 
   Workload clients() {

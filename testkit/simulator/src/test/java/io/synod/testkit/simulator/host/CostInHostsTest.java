@@ -1,0 +1,96 @@
+package io.synod.testkit.simulator.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.synod.api.message.HostMessage;
+import io.synod.api.model.NodeId;
+import io.synod.api.storage.ForwardingJournal;
+import io.synod.api.storage.Journal;
+import io.synod.api.storage.StorageException;
+import io.synod.host.HostContext;
+import io.synod.host.replica.HostedReplica;
+import io.synod.testkit.decorator.ForwardingEnvironment;
+import io.synod.testkit.oracle.Command;
+import io.synod.testkit.simulator.machine.CheckedStateMachine;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What one command after the other costs in all hosts together, with the periodic tasks. */
+class CostInHostsTest {
+  private final Counts counts = new Counts();
+  private final Random random = new Random(1);
+  private long sent;
+
+  /** Each acceptor votes once, and each but the leader's gets a 2a and sends a 2b. */
+  @ParameterizedTest
+  @CsvSource({"multi-paxos, 3", "cheap-paxos, 2", "vertical-paxos, 2"})
+  void commandCostsOnlyItsVotes(String variant, int acceptors) {
+    ScriptedHosts hosts = new ScriptedHosts(variant, counts);
+    hosts.create();
+    hosts.clients().finish();
+    hosts.run(3);
+    counts.clear();
+
+    RunningReplica leader = hosts.replica(0);
+    leader.post(replica -> submit(hosts, leader, replica));
+    hosts.run(10);
+
+    double commands = sent;
+    assertThat(commands).isGreaterThan(1_000);
+    assertThat(List.of(counts.messages / commands / (2 * (acceptors - 1)),
+        counts.records / commands / acceptors, counts.syncs / commands / acceptors))
+        .as("messages, records and fsyncs, as multiples of the least")
+        .allSatisfy(cost -> assertThat(cost).isBetween(0.99, 1.1));
+  }
+
+  private void submit(ScriptedHosts hosts, RunningReplica leader, HostedReplica replica) {
+    Command command = new Command(Long.MAX_VALUE, ++sent, false);
+    leader.group().observer().invoked(command);
+    byte[] content = hosts.application().commands().apply(random);
+    replica.machine().submit(CheckedStateMachine.encode(command, content),
+        outcome -> leader.post(same -> submit(hosts, leader, same)));
+  }
+
+  private static final class Counts implements HostAlteration {
+    private long messages;
+    private long records;
+    private long syncs;
+
+    void clear() {
+      messages = 0;
+      records = 0;
+      syncs = 0;
+    }
+
+    @Override
+    public HostContext.Environment environment(HostContext.Environment sound, long store) {
+      return new ForwardingEnvironment(sound) {
+        @Override
+        public void send(NodeId host, HostMessage message) {
+          messages += message instanceof HostMessage.Heartbeat ? 0 : 1;
+          super.send(host, message);
+        }
+      };
+    }
+
+    @Override
+    public Journal mainJournal(Journal sound) {
+      return new ForwardingJournal(sound) {
+        @Override
+        public long appendParts(List<ByteBuffer> parts) throws StorageException {
+          records++;
+          return sound.appendParts(parts);
+        }
+
+        @Override
+        public void sync(Journal.SyncListener listener) {
+          syncs++;
+          sound.sync(listener);
+        }
+      };
+    }
+  }
+}
