@@ -1,7 +1,7 @@
 package io.synod.runtime.node.loop;
 
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -12,10 +12,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * loop waits, nothing is delayed. Tasks run in order, and must not throw. Thread-safe.
  */
 final class Outlet implements Executor {
+  /** Without a limit, each message would queue twice on an overloaded host. */
+  static final int MOST = 128;
+
   private final ThreadPoolExecutor pool;
-  private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-  /** Whether a flush is queued or running. */
-  private final AtomicBoolean due = new AtomicBoolean();
+  private final List<Runnable> tasks = new ArrayList<>();
+  private final AtomicBoolean queued = new AtomicBoolean();
+  /** Held while tasks run, to keep their order; taken before the lock of {@code tasks}. */
+  private final Object running = new Object();
 
   Outlet(ThreadPoolExecutor pool) {
     this.pool = pool;
@@ -23,22 +27,29 @@ final class Outlet implements Executor {
 
   @Override
   public void execute(Runnable task) {
-    tasks.add(task);
-    if (due.get() || !due.compareAndSet(false, true)) {
-      return;
-    } else if (pool.getQueue().isEmpty()) {
+    int waiting;
+    synchronized (tasks) {
+      tasks.add(task);
+      waiting = tasks.size();
+    }
+    if (waiting == MOST || waiting == 1 && pool.getQueue().isEmpty()) {
       flush();
-    } else {
-      pool.execute(this::flush);
+    } else if (waiting == 1 && queued.compareAndSet(false, true)) {
+      pool.execute(() -> {
+        queued.set(false);
+        flush();
+      });
     }
   }
 
   private void flush() {
-    do {
-      for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
-        task.run();
+    synchronized (running) {
+      List<Runnable> due;
+      synchronized (tasks) {
+        due = List.copyOf(tasks);
+        tasks.clear();
       }
-      due.set(false);
-    } while (!tasks.isEmpty() && due.compareAndSet(false, true));
+      due.forEach(Runnable::run);
+    }
   }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class OutletTest {
@@ -35,6 +36,17 @@ class OutletTest {
 
     assertThat(done)
         .containsExactly("turn a", "turn b", "output a", "output b", "turn c", "output c");
+  }
+
+  @Test
+  void muchOutputDoesNotWaitForTheQueue() {
+    pool.execute(() -> {});
+
+    IntStream.rangeClosed(0, Outlet.MOST).forEach(i -> outlet.execute(() -> done.add("" + i)));
+
+    assertThat(done).hasSize(Outlet.MOST);
+    pool.getQueue().forEach(Runnable::run);
+    assertThat(done).hasSize(Outlet.MOST + 1);
   }
 
   private void turn(String name) {
