@@ -284,7 +284,7 @@ public record Configuration(List<Member> members, String quorum, Optional<Consen
 
   /** The ids of all members, in order. */
   public List<NodeId> ids() {
-    return members.stream().map(Member::id).toList();
+    return idsOf(any -> true);
   }
 
   /** @deprecated Use {@link #validationError}. */

@@ -25,6 +25,7 @@ import io.synod.host.directory.ResolvedVariant;
 import io.synod.node.Activity;
 import io.synod.node.Activity.Pace;
 import io.synod.node.NodeCore;
+import io.synod.node.status.StatusReport;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -53,6 +54,7 @@ public final class HostedReplica implements MessageHandler {
   private GroupKeeper keeper;
   private VariantKeeper variant;
   private InstanceId decided = InstanceId.NONE;
+  private long checksBeforeRound;
   private ReplicaReport reported = ReplicaReport.STARTING;
   private BiConsumer<NodeId, Message> watcher = (from, message) -> {};
 
@@ -60,7 +62,7 @@ public final class HostedReplica implements MessageHandler {
     this.host = host;
     this.clock = clock;
     this.timers =
-        new PacedTimers(timers, clock, this::reviewPeers, this::endOfRound, () -> activity.wake());
+        new PacedTimers(timers, clock, this::beginRound, this::endOfRound, () -> activity.wake());
     this.plugins = new PluginAdapter(this.timers);
   }
 
@@ -124,6 +126,11 @@ public final class HostedReplica implements MessageHandler {
     if (plugins.isReplayDue(clock.nanos())) {
       reviewPeers();
     }
+  }
+
+  private void beginRound() {
+    checksBeforeRound = core.report().checks();
+    reviewPeers();
   }
 
   private void reviewPeers() {
@@ -204,7 +211,7 @@ public final class HostedReplica implements MessageHandler {
       activity.wake();
     }
     if (!activity.isAsleep() && (reported.resting() || reported.state() != state())) {
-      reportAwake();
+      reportAwake(core.report().checks());
     }
   }
 
@@ -236,10 +243,12 @@ public final class HostedReplica implements MessageHandler {
     activity.endOfRound();
     if (activity.isIdle()) {
       peers.retain(eras.activeConfiguration().ids()::contains);
-      report(true,
-          activity.sleep().and(new Health(Optional.empty(), core.report().recentWarning())));
+      Health health =
+          activity.sleep().and(new Health(Optional.empty(), core.report().recentWarning()));
+      report(true, health, health.isReady() ? Optional.empty()
+          : core.report().problemAfter(core.report().checks()));
     } else {
-      reportAwake();
+      reportAwake(checksBeforeRound);
     }
   }
 
@@ -273,14 +282,15 @@ public final class HostedReplica implements MessageHandler {
     return activity.lacksLeader() ? ReplicaReport.State.LEADERLESS : ReplicaReport.State.FOLLOWING;
   }
 
-  private void reportAwake() {
-    report(false, new Health(core.report().problem(), Optional.of(keeper.obstacle())
-        .filter(text -> !text.isEmpty()).or(core.report()::recentWarning)));
+  private void reportAwake(long outdatedChecks) {
+    Optional<StatusReport.Problem> problem = core.report().problemAfter(outdatedChecks);
+    report(false, new Health(problem.map(StatusReport.Problem::text), Optional.of(keeper.obstacle())
+        .filter(text -> !text.isEmpty()).or(core.report()::recentWarning)), problem);
   }
 
-  private void report(boolean resting, Health health) {
+  private void report(boolean resting, Health health, Optional<StatusReport.Problem> problem) {
     ReplicaReport now = new ReplicaReport(
-        state(), resting, health, !health.isReady() && core.report().hasLocalProblem());
+        state(), resting, health, problem.filter(StatusReport.Problem::isLocal).isPresent());
     if (!now.equals(reported)) {
       reported = now;
       host.report(now);

@@ -55,7 +55,11 @@ public final class Concerns {
   }
 
   private static List<Finding> found(Finding.Kind kind, List<Concern> concerns) {
-    return concerns.stream().flatMap(concern -> concern.text().get().stream()
-        .map(text -> new Finding(kind, text, concern.over(), concern.graceNanos()))).toList();
+    List<Finding> all = new ArrayList<>();
+    for (Concern concern : concerns) {
+      concern.text().get().ifPresent(
+          text -> all.add(new Finding(kind, text, concern.over(), concern.graceNanos())));
+    }
+    return all;
   }
 }

@@ -7,6 +7,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.reconfig.ConfigurationSource;
 import io.synod.replication.log.LogFormatUpgrade;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -108,7 +109,9 @@ public final class PeerSettings {
 
   /** The differences to all members. */
   List<Difference> differences() {
-    return others().stream().flatMap(peer -> differences(peer).stream()).toList();
+    List<Difference> all = new ArrayList<>();
+    others().forEach(peer -> all.addAll(differences(peer)));
+    return all;
   }
 
   /** A key that only one of the two nodes uses is no difference; the choice of the plugin is. */
@@ -130,8 +133,12 @@ public final class PeerSettings {
   }
 
   private List<NodeId> others() {
-    return configurations.activeConfiguration().members().stream()
-        .filter(Member::isProcess).map(Member::id).filter(id -> !id.equals(context.self()))
-        .toList();
+    List<NodeId> ids = new ArrayList<>();
+    for (Member member : configurations.activeConfiguration().members()) {
+      if (member.isProcess() && !member.id().equals(context.self())) {
+        ids.add(member.id());
+      }
+    }
+    return ids;
   }
 }

@@ -9,7 +9,6 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Notices that this node lacks what another member had seconds ago, or what it had when this node
@@ -19,6 +18,8 @@ import java.util.stream.Stream;
 final class Backlog {
   /** The number of reports that are kept, one for each second. */
   private static final int HISTORY = 5;
+  private static final Comparator<NodeProgress> ORDER =
+      Comparator.comparing(NodeProgress::active).thenComparing(NodeProgress::decided);
 
   private final NodeContext context;
   private final ConfigurationSource configurations;
@@ -68,11 +69,18 @@ final class Backlog {
 
   /** The most advanced of the others that answer. The leader may be of an unknown era. */
   private Optional<Report> best(Optional<NodeId> leader) {
-    return Stream.concat(configurations.learners().stream(), leader.stream())
-        .filter(id -> !isSelf(id) && heard.test(id))
-        .flatMap(id -> broadcast.progressOf(id).map(last -> new Report(id, last)).stream())
-        .max(Comparator.comparing((Report report) -> report.progress().active())
-            .thenComparing(report -> report.progress().decided()));
+    Optional<Report> best = Optional.empty();
+    for (NodeId id : configurations.learners()) {
+      best = better(best, id);
+    }
+    return leader.isPresent() ? better(best, leader.get()) : best;
+  }
+
+  private Optional<Report> better(Optional<Report> best, NodeId id) {
+    Optional<NodeProgress> its = isSelf(id) ? Optional.empty() : broadcast.progressOf(id);
+    boolean isAhead = its.isPresent()
+        && (best.isEmpty() || ORDER.compare(its.get(), best.get().progress()) > 0);
+    return isAhead && heard.test(id) ? Optional.of(new Report(id, its.get())) : best;
   }
 
   private boolean isSelf(NodeId id) {

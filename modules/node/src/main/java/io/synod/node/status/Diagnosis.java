@@ -43,6 +43,8 @@ public final class Diagnosis {
   private final FindingLog log;
   /** The missing leader or quorum at the last check. */
   private Optional<Finding> lastOutage = Optional.empty();
+  private Optional<Finding> lastProblem = Optional.empty();
+  private long checks;
   private List<Finding> lastWarnings = List.of();
   private InstanceId decided = InstanceId.NONE;
   /** The last time at which commands were decided, or at which they might have been. */
@@ -88,7 +90,9 @@ public final class Diagnosis {
       workedAt = context.clock().nanos();
     }
     lastWarnings = warnings(known);
-    log.update(find(known), lastWarnings);
+    lastProblem = find(known);
+    checks++;
+    log.update(lastProblem, lastWarnings);
   }
 
   /**
@@ -117,17 +121,27 @@ public final class Diagnosis {
     return find().map(Finding::text);
   }
 
-  /** Whether the current problem is one of this node, so that the others may go on. */
-  boolean isLocal() {
+  /** How often {@link #check} has run. */
+  long checks() {
+    return checks;
+  }
+
+  /** The problem now, or that of the last check if there were more than so many checks. */
+  Optional<StatusReport.Problem> problemAfter(long knownChecks) {
+    return (checks > knownChecks ? lastProblem : find())
+        .map(found -> new StatusReport.Problem(found.text(), isLocal(found)));
+  }
+
+  private boolean isLocal(Finding found) {
     Configuration active = members.active();
-    return find().filter(found -> switch (found.kind()) {
+    return switch (found.kind()) {
       case NOT_A_MEMBER, REMOVED, NO_VOTE, BEHIND, NO_SPACE, OTHER_CLUSTER -> true;
       case NEW_CLUSTER -> !broadcast.decided().equals(InstanceId.NONE);
       case NO_LEADER, NO_QUORUM -> !members.hasQuorum(active)
           && members.isQuorum(active, status -> status.votes() && !status.isVoting());
       case NO_PROGRESS -> causes.othersGoOn();
       case LOGS_DIFFER, CLUSTER_FULL, CONTRIBUTED, WARNING -> false;
-    }).isPresent();
+    };
   }
 
   /** Why the next failure would do more harm than usual; empty if it would not. */

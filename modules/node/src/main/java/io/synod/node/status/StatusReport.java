@@ -68,14 +68,17 @@ public final class StatusReport {
     return diagnosis.outage();
   }
 
-  /** Only the problem of the {@link #status}, which costs less. */
-  public Optional<String> problem() {
-    return diagnosis.problem();
+  /** {@code isLocal}: it is one of this node, so that the others may go on. */
+  public record Problem(String text, boolean isLocal) {}
+
+  /** The number of periodic checks so far. */
+  public long checks() {
+    return diagnosis.checks();
   }
 
-  /** Whether the {@link #problem} is one of this node, so that the others may go on. */
-  public boolean hasLocalProblem() {
-    return diagnosis.isLocal();
+  /** The problem now. A check that has followed so many {@link #checks} is not repeated. */
+  public Optional<Problem> problemAfter(long checks) {
+    return diagnosis.problemAfter(checks);
   }
 
   /** Why snapshots fail, or else the warning of the last check. Costs next to nothing. */
@@ -85,13 +88,15 @@ public final class StatusReport {
 
   /** The current state of the node. */
   public NodeStatus status() {
+    Optional<Problem> problem = problemAfter(checks());
     return new NodeStatus(
         context.self(), context.incarnation(), epoch.getAsLong(), election.leader(),
         broadcast.leading(), votes(), acceptor.promised(), configurations.active(),
         configurations.activeConfiguration(), broadcast.decided(),
         machine.applied(), machine.commands(), broadcast.firstIndex(),
         snapshot().map(SnapshotInfo::last).orElse(InstanceId.NONE), policy.problem(),
-        machine.waiting(), diagnosis.problem(), diagnosis.isLocal(), diagnosis.warning(),
+        machine.waiting(), problem.map(Problem::text), problem.filter(Problem::isLocal).isPresent(),
+        diagnosis.warning(),
         machine.format(), cluster());
   }
 
