@@ -39,13 +39,13 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $value }} groups lack a copy: see 'synod groups list'"
+          summary: "{{ $value }} groups lack a replica: see 'synod groups list'"
       - alert: SynodNoMaster
         expr: max by (job) (synod_master_available) == 0
         for: 30s
         labels: {severity: critical}
         annotations:
-          summary: "the master of the hosts is unavailable: no group is changed or repaired"
+          summary: "the placement service is unavailable: no group is changed or repaired"
       # A host adds up its replicas, and each of them may see three.
       - alert: SynodLeaderChanges
         expr: sum by (instance) (increase(synod_leader_changes_total{reason!="first"}[15m])) > 3 * max by (instance) (synod_host_copies > 0 or synod_leading * 0 + 1)
@@ -63,7 +63,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "the disk of {{ $labels.instance }} needs {{ $value | humanizeDuration }} for a force"
+          summary: "the disk of {{ $labels.instance }} needs {{ $value | humanizeDuration }} for an fsync"
       # Writes are rejected at the reserve. The second part is for servers that do not report one.
       - alert: SynodDiskSpace
         expr: synod_disk_free_bytes < synod_disk_reserve_bytes + 2e9 or synod_disk_free_bytes < 2e9

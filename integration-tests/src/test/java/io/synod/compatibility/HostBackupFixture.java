@@ -28,8 +28,8 @@ final class HostBackupFixture implements Fixture {
   public void check(Path directory, JsonNode expected) throws Exception {
     try (Host host = HostFixture.start(directory)) {
       assertThat(Site.result(host.restoreAll(directory.resolve("backup"), line -> {})))
-          .satisfiesExactly(plain -> assertThat(plain).contains("1 of 3 copies"),
-              vertical -> assertThat(vertical).contains("1 of 2 copies"));
+          .satisfiesExactly(plain -> assertThat(plain).contains("1 of 3 replicas"),
+              vertical -> assertThat(vertical).contains("1 of 2 replicas"));
     }
     new HostFixture().check(directory, expected);
   }

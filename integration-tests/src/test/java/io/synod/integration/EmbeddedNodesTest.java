@@ -266,7 +266,7 @@ class EmbeddedNodesTest {
 
     assertThatThrownBy(() -> cluster.node(0).stopped().toCompletableFuture()
         .get(ChildProcess.TIMEOUT.toSeconds(), TimeUnit.SECONDS))
-        .hasMessageContaining("data directory of n1 is an old copy");
+        .hasMessageContaining("data directory of n1 was rolled back");
     submitAll(20, 0);
   }
 

@@ -24,9 +24,9 @@ public final class ChangeSettings {
   /** Whether a witness counts among those that confirm the store of a restarted node. */
   public static final Setting<Boolean> WITNESS_CONFIRMS_RESTART = Setting.flag(
       "synod.cheap.witness-confirms-restart", true,
-      "quorums cheap: a restarted node may continue with a witness alone, which recognizes a copy"
-          + " of its disk that is older than a minute; false: it waits for other nodes, which"
-          + " recognize newer copies too");
+      "quorums cheap: a restarted node may continue with a witness alone, which notices if its"
+          + " data directory was rolled back by more than a minute; false: it waits for other"
+          + " nodes, which notice shorter rollbacks too");
 
   /**
    * After which time without an answer an acceptor counts as failed, if a master keeps the
@@ -49,7 +49,7 @@ public final class ChangeSettings {
   /** Allows an empty store to found a cluster. */
   public static final Setting<Boolean> BOOTSTRAP = Setting.flag(
       "synod.bootstrap", true,
-      "whether a node or host with an empty data directory may found a new cluster; set it to"
+      "whether a node or host with an empty data directory may bootstrap a new cluster; set it to"
           + " false once the cluster runs, so that a lost disk cannot lead to a second one");
 
   private ChangeSettings() {}
@@ -63,7 +63,7 @@ public final class ChangeSettings {
   /** What an empty node or host says while {@link #BOOTSTRAP} keeps it waiting. */
   public static String bootstrapForbidden(NodeId self) {
     return "the data directory of " + self + " is empty, and " + BOOTSTRAP.key() + " = false"
-        + " forbids it to found a cluster. Start the other members, or correct synod.data. For a"
-        + " new cluster, start it once with " + BOOTSTRAP.key() + " = true";
+        + " forbids it to bootstrap a cluster. Start the other members, or correct synod.data. For"
+        + " a new cluster, start it once with " + BOOTSTRAP.key() + " = true";
   }
 }

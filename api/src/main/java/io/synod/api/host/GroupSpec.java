@@ -32,11 +32,11 @@ public record GroupSpec(
     if (GroupId.checkedName(name).startsWith("synod.")) {
       throw new IllegalArgumentException("names that begin with 'synod.' are reserved");
     } else if (copies < 0 || copies > MAX_COPIES || passives.size() > MAX_COPIES) {
-      throw new IllegalArgumentException("a group has 1 to " + MAX_COPIES + " copies, and at most"
+      throw new IllegalArgumentException("a group has 1 to " + MAX_COPIES + " replicas, and at most"
           + " as many passive acceptors; not " + copies + " and " + passives.size());
     } else if (!hosts.isEmpty() && hosts.stream().distinct().count() != copies
         || hosts.size() > copies) {
-      throw new IllegalArgumentException(copies + " copies need as many different hosts, not "
+      throw new IllegalArgumentException(copies + " replicas need as many different hosts, not "
           + hosts);
     }
   }

@@ -26,7 +26,7 @@ public final class ServerSettings {
   /** The copies of new shards. */
   public static final Setting<Integer> KV_SHARD_COPIES = Setting.integer("synod.kv.shard-copies",
       0, 0, GroupSpec.MAX_COPIES,
-      "the number of copies with which shards are created; 0: two for vertical-paxos, otherwise"
+      "the number of replicas with which shards are created; 0: two for vertical-paxos, otherwise"
           + " three, as soon as there are so many hosts");
 
   /** Whether a new cluster of hosts waits for a backup. */

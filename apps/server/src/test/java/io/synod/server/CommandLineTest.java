@@ -161,7 +161,7 @@ class CommandLineTest {
     }
     assertThat(run("explain", "--variant", "classic")).isZero();
     assertThat(out.toString()).contains("└─ synod.broadcast = pipelined")
-        .contains("forced logs one after the other");
+        .contains("fsyncs one after the other");
     assertThat(run("explain")).isEqualTo(2);
     assertThat(run("explain", "--variant", "multi-paxo")).isEqualTo(2);
     assertThat(err.toString()).contains("did you mean multi-paxos?");

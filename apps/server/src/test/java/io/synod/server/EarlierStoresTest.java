@@ -127,7 +127,7 @@ class EarlierStoresTest {
         .contains("which is still used", store + " is converted");
     assertThat(run("members", "force", "--config", path, "-D", "synod.storage=rocksdb", "--cluster",
         "new", "--data", directory + "/forced", "--accept-data-loss"))
-        .contains("which is still used", "was founded");
+        .contains("which is still used", "was bootstrapped");
     assertThat(directory.toFile().list())
         .containsExactlyInAnyOrder("c.yaml", "$HOME", "backup.gz", "forced");
   }

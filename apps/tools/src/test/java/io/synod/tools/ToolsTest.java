@@ -95,7 +95,7 @@ class ToolsTest {
     assertThat(page).content().contains("TotalOrder", "<svg");
     Files.delete(page);
     assertThat(run("sim", "--sabotage", "nothing")).isEqualTo(2);
-    assertThat(err.toString()).contains("no sabotage is named 'nothing'");
+    assertThat(err.toString()).contains("no mutation is named 'nothing'");
   }
 
   /** In the smallest failing run, the same things happen at other times. */

@@ -117,7 +117,7 @@ public record FilePool(Disk disk, Path root) {
   static StorageException damaged(String what, Throwable cause) {
     return new StorageException("the state on disk is damaged: " + what + ". The disk counts as"
         + " lost: start the node with an empty directory, as docs/repair.md says under 'Lost disk'."
-        + " In a host, move this copy of the group. If this is a backup, restore another one",
+        + " In a host, move this replica of the group. If this is a backup, restore another one",
         cause);
   }
 }

@@ -189,7 +189,7 @@ public final class WorkingDirectory {
     try {
       disk.force(file);
     } catch (IOException e) { // a second force could report success for pages that are lost
-      throw new StorageException(file + " cannot be forced to the disk (" + e + "): free some space"
+      throw new StorageException(file + " cannot be fsynced (" + e + "): free some space"
           + " or repair the disk, and start the node again", e);
     }
     return new SnapshotFile(name, Files.size(file), Disk.hash(file));

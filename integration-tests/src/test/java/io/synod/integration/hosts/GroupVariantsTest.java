@@ -123,6 +123,6 @@ class GroupVariantsTest {
     hosts.stop(3);
     hosts.until(all -> !all.hosts().get(2).live());
     assertThatThrownBy(() -> change(Configure.of("g0").quorum("all")))
-        .hasMessageContaining("could not become active without the copies at [n3]");
+        .hasMessageContaining("could not become active without the replicas at [n3]");
   }
 }

@@ -168,7 +168,7 @@ class LostStoreTest {
     assertThat(result.exit()).as(result.err()).isEqualTo(1);
     assertThat(result.sentences()).as(result.err()).singleElement().asString()
         .contains("n3 was a member with store ", "this store", "is new and empty",
-            "restore the old directory", "synod.storage.new-incarnation");
+            "put its latest directory back", "synod.storage.new-incarnation");
     theOthersServe();
   }
 

@@ -215,7 +215,7 @@ class WitnessFailuresTest {
     nodes.forEach(Node::kill);
     witnessConfirms = false;
     nodes.set(0, startNode(0));
-    awaitText(nodes.get(0), true, "not an old copy", "Start n2");
+    awaitText(nodes.get(0), true, "not rolled back", "Start n2");
     nodes.set(1, startNode(1));
     nodes.forEach(WitnessFailuresTest::awaitService);
   }

@@ -30,7 +30,7 @@ final class HealthGauges {
         .description("free space below which writes are rejected").register(registry);
     Gauge.builder("synod.certificate.remaining",
         () -> secondsUntil(resources.get().flatMap(NodeResources::certificateEnd)))
-        .baseUnit("seconds").description("time until the certificate ends").register(registry);
+        .baseUnit("seconds").description("time until the certificate expires").register(registry);
   }
 
   private static Gauge.Builder<?> bytes(String name, Supplier<Optional<NodeResources>> resources,

@@ -46,7 +46,8 @@ public final class HostMetrics implements NodeObserver {
     this.registry = registry;
     this.replicas = new NodeMetrics(registry, false);
     this.lags = MultiGauge.builder("synod.peer.lag").description(
-        "instances that a copy at that host is behind, at most, in the groups that this host leads")
+        "instances that a replica at that host is behind, at most, in the groups that this host"
+            + " leads")
         .register(registry);
   }
 
@@ -76,13 +77,13 @@ public final class HostMetrics implements NodeObserver {
       gauge("synod.groups", "groups of the cluster", groups(group -> group.health() == health),
           "health", health.name().toLowerCase(Locale.ROOT));
     }
-    gauge("synod.groups.moving", "groups whose copies are being moved",
+    gauge("synod.groups.moving", "groups whose replicas are being moved",
         groups(group -> group.info().moving()));
-    gauge("synod.groups.resting", "groups without work", groups(GroupStatus::resting));
+    gauge("synod.groups.resting", "groups that are quiescent", groups(GroupStatus::resting));
     gauge("synod.hosts", "hosts of the cluster", hosts(HostInfo::live), "state", "up");
     gauge("synod.hosts", "hosts of the cluster", hosts(peer -> !peer.live()), "state", "down");
     gauge("synod.hosts.draining", "hosts that are drained", hosts(HostInfo::draining));
-    gauge("synod.master.available", "1 if enough copies of the master run",
+    gauge("synod.master.available", "1 if the placement service has a quorum",
         now -> now.overview().hasMaster() ? 1 : 0);
   }
 

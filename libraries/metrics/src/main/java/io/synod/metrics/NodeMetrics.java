@@ -63,7 +63,7 @@ public final class NodeMetrics implements NodeObserver {
     this.disk = stage("disk");
     this.network = stage("network");
     this.apply = stage("apply");
-    this.force = histogram("synod.journal.force", "time to force the journal to disk")
+    this.force = histogram("synod.journal.force", "time to fsync the journal")
         .register(registry);
     for (LeaderChange reason : LeaderChange.values()) {
       registry.counter("synod.leader.changes", "reason", label(reason));

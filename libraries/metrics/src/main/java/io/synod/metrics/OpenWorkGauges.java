@@ -17,7 +17,7 @@ record OpenWorkGauges(MeterRegistry registry, Supplier<Optional<OpenWork>> work)
     gauge("synod.leases", OpenWork::leases)
         .description("leases that are held or asked for").register(registry);
     gauge("synod.consumers.waiting", OpenWork::consumers)
-        .description("reads of the log that wait here").register(registry);
+        .description("reads of the change feed that wait here").register(registry);
     gauge("synod.consumers.lag", OpenWork::consumerLag)
         .description("instances that the slowest consumer was behind in the last minute")
         .register(registry);

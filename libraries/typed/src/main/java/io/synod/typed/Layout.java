@@ -84,7 +84,7 @@ public final class Layout {
   public void requireFits(Layout earlier) {
     List<String> conflicts = conflicts(earlier);
     if (!conflicts.isEmpty()) {
-      throw new AssertionError("the layout does not fit that of version " + earlier.version + ":\n"
+      throw new AssertionError("the schema does not fit that of version " + earlier.version + ":\n"
           + String.join("\n", conflicts));
     }
   }

@@ -315,7 +315,7 @@ public final class TypedStateMachine<S> implements StateMachine {
   private void requireAllCommands(Agreement agreed) {
     if (agreed.adopted() < agreed.highestAdopted()) {
       throw new OlderReleaseException("this replica has rejected commands that another one has"
-          + " applied: up to the first layout in the log it counts " + agreed.adopted()
+          + " applied: up to the first schema in the log it counts " + agreed.adopted()
           + " instead of " + agreed.highestAdopted() + "." + firstRefusal + " " + NEW_CHECKS
           + ". If the node stops again, replace its data as after the loss of a disk");
     }

@@ -44,8 +44,8 @@ public final class BroadcastSettings {
   /** Whether delivery waits for the disk. */
   public static final Setting<Boolean> FORCED_DELIVERY = Setting.flag(
       "synod.broadcast.forced-delivery", false,
-      "before each delivery, force to disk up to where instances are decided (figure 13); costs a"
-          + " third forced log");
+      "before each delivery, fsync the position of the last decided instance (figure 13); costs a"
+          + " third fsync");
 
   /** How often nodes report how far they have decided. */
   public static final Setting<Duration> PROGRESS = Setting.duration(

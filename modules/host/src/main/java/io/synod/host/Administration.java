@@ -173,7 +173,8 @@ public final class Administration {
       asked.ifPresentOrElse(
           copy -> calls.host(
               copy.host(), HostMessage.Call.Kind.AWAIT, Wire.number(copy.number()), then),
-          () -> then.accept(Calls.answer(0, HostMessage.Answer.Status.UNKNOWN, "no copy is up")));
+          () -> then.accept(
+              Calls.answer(0, HostMessage.Answer.Status.UNKNOWN, "no replica is up")));
     }, job::hasTime, answer -> {
       if (answer.status() == HostMessage.Answer.Status.DONE) {
         job.done(id);
@@ -195,8 +196,8 @@ public final class Administration {
       }
       List<GroupEntry> groups = names.stream().map(this::group).toList();
       groups.stream().filter(group -> group.shape().resolved().isEmpty()).forEach(group -> {
-        throw new IllegalArgumentException(group.id().name() + " has not told the master yet what"
-            + " it runs, for which it needs a leader. Send it a request, and try again");
+        throw new IllegalArgumentException(group.id().name() + " has not told the placement service"
+            + " yet what it runs, for which it needs a leader. Send it a request, and try again");
       });
       job.done(groups);
     }));
@@ -311,7 +312,7 @@ public final class Administration {
     List<NodeId> wanted = new ArrayList<>(group.layout().hosts());
     int position = wanted.indexOf(move.from());
     if (position < 0 || !move.to().equals(move.from()) && wanted.contains(move.to())) {
-      throw new IllegalArgumentException("no copy of " + move.group() + " can move from "
+      throw new IllegalArgumentException("no replica of " + move.group() + " can move from "
           + move.from() + " to " + move.to() + ": its hosts are " + wanted);
     }
     new HostChoice(entries, entries.loads(), hosts.get().live()).require(move.to(), group.shape());
@@ -330,8 +331,8 @@ public final class Administration {
         .toList();
     if (!able.contains(lead.host())) {
       throw new IllegalArgumentException(lead.host() + " cannot lead " + lead.group() + ": that"
-          + " needs a host that is up and not drained, with a copy that is no auxiliary. Name one"
-          + " of " + able + ", or move a copy first");
+          + " needs a host that is up and not drained, with a replica that is no auxiliary. Name"
+          + " one of " + able + ", or move a replica first");
     }
     return new Order.Place(
         group.id(), group.version(), all, -1, all.indexOf(lead.host()), !group.isMaster());
@@ -393,7 +394,7 @@ public final class Administration {
           return false;
         } else {
           failed(new IllegalStateException(
-              registration.problem().orElse("the master has not answered in time")));
+              registration.problem().orElse("the placement service has not answered in time")));
         }
         return true;
       };
@@ -433,7 +434,7 @@ public final class Administration {
     /** After a try without an answer, the order may be refused just because it has had effect. */
     private RuntimeException failure(HostMessage.Answer answer, int tries) {
       if (answer.status() != HostMessage.Answer.Status.REFUSED) {
-        return new IllegalStateException("the master has not answered in time ("
+        return new IllegalStateException("the placement service has not answered in time ("
             + Calls.reason(answer) + "), so the change may or may not be made. Start its hosts");
       }
       return tries == 1 ? new IllegalArgumentException(Calls.reason(answer))

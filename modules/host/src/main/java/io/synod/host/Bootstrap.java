@@ -36,9 +36,9 @@ final class Bootstrap {
    */
   boolean allows(GroupEntry group) {
     if (hasForgottenFounding(group)) {
-      throw new HostStoppedException("the directory of " + context.self() + " is an old copy, from"
-          + " before it founded the cluster. Start the host with its latest directory, or with an"
-          + " empty one", null);
+      throw new HostStoppedException("the directory of " + context.self() + " was rolled back to"
+          + " before it bootstrapped the cluster. Start the host with its latest directory, or with"
+          + " an empty one", null);
     }
     boolean founds = group.version() == 0 && records.created().isEmpty();
     return conflict.isEmpty() && (!founds || mayFound());
@@ -67,7 +67,7 @@ final class Bootstrap {
       return false;
     }
     conflict = Optional.of(self + " is a cluster by itself, but " + caller + " of another cluster"
-        + " with the same name calls it. Probably " + self + " has lost its disk and founded a"
+        + " with the same name calls it. Probably " + self + " has lost its disk and bootstrapped a"
         + " second cluster, so it serves nothing. If so, stop it, move its directory away, and"
         + " start it with " + ChangeSettings.BOOTSTRAP.key() + " = false. If " + self
         + " has the right data, stop " + caller + " and restart " + self);

@@ -97,7 +97,7 @@ final class CallService {
       Optional.ofNullable(awaiting.remove(replica.copy().number())).orElseGet(TreeMap::new)
           .forEach((host, call) -> network.accept(host, report.hasLeader() ? done(call, new byte[0])
               : Calls.answer(call, failure,
-                  "its copy at " + context.self() + " says: " + report.text())));
+                  "its replica at " + context.self() + " says: " + report.text())));
     }
   }
 
@@ -142,7 +142,8 @@ final class CallService {
     if (!taken && call.kind() == HostMessage.Call.Kind.LOCAL_QUERY) {
       network.accept(from, answer(call.number(), Directory.changesIn(entries, call.bytes())));
     } else if (!taken) {
-      network.accept(from, unknown(call.number(), "the master does not run at " + context.self()));
+      network.accept(from, unknown(call.number(), "the placement service does not run at "
+          + context.self()));
     }
   }
 
@@ -175,14 +176,14 @@ final class CallService {
       return isFinal ? Calls.answer(number, HostMessage.Answer.Status.REFUSED, rejected.detail())
           : unknown(number, rejected.detail());
     }
-    return unknown(number, "no quorum of the master has answered");
+    return unknown(number, "no quorum of the placement service has answered");
   }
 
   private static HostMessage.Answer answer(long number, ReadOutcome outcome) {
     if (outcome instanceof ReadOutcome.Answer answer) {
       return answer(number, answer.result());
     }
-    return unknown(number, "no quorum of the master has answered");
+    return unknown(number, "no quorum of the placement service has answered");
   }
 
   private static HostMessage.Answer answer(long number, byte[] ofQuery) {

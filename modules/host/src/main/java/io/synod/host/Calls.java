@@ -78,8 +78,8 @@ final class Calls {
     List<HostPeers.Master> all = peers.masters();
     all.removeIf(master -> master.version() < entries.version());
     if (all.isEmpty()) {
-      context.environment().post(() -> then.accept(unknown("no host with a replica of the master"
-          + " answers")));
+      context.environment().post(() -> then.accept(unknown("no host with a replica of the placement"
+          + " service answers")));
       return;
     }
     List<HostPeers.Master> leaders = all.stream().filter(HostPeers.Master::leads).toList();

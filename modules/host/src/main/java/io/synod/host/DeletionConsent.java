@@ -63,7 +63,7 @@ final class DeletionConsent {
     if (group.isEmpty()) {
       then.accept(Calls.answer(0, Answer.Status.DONE, "")); // another request has deleted it
     } else if (copies.isEmpty()) {
-      then.accept(Calls.answer(0, Answer.Status.UNKNOWN, "no copy is up"));
+      then.accept(Calls.answer(0, Answer.Status.UNKNOWN, "no replica is up"));
     } else {
       // No other generation has a copy with this number.
       Copy copy = copies.get(tries++ % copies.size());

@@ -111,7 +111,7 @@ public final class GroupJudge implements Placer.Health {
           warnings(before, after, runs));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(name + " cannot change to " + order.shape().roles().size()
-          + " copies of " + order.shape().label() + ": " + e.getMessage(), e);
+          + " replicas of " + order.shape().label() + ": " + e.getMessage(), e);
     }
   }
 
@@ -128,19 +128,19 @@ public final class GroupJudge implements Placer.Health {
             ? "" : ". Its replicas get other plugins only after the new era, so take two steps:"
                 + " first change to a variant with the new plugins and the present quorums"));
       } else if (verdict.obstacle().isPresent()) {
-        throw new IllegalArgumentException("that could not become active without the copies at "
-            + hostsDown(after, runs) + ". Start those hosts, or move their copies first");
+        throw new IllegalArgumentException("that could not become active without the replicas at "
+            + hostsDown(after, runs) + ". Start those hosts, or move their replicas first");
       }
     }
     if (!before.layout().moving() && !mayWork(before, runs)) {
-      throw new IllegalArgumentException("it decides nothing without the copies at "
+      throw new IllegalArgumentException("it decides nothing without the replicas at "
           + hostsDown(before, runs) + ". Start those hosts first");
     }
   }
 
   private ShapeRules rules(Shape shape) {
     return known.apply(shape).orElseThrow(() -> new IllegalArgumentException(
-        "this host cannot run " + shape.label() + ". Ask a host that has a copy of the group"));
+        "this host cannot run " + shape.label() + ". Ask a host that has a replica of the group"));
   }
 
   private static List<NodeId> hostsDown(GroupEntry group, Predicate<Copy> runs) {
@@ -163,7 +163,7 @@ public final class GroupJudge implements Placer.Health {
       warnings.add("it pauses while a replica restarts");
     }
     if (after.layout().moving() && !hostsDown(after, runs).isEmpty()) {
-      warnings.add("the change is complete only when the copies at " + hostsDown(after, runs)
+      warnings.add("the change is complete only when the replicas at " + hostsDown(after, runs)
           + " are back or replaced");
     }
     if (!after.shape().passives().containsAll(before.shape().passives())) {

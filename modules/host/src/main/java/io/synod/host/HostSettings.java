@@ -7,8 +7,8 @@ import java.util.List;
 /** The configuration keys of a host. A single node ignores them. */
 public final class HostSettings {
   public static final Setting<String> ZONE = Setting.text("synod.host.zone", "",
-      "what can fail together with this host, such as a rack; the master spreads each group over"
-          + " the zones");
+      "what can fail together with this host, such as a rack; the placement service spreads each"
+          + " group over the zones");
 
   public static final Setting<String> ADDRESS = Setting.text("synod.host.address", "",
       "host:port at which the other hosts and the clients reach this one; default: its address in"
@@ -20,12 +20,13 @@ public final class HostSettings {
 
   public static final Setting<Duration> REPLACE_AFTER = Setting.duration("synod.host.replace-after",
       Duration.ofMinutes(10), Duration.ofMillis(100), Duration.ofDays(365),
-      "how long a host may be down before the master replaces its copies; at most 10 s for a busy"
+      "how long a host may be down before its replicas are replaced; at most 10 s for a busy"
           + " group of vertical-paxos");
 
   public static final Setting<Integer> MAX_COPIES = Setting.integer("synod.host.max-copies",
       20_000, 0, 100_000,
-      "the most replicas that the master puts on this host; at most one for each 128 KiB of heap");
+      "the most replicas that the placement service puts on this host; at most one for each 128 KiB"
+          + " of heap");
 
   public static final Setting<Long> JOURNAL_BYTES = Setting.bytes("synod.host.journal-bytes",
       256L << 20, 64L << 10, 1L << 40,

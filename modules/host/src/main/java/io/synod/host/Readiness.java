@@ -95,9 +95,10 @@ final class Readiness {
           + " and vote; 'synod groups list' shows them. If one has stopped, restart the host, or"
           + " replace it with 'synod groups move'. The first is " + awaited.iterator().next());
     }
-    return servesAny ? Optional.empty() : Optional.of(self + " reaches no quorum of the master, nor"
-        + " of any of its groups. Start the hosts that 'synod hosts list' shows as down, or check"
-        + " the network. If their disks are lost, see 'Lost master' in docs/repair.md");
+    return servesAny ? Optional.empty() : Optional.of(self + " reaches no quorum of the placement"
+        + " service, nor of any of its groups. Start the hosts that 'synod hosts list' shows as"
+        + " down, or check the network. If their disks are lost, see 'Lost master' in"
+        + " docs/repair.md");
   }
 
   private Optional<String> warning(List<String> troubled) {
@@ -109,7 +110,7 @@ final class Readiness {
   private Optional<String> missingCopies() {
     return entries.groups().stream().filter(group -> !group.isMaster() && group.isGrowing())
         .findFirst().filter(any -> entries.hosts().size() > 1)
-        .map(small -> "not all groups have their copies yet: " + small.id().name() + " has "
+        .map(small -> "not all groups have their replicas yet: " + small.id().name() + " has "
             + small.layout().copies().size() + " of " + small.shape().roles().size()
             + ". It grows when as many hosts are up. Add hosts, or choose a number with"
             + " 'synod groups change --copies'");

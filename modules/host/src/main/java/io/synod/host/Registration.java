@@ -27,7 +27,7 @@ final class Registration {
   private final Set<Runnable> waiting = new LinkedHashSet<>();
   /** A version of the directory that has this start. */
   private OptionalLong confirmed = OptionalLong.empty();
-  private String lastFailure = "the master has not answered yet";
+  private String lastFailure = "the placement service has not answered yet";
   private boolean hasVoted;
 
   Registration(HostContext context, HostRecords records, Calls calls, Runnable onConfirmed) {
@@ -71,7 +71,8 @@ final class Registration {
 
   private void onAnswer(HostMessage.Answer answer) {
     if (answer.status() == HostMessage.Answer.Status.REFUSED) {
-      throw new HostStoppedException("the master refuses it: " + Calls.reason(answer), null);
+      throw new HostStoppedException("the placement service refuses it: "
+          + Calls.reason(answer), null);
     }
     records.mark(new HostRecords.Mark(records.mark().number() + 1, 0), () -> {
       confirmed = OptionalLong.of(Wire.number(answer.bytes()));
@@ -123,11 +124,11 @@ final class Registration {
 
   Optional<String> problem() {
     if (!isCurrent()) {
-      return Optional.of(context.self() + " has not joined the master since its start, because no"
-          + " quorum of the master answers (last try: " + lastFailure + "). Start most hosts of the"
-          + " master with their own directories; a new cluster needs all of "
-          + context.founders().keySet() + ". If those directories are lost or were emptied, see"
-          + " 'Lost master' in docs/repair.md");
+      return Optional.of(context.self() + " has not joined the placement service since its start,"
+          + " because no quorum of that service answers (last try: " + lastFailure + ")."
+          + " Start most of its hosts with their own directories; a new cluster"
+          + " needs all of " + context.founders().keySet() + ". If those directories are lost or"
+          + " were emptied, see 'Lost master' in docs/repair.md");
     }
     return records.entries().host(context.self()).map(HostEntry::profile)
         .filter(context.profile()::equals).isPresent() ? Optional.empty()

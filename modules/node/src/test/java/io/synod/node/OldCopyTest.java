@@ -146,7 +146,7 @@ class OldCopyTest {
 
   private void assertRefused(String id) {
     assertThatThrownBy(() -> run(3000)).isInstanceOf(StoreRefusedException.class)
-        .hasMessageContaining("data directory of " + id + " is an old copy")
+        .hasMessageContaining("data directory of " + id + " was rolled back")
         .hasMessageContaining("synod.storage.new-incarnation = true")
         .hasMessageContaining("members replace " + id + " " + id + "@" + id + ":1");
   }

@@ -42,7 +42,7 @@ public final class FailureCases {
       return two && !processes ? "both are back" : "enough of them are back";
     }
     return (two ? "one of them is back" : "enough of them are back") + "; " + text(witnesses)
-        + " recognizes a restored copy of a disk, unless it is from the last minute";
+        + " notices a rolled-back data directory, unless it is from the last minute";
   }
 
   /**

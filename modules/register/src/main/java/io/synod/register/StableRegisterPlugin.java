@@ -17,6 +17,6 @@ public final class StableRegisterPlugin extends AbstractRegisterPlugin {
 
   @Override
   public String description() {
-    return "crash-recovery: promises and votes are forced to disk before the answer (figure 12)";
+    return "crash-recovery: promises and votes are fsynced before the answer (figure 12)";
   }
 }

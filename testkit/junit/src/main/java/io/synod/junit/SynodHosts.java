@@ -207,7 +207,7 @@ public final class SynodHosts
 
   private List<String> problems(Predicate<GroupStatus> wanted) throws InterruptedException {
     Overview overview = overview();
-    return overview.master().isEmpty() ? List.of("the master is not known")
+    return overview.master().isEmpty() ? List.of("the placement service is not known")
         : Stream.concat(overview.master().stream(), overview.groups().stream())
             .filter(wanted.negate())
             .map(one -> one.info().id().name() + " is " + one.health() + " " + one.problems())

@@ -25,14 +25,15 @@ public enum AdminRoute {
       "200 if this host, or that of `?host=h2`, may be stopped now; otherwise 409 with the `groups`"
           + " that forbid it"),
 
-  HOSTS(Scope.HOSTS, Form.GET, "/hosts", "all `hosts`, and the group of the `master`"),
+  HOSTS(Scope.HOSTS, Form.GET, "/hosts", "all `hosts`, and the placement service (`master`)"),
   GROUPS(Scope.HOSTS, Form.GET, "/groups",
       "a [page](#hosts) of `groups`, and the number that are `matching`"),
   GRID(Scope.HOSTS, Form.GET, "/grid", "for the dashboard: `cells`, with a letter for each group"),
   GROUP(Scope.HOSTS, Form.GET, "/group",
       "with `?group=a`: that group, and the [status](#status) of its `replica` at this host"),
   CHANGE(Scope.HOSTS, Form.POST_WITH_BODY, "/change",
-      "makes a [change](#hosts), and returns when the master has stored it; copies move later"),
+      "makes a [change](#hosts), and returns when the placement service has stored it; replicas"
+          + " move later"),
   PLAN(Scope.HOSTS, Form.POST_WITH_BODY, "/plan",
       "the `moves` that a [change](#hosts) would cause; 200 also if it has `refusals`"),
   RESTORE(Scope.HOSTS, Form.POST, "/restore",
@@ -69,7 +70,7 @@ public enum AdminRoute {
       "with `?group=a`: the host that is its `leader`, as this `host` knows it"),
   TRANSFER_LEADERSHIP(Scope.REPLICA, Form.POST, "/leader",
       "with `?to=n2`: makes that member the `leader`",
-      "with `?group=a&to=h2`: makes the copy at that host the `leader`");
+      "with `?group=a&to=h2`: makes the replica at that host the `leader`");
 
   /** The most groups in one answer. */
   public static final int MAX_PAGE = 10_000;

@@ -31,8 +31,8 @@ final class HostApi implements Served {
 
   /** Reserved, so that asking for it starts no replica. */
   private static final String NO_GROUP = "synod.none";
-  private static final String NO_NODE = "this is a host, whose master decides on the members of"
-      + " its groups: use 'synod hosts' and 'synod groups'";
+  private static final String NO_NODE = "this is a host, whose placement service decides on the"
+      + " members of its groups: use 'synod hosts' and 'synod groups'";
 
   private final ServerHost host;
   private final RecentOverview recent;
@@ -149,8 +149,8 @@ final class HostApi implements Served {
     GroupInfo group = named(request);
     return Answers.within(Answers.SOON_SECONDS, "host", host.replica(name)).thenApply(found ->
         found.orElseThrow(() -> new IllegalArgumentException(group.hosts().contains(host.name())
-            ? "the copy of " + name + " at " + host.name() + " cannot be used directly"
-            : host.name() + " has no copy of " + name + ": ask one of " + group.hosts())));
+            ? "the replica of " + name + " at " + host.name() + " cannot be used directly"
+            : host.name() + " has no replica of " + name + ": ask one of " + group.hosts())));
   }
 
   /** A replica that has stopped or is stuck has no status, but its group still has one. */

@@ -99,10 +99,10 @@ final class HostView {
     } else if (group.info().moving()) {
       return "it is moving: wait until that is complete";
     } else if (group.tolerates().equals(OptionalInt.of(0)) || group.info().hosts().size() == 1) {
-      return "it tolerates no failure: it needs more copies, on more hosts";
+      return "it tolerates no failure: it needs more replicas, on more hosts";
     }
     return overview.hasMaster() ? "it is not known to have enough voters: ask again in a moment"
-        : "the master is unavailable: start its hosts";
+        : "the placement service is unavailable: start its hosts";
   }
 
   private Map<String, Object> host(HostInfo host) {

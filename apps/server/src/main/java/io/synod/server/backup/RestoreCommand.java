@@ -114,8 +114,8 @@ public final class RestoreCommand implements Callable<Integer> {
         + " machine is right.");
     out.println("Start " + node.node() + ", then the other nodes with the same synod.cluster and"
         + " synod.members, and add them with 'synod members add'.");
-    out.println("Set synod.bootstrap = false at " + node.node() + ", so that it founds no second"
-        + " cluster if it loses its disk.");
+    out.println("Set synod.bootstrap = false at " + node.node() + ", so that it bootstraps no"
+        + " second cluster if it loses its disk.");
     out.flush();
   }
 }

@@ -45,7 +45,7 @@ final class AbdExplanation {
         .row("failures tolerated", smallestLoss().size() - 1)
         .row("a smallest failure that stops progress", String.join(", ", smallestLoss()))
         .row("message delays of a write", messageDelays())
-        .row("forced logs of a write, one after the other", FORCED_LOGS)
+        .row("fsyncs of a write, one after the other", FORCED_LOGS)
         .row("read", read())
         .print(out);
     out.println();
@@ -79,15 +79,15 @@ final class AbdExplanation {
 
   private String read() {
     return config.get(AbdSettings.COMPLETION).equals("off")
-        ? "two round trips and one forced log"
+        ? "two round trips and one fsync"
         : "one round trip if a write quorum is known to have the value; otherwise two, and one"
-            + " forced log";
+            + " fsync";
   }
 
   private List<String> assumptions() {
     List<String> all = new ArrayList<>(List.of(
         "messages may be lost, duplicated, delayed and reordered, but not forged: safety",
-        "data that was forced to disk survives a crash, or the damage is detected: safety",
+        "data that was fsynced survives a crash, or the damage is detected: safety",
         "a node that has lost its store does not come back under its name: safety",
         "the members never change: safety",
         "a read quorum and a write quorum are up and connected, however slow they are: progress"));

@@ -87,8 +87,8 @@ public final class ExplainCommand implements Callable<Integer> {
       ConfigurationLoader.warn(config.warnings(), spec.commandLine().getErr());
       if (ServerSettings.isHost(config.settings())) {
         ConfigurationLoader.warn(List.of("this is the file of a host, so the following describes"
-            + " only its master. For the shards, use 'synod explain --variant "
-            + config.get(ServerSettings.KV_SHARD_VARIANT) + "' with their copies as --nodes"),
+            + " only its placement service. For the shards, use 'synod explain --variant "
+            + config.get(ServerSettings.KV_SHARD_VARIANT) + "' with their replicas as --nodes"),
             spec.commandLine().getErr());
       }
       if (config.variant().keepsRegisters()) {
@@ -152,7 +152,7 @@ public final class ExplainCommand implements Callable<Integer> {
     if (costs.accesses() > 0) {
       table.row("accesses to passive acceptors", costs.accesses());
     }
-    table.row("forced logs one after the other", costs.forcedLogs());
+    table.row("fsyncs one after the other", costs.forcedLogs());
   }
 
   static void printAssumptions(List<String> assumptions, PrintWriter out) {

@@ -105,7 +105,7 @@ public final class VerifyCommand implements Callable<Integer> {
             .put("groups", results).put("failures", failures).print(out);
       }
       EachGroup.refuse(failures, "--group shows the hashes of a group, and 'synod groups move NAME"
-          + " HOST HOST' makes a copy again");
+          + " HOST HOST' rebuilds a replica");
       progress.steps(out, json).accept("In each group, all replicas have the same data.");
       return ExitCodes.DONE;
     } catch (IOException e) {

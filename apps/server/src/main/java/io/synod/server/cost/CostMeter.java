@@ -87,7 +87,7 @@ final class CostMeter {
     });
     return median(answered, Steps::delays) + " message delays and "
         + median(answered, Steps::forces)
-        + " forced logs; at a follower, one more round trip to the leader";
+        + " fsyncs; at a follower, one more round trip to the leader";
   }
 
   private Traffic repeat(Runnable one) {

@@ -67,9 +67,9 @@ abstract class ChangeCommand implements Callable<Integer> {
       plan.path("refusals").forEach(why -> out.println("would be refused: " + why.asText()));
       return;
     } else if (ways.isEmpty()) {
-      out.println("no copy would move");
+      out.println("no replica would move");
     } else {
-      Table table = new Table("from", "to", "copies", "groups");
+      Table table = new Table("from", "to", "replicas", "groups");
       ways.forEach((way, groups) -> table.row(way.get(0), way.get(1), groups.size(), some(groups)));
       table.print(out);
     }
@@ -80,9 +80,9 @@ abstract class ChangeCommand implements Callable<Integer> {
   }
 
   static String staying(JsonNode plan) {
-    return "the copies of " + some(HostConnection.texts(plan.path("staying"))) + " cannot leave: no"
-        + " other host can take them, or too few of their copies run. Add a host, or start those"
-        + " that are down";
+    return "the replicas of " + some(HostConnection.texts(plan.path("staying"))) + " cannot leave:"
+        + " no other host can take them, or too few of their replicas run. Add a host, or start"
+        + " those that are down";
   }
 
   static String some(List<String> groups) {

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code synod groups change}. */
 @Command(name = "change", sortOptions = false, mixinStandardHelpOptions = true,
-    description = {"Changes the variant, quorums or copies of groups while they serve.",
+    description = {"Changes the variant, quorums or replicas of groups while they serve.",
       "It checks all groups first, and waits until they have changed. What is not given stays.",
       "A group that is as wanted stays as it is, so the command can be repeated."},
     footer = {"", "Example: synod groups change --server 127.0.0.1:8371 orders --copies 5"})

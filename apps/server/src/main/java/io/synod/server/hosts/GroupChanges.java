@@ -21,7 +21,7 @@ final class GroupChanges {
 
   @Command(name = "create", sortOptions = false, mixinStandardHelpOptions = true,
       description = {"Creates groups, and waits until they have leaders.",
-        "A group that exists with the same variant and number of copies stays as it is, so the",
+        "A group that exists with the same variant and number of replicas stays as it is, so the",
         "command can be repeated."},
       footer = {"", "Example: synod groups create --server 127.0.0.1:8371 orders --count 100"})
   static final class Create extends ChangeCommand {
@@ -38,8 +38,8 @@ final class GroupChanges {
     private GroupShape shape;
 
     @Option(names = "--hosts", paramLabel = "LIST", split = ",",
-        description = "where the copies must be; the first host leads (default: the master"
-            + " chooses)")
+        description = "where the replicas must be; the first host leads (default: the placement"
+            + " service chooses)")
     private List<String> hosts = List.of();
 
     @Option(names = "--passive", paramLabel = "MEMBER",
@@ -133,15 +133,15 @@ final class GroupChanges {
   }
 
   @Command(name = "move", sortOptions = false, mixinStandardHelpOptions = true,
-      description = {"Moves one copy of a group to another host, and waits until it is there.",
-        "The master then no longer moves this group to balance the hosts, until 'groups unpin'.",
-        "With the same host twice, it replaces a damaged copy."},
+      description = {"Moves one replica of a group to another host, and waits until it is there.",
+        "The placement service then no longer rebalances this group, until 'groups unpin'.",
+        "With the same host twice, it replaces a damaged replica."},
       footer = {"", "Example: synod groups move --server 127.0.0.1:8371 orders h1 h4"})
   static final class Move extends ChangeCommand {
     @Parameters(index = "0", paramLabel = "NAME", description = "the name of the group")
     private String name;
 
-    @Parameters(index = "1", paramLabel = "FROM", description = "the host that has the copy")
+    @Parameters(index = "1", paramLabel = "FROM", description = "the host that has the replica")
     private String from;
 
     @Parameters(index = "2", paramLabel = "TO", description = "the host that gets it")

@@ -38,7 +38,7 @@ public final class GroupsCommand implements Callable<Integer>, HostConnection.Ow
     @Option(names = "--search", paramLabel = "TEXT", description = "only names that contain this")
     private String search;
 
-    @Option(names = "--host", paramLabel = "HOST", description = "only groups with a copy there")
+    @Option(names = "--host", paramLabel = "HOST", description = "only groups with a replica there")
     private String at;
 
     @Option(names = "--state", paramLabel = "STATE",
@@ -130,7 +130,7 @@ public final class GroupsCommand implements Callable<Integer>, HostConnection.Ow
       List<String> leaving = HostConnection.texts(group.path("leaving"));
       table.row(group.path("name").asText(), group.path("variant").asText(),
           group.path("health").asText() + (group.path("moving").asBoolean() ? ", moving"
-              : group.path("resting").asBoolean() ? ", resting" : ""),
+              : group.path("resting").asBoolean() ? ", quiescent" : ""),
           group.path("leader").textValue(),
           String.join(",", HostConnection.texts(group.path("hosts")))
               + (leaving.isEmpty() ? "" : " (leaving " + String.join(",", leaving) + ")"),

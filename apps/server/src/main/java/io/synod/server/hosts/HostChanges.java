@@ -31,9 +31,9 @@ final class HostChanges {
   }
 
   @Command(name = "drain", sortOptions = false, mixinStandardHelpOptions = true,
-      description = {"Moves all copies away from a host, and waits until it is empty.",
+      description = {"Moves all replicas away from a host, and waits until it is empty.",
         "It gets no new ones until 'hosts resume'. A host that is down can be drained, too.",
-        "Exit code 1 if copies remain."},
+        "Exit code 1 if replicas remain."},
       footer = {"", "Example: synod hosts drain --server 127.0.0.1:8371 h2"})
   static final class Drain extends OfHost {
     @Mixin
@@ -58,10 +58,10 @@ final class HostChanges {
       if (remaining == 0) {
         host.print(result, name + " is empty, and may be switched off");
       } else if (patience.waits()) {
-        throw host.failure(result, name + " still has " + remaining + " copies; "
+        throw host.failure(result, name + " still has " + remaining + " replicas; "
             + (stuck ? patience.givenUp() : staying(plan)));
       } else {
-        host.print(result, name + " is draining; 'synod hosts list' shows its copies");
+        host.print(result, name + " is draining; 'synod hosts list' shows its replicas");
       }
     }
 
@@ -76,8 +76,8 @@ final class HostChanges {
   }
 
   @Command(name = "resume", sortOptions = false, mixinStandardHelpOptions = true,
-      description = {"Lets a drained host have copies again.",
-        "The master moves them there in the background."},
+      description = {"Lets a drained host have replicas again.",
+        "The placement service moves them there in the background."},
       footer = {"", "Example: synod hosts resume --server 127.0.0.1:8371 h2"})
   static final class Resume extends OfHost {
     Resume() {
@@ -87,7 +87,7 @@ final class HostChanges {
     @Override
     void make(HostConnection host) {
       host.change(change());
-      host.print(object().put("host", name), name + " gets copies again");
+      host.print(object().put("host", name), name + " gets replicas again");
     }
   }
 

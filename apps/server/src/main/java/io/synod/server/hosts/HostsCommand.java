@@ -36,7 +36,7 @@ public final class HostsCommand implements Callable<Integer>, HostConnection.Own
   }
 
   @Command(name = "list", sortOptions = false, mixinStandardHelpOptions = true,
-      description = "Shows the hosts, with their numbers of copies and leaders.",
+      description = "Shows the hosts, with their numbers of replicas and leaders.",
       footer = {"", "Example: synod hosts list --server 127.0.0.1:8371 --watch"})
   int list(@Mixin Watch watch) {
     watch.run(() -> {
@@ -48,21 +48,22 @@ public final class HostsCommand implements Callable<Integer>, HostConnection.Own
 
   private void print(JsonNode hosts, JsonNode master) {
     List<String> ofMaster = HostConnection.texts(master.path("hosts"));
-    Table table =
-        new Table("host", "state", "zone", "copies", "leaving", "leading", "master", "address");
+    Table table = new Table(
+        "host", "state", "zone", "replicas", "leaving", "leading", "placement", "address");
     for (JsonNode each : hosts) {
       String name = each.path("name").asText();
       table.row(name, state(each), each.path("zone").textValue(), each.path("copies").asInt(),
           each.path("leaving").asInt(), each.path("leading").asInt(),
           name.equals(master.path("leader").textValue()) ? "leader"
-              : ofMaster.contains(name) ? "copy" : null, each.path("address").asText());
+              : ofMaster.contains(name) ? "replica" : null, each.path("address").asText());
     }
     table.print(host.out());
     if (master.isNull()) {
-      host.out().println("this host has not heard of the master yet: see 'synod status'");
+      host.out().println(
+          "this host has not heard of the placement service yet: see 'synod status'");
     }
     master.path("problems").forEach(problem -> host.out().println(
-        "the master is " + master.path("health").asText() + "; " + problem.asText()));
+        "the placement service is " + master.path("health").asText() + "; " + problem.asText()));
   }
 
   private static String state(JsonNode each) {

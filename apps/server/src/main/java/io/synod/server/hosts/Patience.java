@@ -11,11 +11,12 @@ import picocli.CommandLine.Option;
 final class Patience {
   private static final long BETWEEN_LOOKS_MILLIS = 250;
 
-  @Option(names = "--no-wait", description = "ends when the master has stored the change")
+  @Option(names = "--no-wait",
+      description = "ends when the placement service has stored the change")
   private boolean noWait;
 
   @Option(names = "--timeout", paramLabel = "S", defaultValue = "600",
-      description = "stops waiting if no copy has moved for so many seconds; the moves go on"
+      description = "stops waiting if no replica has moved for so many seconds; the moves go on"
           + " (default: ${DEFAULT-VALUE})")
   private int seconds;
 
@@ -64,7 +65,7 @@ final class Patience {
   }
 
   String givenUp() {
-    return "no copy has moved for " + seconds + " s; the master goes on trying. 'synod groups list'"
-        + " shows the problems";
+    return "no replica has moved for " + seconds + " s; the placement service goes on trying."
+        + " 'synod groups list' shows the problems";
   }
 }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Spec;
 /** {@code synod hosts plan} and {@code synod groups plan}. */
 abstract class PlanCommand implements Callable<Integer> {
   private static final String SUMMARY =
-      "Shows which copies a change would move, and changes nothing.";
+      "Shows which replicas a change would move, and changes nothing.";
   private static final String CODES = "Exit code 1 if it would be refused.";
 
   @Spec

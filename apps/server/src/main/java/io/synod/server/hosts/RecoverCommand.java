@@ -63,7 +63,8 @@ abstract class RecoverCommand implements Callable<Integer> {
 
   @Command(name = "recover", sortOptions = false, mixinStandardHelpOptions = true,
       description = {"Saves all groups from the directories of stopped hosts, for a new cluster.",
-        "Only for a master that has lost its quorum FOREVER. Name all directories that are left.",
+        "Only for a placement service that has lost its quorum FOREVER. Name all directories that"
+            + " are left.",
         "No host starts with them afterwards. Without --accept-data-loss, the command only shows",
         "what each group may lose. See 'Lost master' in docs/repair.md."},
       footer = {"", "Example: synod hosts recover --config h3.properties --to rescue data/h3"})
@@ -99,7 +100,7 @@ abstract class RecoverCommand implements Callable<Integer> {
 
   @Command(name = "recover", sortOptions = false, mixinStandardHelpOptions = true,
       description = {"Saves groups without a quorum from the directories of stopped hosts.",
-        "Only for a quorum that is lost FOREVER. Name all directories that still have a copy.",
+        "Only for a quorum that is lost FOREVER. Name all directories that still have a replica.",
         "They are not changed. Without --accept-data-loss, the command only shows what may be",
         "lost. See 'A group without a quorum' in docs/repair.md."},
       footer = {"",

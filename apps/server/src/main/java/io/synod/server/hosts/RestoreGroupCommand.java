@@ -21,9 +21,9 @@ import picocli.CommandLine.Spec;
 /** {@code synod groups restore}. */
 @Command(name = "restore", sortOptions = false, mixinStandardHelpOptions = true,
     description = {"Creates a group from the backup of a group or of a single node.",
-      "The group begins with one copy at the asked host, and gets the others in the background.",
-      "Unless you give them, it keeps the variant and the copies of a deleted group of that name,",
-      "or else the variant in the backup. The defaults below apply if neither is known.",
+      "The group begins with one replica at the asked host, and gets the others in the background.",
+      "Unless you give them, it keeps the variant and the replicas of a deleted group of that",
+      "name, or else the variant in the backup. The defaults below apply if neither is known.",
       "A shard takes only a backup of its own slots."},
     footer = {"", "Example: synod groups restore --server 127.0.0.1:8371 orders monday.gz"})
 final class RestoreGroupCommand implements Callable<Integer> {
@@ -61,7 +61,7 @@ final class RestoreGroupCommand implements Callable<Integer> {
       throw CommandFailedException.usage("cannot read " + backup + ": " + IoErrors.reason(e), e);
     }
     host.print(created, name + " is restored as " + created.path("variant").asText("a new group")
-        + "; 'synod groups show " + name + "' shows its copies");
+        + "; 'synod groups show " + name + "' shows its replicas");
     return ExitCodes.DONE;
   }
 

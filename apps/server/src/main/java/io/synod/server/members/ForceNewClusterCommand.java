@@ -61,7 +61,7 @@ final class ForceNewClusterCommand implements Callable<Integer> {
       description = "the directory of the new store, which must be missing or empty")
   private Path data;
 
-  @Option(names = "--accept-data-loss", description = "founds the new cluster")
+  @Option(names = "--accept-data-loss", description = "bootstraps the new cluster")
   private boolean accepted;
 
   @Override
@@ -69,7 +69,7 @@ final class ForceNewClusterCommand implements Callable<Integer> {
     NodeConfig lost = ConfigurationLoader.required(config, overrides);
     if (ServerSettings.isHost(lost.settings())) {
       throw CommandFailedException.failed(config + " is the file of a host: use 'synod hosts"
-          + " recover' if its master is lost, or 'synod groups recover' for one group");
+          + " recover' if its placement service is lost, or 'synod groups recover' for one group");
     }
     ConfigurationLoader.warn(lost.warnings(), spec.commandLine().getErr());
     try (NewClusterFounder newClusterFounder =
@@ -139,10 +139,10 @@ final class ForceNewClusterCommand implements Callable<Integer> {
 
   private void next(Map<String, String> changed) {
     if (!accepted) {
-      out().println("Nothing was written. Repeat with --accept-data-loss to found cluster '"
+      out().println("Nothing was written. Repeat with --accept-data-loss to bootstrap cluster '"
           + cluster + "' in " + data + ".");
     } else {
-      out().println("Cluster '" + cluster + "' was founded in " + data + ". Set in " + config
+      out().println("Cluster '" + cluster + "' was bootstrapped in " + data + ". Set in " + config
           + ", then start the node and add other members with 'members add':");
       changed.forEach((key, value) -> out().println("  " + (key + " = " + value).strip()));
     }

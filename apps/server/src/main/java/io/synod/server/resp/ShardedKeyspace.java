@@ -145,7 +145,7 @@ final class ShardedKeyspace implements Keyspace {
 
   private String whyUnserved(int shard) {
     return copies(shard).map(up -> up.isEmpty()
-        ? "no host with a copy of " + Shards.name(shard) + " is up"
+        ? "no host with a replica of " + Shards.name(shard) + " is up"
         : host.name() + " reaches no quorum of " + Shards.name(shard))
         .orElseGet(() -> keeper.absence(shard));
   }
@@ -175,7 +175,7 @@ final class ShardedKeyspace implements Keyspace {
       return moved(servers.get((own + 1) % servers.size()), PATIENCE_NANOS);
     }
     return replica.<Route>map(Here::new).orElseGet(() -> new Refused(
-        slot -> "TRYAGAIN nothing was done: the copy of " + Shards.name(shard) + " at "
+        slot -> "TRYAGAIN nothing was done: the replica of " + Shards.name(shard) + " at "
             + host.name() + " is not ready" + local.problem(), PATIENCE_NANOS));
   }
 

@@ -94,7 +94,8 @@ public final class ShardKeeper {
     if (awaitsRestore() && !hasExisted(shard)) {
       return Shards.name(shard) + " waits for its data: run 'synod restore'" + problem();
     } else if (host.group(Shards.name(shard)).isPresent()) {
-      return Shards.name(shard) + " is served when this host has joined the master" + problem();
+      return Shards.name(shard) + " is served when this host has joined the placement service"
+          + problem();
     }
     return Shards.name(shard) + (isDeleted(shard) ? " is deleted" + repair()
         : " does not exist" + problem());
@@ -263,8 +264,9 @@ public final class ShardKeeper {
     }
     return IntStream.range(0, count).mapToObj(Shards::name)
         .filter(name -> host.group(name).filter(group -> group.hosts().size() == 1).isPresent())
-        .findFirst().map(name -> "shards with only one copy, such as " + name + ", are lost with"
-            + " its disk. With three hosts, run: synod groups change 'shard-*' --copies 3. If one"
-            + " copy is enough, set " + ServerSettings.KV_SHARD_COPIES.key() + " = 1");
+        .findFirst().map(name -> "shards with only one replica, such as " + name + ", have a single"
+            + " copy of their data, which is lost with its disk. With three hosts, run: synod"
+            + " groups change 'shard-*' --copies 3. If one replica is enough, set "
+            + ServerSettings.KV_SHARD_COPIES.key() + " = 1");
   }
 }

@@ -14,7 +14,7 @@
   const STATES = {
     u: {name: 'unavailable', kind: 'bad'}, d: {name: 'degraded', kind: 'warn'},
     m: {name: 'moving', kind: 'moving'}, a: {name: 'at work', kind: 'good'},
-    r: {name: 'resting', kind: 'resting'}};
+    r: {name: 'quiescent', kind: 'resting'}};
 
   const {byId, make} = Page;
   let cells = '';
@@ -52,13 +52,13 @@
       return ['bad', 'This host is not ready', status.problem];
     } else if (status.unavailable > 0) {
       return ['bad', count(status.unavailable, 'group is', 'groups are') + ' unavailable',
-        down + 'A group is unavailable if too few of its copies run. The table names them.'];
+        down + 'A group is unavailable if too few of its replicas run. The table names them.'];
     } else if (status.master === 'unavailable') {
-      return ['bad', 'The master is unavailable',
+      return ['bad', 'The placement service is unavailable',
         down + 'Healthy groups go on, but nothing can be changed or repaired. Start its hosts.'];
     } else if (status.degraded > 0 || status.master === 'degraded' || down) {
-      return ['warn', status.degraded > 0 ? count(status.degraded, 'group lacks', 'groups lack') + ' a copy'
-        : down ? down.slice(0, -2) : 'The master lacks a copy',
+      return ['warn', status.degraded > 0 ? count(status.degraded, 'group lacks', 'groups lack') + ' a replica'
+        : down ? down.slice(0, -2) : 'The placement service lacks a replica',
       (status.degraded > 0 ? down : '') + 'All groups can serve. Start a host that is down, or drain it.'];
     } else if (status.warning) {
       return ['warn', 'This host has a warning', status.warning];
@@ -73,11 +73,11 @@
     const article = make('article', '', !host.live ? 'bad' : host.draining ? 'warn' : 'good');
     const title = make('h3', host.name);
     if (master && master.hosts.includes(host.name)) {
-      title.append(make('span', master.leader === host.name ? 'master ★' : 'master'));
+      title.append(make('span', master.leader === host.name ? 'placement ★' : 'placement'));
     }
     const duty = !host.draining ? '' : host.copies > 0 ? ', draining' : ', drained';
     article.append(title, make('strong', (host.live ? 'up' : 'down') + duty),
-      make('small', count(host.copies, 'copy', 'copies') + ', leads ' + number(host.leading)),
+      make('small', count(host.copies, 'replica', 'replicas') + ', leads ' + number(host.leading)),
       make('small', host.address + (host.zone ? ' in ' + host.zone : ''), 'place'));
     return article;
   };

@@ -163,7 +163,8 @@ class HostAdminServerTest {
   @Test
   void aMoveThatMakesNoProgressFails() {
     assertThat(run(port.address(), "groups move b h3 h2 --timeout 1 --json"))
-        .startsWith("1 {\"group\":\"b\",\"moving\":true").contains("the master goes on trying");
+        .startsWith("1 {\"group\":\"b\",\"moving\":true")
+        .contains("the placement service goes on trying");
   }
 
   @Test

@@ -80,7 +80,7 @@ class HostsRestoreTest {
 
       old.stop(2);
       await().until(() -> !old.host(0).hosts().get(2).live());
-      assertThat(old.run(1, "backup", directory.resolve("later"))).contains("copy of far is up");
+      assertThat(old.run(1, "backup", directory.resolve("later"))).contains("replica of far is up");
       assertThat(directory.resolve("later")).doesNotExist();
     }
     try (OperatedHosts hosts = start("new", 3, "synod.kv.shards = 3", WAITING)) {

@@ -100,7 +100,7 @@ class HostCommandsTest {
     assertThat(run(1, "groups show again")).contains("no group is named again");
 
     assertThat(run(0, "groups move pair h0 h2")).contains("pair is at");
-    assertThat(run(1, "snapshot --group pair")).contains("h0 has no copy of pair");
+    assertThat(run(1, "snapshot --group pair")).contains("h0 has no replica of pair");
     assertThat(run(1, "hosts drain h2")).contains("cannot leave", "Add a host");
     run(0, "hosts resume h2");
 

@@ -51,7 +51,7 @@ public final class BankMutants {
   /** Refuses an unknown name with an IllegalArgumentException. */
   public static Mutant named(String name) {
     return all().stream().filter(mutant -> mutant.name().equals(name)).findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("no sabotage of --mix is named '" + name
+        .orElseThrow(() -> new IllegalArgumentException("no mutation of --mix is named '" + name
             + "'; known: " + all().stream().map(Mutant::name).collect(Collectors.joining(", "))));
   }
 

@@ -50,7 +50,7 @@ final class HostsDemo {
     hosts.create(plan.groupNames().stream()
         .map(name -> GroupSpec.named(name).variant(plan.variant().name())).toList());
     run.say(plan.groups() + " groups of " + plan.variant().name() + " have "
-        + groups().get(0).hosts().size() + " copies each");
+        + groups().get(0).hosts().size() + " replicas each");
     long third = TimeUnit.SECONDS.toMillis(plan.seconds()) / 3;
     CounterLoad load = new CounterLoad(run, plan, hosts.addresses());
     load.begin();
@@ -59,26 +59,26 @@ final class HostsDemo {
     int lost = copiesAt(KILLED);
     long killed = System.nanoTime();
     hosts.kill(KILLED);
-    run.say("killed " + HostCluster.id(KILLED) + ", which had " + lost + " copies");
+    run.say("killed " + HostCluster.id(KILLED) + ", which had " + lost + " replicas");
     Optional<Long> replaced = awaitEmpty(load, KILLED, killed);
     load.pass("serving", third);
 
     int moved = copiesAt(DRAINED);
-    run.say("draining " + HostCluster.id(DRAINED) + ", which has " + moved + " copies");
+    run.say("draining " + HostCluster.id(DRAINED) + ", which has " + moved + " replicas");
     long asked = System.nanoTime();
     hosts.drain(HostCluster.name(DRAINED));
     Optional<Long> drained = awaitEmpty(load, DRAINED, asked);
     load.pass("serving", third);
 
-    DemoReport report = load.check("copies", statistics -> states());
+    DemoReport report = load.check("replicas", statistics -> states());
     report.require(replaced.isPresent() && drained.isPresent());
     report.checks.put("groups", plan.groups()).put("failoverMillis", null)
         .put("slowestMillis", "slowest ms", report.statistics.micros(100) / 1_000)
         .note("the longest wait for an answer, in any group")
         .put("replacementMillis", "replacement ms", replaced.orElse(null))
-        .note("from the kill until other hosts had the " + lost + " lost copies")
+        .note("from the kill until other hosts had the " + lost + " lost replicas")
         .put("drainMillis", "drain ms", drained.orElse(null))
-        .note("until " + moved + " copies had moved, while their groups served");
+        .note("until " + moved + " replicas had moved, while their groups served");
     return report;
   }
 
@@ -87,11 +87,11 @@ final class HostsDemo {
       throws InterruptedException {
     String id = HostCluster.id(host);
     boolean empty = Wait.until(HostCluster.LIMIT, 0, () -> {
-      load.pass(copiesAt(host) + " copies left at " + id, DemoLoad.TICK_MILLIS);
+      load.pass(copiesAt(host) + " replicas left at " + id, DemoLoad.TICK_MILLIS);
       return copiesAt(host) == 0;
     });
-    run.say(empty ? "the other hosts have all copies of " + id : copiesAt(host)
-        + " copies have not left " + id + " in " + HostCluster.LIMIT.toSeconds() + " s");
+    run.say(empty ? "the other hosts have all replicas of " + id : copiesAt(host)
+        + " replicas have not left " + id + " in " + HostCluster.LIMIT.toSeconds() + " s");
     return empty ? Optional.of(Run.millisSince(since)) : Optional.empty();
   }
 
@@ -118,7 +118,7 @@ final class HostsDemo {
         AcknowledgedWritesCheck.state(reads.get(i)).map(Ledger::of).ifPresent(ledgers::add);
       }
       if (ledgers.size() == groups.size()) {
-        states.put("copy " + copy, Optional.of(Ledger.joined(ledgers).bytes()));
+        states.put("replica " + copy, Optional.of(Ledger.joined(ledgers).bytes()));
       } else {
         GroupInfo silent = groups.get(ledgers.size());
         states.put(silent.id().name() + " at " + silent.hosts().get(copy), Optional.empty());

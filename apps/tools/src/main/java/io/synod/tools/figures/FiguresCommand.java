@@ -30,9 +30,10 @@ import picocli.CommandLine.Option;
 @Command(name = "figures", mixinStandardHelpOptions = true, sortOptions = false,
     description = {
       "Repeats the measurements of \"Deconstructing Paxos\" (figures 23 to 27).",
-      "The clusters run in this process, over loopback TCP, and force their files, except in the",
-      "measurements without forced logs. Messages have 1 KiB. Writes a CSV file and a picture for",
-      "each plot, and a README.md that compares the curves with those of the paper.",
+      "The clusters run in this process, over loopback TCP, and fsync their files, except in the",
+      "measurements without forced logs, as the paper calls fsyncs. Messages have 1 KiB. Writes a",
+      "CSV file and a picture for each plot, and a README.md that compares the curves with those",
+      "of the paper.",
       ""},
     footer = {
       "",
@@ -123,7 +124,7 @@ public final class FiguresCommand implements Tool {
   private String conditions(PhysicalLimits limits) {
     return String.format(Locale.ROOT,
         "All processes, clients, sockets and files in one JVM, messages of %,d bytes, %.1f s for a"
-            + " point; %d processors, one force %,.1f µs, one loopback round trip %,.1f µs,"
+            + " point; %d processors, one fsync %,.1f µs, one loopback round trip %,.1f µs,"
             + " Java %s.",
         FigurePlan.PAYLOAD, seconds.withFraction(), Runtime.getRuntime().availableProcessors(),
         limits.forceMicros(), limits.roundTripMicros(), Runtime.version().feature());

@@ -63,7 +63,7 @@ final class Conflicts {
                 "a chain needs two acceptors that are processes, besides the leader"),
             new Conflict(EnumSet.of(WITNESS), EnumSet.of(SIZE_1), "a witness is for two nodes"),
             new Conflict(EnumSet.of(HOSTS), EnumSet.of(WEIGHTED, EXPLICIT, FIXED),
-                "they name members, and the master names the replicas of a group"),
+                "they name members, and the placement service names the replicas of a group"),
             new Conflict(EnumSet.of(HOSTS), EnumSet.of(CRASH_STOP, DISKLESS),
                 "a limit of the simulator: its hosts keep all votes on disk"),
             new Conflict(EnumSet.of(HOSTS), EnumSet.of(SIZE_1, SIZE_2),

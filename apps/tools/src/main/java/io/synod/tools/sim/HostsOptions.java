@@ -34,8 +34,8 @@ final class HostsOptions {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
 
-  @Option(names = "--hosts", paramLabel = "N", description = "runs N hosts, 3 to 100, with a master"
-      + " and many groups; --variant lists the variants of the groups")
+  @Option(names = "--hosts", paramLabel = "N", description = "runs N hosts, 3 to 100, with a"
+      + " placement service and many groups; --variant lists the variants of the groups")
   private Integer hosts;
 
   @Option(names = "--groups", paramLabel = "G",
@@ -51,7 +51,7 @@ final class HostsOptions {
   private boolean log;
 
   @Option(names = "--growth", description = "prints the messages of 3, 10, 30 and 100 hosts, up to"
-      + " N, and the commands of their master (default: two groups for each host)")
+      + " N, and the commands of their placement service (default: two groups for each host)")
   private boolean growth;
 
   /** Whether hosts are simulated. Refuses options that do not fit that. */

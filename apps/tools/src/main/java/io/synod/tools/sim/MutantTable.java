@@ -68,7 +68,7 @@ final class MutantTable {
       List<Optional<SimulationReport>> found = new ArrayList<>();
       for (Future<Optional<SimulationReport>> hunt : hunts) {
         found.add(hunt.get());
-        progress.show(found.size() + " of " + hunts.size() + " sabotages");
+        progress.show(found.size() + " of " + hunts.size() + " mutations");
       }
       print(out, found);
       return found.stream().allMatch(Optional::isPresent) ? ExitCodes.DONE : ExitCodes.FAILED;

@@ -113,11 +113,11 @@ public final class SimCommand implements Tool {
 
   @Option(names = "--change-variant",
       description = "as --reconfigure, and also changes to and from vertical-paxos;"
-          + " with --hosts, groups change their variants, quorums and copies")
+          + " with --hosts, groups change their variants, quorums and replicas")
   private boolean changeVariant;
 
   @Option(names = "--state-on-disk",
-      description = "the state machine has files, and a consumer follows the log")
+      description = "the state machine has files, and a consumer reads the change feed")
   private boolean stateOnDisk;
 
   @Option(names = "--operator", description = "seeds also draw small limits, a second cluster, and"
@@ -125,8 +125,9 @@ public final class SimCommand implements Tool {
   private boolean operator;
 
   @Option(names = "--sabotage", paramLabel = "NAME",
-      description = "breaks one rule on purpose and stops at the first seed that shows it; list:"
-          + " prints all names; all: runs each in turn (seeds 1-200 by default)")
+      description = "runs a mutation, which breaks one rule on purpose, and stops at the first seed"
+          + " that shows it; list: prints all names; all: runs each in turn (seeds 1-200 by"
+          + " default)")
   private String sabotage;
 
   @Override

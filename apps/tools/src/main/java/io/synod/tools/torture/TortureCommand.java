@@ -86,7 +86,7 @@ public final class TortureCommand implements Tool {
 
   @Option(names = "--hosts", paramLabel = "N",
       description = "tests 3 to 9 hosts with 8 shards of the variant (-D synod.kv.shards), while"
-          + " an operator moves copies and drains hosts")
+          + " an operator moves replicas and drains hosts")
   private Integer hosts;
 
   @Option(names = "--minutes", paramLabel = "M", defaultValue = "0",

@@ -72,7 +72,8 @@ public final class GroupFinder {
     return caughtUp().thenCompose(current -> known.entry(group).isPresent() ? replica(group)
         : CompletableFuture.completedStage(current
             ? new NoGroup("no group is named " + group + ": it was never created, or is deleted")
-            : new NotHere(self + " knows no group " + group + ", and the master does not answer")));
+            : new NotHere(self + " knows no group " + group + ", and the placement service does not"
+                + " answer")));
   }
 
   private CompletionStage<Found> replica(String group) {

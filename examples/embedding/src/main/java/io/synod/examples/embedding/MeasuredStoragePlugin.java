@@ -34,7 +34,7 @@ public final class MeasuredStoragePlugin implements Plugins.StoragePlugin {
 
   @Override
   public String description() {
-    return "file, with the duration of each force: an example of a plugin with dependencies";
+    return "file, with the duration of each fsync: an example of a plugin with dependencies";
   }
 
   @Override

@@ -98,7 +98,7 @@ public record CompositionProperties(
     List<String> all = new ArrayList<>();
     all.add("messages may be lost, duplicated, delayed and reordered, but not forged: safety");
     all.add(stable
-        ? "data that was forced to disk survives a crash, or the damage is detected: safety"
+        ? "data that was fsynced survives a crash, or the damage is detected: safety"
         : "a node that stops forgets its votes, and votes again only with a new store identity:"
             + " safety");
     boolean master = hasMaster(config);
@@ -146,7 +146,7 @@ public record CompositionProperties(
     Map<String, String> reads = new LinkedHashMap<>();
     reads.put("LINEARIZABLE", "one round trip to a "
         + (readsAskWriteQuorum(config) ? "write" : "read")
-        + " quorum, no forced log; at a follower, one more round trip to the leader");
+        + " quorum, no fsync; at a follower, one more round trip to the leader");
     reads.put("LEASE", config.get(LeaseSettings.DURATION).isZero()
         ? "as LINEARIZABLE: " + LeaseSettings.DURATION.key() + " = 0s"
         : !leases(config) ? "as LINEARIZABLE: disks and databases grant no leases"

@@ -160,7 +160,7 @@ final class AllGroups implements HostedGroups, CutTaker.Groups {
 
   private HostedNode.Started started(String group) throws IOException {
     return Blocking.await(host.replica(group))
-        .orElseThrow(() -> new IOException(self + " has no copy of " + group));
+        .orElseThrow(() -> new IOException(self + " has no replica of " + group));
   }
 
   /** Asks the hosts that have the state, until one can do it. This one needs no network. */
@@ -179,7 +179,7 @@ final class AllGroups implements HostedGroups, CutTaker.Groups {
       }
     }
     throw failures.isEmpty()
-        ? new IOException("no host with a copy of " + name + " is up") : failures.get(0);
+        ? new IOException("no host with a replica of " + name + " is up") : failures.get(0);
   }
 
   private static byte[] whole(InputStream answer) throws IOException {
@@ -249,7 +249,7 @@ final class AllGroups implements HostedGroups, CutTaker.Groups {
   @Override
   public BackupIndex index() throws IOException {
     List<String> warnings = Blocking.await(catchUp().handle((done, failure) -> failure == null
-        ? List.<String>of() : List.of("the master did not answer, so groups that " + self
+        ? List.<String>of() : List.of("the placement service did not answer, so groups that " + self
             + " had not heard of are missing")));
     return new BackupIndex(new TreeMap<>(host.known().constants()), host.known().entries().stream()
         .map(group -> new BackupIndex.Group(group.id().name(), group.shape(), 0)).toList(),

@@ -136,7 +136,7 @@ final class GroupRestore {
                 : ", because a restored group has no passive acceptors. Give it empty ones with"
                     + " 'synod groups change'"))
         .or(() -> host.known().entry(name).filter(GroupEntry::isGrowing).map(group -> name + " has "
-            + group.layout().copies().size() + " of " + group.shape().roles().size() + " copies,"
+            + group.layout().copies().size() + " of " + group.shape().roles().size() + " replicas,"
             + " and gets the others when there are hosts for them"));
   }
 
@@ -149,7 +149,7 @@ final class GroupRestore {
     try {
       if (Blocking.await(host.replica(name)).isEmpty() && host.known().entry(name)
           .filter(now -> now.layout().all().containsAll(now.founders())).isPresent()) {
-        throw new IOException("its first copy is lost");
+        throw new IOException("its first replica is lost");
       }
     } catch (IOException e) {
       GroupId empty = group.filter(host.parts().unrestored()::contains).orElseThrow(() -> e);
@@ -209,7 +209,7 @@ final class GroupRestore {
       return new GroupBackup(
           shape.label(), host.parts().configs().template(shape.first(1)).config(), reader);
     } catch (InvalidConfigurationException e) {
-      throw refusal("it would begin with one copy: " + e.getMessage(), e);
+      throw refusal("it would begin with one replica: " + e.getMessage(), e);
     } catch (StorageException e) {
       throw refusal(e.getMessage(), e);
     }

@@ -249,7 +249,7 @@ final class GroupShapes {
   }
 
   private static String cannotHave(Shape shape) {
-    return "a group cannot have " + shape.roles().size() + " copies of " + shape.label() + ": ";
+    return "a group cannot have " + shape.roles().size() + " replicas of " + shape.label() + ": ";
   }
 
   private static <T> T refusing(String what, Attempt<T> attempt) {
@@ -258,7 +258,8 @@ final class GroupShapes {
     } catch (InvalidConfigurationException e) {
       throw new IllegalArgumentException(what + String.join("; ", e.errors())
           + (e.getMessage().contains(RuntimeSettings.MEMBERS.key()) ? ". In a group the roles"
-              + " follow from --copies and --passive; an auxiliary copy needs two others" : ""), e);
+              + " follow from --copies and --passive; an auxiliary replica needs two"
+              + " others" : ""), e);
     }
   }
 }

@@ -77,7 +77,7 @@ final class InheritedKeys {
     return variant.keys().entrySet().stream()
         .filter(key -> !own.getOrDefault(key.getKey(), key.getValue()).equals(key.getValue()))
         .map(key -> key.getKey() + " = " + own.get(key.getKey()) + " has no effect on groups of "
-            + variant.label() + ", for which the master stores " + key.getValue()
+            + variant.label() + ", for which the placement service stores " + key.getValue()
             + ". Remove the key, or change the groups with 'synod groups change --variant'")
         .toList();
   }

@@ -55,7 +55,7 @@ public final class SurvivingGroup {
     try (StoppedReplica replica = copy.open(machines.get())) {
       read.put(replica.state().store(), copy);
     } catch (StorageException | RuntimeException e) {
-      problems.add("its copy in " + copy.store().root() + " cannot be read: "
+      problems.add("its replica in " + copy.store().root() + " cannot be read: "
           + StoppedStore.withoutAdvice(e));
     }
   }
@@ -134,7 +134,7 @@ public final class SurvivingGroup {
    */
   public InputStream backup() throws IOException {
     if (!hasData()) {
-      throw new IllegalStateException("no copy of " + group.id().name() + " with data is left");
+      throw new IllegalStateException("no replica of " + group.id().name() + " with data is left");
     }
     StoppedCopy furthest = read.get(survivors.furthest().orElseThrow());
     NodeConfig config = furthest.config();

@@ -226,8 +226,9 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
         if (!GroupBackup.isWritten(plan.group().id(), storage)) {
           parts.unrestored().add(plan.group().id());
           throw new StorageException("the restore of " + plan.group().id().name() + " was"
-              + " interrupted, so this copy has no state. Repeat the restore of all groups. Or,"
-              + " unless another copy serves, delete the group with force, and restore it again");
+              + " interrupted, so this replica has no state. Repeat the restore of all groups. Or,"
+              + " unless another replica serves, delete the group with force, and restore it"
+              + " again");
         }
       }
     }

@@ -196,13 +196,13 @@ final class Shutdown {
 
       @Override
       public void failed(StorageException cause) {
-        LOG.warn("[{}] the last force failed: {}", self, cause.getMessage());
+        LOG.warn("[{}] the last fsync failed: {}", self, cause.getMessage());
         forced.countDown();
       }
     });
     try {
       if (!forced.await(LAST_FORCE_SECONDS, TimeUnit.SECONDS)) {
-        LOG.warn("[{}] the last force took too long; closing without it", self);
+        LOG.warn("[{}] the last fsync took too long; closing without it", self);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

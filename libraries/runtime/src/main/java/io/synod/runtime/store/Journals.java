@@ -28,7 +28,7 @@ public final class Journals {
       forced.join();
     } catch (CompletionException e) {
       throw new StorageException(
-          "the new store could not be forced: " + e.getCause().getMessage(), e.getCause());
+          "the new store could not be fsynced: " + e.getCause().getMessage(), e.getCause());
     }
   }
 }

@@ -83,7 +83,7 @@ public final class AbsentProcesses {
         active().ids().stream().filter(id -> active().mayLead(id) && !behind.contains(id)).toList();
     String names = MemberText.names(behind);
     return Optional.of("the passive acceptors have deleted decided values that " + names
-        + " may lack, so count only on the copies at " + MemberText.names(holders) + ". "
+        + " may lack, so count only on the replicas at " + MemberText.names(holders) + ". "
         + (holders.size() <= 1 ? "The service tolerates no failure of that process, and loses data"
             + " with its disk" : "The service tolerates the failure of at most "
             + (holders.size() - 1) + " of these processes, and loses data with all their disks")
@@ -102,8 +102,8 @@ public final class AbsentProcesses {
     }
     return Optional.of("this node has the log up to instance " + eras.decided(self) + ", but the"
         + " passive acceptors have deleted their votes up to instance " + deleted() + ", so it must"
-        + " copy the rest from another process. Start " + MemberText.names(silent) + ", or repair"
-        + " the network between the nodes. If that data is lost, see 'Lost majority' in"
+        + " copy the rest from another process. Start " + MemberText.names(silent) + ", or"
+        + " repair the network between the nodes. If that data is lost, see 'Lost majority' in"
         + " docs/repair.md");
   }
 }

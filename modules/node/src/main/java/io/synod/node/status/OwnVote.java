@@ -100,7 +100,7 @@ final class OwnVote {
           + replaceCommand() + "'; otherwise see 'Lost majority' in docs/repair.md. For a new"
           + " cluster, stop all these nodes and empty their directories");
       case FOUNDING -> new Finding(Kind.NEW_CLUSTER, why.peers().isEmpty()
-          ? isNew + ". It founds a cluster in a moment, unless members of an existing one call"
+          ? isNew + ". It bootstraps a cluster in a moment, unless members of an existing one call"
           : isNew + " and gets its vote once it has met the other initial members. It waits for "
               + why.peers() + ": all initial members of a new cluster must run at the same time"
               + " once. " + members.advice(why.peers()));
@@ -129,8 +129,8 @@ final class OwnVote {
   }
 
   private String hasRestarted(Set<NodeId> awaited) {
-    return " has restarted, and votes when other nodes have confirmed that its store is not an old"
-        + " copy. " + members.advice(awaited);
+    return " has restarted, and votes when other nodes have confirmed that its data directory"
+        + " was not rolled back. " + members.advice(awaited);
   }
 
   /** Also if that is only decided: the node is about to lose its vote. */

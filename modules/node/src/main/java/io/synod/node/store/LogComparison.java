@@ -280,8 +280,9 @@ final class LogComparison {
     peer.differedIn = peer.start;
     if (differing.add(id)) {
       context.log().warn("the log of " + id + " differs from the one of this node at or before"
-          + " instance " + at + ": one of them has lost data, for example because an old copy was"
-          + " restored; they exchange nothing until it is known which log a quorum has");
+          + " instance " + at + ": one of them has lost data, for example because its data"
+          + " directory was rolled back; they exchange nothing until it is known which log a quorum"
+          + " has");
     }
     judge();
   }

@@ -32,7 +32,8 @@ public final class StoreRefusedException extends RuntimeException {
   static StoreRefusedException emptied(
       NodeId self, NodeId peer, Incarnation known, Incarnation store, String place) {
     return new StoreRefusedException(otherStore(self, peer, known, store)
-        + ": restore the old directory. If it is lost, " + startOver(self, place));
+        + ": put its latest directory back, but never an earlier copy. If it is lost, "
+        + startOver(self, place));
   }
 
   static String otherStore(NodeId self, NodeId peer, Incarnation known, Incarnation store) {
@@ -44,19 +45,19 @@ public final class StoreRefusedException extends RuntimeException {
 
   /** A peer has seen a later state of the store. {@code place} is the address of the node. */
   static StoreRefusedException oldCopy(NodeId self, NodeId peer, Incarnation store, String place) {
-    return new StoreRefusedException("the data directory of " + self + " is an old copy: " + peer
+    return new StoreRefusedException("the data directory of " + self + " was rolled back: " + peer
         + " has seen a later state of store " + store + ". Promises and votes are missing here, so"
-        + " it must not vote. Restore the latest directory if it still exists; otherwise empty it, "
-        + startOver(self, place), true);
+        + " it must not vote. Put the latest directory back if it still exists; otherwise empty"
+        + " it, " + startOver(self, place), true);
   }
 
   /** {@code peer} reports that the log of a quorum differs from this node's log. */
   static StoreRefusedException otherLog(NodeId self, NodeId peer, InstanceId at, String place) {
     return new StoreRefusedException("the log of " + self
         + " differs from that of a quorum (so says "
-        + peer + ") at or before instance " + at + ". Probably an old copy of another member was"
-        + " restored, and this data directory may have the only copy of acknowledged writes: keep"
-        + " it, and see 'Replicas that differ' in docs/repair.md. To continue without these"
+        + peer + ") at or before instance " + at + ". Probably the directory of another member was"
+        + " rolled back, and this data directory may have the only copy of acknowledged writes:"
+        + " keep it, and see 'Replicas that differ' in docs/repair.md. To continue without these"
         + " writes, move the directory away, " + startOver(self, place), true);
   }
 

@@ -87,10 +87,10 @@ public final class Strangers {
     strangers.put(from, new Stranger(reason, context.clock().nanos(), countsOnThisNode));
     if (countsOnThisNode && secondCluster.isEmpty() && active().ids().equals(List.of(self))) {
       secondCluster = Optional.of(self + " is a cluster by itself, but is called as a member: "
-          + reason + ". Probably " + self + " has lost its disk and founded a second cluster, so"
-          + " it serves nothing. If so, stop it, move its data directory away, and see 'Lost disk'"
-          + " in docs/repair.md. If " + self + " has the right data, stop " + from + " and restart "
-          + self);
+          + reason + ". Probably " + self + " has lost its disk and bootstrapped a second cluster,"
+          + " so it serves nothing. If so, stop it, move its data directory away, and see 'Lost"
+          + " disk' in docs/repair.md. If " + self + " has the right data, stop " + from + " and"
+          + " restart " + self);
     }
     judge();
   }

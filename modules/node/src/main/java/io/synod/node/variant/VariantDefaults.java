@@ -30,7 +30,7 @@ public record VariantDefaults(
   /** All variants; the first one is the default. */
   public static List<VariantDefaults> all() {
     return List.of(
-        ofProcesses("multi-paxos", "crash-recovery; one round trip and one forced log per command",
+        ofProcesses("multi-paxos", "crash-recovery; one round trip and one fsync per command",
             keys(Slot.CONSENSUS.key(), "fast")),
         ofProcesses("paxos", "crash-recovery; every proposal reads, then writes, one at a time",
             keys(Slot.CONSENSUS.key(), "classic",

@@ -29,8 +29,8 @@ public final class ReplicationSettings {
   /** The size of the log files. */
   public static final Setting<Long> KEEP_BYTES = Setting.bytes(
       "synod.log.keep-bytes", 0L, 0L, 1L << 44,
-      "applied log that is kept in files, for consumers and for members that are behind; 1G by"
-          + " default if the state is on disk");
+      "applied log that is kept in files, for the change feed and for members that are behind; 1G"
+          + " by default if the state is on disk");
 
   /** The time between two comparisons of the states. */
   public static final Setting<Duration> VERIFY_EVERY = Setting.duration(

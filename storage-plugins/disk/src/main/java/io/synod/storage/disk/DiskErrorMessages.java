@@ -20,7 +20,7 @@ final class DiskErrorMessages {
   }
 
   static StorageException unwritable(Path file, IOException cause) {
-    return new StorageException(file + " cannot be written or forced (" + cause
+    return new StorageException(file + " cannot be written or fsynced (" + cause
         + "): free space or repair the disk, and make sure that this user may write to it", cause);
   }
 }

@@ -36,7 +36,7 @@ public final class FileErrorMessages {
 
   /** The disk is full or broken, or the file may not be written. */
   public static StorageException unwritable(Path file, IOException cause) {
-    return new StorageException(file + " cannot be written or forced (" + cause.getMessage()
+    return new StorageException(file + " cannot be written or fsynced (" + cause.getMessage()
         + "): free space or repair the disk, then restart the node", cause);
   }
 }

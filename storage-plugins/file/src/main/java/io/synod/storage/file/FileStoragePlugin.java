@@ -45,7 +45,7 @@ public final class FileStoragePlugin implements Plugins.StoragePlugin {
 
   @Override
   public String description() {
-    return "journal and snapshots in files, forced to the disk before anything is promised";
+    return "journal and snapshots in files, fsynced before anything is promised";
   }
 
   @Override

@@ -49,7 +49,7 @@ public final class RocksStoragePlugin
 
   @Override
   public String description() {
-    return "journal in a RocksDB database, its log synced before anything is promised";
+    return "journal in a RocksDB database, its log fsynced before anything is promised";
   }
 
   @Override

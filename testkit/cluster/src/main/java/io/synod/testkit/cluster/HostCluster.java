@@ -117,7 +117,7 @@ public final class HostCluster extends InProcessCluster<Host> {
         .toList(), List::isEmpty);
     if (!awake.isEmpty()) {
       throw new IllegalStateException(
-          awake.size() + " groups do not rest, such as " + awake.get(0));
+          awake.size() + " groups do not quiesce, such as " + awake.get(0));
     }
   }
 
@@ -125,7 +125,7 @@ public final class HostCluster extends InProcessCluster<Host> {
   public NodeId awaitMaster() throws InterruptedException {
     return Wait.until(LIMIT, OVERVIEW_MILLIS,
             () -> overview().master().flatMap(GroupStatus::leader), Optional::isPresent)
-        .orElseThrow(() -> late("the master has a leader"));
+        .orElseThrow(() -> late("the placement service has a leader"));
   }
 
   public Overview overview() throws InterruptedException {

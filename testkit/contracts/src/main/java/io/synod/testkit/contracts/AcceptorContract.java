@@ -225,7 +225,7 @@ public abstract class AcceptorContract extends PluginContract {
       assertThat(answers).isNotEmpty();
       assertThat(bench.journal()).as("journal after %s", request)
           .hasSizeGreaterThanOrEqualTo(tested().stable() ? before + 1 : before);
-      assertThat(answers).as("answers to %s wait for the force", request).allMatch(
+      assertThat(answers).as("answers to %s wait for the fsync", request).allMatch(
           answer -> answer.waited() && answer.journal() == bench.journal().size());
     }
   }

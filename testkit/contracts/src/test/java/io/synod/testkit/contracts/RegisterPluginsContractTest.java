@@ -55,7 +55,7 @@ class RegisterPluginsContractTest {
   @Test
   void anAnswerThatDoesNotWaitForTheDiskFails() {
     fails(new Spoiled(record -> true, false, true),
-        AcceptorContract::anAnswerWaitsUntilItsRecordsAreOnDisk, "wait for the force");
+        AcceptorContract::anAnswerWaitsUntilItsRecordsAreOnDisk, "wait for the fsync");
   }
 
   @Test

@@ -30,27 +30,30 @@ final class DirectoryMutants {
 
   static List<Mutant> all() {
     return List.of(
-        mutant("founder-returns", "a copy that returns to a host gets the name of its founder",
+        mutant("founder-returns", "a replica that returns to a host gets the name of an initial"
+            + " member",
             "a joining replica has a new name (C2)", DirectoryMutants::founderReturns),
-        mutant("retired-at-once", "a copy is retired as soon as its move begins",
+        mutant("retired-at-once", "a replica is retired as soon as its move begins",
             "it stays until the new members have the log (C7)",
             (directory, order) -> retiredAtOnce(directory, order, false)),
         mutant("deleted-register-answers", "the register of a deleted group is empty",
             "it refuses every call (D1)", DirectoryMutants::deletedIsEmpty),
-        mutant("retired-while-named", "a copy is retired while an era at the master names it",
-            "no era from the complete one on names a retired copy (D2)",
+        mutant("retired-while-named", "a replica is retired while an era at the placement service"
+            + " names it",
+            "no era from the complete one on names a retired replica (D2)",
             (directory, order) -> retiredAtOnce(directory, order, true)),
-        mutant("copies-of-any-store", "a host with an empty directory creates its copies again",
-            "a copy belongs to one store (D3)", DirectoryMutants::anyStore),
-        mutant("start-unchecked", "the master accepts the start of an old copy",
-            "vertical groups vote only after the master has checked the start (D4)",
+        mutant("copies-of-any-store", "a host with an empty directory creates its replicas again",
+            "a replica belongs to one store (D3)", DirectoryMutants::anyStore),
+        mutant("start-unchecked", "the placement service accepts the start of a rolled-back host",
+            "vertical groups vote only after the placement service has checked the start (D4)",
             (directory, order) -> directory.run(order instanceof Order.Register start
                 ? new Order.Register(
                     start.host(), Integer.MAX_VALUE, 1, start.known(), start.founders()) : order)),
-        mutant("suspended-copy-promoted", "a suspended copy goes on alone when its host returns",
-            "a copy without a vote in the complete era is never promoted by itself (D5)",
+        mutant("suspended-copy-promoted", "a suspended replica goes on alone when its host returns",
+            "a replica without a vote in the complete era is never promoted by itself (D5)",
             DirectoryMutants::promotes),
-        mutant("master-forgets-ballots", "the master forgets ballots whenever a host starts",
+        mutant("master-forgets-ballots", "the placement service forgets ballots whenever a host"
+            + " starts",
             "it is never restored while its groups exist (D6)", DirectoryMutants::forgetsBallots));
   }
 

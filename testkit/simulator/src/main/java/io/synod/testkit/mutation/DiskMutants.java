@@ -60,8 +60,8 @@ final class DiskMutants {
             "a checkpoint contains everything that the records before it say",
             parts -> parts.effects(MutationPoints.persisted(DiskMutants::withoutVotes))),
         new Mutant(
-            "lying-disk", "a crash loses the last record, although it was forced",
-            "forced data is not lost",
+            "lying-disk", "a crash loses the last record, although it was fsynced",
+            "fsynced data is not lost",
             parts -> forgetful(parts, size -> size - 1)),
         new Mutant(
             "truncating-recovery", "a node drops a damaged record in the middle of the journal"

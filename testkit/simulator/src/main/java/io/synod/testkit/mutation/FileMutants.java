@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
 
 /** Mutants of the state on disk. The rules are in docs/protocol.md. */
 final class FileMutants {
-  private static final String FORCED = "files and their names are forced before the commit (A2)";
+  private static final String FORCED = "files and their names are fsynced before the commit (A2)";
   private static final String LINKED = "only immutable files are linked, and copies checked (A5)";
 
   private FileMutants() {}
@@ -28,11 +28,11 @@ final class FileMutants {
     return List.of(
         new Mutant("files-too-late", "the files of a snapshot are taken after later commands",
             "files and stream show the same instance (A1)", machine(FileMutants::late)),
-        new Mutant("files-not-forced", "the files of a snapshot are not forced", FORCED,
+        new Mutant("files-not-forced", "the files of a snapshot are not fsynced", FORCED,
             unforced(path -> path.toString().contains("staging"))),
-        new Mutant("names-not-forced", "the directory of these files is not forced", FORCED,
+        new Mutant("names-not-forced", "the directory of these files is not fsynced", FORCED,
             unforced(path -> path.endsWith("files"))),
-        new Mutant("log-not-forced", "log files are not forced", FORCED,
+        new Mutant("log-not-forced", "log files are not fsynced", FORCED,
             unforced(path -> path.toString().endsWith(".log"))),
         new Mutant("directory-kept", "a start keeps the runs in the working directory",
             "the working directory is never used after a restart (A3)", volume(FileMutants::kept)),

@@ -18,8 +18,9 @@ final class HostJournalMutants {
 
   static List<Mutant> all() {
     return List.of(
-        HostMutants.mutant("copies-not-forced", "segments are deleted before the copies are forced",
-            "the cold journal is forced first (C9)", cold(Unforced::new)),
+        HostMutants.mutant("copies-not-forced", "segments are deleted before the copies are"
+            + " fsynced",
+            "the cold journal is fsynced first (C9)", cold(Unforced::new)),
         HostMutants.mutant("copies-not-replayed", "a replay omits records of the cold journal",
             "each replica gets all its records, in order (C10)", cold(Omitting::new)),
         HostMutants.mutant("damage-skipped", "a host starts although its main journal is damaged",

@@ -51,7 +51,7 @@ public final class HostMutants {
     return List.of(
         mutant("incarnation-of-host", "a replica takes the incarnation of its host",
             "each new replica draws its own (C1)", environment(Inheriting::new)),
-        mutant("old-host-goes-on", "only the replica that finds the old copy stops",
+        mutant("old-host-goes-on", "only the replica that notices the rollback stops",
             "the whole host stops (C3)", environment((inner, store) -> new Hiding(inner))),
         mutant("skip-in-every-group", "all groups of a host skip the command that stopped one",
             "a skip names its group", new HostAlteration() {

@@ -29,7 +29,7 @@ final class IdentityMutants {
         mutant("stranger-taken", "there is no cluster id, and logs that are far apart are equal",
             "nothing of another cluster is taken over", IdentityMutants::withoutIdentity),
         mutant("second-cluster", "a node that is the only member hears no caller",
-            "an empty node founds no cluster while members of an existing one call it",
+            "an empty node bootstraps no cluster while members of an existing one call it",
             IdentityMutants::deafWhileAlone),
         mutant("quorums-unchecked", "a change to the quorums of a plugin is not checked",
             "every read quorum meets every write quorum (Y, L)", IdentityMutants::unchecked),

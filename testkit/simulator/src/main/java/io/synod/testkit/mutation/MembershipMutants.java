@@ -41,7 +41,7 @@ final class MembershipMutants {
             parts -> parts.process(MutationPoints.recovered(MembershipMutants::admittedOnly))),
         new Mutant(
             "starts-forgotten", "a restarted node has forgotten which starts of others it recorded",
-            "an old copy of a store never votes if a peer knows better",
+            "a rolled-back store never votes if a peer knows better",
             parts -> parts.process(
                 MutationPoints.recovered(r -> r instanceof PeerStore ? null : r))),
         new Mutant(

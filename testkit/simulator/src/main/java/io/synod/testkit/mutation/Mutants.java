@@ -32,7 +32,7 @@ public final class Mutants {
         .filter(mutant -> mutant.name().equals(RENAMED.getOrDefault(name, name)))
         .findFirst()
         .orElseThrow(() -> new IllegalArgumentException(
-            "no sabotage is named '" + name + "'; known: " + all().stream()
+            "no mutation is named '" + name + "'; known: " + all().stream()
                 .map(Mutant::name).collect(Collectors.joining(", "))));
   }
 }

@@ -39,7 +39,7 @@ final class PassiveMutants {
             parts -> parts.passiveViews(PassiveMutants::unread)).in(Variants.WITNESS),
         new Mutant(
             "witness-mark-unread", "a restarted node takes any mark at a witness for its own",
-            "an old copy of a store never votes if a witness knows better",
+            "a rolled-back store never votes if a witness knows better",
             parts -> parts.process(process -> new TrustsItself(process, parts.context())))
                 .in(Variants.WITNESS),
         new Mutant(

@@ -38,7 +38,7 @@ class AbsentProcessTest {
       story.decides(1, 13, 14, true);
       story.at(14.1, () -> {
         assertThat(status(story, 1).warning().orElse(""))
-            .contains("that n2 may lack", "copies at n1.", "tolerates no failure");
+            .contains("that n2 may lack", "replicas at n1.", "tolerates no failure");
         story.node(1).crash();
         story.node(2).start();
       });

@@ -128,7 +128,7 @@ final class DiskFaults {
     if (!scene.killToDamage(victim)) {
       return;
     }
-    scene.say(TortureCluster.id(victim) + " has an old copy of its data directory");
+    scene.say(TortureCluster.id(victim) + " has a rolled-back data directory");
     scene.cluster.disk(victim).restoreBackup();
     startOrRepair(scene, victim);
   }

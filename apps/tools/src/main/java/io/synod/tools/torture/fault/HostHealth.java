@@ -56,6 +56,6 @@ record HostHealth(TortureCluster cluster, TorturedShards shards, Workload worklo
     // With a learner, cheap-paxos and vertical-paxos do not survive the next fault.
     boolean votes = cluster.get(TorturedShards.preferredLeader(group), "/group?group=" + name)
         .filter(seen -> !seen.findValuesAsText("role").contains("learner")).isPresent();
-    return votes ? Optional.empty() : Optional.of("not all copies of " + name + " vote");
+    return votes ? Optional.empty() : Optional.of("not all replicas of " + name + " vote");
   }
 }

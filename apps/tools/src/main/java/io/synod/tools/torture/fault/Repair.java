@@ -55,7 +55,7 @@ public final class Repair {
     for (JsonNode group : scene.cluster.shards().orElseThrow().groups()) {
       String problems = group.path("problems").toString();
       if (!group.path("moving").asBoolean() && problems.contains("the copy at " + id + ":")) {
-        scene.say("replacing the copy of " + group.path("name").asText() + " at " + id + " "
+        scene.say("replacing the replica of " + group.path("name").asText() + " at " + id + " "
             + problems + ": " + Operator.outcome(
                 scene.cluster, host, HostChanges.PATH, HostChanges.move(group, host, host)));
       }

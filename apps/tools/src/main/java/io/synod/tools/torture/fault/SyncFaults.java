@@ -29,7 +29,7 @@ final class SyncFaults {
         new Fault("sync-slow", Need.STRACE, Loses.NOTHING,
             scene -> change(scene, "delay_enter=" + SLOW_MICROS, "is slow")),
         new Fault("sync-hangs", Need.STRACE, Loses.NOTHING,
-            scene -> change(scene, "delay_enter=" + HANGS_MICROS, "forces nothing")),
+            scene -> change(scene, "delay_enter=" + HANGS_MICROS, "fsyncs nothing")),
         new Fault("sync-fails", Need.STRACE, Loses.ONE_NODE, SyncFaults::fail));
   }
 

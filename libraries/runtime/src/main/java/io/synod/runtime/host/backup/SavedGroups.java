@@ -72,7 +72,7 @@ public record SavedGroups(int id, SortedMap<String, Saved> groups, List<String> 
       throw new StorageException(directory + " is empty: name the directory of a backup");
     }
     return of(groups, List.of(directory + " has no index, so groups may be missing, and their"
-        + " variants and numbers of copies may change"));
+        + " variants and numbers of replicas may change"));
   }
 
   private static Map<Path, BackupFile> check(List<Path> paths, Consumer<String> progress)

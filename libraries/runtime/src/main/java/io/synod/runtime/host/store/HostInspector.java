@@ -109,7 +109,7 @@ public final class HostInspector {
   /** A storage advises on damage as if it served one node. */
   static String ofReplica(String finding) {
     return String.valueOf(finding).replace(FileErrorMessages.ADVICE, "") + "; start the host, and"
-        + " make that copy again with 'synod groups move NAME HOST HOST'";
+        + " rebuild that replica with 'synod groups move NAME HOST HOST'";
   }
 
   private Report report() throws IOException {

@@ -81,7 +81,7 @@ public record HostLayout(NodeConfig like) implements StoreLayout {
         try (Storage replica = store.replica(each.getKey(), each.getValue(), false)) {
           content = content.and(replicas.of(each.getKey(), replica));
         } catch (StorageException e) {
-          throw new StorageException(files.replica(each.getKey()) + ", a copy of "
+          throw new StorageException(files.replica(each.getKey()) + ", a replica of "
               + each.getValue().cluster() + ": " + HostInspector.ofReplica(e.getMessage()), e);
         }
       }

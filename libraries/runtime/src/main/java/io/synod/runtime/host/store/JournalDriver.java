@@ -229,7 +229,7 @@ final class JournalDriver {
       try {
         answer.await();
       } catch (StorageException e) {
-        LOG.info("[{}] cannot force its last records; nothing that was acknowledged is lost: {}",
+        LOG.info("[{}] cannot fsync its last records; nothing that was acknowledged is lost: {}",
             host, e.getMessage());
       }
     }
@@ -270,7 +270,7 @@ final class JournalDriver {
       try {
         listener.durable(position);
       } catch (RuntimeException e) { // it would end the journal of all replicas
-        LOG.error("[{}] a replica threw an exception when it was told of a force", host, e);
+        LOG.error("[{}] a replica threw an exception when it was told of an fsync", host, e);
       }
     }
 

@@ -127,8 +127,8 @@ public final class OldCopyRejected extends Oracle {
     contents.get(run.node()).add(record);
     if (record instanceof OldCopy found && !former.containsKey(run.node())) {
       violated(
-          "the store of " + run.node() + " is not an old copy",
-          run + " treats it as an old copy, because of " + found.peer());
+          "the store of " + run.node() + " is not rolled back",
+          run + " treats it as rolled back, because of " + found.peer());
     }
   }
 
@@ -179,6 +179,6 @@ public final class OldCopyRejected extends Oracle {
     copy.later().keySet().retainAll(copy.answered());
     copy.later().forEach((peer, start) -> violated(
         peer + " has recorded start " + start + " of " + from.node() + ", and has answered it",
-        from + " votes with an old copy of its store, which lacks that start"));
+        from + " votes with a rolled-back store, which lacks that start"));
   }
 }

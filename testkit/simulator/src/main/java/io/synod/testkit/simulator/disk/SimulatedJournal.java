@@ -78,7 +78,7 @@ public final class SimulatedJournal implements Journal, SimulatedDisk.ForceListe
   public void failed() {
     List<Waiting> all = List.copyOf(waiting);
     waiting.clear();
-    all.forEach(each -> each.listener().failed(new StorageException("a force has failed")));
+    all.forEach(each -> each.listener().failed(new StorageException("an fsync has failed")));
   }
 
   @Override

@@ -175,7 +175,7 @@ record HostProcedures(HostWorld world, SimulationOptions options, FaultScheduler
     withOtherCluster(random, 1, other -> {
       SimulatedHost founder = other.hosts.get(0);
       time().require("ManualWorks", "hosts have joined a single founder", founder::mayLose,
-          () -> "the master still depends on that one");
+          () -> "the placement service still depends on that one");
       founder.crash();
       founder.spoil(SimulatedHost.Content.SOUND);
       founder.disk().wipe();

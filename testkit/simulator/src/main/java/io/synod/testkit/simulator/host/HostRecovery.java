@@ -83,13 +83,13 @@ final class HostRecovery {
     for (SimulatedHost host : world.hosts) {
       if (live.contains(host.name()) && entries.host(host.name())
           .filter(known -> known.profile().store() == host.disk().store()).isEmpty()) {
-        return Optional.of(host.name() + " has not joined the master");
+        return Optional.of(host.name() + " has not joined the placement service");
       }
     }
     return world.groups.values().stream().flatMap(group -> problem(group).stream()).findFirst()
         .or(() -> Placer.next(entries, new Placer.Absences(live, Set.of(), Set.of()),
                 new GroupJudge(world.shapes::rulesOf)).stream()
-            .findFirst().map(order -> "the master has not ordered " + order))
+            .findFirst().map(order -> "the placement service has not ordered " + order))
         .or(() -> world.running().stream().flatMap(this::leftOver).findFirst());
   }
 

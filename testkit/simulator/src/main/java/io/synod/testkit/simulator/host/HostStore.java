@@ -51,7 +51,7 @@ record HostStore(HostWorld world, SimulatedHost host, SeededRandom random) imple
       host.crash();
     }
     return new OldCopy(() -> sound && host.disk().store() == store, () -> {
-      world.log(() -> host.id() + " gets an old copy of its directory");
+      world.log(() -> host.id() + " gets a rolled-back directory");
       host.spoil(joined && world.master.startsOf(store) > starts
           ? SimulatedHost.Content.OUTDATED : SimulatedHost.Content.SPOILED);
       host.disk().restore(image);

@@ -79,7 +79,7 @@ final class PrivateJournal {
       });
       if (!permits(replayed)) {
         reporter.violated("ReplayAsPrivate", owner + " has written " + describe(records)
-            + ", forced up to " + forced, "its replay has " + describe(replayed));
+            + ", fsynced up to " + forced, "its replay has " + describe(replayed));
       }
       records.clear();
       records.addAll(replayed);

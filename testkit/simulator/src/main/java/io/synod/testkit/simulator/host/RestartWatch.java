@@ -38,7 +38,7 @@ final class RestartWatch {
       awaited.removeIf(willAnswer.negate());
       if (!awaited.isEmpty() && process.votes()) {
         reporter.violated("RestartAwaitsLivePeers", awaited + " run, and have not answered",
-            run + " has ended its check for an old copy");
+            run + " has ended its check for a rollback");
       }
     }
   }

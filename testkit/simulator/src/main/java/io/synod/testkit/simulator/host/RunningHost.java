@@ -121,12 +121,13 @@ final class RunningHost implements HostContext.Environment {
   void refused(RunningReplica replica, StoreRefusedException why) {
     world.log(() -> replica + " stops: " + why.getMessage());
     if (!why.isOldCopy() || !host.isSpoiled()) {
-      world.findings.violated("StopsOnlyForCause", "the directory of " + name() + " is no old copy",
+      world.findings.violated("StopsOnlyForCause", "the directory of " + name() + " is not rolled"
+          + " back",
           replica + " has stopped: " + why.getMessage());
     }
     world.simulator.after(STOPPING, () -> {
       if (loop.runs()) {
-        world.findings.violated("OldHostStops", replica + " has found that it is an old copy",
+        world.findings.violated("OldHostStops", replica + " has found that it is rolled back",
             name() + ", whose replicas share one journal, still runs");
       }
     });

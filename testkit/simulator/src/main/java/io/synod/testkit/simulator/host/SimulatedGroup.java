@@ -86,7 +86,7 @@ final class SimulatedGroup implements ViolationReporter {
     this.ledger = new BallotHistory(variant::quorums);
     this.eras = new PossibleConfigurations(initial);
     this.copies = new OldCopyRejected(this, () -> {
-      world.log(() -> "the checks end: an old copy has given a wrong answer in " + id());
+      world.log(() -> "the checks end: a rolled-back host has given a wrong answer in " + id());
       world.findings.loseData();
     });
     this.firsts = new FirstApplications(world.simulator);
@@ -190,8 +190,8 @@ final class SimulatedGroup implements ViolationReporter {
   void registered(MasterState now) {
     register.filter(before -> now.highest().before(before.highest())
         || now.eras().latestDecided().compareTo(before.eras().latestDecided()) < 0)
-        .ifPresent(before -> violated("MasterForgetsNothing", "the master had the ballot "
-            + before.highest() + " and the era " + before.eras().latestDecided(),
+        .ifPresent(before -> violated("MasterForgetsNothing", "the placement service had the"
+            + " ballot " + before.highest() + " and the era " + before.eras().latestDecided(),
             "it has " + now.highest() + " and " + now.eras().latestDecided()));
     if (!register.equals(Optional.of(now))) {
       register = Optional.of(now);
@@ -227,7 +227,7 @@ final class SimulatedGroup implements ViolationReporter {
     Optional<MasterState> open = register.filter(state -> !state.isClosed());
     open.ifPresent(state -> state.eras().configurations().forEach((era, members) -> {
       if (!entry.isDeleted() && !kept.containsAll(members.ids())) {
-        violated("NamedCopyKept", "era " + era + " at the master names " + members.ids(),
+        violated("NamedCopyKept", "era " + era + " at the placement service names " + members.ids(),
             "the directory has only " + kept);
       }
     }));

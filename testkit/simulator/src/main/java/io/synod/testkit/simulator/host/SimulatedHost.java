@@ -195,10 +195,11 @@ final class SimulatedHost extends SimulatedMachine {
     stop(StopReason.DAMAGED);
     if (!isSpoiled()) {
       world.findings.violated("StopsOnlyForCause",
-          "the directory of " + id() + " has all that was forced", "it stops: " + why);
+          "the directory of " + id() + " has all that was fsynced", "it stops: " + why);
     } else if (!votedIn.stream()
         .allMatch(group -> group.toleratesLossOf(disk.replicas().values()))) {
-      world.log(() -> "the checks end: groups have come to rely on the old copy of " + id());
+      world.log(() -> "the checks end: groups have come to rely on the rolled-back directory of "
+          + id());
       world.findings.loseData();
     }
     spoil(Content.SPOILED);
@@ -233,7 +234,7 @@ final class SimulatedHost extends SimulatedMachine {
   void starts(ReplicaPlan plan) {
     if (content == Content.OUTDATED && plan.group().usesMaster()) {
       world.findings.violated("OldHostRefused",
-          "the master has recorded a start of " + id() + " that its directory lacks",
+          "the placement service has recorded a start of " + id() + " that its directory lacks",
           "it starts its replica of " + plan.group().id());
     }
     world.master.starts(plan, disk.store());

@@ -92,8 +92,9 @@ final class WatchedMaster {
     Integer known =
         results.putIfAbsent(List.of(at.instance().number(), (long) at.index()), result);
     if (known != null && known != result) {
-      world.findings.violated("SameResult", "a replica of the master has applied command "
-          + at.index() + " of instance " + at.instance(), "another one has another result");
+      world.findings.violated("SameResult", "a replica of the placement service has applied"
+          + " command " + at.index() + " of instance " + at.instance(), "another one has another"
+          + " result");
     }
     return known == null;
   }
@@ -141,7 +142,8 @@ final class WatchedMaster {
 
   private void swapped(SimulatedGroup group, byte[] register) {
     if (group.entry().isEmpty()) {
-      group.violated("OneHistory", "which is deleted", "its register at the master answers");
+      group.violated("OneHistory", "which is deleted", "its register at the placement service"
+          + " answers");
     } else if (register.length > 0) {
       group.registered(MasterState.decode(register));
       group.checkRegister(group.entry().get());

@@ -74,7 +74,7 @@ final class RecoveryPhase {
     while (simulator.violations().isEmpty() && !leaderIsFollowed()) {
       if (simulator.now() >= deadline) {
         simulator.violated(new Violation(
-            "DifferentLogsFound", "an old copy of a store has voted, and no node could know it",
+            "DifferentLogsFound", "a rolled-back store has voted, and no node could know it",
             MAX / EventSimulator.SECOND + " s after all faults ended a node leads, and the replicas"
                 + " are at " + members.get().stream().map(this::statusOf).toList(),
             simulator.now()));

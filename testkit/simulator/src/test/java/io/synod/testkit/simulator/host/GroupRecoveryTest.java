@@ -67,7 +67,7 @@ class GroupRecoveryTest {
     hosts.startWith(hosts.firstFounder(), image, SimulatedHost.Content.SPOILED);
     hosts.run(3);
 
-    assertThat(hosts.log).anyMatch(line -> line.contains("before it founded the cluster"));
+    assertThat(hosts.log).anyMatch(line -> line.contains("before it bootstrapped the cluster"));
     hosts.create();
     assertThat(hosts.finish()).isEmpty();
   }
