@@ -45,7 +45,7 @@ class DirectoryFuzzTest {
       new Order.Settle(GROUP, List.of(9L)),
       new Order.Swap(GROUP, new byte[0], MasterState.initial(
           new Configuration(List.of(Member.initial("9-h1", "h:1")), "all")).encode()),
-      new Order.Place(GROUP, 10, HOSTS, 0, 0, true), new Order.Unpin(GROUP, 10),
+      new Order.Unpin(GROUP, 10), new Order.Place(GROUP, 10, HOSTS, 0, 0, true),
       new Order.Resolve(GROUP, VARIANT),
       new Order.Reshape(GROUP, 0,
           new Shape("w", List.of(Role.ACCEPTOR), List.of(), false).with(VARIANT), HOSTS, true),

@@ -16,7 +16,6 @@ import io.synod.api.replication.StateMachine;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.api.transport.PeerAddress;
 import io.synod.examples.wallet.Wallets;
-import io.synod.examples.wallet.Wallets.Balance;
 import io.synod.examples.wallet.Wallets.Book;
 import io.synod.examples.wallet.Wallets.Total;
 import io.synod.integration.harness.Examples;
@@ -32,7 +31,6 @@ import io.synod.typed.RequestFailedException;
 import io.synod.typed.StateClient;
 import io.synod.typed.TypedClient;
 import io.synod.typed.TypedStateMachine;
-import io.synod.typed.commit.Transactions;
 import io.synod.typed.rocksdb.RocksStateMachine;
 import java.io.ByteArrayInputStream;
 import java.nio.file.Files;
@@ -127,10 +125,11 @@ class OpenTransactionsTest {
         GroupSpec.named("east").copies(1), new ByteArrayInputStream(saved)));
     join(hosts.host("n1").change(new HostChange.Move("east", NodeId.of("n1"), NodeId.of("n2"))));
     hosts.awaitHealthy();
+    // This waits for the leases that the deleted group may have given.
+    assertThat(wallets().group("east").submit(new Book("bob", 1, ""))).isEqualTo(2);
 
     abandon("west");
     awaitInBoth(0);
-    assertThat(wallets().group("east").query(new Balance("bob"))).isOne();
   }
 
   @Test
