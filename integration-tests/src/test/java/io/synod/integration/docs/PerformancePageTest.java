@@ -24,6 +24,7 @@ class PerformancePageTest extends PageTest {
     shell.run(Section.BENCH_MOVE.commands(ONE_SECOND));
     shell.run(Section.BENCH_DEPLOYED.commands(ONE_SECOND));
     shell.run(Section.BENCH_FAILURES.commands(ONE_SECOND));
+    shell.run(Section.BENCH_TYPED.commands("--typed .*", "--typed 1000 --seconds 1"));
     shell.run(Section.BENCH_READS.commands(ONE_SECOND));
     shell.run(Section.BENCH_VARIANTS.commands(",.*", " --seconds 1"));
     shell.run(Section.BENCH_WITNESS.commands(ONE_SECOND));

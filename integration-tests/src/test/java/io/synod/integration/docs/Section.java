@@ -48,6 +48,7 @@ enum Section {
   BENCH_PEERS("docs/performance.md", "## Compared with other systems"),
   BENCH_PARTS("docs/performance.md", "## Where the time goes"),
   BENCH_DEPLOYED("docs/performance.md", "## Clients, TLS and distance"),
+  BENCH_TYPED("docs/performance.md", "## Typed commands"),
   BENCH_REDIS("docs/performance.md", "## The Redis port"),
   BENCH_FAILURES("docs/performance.md", "## Failures"),
   BENCH_VARIANTS("docs/performance.md", "## Variants"),

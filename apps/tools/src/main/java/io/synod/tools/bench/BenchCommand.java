@@ -41,7 +41,7 @@ import picocli.CommandLine.Option;
       "Measures throughput and latency of a cluster in this process.",
       "The nodes use loopback TCP and default settings. A fixed number of commands is outstanding"
           + " all the",
-      "time. Also measures one force to the disk and one loopback round trip on this machine: no",
+      "time. Also measures one fsync and one loopback round trip on this machine: no",
       "durable replication can be faster than their sum.",
       ""},
     footer = {
@@ -96,8 +96,8 @@ public final class BenchCommand implements Tool {
       + " load first runs for a third of this time, at least 1 s, to warm up");
 
   @Option(names = "--durable", arity = "1", paramLabel = "true|false", defaultValue = "true",
-      description = "true: force to disk before acknowledging; false: keep in memory; other"
-          + " systems write their files without a force (default: ${DEFAULT-VALUE})")
+      description = "true: fsync before acknowledging; false: keep in memory; other"
+          + " systems write their files without an fsync (default: ${DEFAULT-VALUE})")
   private boolean durable;
 
   @Mixin

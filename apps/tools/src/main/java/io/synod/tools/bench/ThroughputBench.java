@@ -44,7 +44,7 @@ final class ThroughputBench {
   }
 
   Report measure(Run run) throws IOException, InterruptedException {
-    run.show("measuring one force and one round trip");
+    run.show("measuring one fsync and one round trip");
     limits.measure(run.directory(), plan.payload());
     NodeStarter starter = partsChart.isPresent() ? new SynodStarter(parts) : new SynodStarter();
     BenchTarget target = new BenchTarget(run, plan, starter);
@@ -137,14 +137,14 @@ final class ThroughputBench {
         .put("roundTripMicros", limits.roundTripMicros())
         .put("replicationMicros", limits.replicationMicros())
         .put("ratioToForceAndRoundTrip", null)
-        .line("one force " + limits.forceMicros() + " µs, one loopback round trip "
+        .line("one fsync " + limits.forceMicros() + " µs, one loopback round trip "
             + limits.roundTripMicros() + " µs, the simplest replication of one command "
             + limits.replicationMicros() + " µs (medians)");
     if (plan.durable() && plan.deployment().delayMillis() == 0 && plan.megabits() == 0
         && wasAnswered(new Case(plan, 1))) {
       double ratio = Numbers.hundredths(row(plan, 1).number("p50Micros") / limits.sum());
       report.put("ratioToForceAndRoundTrip", ratio)
-          .line("the median at 1 outstanding is " + ratio + " times a force and a round trip");
+          .line("the median at 1 outstanding is " + ratio + " times an fsync and a round trip");
     }
   }
 

@@ -28,7 +28,7 @@ public final class DiskCommand implements Tool {
   private enum Part { writes, consumer, state, shards, churn }
 
   @Option(names = "--only", paramLabel = "LIST", split = ",",
-      description = "writes: throughput and pauses; consumer: following the log; state: restarts"
+      description = "writes: throughput and pauses; consumer: the change feed; state: restarts"
           + " and a new member; shards: memory and restart of hosts with 64 shards; churn:"
           + " trends under inserts, deletions and expiry at a constant size (default: all)")
   private List<Part> parts = List.of(Part.values());

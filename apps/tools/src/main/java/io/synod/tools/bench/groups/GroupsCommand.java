@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 /** {@code synod bench groups}. Blocks until the measurements end. */
 @Command(name = "groups", mixinStandardHelpOptions = true, sortOptions = false,
     description = {"Measures hosts with many groups.",
-      "The hosts are in one process, with loopback TCP, and force their journals. Commands have",
+      "The hosts are in one process, with loopback TCP, and fsync their journals. Commands have",
       "128 bytes. Each result is printed as soon as it is known.",
       ""},
     footer = {"", "Example: synod bench groups --only throughput --groups 100 --peers"})

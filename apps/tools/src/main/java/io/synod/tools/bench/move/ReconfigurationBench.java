@@ -132,9 +132,9 @@ public final class ReconfigurationBench {
         .put("activeMillisWorst", "active after ms, worst", Collections.max(active))
         .put("idleActiveMillisMedian", "the same without load, median", median(changes.idleMillis))
         .show("the same without load, worst", Collections.max(changes.idleMillis))
-        .put("leastActiveMillis", "two round trips and two forces, ms",
+        .put("leastActiveMillis", "two round trips and two fsyncs, ms",
             Numbers.hundredths(2 * limits.sum() / 1_000))
-        .put("forceMicros", "one force, µs", limits.forceMicros())
+        .put("forceMicros", "one fsync, µs", limits.forceMicros())
         .put("roundTripMicros", "one round trip, µs", limits.roundTripMicros());
   }
 
