@@ -142,12 +142,22 @@ final class FinisherRound {
     Map<Boolean, List<Ledger.Entry>> committed = page.stream()
         .collect(Collectors.partitioningBy(entry -> entry.phase() == Phase.COMMITTED));
     return resolve(committed.get(true))
-        .thenCompose(answers -> forgetElsewhere(committed.get(true).stream()
+        .thenCompose(answers -> markProven(committed.get(true).stream()
             .filter(entry -> haveAllFinished(entry.id(), answers.get(entry.id()))).toList()))
+        .thenCompose(this::forgetElsewhere)
         .thenApply(gone -> Stream.concat(gone.stream(), committed.get(false).stream())
             .map(entry -> entry.id().key()).toList())
         .thenCompose(keys -> keys.isEmpty() ? CompletableFuture.completedFuture(null)
             : submit(new Forget(keys)));
+  }
+
+  /** Once the others have forgotten, their records could not prove the names a second time. */
+  private CompletableFuture<List<Ledger.Entry>> markProven(List<Ledger.Entry> finished) {
+    List<String> keys = finished.stream()
+        .filter(entry -> entry.id().groups().size() > 1 && !duty.isSureOfGroups(entry))
+        .map(entry -> entry.id().key()).toList();
+    return keys.isEmpty() ? CompletableFuture.completedFuture(finished)
+        : submit(new Forget(List.of(), keys)).thenApply(nothing -> finished);
   }
 
   private static boolean haveAllFinished(TransactionId id, Collection<Phase> phases) {

@@ -96,7 +96,7 @@ final class GroupClocks {
     if (last != null && now - last.atMillis() < FRESH_MILLIS) {
       return last;
     }
-    CompletableFuture<Optional<String>> silence = ask(group, client, now).handle(
+    CompletableFuture<Optional<String>> silence = ask(group, client, Long.MAX_VALUE).handle(
         (nothing, failure) -> Optional.ofNullable(failure).filter(GroupClocks::isSilence)
             .map(cause -> group + ": " + Surroundings.reason(cause)));
     Question question = new Question(now, silence.thenAccept(any -> {}), silence);
@@ -108,11 +108,12 @@ final class GroupClocks {
   }
 
   private CompletableFuture<Void> ask(
-      String group, TypedClient<? extends Transactions.In> client, long since) {
+      String group, TypedClient<? extends Transactions.In> client, long firstAnswer) {
     return surroundings
         .ask(() -> client.queryAsync(ReadMode.LINEARIZABLE, InstanceId.NONE, new Whereabouts.Ask()))
         .thenCompose(place -> {
           long now = surroundings.monotonicMillis();
+          long since = Math.min(firstAnswer, now);
           if (place.timeMillis() > 0) {
             offsets.put(group, place.timeMillis() - now);
           }

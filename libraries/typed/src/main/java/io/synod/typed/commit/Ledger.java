@@ -40,7 +40,7 @@ record Ledger(SortedMap<String, Entry> entries, SortedMap<String, Held> held,
    * The vote of this group, or the outcome.
    *
    * @param group the index of the name under which this group has voted
-   * @param local whether the client has seen that all names mean the groups of these hosts. That
+   * @param local whether all names are known to mean the groups of these hosts. That
    *     stays true if they are restored together
    */
   record Entry(TransactionId id, int group, Phase phase, @Extension boolean local) {}
@@ -142,6 +142,10 @@ record Ledger(SortedMap<String, Entry> entries, SortedMap<String, Held> held,
     entries.put(id.key(), new Entry(id, id.groups().indexOf(group), phase, local));
     freeBytes.set(0, freeBytes.get(0) - bytes(id));
     queue.remove(id.key());
+  }
+
+  void markLocal(String key) {
+    entries.computeIfPresent(key, (same, old) -> new Entry(old.id, old.group, old.phase, true));
   }
 
   void lock(TransactionId id, Held part, StateMachine.Context log) {

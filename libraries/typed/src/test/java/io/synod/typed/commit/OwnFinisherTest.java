@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.typed.Extension;
 import io.synod.typed.RequestFailedException.Kind;
+import io.synod.typed.Requests;
 import io.synod.typed.Table;
 import io.synod.typed.TypedClient;
 import io.synod.typed.cache.Leases;
@@ -26,6 +27,7 @@ class OwnFinisherTest {
 
   private final Banks banks = new Banks();
   private final Banks.Group remote = banks.new Group();
+  private boolean losesOwnForget;
 
   OwnFinisherTest() {
     banks.east.runIn(1, "east");
@@ -35,8 +37,11 @@ class OwnFinisherTest {
     Bank withRecord = new Bank(Table.empty(), List.of(), new Transactions(), new Leases());
     Ledger.of(withRecord).vote(banks.transfer("any", 0).id(), "east", Phase.ABORTED, false);
     records.lookAt(withRecord);
-    OwnFinisher.of(banks.east.client(), Optional.of("east"), banks.transactions, records)
-        .leadershipGained(1);
+    TypedClient<Bank> own = banks.time.client(Bank.TYPES, command -> losesOwnForget
+        && Requests.command(Bank.TYPES, command) instanceof Forget forget
+        && !forget.records().isEmpty() ? new CompletableFuture<>() : banks.east.submit(command),
+        banks.east::read);
+    OwnFinisher.of(own, Optional.of("east"), banks.transactions, records).leadershipGained(1);
   }
 
   /** Its client gets only so many commands through to each group. */
@@ -97,6 +102,22 @@ class OwnFinisherTest {
     banks.west.apply(new Prepare(banks.lock(new Book("ann", -5)), "west", new Book("ann", 5)));
     banks.pass(5_000);
     assertThat(banks.east.query(new Sum())).isEqualTo(-5);
+  }
+
+  @Test
+  void itForgetsSuchACommitAlsoIfOnlyThePartnerHasForgottenAtFirst() {
+    TransactionId id = banks.lock(new Book("ann", -5));
+    banks.west.apply(new Prepare(id, "west", new Book("ann", 5)));
+    banks.west.apply(new Finish(id, true));
+    losesOwnForget = true;
+    banks.pass(LONG_AFTER_EXPIRY);
+    assertThat(banks.west.query(new Transactions.Count(""))).isEqualTo(new Counts(0, 0));
+    assertThat(inTheEast()).isEqualTo(new Counts(0, 1));
+
+    losesOwnForget = false;
+    banks.pass(LONG_AFTER_EXPIRY);
+
+    assertThat(inTheEast()).isEqualTo(new Counts(0, 0));
   }
 
   @Test
