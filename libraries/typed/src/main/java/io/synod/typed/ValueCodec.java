@@ -13,10 +13,16 @@ import java.util.function.Supplier;
  *     numbers of the possible records and enums in braces
  * @param empty creates the value of a field that older bytes do not contain; null if the type has
  *     no such value
+ * @param isComposed whether a value can consist of other values
  */
 record ValueCodec(
     String name, BiConsumer<Encoder, Object> writer, Function<Decoder, Object> reader,
-    Supplier<Object> empty) {
+    Supplier<Object> empty, boolean isComposed) {
+  ValueCodec(String name, BiConsumer<Encoder, Object> writer, Function<Decoder, Object> reader,
+      Supplier<Object> empty) {
+    this(name, writer, reader, empty, true);
+  }
+
   void write(Encoder out, Object value) {
     if (value == null) {
       throw new IllegalArgumentException("a collection contains null");
@@ -26,11 +32,6 @@ record ValueCodec(
 
   Object read(Decoder in) {
     return reader.apply(in);
-  }
-
-  /** Whether a value can consist of other values. */
-  boolean isComposed() {
-    return name.endsWith(">") || name.endsWith("}") || name.equals("Object");
   }
 
   boolean isEmpty(Object value) {

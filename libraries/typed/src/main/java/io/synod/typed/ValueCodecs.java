@@ -225,7 +225,7 @@ final class ValueCodecs {
       Class<T> type, T empty, BiConsumer<Encoder, T> writer, Function<Decoder, T> reader) {
     scalars.put(type, new ValueCodec(type.getSimpleName(),
         (out, value) -> writer.accept(out, type.cast(value)),
-        reader::apply, empty == null ? null : () -> empty));
+        reader::apply, empty == null ? null : () -> empty, false));
   }
 
   static Type argument(Type type, int index) {
