@@ -31,6 +31,7 @@ final class LocalReplica implements ReplicaPlan.Link {
   /** With whose keys it was last started. */
   private Shape startedWith;
   private boolean hasState = true;
+  private long retryPause;
   private Standing standing;
   private Stage stage = new Waiting();
   private ReplicaReport report = ReplicaReport.WAITING;
@@ -75,8 +76,8 @@ final class LocalReplica implements ReplicaPlan.Link {
   /** It stops, and will start again. {@code waiting} runs then. */
   private record Restarting(List<Runnable> waiting) implements Stage {}
 
-  /** {@code forSpace}: a write has failed on a full disk. */
-  private record Ended(boolean forSpace) implements Stage {}
+  /** {@code retryAt} is present if a write has failed on a full disk. */
+  private record Ended(OptionalLong retryAt) implements Stage {}
 
   LocalReplica(HostContext context, Owner owner, GroupEntry group, Copy copy, Standing standing) {
     this.standing = standing;
@@ -185,7 +186,7 @@ final class LocalReplica implements ReplicaPlan.Link {
   boolean retire() {
     boolean runs = stage instanceof Started || stage instanceof Restarting;
     running().ifPresent(HostContext.Running::stop);
-    enter(runs ? new Stopping() : new Ended(false));
+    enter(runs ? new Stopping() : new Ended(OptionalLong.empty()));
     return !runs;
   }
 
@@ -223,7 +224,8 @@ final class LocalReplica implements ReplicaPlan.Link {
   public void ended(Optional<Throwable> failure) {
     context.environment().post(() -> {
       enter(stage instanceof Restarting && failure.isEmpty() ? new Waiting()
-          : new Ended(failure.filter(this::isForSpace).isPresent()));
+          : new Ended(failure.filter(this::isForSpace).isPresent()
+              ? OptionalLong.of(nextRetry()) : OptionalLong.empty()));
       report = isWaiting() ? ReplicaReport.WAITING : ReplicaReport.stopped(failure
           .map(cause -> Objects.requireNonNullElse(cause.getMessage(), cause.toString()))
           .orElse("the application has closed it"));
@@ -231,25 +233,27 @@ final class LocalReplica implements ReplicaPlan.Link {
     });
   }
 
-  /**
-   * The space may be back before the host has seen that it was gone. Of a start that fails, the
-   * text alone does not count: a disk without free inodes would cause one start after the other.
-   */
+  /** The pauses grow, because a disk without free inodes seems to have space. */
+  private long nextRetry() {
+    retryPause = Math.min(Durations.SELDOM, Math.max(Durations.WATCH, 2 * retryPause));
+    return context.clock().nanos() + retryPause;
+  }
+
+  /** The space may be back before the host has seen that it was gone. */
   private boolean isForSpace(Throwable failure) {
     boolean isFull = context.environment().shortage().isPresent();
-    boolean hasRun = !report.equals(ReplicaReport.STARTING);
     return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES)
         .filter(StorageException.class::isInstance)
-        .anyMatch(cause -> isFull || hasRun && cause.toString().contains(NO_SPACE));
+        .anyMatch(cause -> isFull || cause.toString().contains(NO_SPACE));
   }
 
   boolean waitsForSpace() {
-    return stage instanceof Ended ended && ended.forSpace();
+    return stage instanceof Ended ended && ended.retryAt().isPresent();
   }
 
   /** It may start again, as a single node does through its service manager. */
   void onSpace() {
-    if (waitsForSpace()) {
+    if (waitsForSpace() && context.clock().nanos() - ((Ended) stage).retryAt().getAsLong() >= 0) {
       stage = new Waiting();
     }
   }

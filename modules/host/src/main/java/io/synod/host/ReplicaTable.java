@@ -124,7 +124,7 @@ final class ReplicaTable {
   void onSpace() {
     withoutSpace.forEach(LocalReplica::onSpace);
     withoutSpace.stream().filter(LocalReplica::isWaiting).forEach(waiting::add);
-    withoutSpace.clear();
+    withoutSpace.removeIf(replica -> !replica.waitsForSpace());
   }
 
   private void erase(long number) {
