@@ -84,7 +84,7 @@ public final class GroupsCommand implements Tool {
   /** A part that fails does not cost the results of the others. Its own waits are limited. */
   private void fork(Run run, Part part, String system, String classPath, List<Integer> sizes)
       throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(Comparison.java());
+    List<String> command = new ArrayList<>(Comparison.java(seconds.get()));
     // Groups touch much memory, whichever system runs them, and new pages are expensive. But a heap
     // for ten thousand would grow by one full collection after the other.
     command.addAll(List.of("-XX:+UseParallelGC", "-XX:+UseTransparentHugePages",

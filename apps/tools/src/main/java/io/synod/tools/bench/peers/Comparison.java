@@ -108,20 +108,23 @@ public final class Comparison {
     }
   }
 
-  /** All systems get the same flags; memory and garbage collector are the JVM's defaults. */
-  public static List<String> java() {
+  /**
+   * All systems get the same flags. As in jvm-options.sh, the heap is touched beforehand, unless
+   * the measurements take only one second and so merely try the command.
+   */
+  public static List<String> java(int seconds) {
     return List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-Dorg.slf4j.simpleLogger.defaultLogLevel=error",
-        // As in jvm-options.sh: the first use of a page would be part of the measurement.
-        "-XX:InitialRAMPercentage=12", "-XX:MaxHeapFreeRatio=100", "-XX:+AlwaysPreTouch",
+        "-XX:InitialRAMPercentage=12", "-XX:MaxHeapFreeRatio=100",
+        seconds > 1 ? "-XX:+AlwaysPreTouch" : "-XX:-AlwaysPreTouch",
         "-XX:+IgnoreUnrecognizedVMOptions", "--sun-misc-unsafe-memory-access=allow",
         "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
         "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED");
   }
 
   private List<String> command(String system, Path files) {
-    List<String> command = new ArrayList<>(java());
+    List<String> command = new ArrayList<>(java(plan.seconds()));
     plan.keys().forEach((key, value) -> command.add("-D" + key + "=" + value));
     command.addAll(List.of("-cp", classPaths.get(system), OneSystem.class.getName(), system,
         "" + plan.nodes(), "" + plan.seconds(), files.toString(), "" + plan.durable(),

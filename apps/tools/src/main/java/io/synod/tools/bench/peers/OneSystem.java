@@ -61,7 +61,7 @@ public final class OneSystem {
       OneSystem one = new OneSystem(system, setup);
       for (Load load : loads) {
         new ClosedLoop(system::submit, load.outstanding(), load.payload())
-            .run(WARM_UP_MILLIS / loads.size(), 0);
+            .thinking(setup.deployment().think()).run(WARM_UP_MILLIS / loads.size(), 0);
       }
       for (Load load : loads) {
         Row measured = one.measure(load, millis);
