@@ -4,7 +4,6 @@ import static io.synod.integration.harness.ShellWords.quoted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.integration.harness.ShellWords;
-import io.synod.integration.packaging.PublishedArtifacts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,30 +15,27 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The pages about programs that use the library, after the tutorial's {@code mvn install}. */
+/** The pages about programs that use the library, after {@code mvn install}. */
 class DeveloperPagesTest extends PageTest {
   private static final String MEMBERS = "n1@127.0.0.1:7371,n2@127.0.0.1:7372,n3@127.0.0.1:7373";
 
   @TempDir
   private static Path home;
-  private static String ownRepository;
+  private static FreshCheckout checkout;
 
   /** Builds a copy of the sources into a Maven repository of the test's own. */
   @BeforeAll
   static void install() throws IOException {
-    Path repository = new PublishedArtifacts(home).repository();
-    ownRepository = "mvn() { command mvn -Dmaven.repo.local=" + quoted(repository) + " \"$@\"; }";
+    checkout = new FreshCheckout(home);
     try (ReaderShell builder = new ReaderShell(home)) {
-      builder.run(List.of(ownRepository, "rm -r " + quoted(repository) + "/io/synod",
-          "mkdir sources && cd sources",
-          "tar -C " + ShellWords.root() + " --exclude target --exclude .git -c . | tar -x",
-          "mvn install -DskipTests"));
+      builder.run(checkout.enter());
+      builder.run("mvn install -DskipTests");
     }
   }
 
   @BeforeEach
   void useTheRepository() {
-    shell.run(ownRepository);
+    shell.run(checkout.useRepository());
   }
 
   @Test

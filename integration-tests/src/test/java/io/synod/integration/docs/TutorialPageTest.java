@@ -1,11 +1,8 @@
 package io.synod.integration.docs;
 
-import static io.synod.integration.harness.ShellWords.quoted;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.synod.integration.packaging.PublishedArtifacts;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import org.junit.jupiter.api.Test;
@@ -18,7 +15,9 @@ class TutorialPageTest extends PageTest {
 
   @Test
   void eachStepPrintsWhatThePageShows() throws IOException {
-    createProject();
+    shell.run(new FreshCheckout(directory).enter());
+    shell.run(Section.TUTORIAL_PROJECT.commands());
+    shell.write("pom.xml", Section.TUTORIAL_PROJECT.code("xml"));
     saveClass("Inventory", "## 2. Write the state");
     saveClass("ShopNode", "## 3. Write the node");
     shell.write("shop.properties", Section.TUTORIAL_NODES.code("properties"));
@@ -34,15 +33,6 @@ class TutorialPageTest extends PageTest {
     shell.run("start n3; start n4");
     shell.runUntil("admin n2 status", "acceptors [n2, n3, n4]");
     shell.run(Section.TUTORIAL_END.commands());
-  }
-
-  /** Uses the jars of this build: {@link DeveloperPagesTest} already runs {@code mvn install}. */
-  private void createProject() throws IOException {
-    Path repository = new PublishedArtifacts(directory).repository();
-    shell.run("mvn() { command mvn -B -Dmaven.repo.local=" + quoted(repository) + " \"$@\"; }");
-    shell.run("mkdir sources && mv synod sources && cd sources");
-    shell.run(Section.TUTORIAL_PROJECT.commands("^mvn -q install -DskipTests\n", ""));
-    shell.write("pom.xml", Section.TUTORIAL_PROJECT.code("xml"));
   }
 
   private void saveClass(String name, String heading) {
