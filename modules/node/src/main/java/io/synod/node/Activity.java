@@ -24,7 +24,7 @@ import java.util.Optional;
  * deadlines, but runs no periodic task, and so sends nothing. Loop thread only.
  */
 public final class Activity {
-  /** How long the pace stays quick after something unusual. */
+  /** How long the pace stays quick after something unusual, unless all is done sooner. */
   private static final long HURRY_NANOS = 5 * Schedule.QUICK_ROUND_NANOS;
   /** Longer than the pauses of retransmissions, so that whatever is unfinished shows itself. */
   private static final long LINGER_NANOS = Durations.COSTLY_RESEND_MAX + HURRY_NANOS;
@@ -55,6 +55,9 @@ public final class Activity {
     boolean reaches(NodeId peer);
 
     boolean reachesAll();
+
+    /** Whether a timer waits that may repeat a question. */
+    boolean awaitsAnswer();
 
     /** Whether that peer runs, and would have spoken if its last report were outdated. */
     boolean vouchesFor(NodeId peer);
@@ -141,8 +144,15 @@ public final class Activity {
     if (hasRequests()) {
       wake();
     }
-    host.pace(needsTimers() || now() - hurriedAt < HURRY_NANOS ? Pace.QUICK : Pace.STEADY);
+    host.pace(needsTimers() || isInHurry() ? Pace.QUICK : Pace.STEADY);
     checked = log.decided();
+  }
+
+  private boolean isInHurry() {
+    long since = now() - hurriedAt;
+    return since < Schedule.QUICK_ROUND_NANOS || since < HURRY_NANOS
+        && (host.awaitsAnswer() || !host.reachesAll() || hasRequests()
+            || behind().isPresent() || peerBehind().isPresent());
   }
 
   /** Whether only a timer can help the node on. */

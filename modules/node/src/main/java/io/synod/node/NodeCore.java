@@ -155,12 +155,12 @@ public final class NodeCore implements MessageHandler {
     layers.election().start(epoch);
     store.start(freshStore, epoch);
     settings.start();
-    peers.notices().start();
     succession.start();
     health.start();
     everySecond();
     Schedule.WATCH_NODE.repeat(layers.context().timers(), this::everySecond);
     events.dispatch();
+    peers.notices().start(); // only after those events does a restarted store know its vote
   }
 
   private void startLog(InstanceId snapshot) {

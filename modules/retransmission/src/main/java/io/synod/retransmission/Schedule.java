@@ -50,9 +50,9 @@ public enum Schedule {
 
   /**
    * With the election {@code lease}: {@code LeaseElection} sends the leader's {@code RequestLease}.
-   * Follows {@code synod.election.heartbeat}.
+   * Follows {@code synod.election.heartbeat}. Its kind keeps the rounds in a host quick.
    */
-  RENEW_LEASE(HEARTBEAT),
+  RENEW_LEASE(HEARTBEAT, TimerKind.RETRANSMISSION),
   /**
    * If this node may lead, and members are suspended or taken back without a request: {@code
    * AutomaticReconfigurer} looks for failed and returning ones.

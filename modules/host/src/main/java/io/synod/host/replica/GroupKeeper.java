@@ -113,7 +113,10 @@ final class GroupKeeper {
 
   /** Called regularly while the node is awake. */
   void check(Predicate<NodeId> reachable) {
-    if (waiting || now() - nextTry < 0 || !broadcast.leading()) {
+    if (!broadcast.leading()) {
+      withoutVoteSince = OptionalLong.empty();
+      return;
+    } else if (waiting || now() - nextTry < 0) {
       return;
     }
     Optional<Member> emptied = emptiedMember(reachable);

@@ -44,7 +44,7 @@ public final class HostedReplica implements MessageHandler {
   private final Clock clock;
   private final PacedTimers timers;
   private final PluginAdapter plugins;
-  private final PeerReplicas peers = new PeerReplicas();
+  private final PeerReplicas peers;
   private NodeCore core;
   private NodeContext context;
   private ConfigurationSource eras;
@@ -58,7 +58,8 @@ public final class HostedReplica implements MessageHandler {
   private ReplicaReport reported = ReplicaReport.STARTING;
   private BiConsumer<NodeId, Message> watcher = (from, message) -> {};
 
-  public HostedReplica(HostLink host, Clock clock, Timers timers) {
+  public HostedReplica(NodeId self, HostLink host, Clock clock, Timers timers) {
+    this.peers = new PeerReplicas(self);
     this.host = host;
     this.clock = clock;
     this.timers =
@@ -326,6 +327,11 @@ public final class HostedReplica implements MessageHandler {
     @Override
     public boolean reachesAll() {
       return !peers.any(peer -> !peer.isReachable(host.liveness()));
+    }
+
+    @Override
+    public boolean awaitsAnswer() {
+      return timers.awaitsAnswer();
     }
 
     @Override

@@ -64,16 +64,20 @@ final class PacedTimers {
         if (pace == Pace.ASLEEP) {
           wake.run();
         }
-        yield inRound(delayNanos, task);
+        yield inRound(kind, delayNanos, task);
       }
     };
   }
 
   /** Runs the task in the first round after that delay, whenever that may be. */
-  Timer inRound(long delayNanos, Runnable task) {
-    Paced timer = new Paced(clock.nanos() + Math.min(delayNanos, Long.MAX_VALUE / 2), task);
+  Timer inRound(TimerKind kind, long delayNanos, Runnable task) {
+    Paced timer = new Paced(kind, clock.nanos() + Math.min(delayNanos, Long.MAX_VALUE / 2), task);
     pending.add(timer);
     return timer;
+  }
+
+  boolean awaitsAnswer() {
+    return pending.stream().anyMatch(timer -> timer.kind == TimerKind.RETRANSMISSION);
   }
 
   /** The next command of a busy group usually makes the task needless. */
@@ -160,10 +164,12 @@ final class PacedTimers {
   }
 
   private final class Paced implements Timer {
+    private final TimerKind kind;
     private final long due;
     private final Runnable task;
 
-    Paced(long due, Runnable task) {
+    Paced(TimerKind kind, long due, Runnable task) {
+      this.kind = kind;
       this.due = due;
       this.task = task;
     }

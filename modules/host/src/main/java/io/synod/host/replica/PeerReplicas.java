@@ -10,16 +10,21 @@ import java.util.function.Predicate;
 
 /** The other replicas of a group that one of them has had to do with. */
 final class PeerReplicas {
+  private final NodeId self;
   private final List<PeerReplica> peers = new ArrayList<>();
 
-  /** Empty for a name that no replica can have, such as that of a passive acceptor. */
+  PeerReplicas(NodeId self) {
+    this.self = self;
+  }
+
+  /** Empty for this replica, which would always seem absent, and for a passive acceptor. */
   Optional<PeerReplica> named(NodeId id) {
     for (int i = 0; i < peers.size(); i++) {
       if (peers.get(i).id().equals(id)) {
         return Optional.of(peers.get(i));
       }
     }
-    return Copy.named(id).map(this::add);
+    return id.equals(self) ? Optional.empty() : Copy.named(id).map(this::add);
   }
 
   PeerReplica at(NodeId host, long number) {

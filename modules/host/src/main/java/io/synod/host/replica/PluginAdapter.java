@@ -37,7 +37,7 @@ final class PluginAdapter implements TimerKind.Aware {
   @Override
   public Timer after(long delayNanos, Runnable task) {
     if (delayNanos >= Durations.HEARTBEAT) {
-      return timers.inRound(delayNanos, task);
+      return timers.inRound(TimerKind.RETRANSMISSION, delayNanos, task);
     }
     return after(delayNanos < EXACT_NANOS ? TimerKind.DEADLINE : TimerKind.POLL, delayNanos, task);
   }

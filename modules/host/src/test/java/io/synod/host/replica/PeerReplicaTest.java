@@ -20,7 +20,7 @@ class PeerReplicaTest {
   private static final Message REPORT = new BroadcastMessage.NodeProgress(
       InstanceId.FIRST, InstanceId.FIRST, new Incarnation(5), Era.ZERO);
 
-  private final PeerReplica peer = new PeerReplicas().at(HOST, 9);
+  private final PeerReplica peer = new PeerReplicas(new NodeId("self")).at(HOST, 9);
 
   private boolean vouched(Liveness hosts, long now) {
     peer.checkOverdue(now);

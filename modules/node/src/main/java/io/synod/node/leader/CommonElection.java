@@ -253,7 +253,9 @@ public final class CommonElection implements WeakLeaderElection {
 
     @Override
     public Timer after(TimerKind kind, long nanos, Runnable task) {
-      return kind.after(context.timers(), nanos, () -> {
+      // No host vouches for peers in this election, so its heartbeats need quick rounds.
+      TimerKind urgent = kind == TimerKind.PERIODIC ? TimerKind.RETRANSMISSION : kind;
+      return urgent.after(context.timers(), nanos, () -> {
         if (common == this) {
           task.run();
         }

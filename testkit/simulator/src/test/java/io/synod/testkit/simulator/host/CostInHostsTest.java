@@ -3,22 +3,29 @@ package io.synod.testkit.simulator.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.api.message.HostMessage;
+import io.synod.api.message.Labeled;
+import io.synod.api.message.Message;
+import io.synod.api.message.ReconfigMessage;
 import io.synod.api.model.NodeId;
 import io.synod.api.storage.ForwardingJournal;
 import io.synod.api.storage.Journal;
 import io.synod.api.storage.StorageException;
 import io.synod.host.HostContext;
+import io.synod.host.directory.GroupEntry;
 import io.synod.host.replica.HostedReplica;
 import io.synod.testkit.decorator.ForwardingEnvironment;
 import io.synod.testkit.oracle.Command;
 import io.synod.testkit.simulator.machine.CheckedStateMachine;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** What one command after the other costs in all hosts together, with the periodic tasks. */
+/** What commands and restarts cost in all hosts together, with the periodic tasks. */
 class CostInHostsTest {
   private final Counts counts = new Counts();
   private final Random random = new Random(1);
@@ -46,6 +53,47 @@ class CostInHostsTest {
         .allSatisfy(cost -> assertThat(cost).isBetween(0.99, 1.1));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"multi-paxos", "cheap-paxos", "vertical-paxos"})
+  void restartOfAnotherHostWakesNoReplica(String variant) {
+    ScriptedHosts hosts = quiescent(variant);
+
+    hosts.restart(hosts.spare());
+    hosts.run(15);
+
+    assertThat(counts.ofGroup).isEmpty();
+  }
+
+  /** The leader would begin a new era to give it a vote. */
+  @Test
+  void restartedReplicaDoesNotSayThatItHasNoVote() {
+    ScriptedHosts hosts = quiescent("multi-paxos");
+
+    hosts.restart(hosts.host(0));
+    hosts.run(15);
+
+    assertThat(counts.ofGroup).isNotEmpty().noneMatch(ReconfigMessage.class::isInstance);
+  }
+
+  @Test
+  void restartOfAFollowerCostsFewRounds() {
+    ScriptedHosts hosts = quiescent("multi-paxos");
+
+    hosts.restart(hosts.host(1));
+    hosts.run(15);
+
+    assertThat(counts.ofGroup.size()).isBetween(1, 135);
+  }
+
+  private ScriptedHosts quiescent(String variant) {
+    ScriptedHosts hosts = new ScriptedHosts(variant, counts);
+    hosts.create();
+    hosts.clients().finish();
+    hosts.run(15);
+    counts.clear();
+    return hosts;
+  }
+
   private void submit(ScriptedHosts hosts, RunningReplica leader, HostedReplica replica) {
     Command command = new Command(Long.MAX_VALUE, ++sent, false);
     leader.group().observer().invoked(command);
@@ -55,11 +103,13 @@ class CostInHostsTest {
   }
 
   private static final class Counts implements HostAlteration {
+    private final List<Message> ofGroup = new ArrayList<>();
     private long messages;
     private long records;
     private long syncs;
 
     void clear() {
+      ofGroup.clear();
       messages = 0;
       records = 0;
       syncs = 0;
@@ -71,6 +121,10 @@ class CostInHostsTest {
         @Override
         public void send(NodeId host, HostMessage message) {
           messages += message instanceof HostMessage.Heartbeat ? 0 : 1;
+          if (message instanceof HostMessage.Envelope envelope
+              && envelope.group() != GroupEntry.MASTER.generation()) {
+            ofGroup.add(Labeled.contentOf(envelope.message()));
+          }
           super.send(host, message);
         }
       };
