@@ -85,10 +85,10 @@ public final class GroupsCommand implements Tool {
   private void fork(Run run, Part part, String system, String classPath, List<Integer> sizes)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(Comparison.java(seconds.get()));
-    // Groups touch much memory, whichever system runs them, and new pages are expensive. But a heap
-    // for ten thousand would grow by one full collection after the other.
-    command.addAll(List.of("-XX:+UseParallelGC", "-XX:+UseTransparentHugePages",
-        part == Part.idle ? "-XX:InitialRAMPercentage=25" : "-Xmn64m"));
+    command.addAll(List.of("-XX:+UseParallelGC", "-XX:+UseTransparentHugePages"));
+    if (part == Part.idle) { // a smaller heap would grow by one full collection after the other
+      command.add("-XX:InitialRAMPercentage=25");
+    }
     try (Run own = run.part()) {
       command.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "-cp", classPath,
           PartProcess.class.getName(), part.name(), system, "" + seconds.get(),
