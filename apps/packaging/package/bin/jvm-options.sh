@@ -39,11 +39,17 @@ if [[ -z $collector && ${1:-} != bench ]]; then
   options+=(-XX:+UseParallelGC)
 fi
 
+few_cores=
+if [[ $(getconf _NPROCESSORS_ONLN 2>/dev/null) == [1-4] ]]; then few_cores=yes; fi
+less_inlining=(-XX:FreqInlineSize=50 -XX:InlineSmallCode=500)
+
 case ${1:-} in
   server)
     # A server compiles only what it uses often: else the compiler needs half of the processor time of a start. Guice
     # calls the few methods that it needs by reflection, which takes less time than to generate classes for them.
     options+=(-XX:CompileThresholdScaling=3 -Dguice_bytecode_gen_option=DISABLED)
+    # A compiler that shares its core with the load would otherwise need minutes after each restart.
+    if [[ -n $few_cores ]]; then options+=("${less_inlining[@]}"); fi
     ;;
   bench)
     # The first use of a page is slow, and must not be part of a measurement. Subcommands start JVMs of their own.
@@ -53,10 +59,10 @@ case ${1:-} in
     ;;
   sim)
     # The simulator runs a lot of code equally often. With less inlining the JVM compiles it much sooner.
-    options+=(-XX:FreqInlineSize=50 -XX:InlineSmallCode=500)
+    options+=("${less_inlining[@]}")
     # Its objects die young. A small young generation is used again and again; a large one costs page faults.
     # With more cores, and so more runs at a time, it would fill too often.
-    if [[ $user_options != *-Xm* && $(getconf _NPROCESSORS_ONLN 2>/dev/null) == [1-4] ]]; then
+    if [[ $user_options != *-Xm* && -n $few_cores ]]; then
       options+=(-Xmn64m)
     fi
     ;;

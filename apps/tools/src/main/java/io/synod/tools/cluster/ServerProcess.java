@@ -92,9 +92,13 @@ public final class ServerProcess implements AutoCloseable {
     String collector = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .filter(flag -> flag.matches("-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah)GC")).findFirst()
         .orElse("-XX:+UseParallelGC");
-    return java(List.of(collector, "-XX:CompileThresholdScaling=3", "-XX:+PerfDisableSharedMem",
-            "-Dguice_bytecode_gen_option=DISABLED", "-Xmx" + (heapBytes >> 20) + "m"),
-        classPath, main, arguments);
+    List<String> options = new ArrayList<>(List.of(collector, "-XX:CompileThresholdScaling=3",
+        "-XX:+PerfDisableSharedMem", "-Dguice_bytecode_gen_option=DISABLED",
+        "-Xmx" + (heapBytes >> 20) + "m"));
+    if (Runtime.getRuntime().availableProcessors() <= 4) { // as in jvm-options.sh
+      options.addAll(List.of("-XX:FreqInlineSize=50", "-XX:InlineSmallCode=500"));
+    }
+    return java(options, classPath, main, arguments);
   }
 
   private static List<String> java(
