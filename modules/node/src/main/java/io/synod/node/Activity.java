@@ -159,7 +159,7 @@ public final class Activity {
   private boolean needsTimers() {
     boolean stalled = checked.equals(log.decided())
         && (hasRequests() || consensus.inFlight() > 0);
-    return lacksLeader() || stalled && !host.reachesAll() || owesVote()
+    return lacksLeader() || stalled || owesVote()
         || untilDeadline() < Schedule.STEADY_ROUND_NANOS;
   }
 

@@ -8,9 +8,11 @@ import io.synod.api.election.WeakLeaderElection;
 import io.synod.api.host.GroupId;
 import io.synod.api.message.BroadcastMessage;
 import io.synod.api.message.HostMessage;
+import io.synod.api.message.Labeled;
 import io.synod.api.message.Message;
 import io.synod.api.message.ReconfigMessage;
 import io.synod.api.message.RegisterMessage;
+import io.synod.api.message.StoreCheckMessage.LogState;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
@@ -29,6 +31,7 @@ import io.synod.node.status.StatusReport;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * One node in a host. The environment creates the layers with {@link #timers} and {@link #register}
@@ -152,6 +155,9 @@ public final class HostedReplica implements MessageHandler {
     }
     watcher.accept(peer.id(), envelope.message());
     core.onMessage(peer.id(), envelope.message());
+    if (activity.isAsleep() && Labeled.contentOf(envelope.message()) instanceof LogState) {
+      log.reportTo(peer.id()); // it still has rounds, perhaps because the last report was lost
+    }
   }
 
   /** That host says that its replica with this number does not run. */
@@ -184,9 +190,12 @@ public final class HostedReplica implements MessageHandler {
     Liveness hosts = host.liveness();
     Optional<NodeId> leader = election.leader();
     boolean elects = eras.decidedByLog();
-    if (activity.hasGivenUp() || keeper.successor().isPresent() || peers.any(
-        peer -> peer.isAbsent() ? hosts.answers(peer.copy().host())
-            : elects && peer.hasFailed(hosts) && leader.equals(Optional.of(peer.id())))) {
+    // A leader may have lost its quorum, or have to suspend an acceptor.
+    Predicate<PeerReplica> needed = peer -> log.leading() || leader.equals(Optional.of(peer.id()));
+    if (activity.hasGivenUp() || keeper.successor().isPresent()
+        || core.report().recentWarning().isPresent()
+        || peers.any(peer -> peer.isAbsent() ? hosts.answers(peer.copy().host())
+            : elects && peer.hasFailed(hosts) && needed.test(peer))) {
       activity.wake();
     }
   }

@@ -7,22 +7,29 @@ import io.synod.api.effect.Links;
 import io.synod.api.election.ForwardingElection;
 import io.synod.api.election.LeaderSupport;
 import io.synod.api.election.WeakLeaderElection;
+import io.synod.api.message.BroadcastMessage.NodeProgress;
 import io.synod.api.message.ElectionMessage;
+import io.synod.api.message.HostMessage;
+import io.synod.api.message.Labeled;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Plugins;
 import io.synod.election.omega.OmegaPlugin;
+import io.synod.host.HostContext;
 import io.synod.testkit.decorator.ForwardingEffects;
+import io.synod.testkit.decorator.ForwardingEnvironment;
 import io.synod.testkit.simulator.Alteration;
 import io.synod.testkit.simulator.HostSimulations;
 import io.synod.testkit.simulator.Variant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/** A replica that is awake does not miss the peers that sleep. */
+/** A replica misses neither the peers that sleep, nor what happens while it sleeps itself. */
 class GroupSleepTest {
   private static final Variant USUAL = HostSimulations.variants(List.of("multi-paxos")).get(0);
 
@@ -38,6 +45,59 @@ class GroupSleepTest {
   void theElectionOfAPluginGetsTheLastHeartbeatsAgain() {
     keepsItsLeaderWhileOneFollowerIsAwake(USUAL.with(new UnawareOfHosts()));
     assertThat(heartbeats).isNotEmpty();
+  }
+
+  @Test
+  void aLeaderThatLosesItsQuorumInSleepStopsLeading() {
+    ScriptedHosts hosts = quiescent("multi-paxos");
+    hosts.stop(hosts.host(1));
+    hosts.stop(hosts.host(2));
+    hosts.run(10);
+    assertThat(hosts.overview(hosts.host(0)).groups().get(0).leader()).isEmpty();
+  }
+
+  @Test
+  void aMainAcceptorThatFailsInSleepIsSuspended() {
+    ScriptedHosts hosts = quiescent("cheap-paxos");
+    hosts.stop(hosts.host(1));
+    hosts.run(10);
+    assertThat(hosts.log).anyMatch(line -> line.contains("changing the roles"));
+  }
+
+  @Test
+  void aReportThatWasLostBeforeTheSleepIsRepeated() {
+    Set<Long> losing = new TreeSet<>();
+    ScriptedHosts hosts = new ScriptedHosts("multi-paxos", new HostAlteration() {
+      @Override
+      public HostContext.Environment environment(HostContext.Environment sound, long store) {
+        return new ForwardingEnvironment(sound) {
+          @Override
+          public void send(NodeId host, HostMessage message) {
+            if (!(losing.contains(store) && message instanceof HostMessage.Envelope envelope
+                && Labeled.contentOf(envelope.message()) instanceof NodeProgress)) {
+              super.send(host, message);
+            }
+          }
+        };
+      }
+    });
+    hosts.create();
+    losing.add(hosts.host(1).disk().store());
+    hosts.run(1);
+    hosts.clients().finish();
+    hosts.run(9);
+    losing.clear();
+    hosts.run(30);
+    assertThat(hosts.overview(hosts.host(0)).groups().get(0).problems()).isEmpty();
+  }
+
+  private static ScriptedHosts quiescent(String variant) {
+    ScriptedHosts hosts = new ScriptedHosts(variant, Alteration.NONE);
+    hosts.create();
+    hosts.clients().finish();
+    hosts.run(15);
+    hosts.log.clear();
+    return hosts;
   }
 
   private void keepsItsLeaderWhileOneFollowerIsAwake(Variant variant) {
