@@ -24,6 +24,7 @@ import org.agrona.concurrent.BackoffIdleStrategy;
 final class AeronSystem implements ComparedSystem {
   private static final Outcome APPLIED = new Outcome.Applied(InstanceId.FIRST, new byte[0]);
   private static final long KEEP_ALIVE_NANOS = 1_000_000_000;
+  private static final long FIRST_ELECTION_NANOS = 30_000_000_000L;
 
   private final List<AeronNode> nodes = new ArrayList<>();
   private final Queue<Command> waiting = new ConcurrentLinkedQueue<>();
@@ -51,7 +52,7 @@ final class AeronSystem implements ComparedSystem {
     system.client = AeronCluster.connect(new AeronCluster.Context()
         .aeronDirectoryName(system.driver.aeronDirectoryName())
         .ingressChannel("aeron:udp?term-length=16m").ingressEndpoints(AeronNode.ingress(ports))
-        .egressChannel(AeronNode.udp(0))
+        .egressChannel(AeronNode.udp(0)).messageTimeoutNs(FIRST_ELECTION_NANOS)
         .egressListener((session, time, buffer, offset, length, header) ->
             system.sent.remove(buffer.getLong(offset)).complete(APPLIED)));
     system.thread.start();
