@@ -13,7 +13,7 @@ public enum TimerKind {
   POLL,
   /** Repeats a question. A host runs it in the node's next round, and not while the node sleeps. */
   RETRANSMISSION,
-  /** A task of the {@link Schedule}. A host treats it like a retransmission. */
+  /** A task of the {@link Schedule}. It also runs in rounds, but does not keep them quick. */
   PERIODIC;
 
   /** Timers that tell the kinds apart. */
@@ -25,5 +25,10 @@ public enum TimerKind {
   public Timers.Timer after(Timers timers, long delayNanos, Runnable task) {
     return timers instanceof Aware aware
         ? aware.after(this, delayNanos, task) : timers.after(delayNanos, task);
+  }
+
+  /** The kind for the same timer while an election waits for it. */
+  public TimerKind urgent() {
+    return this == PERIODIC ? RETRANSMISSION : this;
   }
 }

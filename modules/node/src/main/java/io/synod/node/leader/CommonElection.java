@@ -254,8 +254,7 @@ public final class CommonElection implements WeakLeaderElection {
     @Override
     public Timer after(TimerKind kind, long nanos, Runnable task) {
       // No host vouches for peers in this election, so its heartbeats need quick rounds.
-      TimerKind urgent = kind == TimerKind.PERIODIC ? TimerKind.RETRANSMISSION : kind;
-      return urgent.after(context.timers(), nanos, () -> {
+      return kind.urgent().after(context.timers(), nanos, () -> {
         if (common == this) {
           task.run();
         }
