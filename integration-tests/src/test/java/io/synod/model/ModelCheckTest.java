@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The invariants of the models in docs/model hold, and need each of the rules. */
+/** The invariants of the models in "docs/model" hold, and need each of the rules. */
 class ModelCheckTest {
   private static final Pattern RULE = Pattern.compile("(?:Holds\\(|Broken [=#] )\"(\\w+)\"");
 

@@ -61,7 +61,7 @@ class RotationTest {
     commit("docs/one.md");
     commit("docs/model/A.tla");
     assertThat(running()).containsExactly("Turn", "Page", "Model");
-    assertThat(rotation()).contains("p.Code (Near.java has changed, but no time is left)");
+    assertThat(rotation(0)).contains("p.Code (Near.java has changed, but no time is left)");
 
     commit("module/src/main/java/q/Near.java");
     assertThat(running()).containsExactly("Turn", "Code", "Model");
@@ -75,16 +75,28 @@ class RotationTest {
     assertThat(running()).containsExactly("Turn");
   }
 
-  private String rotation() {
+  @Test
+  void aSlowMachineRunsWhatEndsInTimeAndNamesTheRest() throws Exception {
+    commit("docs/one.md");
+    assertThat(runningAfter(50)).containsExactly("Turn", "Page");
+    assertThat(runningAfter(65)).containsExactly("Turn");
+    assertThat(runningAfter(70)).containsExactly("Page");
+    assertThat(rotation(70)).contains("p.Turn (WARNING");
+  }
+
+  private String rotation(int minutesSpent) {
     return Programs.run("env", "CI_PART=1", "python3", root.resolve(".ci/rotation").toString(),
-        root.resolve("excluded").toString());
+        root.resolve("chosen").toString(), "" + 60 * minutesSpent);
   }
 
   private Stream<String> running() throws IOException {
-    rotation();
-    List<String> excluded = Files.readAllLines(root.resolve("excluded"));
-    return Stream.of("Turn", "Code", "Page", "Model")
-        .filter(name -> !excluded.contains("p/" + name + ".java"));
+    return runningAfter(0);
+  }
+
+  private Stream<String> runningAfter(int minutes) throws IOException {
+    rotation(minutes);
+    List<String> chosen = Files.readAllLines(root.resolve("chosen"));
+    return Stream.of("Turn", "Code", "Page", "Model").filter(name -> chosen.contains("p." + name));
   }
 
   private void append(String file, String text) throws IOException {
