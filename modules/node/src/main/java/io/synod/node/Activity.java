@@ -30,6 +30,8 @@ public final class Activity {
   private static final long LINGER_NANOS = Durations.COSTLY_RESEND_MAX + HURRY_NANOS;
   /** Longer than all time-outs: what is not settled by then waits for another host. */
   private static final long UNSETTLED_NANOS = Durations.PATIENCE + 2 * LINGER_NANOS;
+  /** An overloaded host may have only one round in that time, and lose its messages. */
+  private static final int UNSETTLED_ROUNDS = 6;
   /** A member that has reported without voting is tried again within this time. */
   private static final long RETURN_NANOS = Durations.SELDOM;
 
@@ -73,6 +75,7 @@ public final class Activity {
   private final MemberChanges members;
   private final Diagnosis diagnosis;
   private long workedAt;
+  private int roundsWithoutWork;
   private long hurriedAt;
   /** Whether nothing was left to do when it last fell asleep. */
   private boolean settled;
@@ -96,8 +99,8 @@ public final class Activity {
   /** Whether it has had no work for a while, and has nothing left that it could do itself. */
   public boolean isIdle() {
     long quiet = now() - workedAt;
-    return quiet >= LINGER_NANOS
-        && (unsettled().isEmpty() || quiet >= (owesVote() ? RETURN_NANOS : UNSETTLED_NANOS));
+    return quiet >= LINGER_NANOS && (unsettled().isEmpty() || roundsWithoutWork >= UNSETTLED_ROUNDS
+        && quiet >= (owesVote() ? RETURN_NANOS : UNSETTLED_NANOS));
   }
 
   /** Ends the rounds. Returns what is left undone: a problem here, or a warning about a peer. */
@@ -126,6 +129,7 @@ public final class Activity {
   /** The node has work, so it wakes or stays awake. */
   public void wake() {
     workedAt = now();
+    roundsWithoutWork = 0;
     if (isAsleep()) {
       alarm.cancel();
       host.pace(Pace.STEADY);
@@ -141,6 +145,7 @@ public final class Activity {
 
   /** Chooses the pace until the next round. */
   public void endOfRound() {
+    roundsWithoutWork++;
     if (hasRequests()) {
       wake();
     }

@@ -22,12 +22,15 @@ import io.synod.testkit.decorator.ForwardingEnvironment;
 import io.synod.testkit.simulator.Alteration;
 import io.synod.testkit.simulator.HostSimulations;
 import io.synod.testkit.simulator.Variant;
+import io.synod.testkit.simulator.world.EventSimulator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A replica misses neither the peers that sleep, nor what happens while it sleeps itself. */
 class GroupSleepTest {
@@ -64,8 +67,9 @@ class GroupSleepTest {
     assertThat(hosts.log).anyMatch(line -> line.contains("changing the roles"));
   }
 
-  @Test
-  void aReportThatWasLostBeforeTheSleepIsRepeated() {
+  @ParameterizedTest
+  @ValueSource(ints = {0, 20})
+  void aReportThatWasLostBeforeTheSleepIsRepeated(int secondsWithoutRounds) {
     Set<Long> losing = new TreeSet<>();
     ScriptedHosts hosts = new ScriptedHosts("multi-paxos", new HostAlteration() {
       @Override
@@ -85,7 +89,9 @@ class GroupSleepTest {
     losing.add(hosts.host(1).disk().store());
     hosts.run(1);
     hosts.clients().finish();
-    hosts.run(9);
+    hosts.run(3);
+    hosts.replica(2).pause(secondsWithoutRounds * EventSimulator.SECOND, true);
+    hosts.run(Math.max(6, secondsWithoutRounds + 1));
     losing.clear();
     hosts.run(30);
     assertThat(hosts.overview(hosts.host(0)).groups().get(0).problems()).isEmpty();
