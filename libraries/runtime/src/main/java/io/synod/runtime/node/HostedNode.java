@@ -151,7 +151,8 @@ public final class HostedNode implements HostContext.Running, EventLoop.Turn {
     this.budget = parts.budget().join(plan.group().isMaster(), () -> loop.post(() -> {}));
     this.threads = new NodeThreads(clock, timers, loop, parts.callbacks(),
         new CallerFutures(parts.callbacks(), loop, budget.results()), true);
-    this.replica = new HostedReplica(plan.copy().id(), plan.link(), clock, timers);
+    this.replica = new HostedReplica(plan.copy().id(), plan.link(), clock, timers,
+        plan.group().isMaster() ? timers : parts.pool().rounds(loop, timers));
   }
 
   /** How {@code synod.replication.skip} names this life of the group. */

@@ -61,12 +61,13 @@ public final class HostedReplica implements MessageHandler {
   private ReplicaReport reported = ReplicaReport.STARTING;
   private BiConsumer<NodeId, Message> watcher = (from, message) -> {};
 
-  public HostedReplica(NodeId self, HostLink host, Clock clock, Timers timers) {
+  /** The timers for {@code rounds} may be late, so that the requests of other groups go first. */
+  public HostedReplica(NodeId self, HostLink host, Clock clock, Timers timers, Timers rounds) {
     this.peers = new PeerReplicas(self);
     this.host = host;
     this.clock = clock;
-    this.timers =
-        new PacedTimers(timers, clock, this::beginRound, this::endOfRound, () -> activity.wake());
+    this.timers = new PacedTimers(
+        timers, rounds, clock, this::beginRound, this::endOfRound, () -> activity.wake());
     this.plugins = new PluginAdapter(this.timers);
   }
 

@@ -26,6 +26,7 @@ final class PacedTimers {
   private static final long MAX_PAUSE_NANOS = 16 * Schedule.STEADY_ROUND_NANOS;
 
   private final Timers timers;
+  private final Timers rounds;
   private final Clock clock;
   private final Runnable before;
   private final Runnable after;
@@ -46,8 +47,10 @@ final class PacedTimers {
    * {@code before} and {@code after} surround each round. {@code wake} is called if the node sets a
    * timer that would wait until its sleep ends.
    */
-  PacedTimers(Timers timers, Clock clock, Runnable before, Runnable after, Runnable wake) {
+  PacedTimers(
+      Timers timers, Timers rounds, Clock clock, Runnable before, Runnable after, Runnable wake) {
     this.timers = timers;
+    this.rounds = rounds;
     this.clock = clock;
     this.before = before;
     this.after = after;
@@ -92,7 +95,7 @@ final class PacedTimers {
 
   private Timer pause(long nanos) {
     nextDue = clock.nanos() + nanos;
-    return timers.after(nanos, () -> {
+    return rounds.after(nanos, () -> {
       long limit = Math.min(MAX_PAUSE_NANOS, Math.max(Pace.STEADY.nanos(), GROWTH * backOff));
       backOff = Math.min(limit, PAUSE_PER_LATENESS * (clock.nanos() - nextDue));
       endOfPause();

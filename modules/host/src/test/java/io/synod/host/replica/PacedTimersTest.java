@@ -13,8 +13,9 @@ class PacedTimersTest {
 
   private final LayerHarness time = new LayerHarness();
   private long lateness;
-  private final PacedTimers timers = new PacedTimers(
-      (delay, task) -> time.after(delay + lateness, task), time, () -> {}, () -> {}, this::wake);
+  private final Timers late = (delay, task) -> time.after(delay + lateness, task);
+  private final PacedTimers timers =
+      new PacedTimers(late, late, time, () -> {}, () -> {}, this::wake);
   private int runs;
 
   private void wake() {

@@ -1,5 +1,6 @@
 package io.synod.runtime.node.loop;
 
+import io.synod.api.effect.Timers;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -31,6 +32,7 @@ public final class LoopPool implements AutoCloseable {
   private final Set<Worker> workers = ConcurrentHashMap.newKeySet();
   private final ThreadPoolExecutor threads;
   private final ScheduledThreadPoolExecutor alarms;
+  private final RoundQueue rounds;
   private final Outlet outlet;
 
   /** {@code name} begins the names of the threads. */
@@ -39,6 +41,7 @@ public final class LoopPool implements AutoCloseable {
     threads = new ThreadPoolExecutor(size, size + MAX_MORE, SPARE_SECONDS, TimeUnit.SECONDS,
         new LinkedBlockingQueue<>(), task -> new Worker(task, name + "-groups"),
         new ThreadPoolExecutor.DiscardPolicy());
+    rounds = new RoundQueue(threads);
     outlet = new Outlet(threads);
     alarms = new ScheduledThreadPoolExecutor(1, task -> {
       Thread thread = new Thread(task, name + "-timers");
@@ -61,12 +64,17 @@ public final class LoopPool implements AutoCloseable {
 
   /** Whether many loops wait for their turn. Any thread. */
   public boolean isCrowded() {
-    return threads.getQueue().size() > CROWD_PER_THREAD * size;
+    return threads.getQueue().size() + rounds.size() > CROWD_PER_THREAD * size;
   }
 
   /** For what the turns hand to the disk and the network; see {@link Outlet}. */
   public Executor outlet() {
     return outlet;
+  }
+
+  /** Timers for the periodic tasks of that loop; see {@link RoundQueue}. */
+  public Timers rounds(EventLoop loop, Timers exact) {
+    return rounds.timers(task -> loop.post(task::run), exact);
   }
 
   LoopRunner runner(EventLoop loop) {

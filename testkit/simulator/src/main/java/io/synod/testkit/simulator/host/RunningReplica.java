@@ -92,8 +92,8 @@ final class RunningReplica implements HostContext.Running, SimulatedEffects.Outl
     this.run = group.nextRun(plan);
     this.clock = group.clockOf(run, host.clock());
     this.loop = host.machine().newLoop(this::turn);
-    this.replica =
-        new HostedReplica(plan.copy().id(), plan.link(), host.clock(), loop.timers(host.clock()));
+    this.replica = new HostedReplica(plan.copy().id(), plan.link(), host.clock(),
+        loop.timers(host.clock()), loop.timers(host.clock()));
     this.machine = plan.master().isPresent() ? Optional.empty() : Optional.of(group.machine(run));
     group.observer().started(run);
     loop.post(() -> {
