@@ -50,6 +50,17 @@ public record Ballot(long n, NodeId proposer, int k) implements Comparable<Ballo
     return a.compareTo(b) >= 0 ? a : b;
   }
 
+  /** Written out, because the generated method is slow until the JVM has fully optimized it. */
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Ballot ballot && k == ballot.k && sameLeader(ballot);
+  }
+
+  @Override
+  public int hashCode() {
+    return 31 * (31 * Long.hashCode(n) + proposer.hashCode()) + k;
+  }
+
   @Override
   public int compareTo(Ballot other) {
     if (n != other.n) {

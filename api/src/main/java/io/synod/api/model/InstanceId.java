@@ -48,6 +48,17 @@ public record InstanceId(long number) implements Comparable<InstanceId> {
     return a.number >= b.number ? a : b;
   }
 
+  /** Written out, because the generated method is slow until the JVM has fully optimized it. */
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof InstanceId id && number == id.number;
+  }
+
+  @Override
+  public int hashCode() {
+    return Long.hashCode(number);
+  }
+
   @Override
   public int compareTo(InstanceId other) {
     return Long.compare(number, other.number);
