@@ -117,6 +117,8 @@ final class StateDatabase implements SortedBytes {
             // Indexes and filters grow with the data, so they are in the cache, in small parts.
             .setBlockCache(budget.join(this)).setCacheIndexAndFilterBlocks(true)
             .setIndexType(IndexType.kTwoLevelIndexSearch).setPartitionFilters(true)
+            // Each read of a key asks the filters of all files in level 0.
+            .setPinL0FilterAndIndexBlocksInCache(true).setMetadataBlockSize(2 * BLOCK_BYTES)
             .setFilterPolicy(own(new BloomFilter(FILTER_BITS))))
         .setCompressionType(CompressionType.LZ4_COMPRESSION)
         .setWriteBufferSize(sizes.memtable()).setMaxWriteBufferNumber(4)
