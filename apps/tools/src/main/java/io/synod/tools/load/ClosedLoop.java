@@ -4,6 +4,7 @@ import com.sun.management.OperatingSystemMXBean;
 import io.synod.api.node.Node;
 import io.synod.api.replication.Outcome;
 import io.synod.api.replication.ReadOutcome;
+import io.synod.testkit.cluster.Wait;
 import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -20,7 +21,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 
@@ -34,6 +34,7 @@ public final class ClosedLoop implements AutoCloseable {
   private static final double NANOS_PER_MICRO = 1_000;
   private static final long MAX_WARM_UP_MILLIS = 60_000;
   private static final long STEP_MILLIS = 2_000;
+  private static final long GLANCE_MILLIS = 500;
   private static final int LEVEL_STEPS = 3;
   private static final double LITTLE = 0.1;
 
@@ -53,6 +54,8 @@ public final class ClosedLoop implements AutoCloseable {
   private final LongestGap longestGap = new LongestGap();
   private final CountDownLatch ended;
   private volatile boolean ending;
+  /** Commands wait for it. */
+  private volatile CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
   private long thinkNanos;
 
   /**
@@ -136,18 +139,46 @@ public final class ClosedLoop implements AutoCloseable {
    * in several steps, in which the JVM has compiled little.
    */
   public ClosedLoop warmUp(long mostMillis) throws InterruptedException {
-    CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
-    LongSupplier compiled = compiler == null ? () -> 0 : compiler::getTotalCompilationTime;
+    long end = millis() + mostMillis;
     double best = 0;
-    int level = 0;
-    for (long left = mostMillis; left > 0 && level < LEVEL_STEPS; left -= STEP_MILLIS) {
-      long before = compiled.getAsLong();
-      double throughput = measure(Math.min(left, STEP_MILLIS)).throughput();
-      boolean compiles = compiled.getAsLong() - before > LITTLE * STEP_MILLIS;
+    for (int level = 0; level < LEVEL_STEPS && millis() < end;) {
+      long before = compiledMillis();
+      double throughput = measure(Math.min(end - millis(), STEP_MILLIS)).throughput();
+      boolean compiles = compiledMillis() - before > LITTLE * STEP_MILLIS;
       level = compiles || throughput > best * (1 + LITTLE) ? 0 : level + 1;
       best = Math.max(best, throughput);
+      if (compiles) {
+        yieldToCompiler(end - STEP_MILLIS);
+      }
     }
     return this;
+  }
+
+  /**
+   * Holds new commands back while the JVM compiles. Beside many busy threads, its compiler gets
+   * only a tenth of the processor time, and would need minutes.
+   */
+  private void yieldToCompiler(long endMillis) throws InterruptedException {
+    CompletableFuture<Void> closed = new CompletableFuture<>();
+    gate = closed;
+    try {
+      for (boolean busy = true; busy && millis() + GLANCE_MILLIS < endMillis;) {
+        long before = compiledMillis();
+        Wait.pause(GLANCE_MILLIS);
+        busy = compiledMillis() - before > LITTLE * GLANCE_MILLIS;
+      }
+    } finally {
+      closed.complete(null);
+    }
+  }
+
+  private static long compiledMillis() {
+    CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
+    return compiler == null ? 0 : compiler.getTotalCompilationTime();
+  }
+
+  private static long millis() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 
   /** Sends the first commands. The caller measures each step, and closes this load. */
@@ -226,10 +257,12 @@ public final class ClosedLoop implements AutoCloseable {
     void next() {
       if (ending) {
         ended.countDown();
-        return;
+      } else if (gate.isDone()) {
+        sentAt = System.nanoTime();
+        sender.apply(command).thenAccept(this::answered);
+      } else {
+        gate.thenRun(this::next);
       }
-      sentAt = System.nanoTime();
-      sender.apply(command).thenAccept(this::answered);
     }
 
     private void answered(Object outcome) {
