@@ -12,6 +12,7 @@ import io.synod.host.directory.Entries;
 import io.synod.host.directory.GroupEntry;
 import io.synod.host.directory.Order;
 import io.synod.host.replica.HostLink;
+import io.synod.host.replica.HostedReplica;
 import io.synod.host.replica.ReplicaReport;
 import io.synod.node.store.StoreRefusedException;
 import io.synod.retransmission.Schedule;
@@ -167,9 +168,13 @@ public final class HostCore {
   }
 
   private void deliver(NodeId from, HostMessage.Envelope envelope) {
-    replicas.numbered(envelope.to())
-        .filter(replica -> replica.group().id().generation() == envelope.group())
-        .flatMap(replicas::need).filter(loop -> !loop.isStuck()).ifPresentOrElse(
+    Optional<LocalReplica> receiver = replicas.numbered(envelope.to())
+        .filter(replica -> replica.group().id().generation() == envelope.group());
+    if (receiver.isPresent() && receiver.get().isWaiting() && HostedReplica.isRoutine(envelope)
+        && replicas.startSoon(receiver.get())) {
+      return;
+    }
+    receiver.flatMap(replicas::need).filter(loop -> !loop.isStuck()).ifPresentOrElse(
             loop -> loop.offer(
                 replica -> replica.onEnvelope(from, envelope), envelope.payloadBytes()),
             () -> send(from, new HostMessage.Missing(envelope.to(), envelope.from())));

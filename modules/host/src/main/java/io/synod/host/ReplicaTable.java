@@ -42,6 +42,8 @@ final class ReplicaTable {
   private final Map<Long, LocalReplica> byNumber = new LinkedHashMap<>();
   private final Map<String, List<LocalReplica>> byGroup = new LinkedHashMap<>();
   private final Set<LocalReplica> waiting = new LinkedHashSet<>();
+  /** Those of them whose peers are awake. */
+  private final Set<LocalReplica> awaited = new LinkedHashSet<>();
   private final Map<LocalReplica, Long> startedAt = new LinkedHashMap<>();
   private final Window starting = new Window();
   private final Set<LocalReplica> untold = new LinkedHashSet<>();
@@ -103,6 +105,7 @@ final class ReplicaTable {
     byNumber.remove(replica.copy().number());
     unresolved.remove(replica);
     waiting.remove(replica);
+    awaited.remove(replica);
     if (replica.retire()) {
       erase(replica.copy().number());
     }
@@ -158,11 +161,21 @@ final class ReplicaTable {
             replica::recorded);
       }
       waiting.remove(replica);
+      awaited.remove(replica);
       startedAt.put(replica, context.clock().nanos());
       replica.start(records.created().get(number).incarnation(), fresh,
           replica.group().isMaster() ? Optional.of(masters.get()) : Optional.empty());
     }
     return replica.running();
+  }
+
+  /** Starts it before the other waiting replicas. Returns false if it may not start. */
+  boolean startSoon(LocalReplica replica) {
+    if (!mayStart(replica)) {
+      return false;
+    }
+    awaited.add(replica);
+    return true;
   }
 
   private boolean mayStart(LocalReplica replica) {
@@ -171,14 +184,17 @@ final class ReplicaTable {
 
   void reported(LocalReplica replica) {
     if (replica.lastReport().hasLeader() && startedAt.containsKey(replica)) {
-      starting.ended(context.clock().nanos() - startedAt.remove(replica));
+      long nanos = context.clock().nanos() - startedAt.remove(replica);
+      starting.ended(context.environment().isBusy() ? STARTING_NANOS : nanos);
       startMore();
     }
   }
 
   void startMore() {
-    waiting.stream().filter(this::mayStart).limit(Math.max(0, starting.size() - startedAt.size()))
-        .toList().forEach(this::need);
+    for (Set<LocalReplica> next : List.of(awaited, waiting)) {
+      next.stream().filter(this::mayStart).limit(Math.max(0, starting.size() - startedAt.size()))
+          .toList().forEach(this::need);
+    }
   }
 
   /** Hosts have failed or returned, or this one has run out of space or has some again. */

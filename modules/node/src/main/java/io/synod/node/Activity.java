@@ -7,6 +7,7 @@ import io.synod.api.election.WeakLeaderElection;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.NodeId;
+import io.synod.api.model.QuorumSystem;
 import io.synod.api.node.Health;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
@@ -17,6 +18,9 @@ import io.synod.retransmission.Durations;
 import io.synod.retransmission.Schedule;
 import io.synod.retransmission.TimerKind;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * Whether a node is idle, and how often it needs the rounds of its {@link Schedule}. Its host tells
@@ -68,6 +72,7 @@ public final class Activity {
   private final Host host;
   private final NodeContext context;
   private final ConfigurationSource eras;
+  private final Function<Configuration, QuorumSystem> quorums;
   private final RoundBasedConsensus consensus;
   private final WeakLeaderElection election;
   private final TotalOrderBroadcast log;
@@ -88,6 +93,7 @@ public final class Activity {
     this.host = host;
     this.context = layers.context();
     this.eras = layers.configurations();
+    this.quorums = layers.quorums();
     this.consensus = layers.consensus();
     this.election = layers.election();
     this.log = layers.broadcast();
@@ -99,8 +105,10 @@ public final class Activity {
   /** Whether it has had no work for a while, and has nothing left that it could do itself. */
   public boolean isIdle() {
     long quiet = now() - workedAt;
-    return quiet >= LINGER_NANOS && (unsettled().isEmpty() || roundsWithoutWork >= UNSETTLED_ROUNDS
-        && quiet >= (owesVote() ? RETURN_NANOS : UNSETTLED_NANOS));
+    // Each periodic task must have seen the last work, and each retransmission have had its turn.
+    return quiet >= (host.awaitsAnswer() ? LINGER_NANOS : Schedule.WATCH_NODE.nanos())
+        && (unsettled().isEmpty() || roundsWithoutWork >= UNSETTLED_ROUNDS
+            && quiet >= (owesVote() ? RETURN_NANOS : UNSETTLED_NANOS));
   }
 
   /** Ends the rounds. Returns what is left undone: a problem here, or a warning about a peer. */
@@ -192,6 +200,15 @@ public final class Activity {
     return !log.leading()
         && election.leader().filter(leader -> !leader.equals(self)).isEmpty()
         && !eras.activeConfiguration().isAuxiliary(self);
+  }
+
+  /** Whether it could lead with the peers that it reaches, and would suspend none of the others. */
+  public boolean hasEnoughPeers() {
+    QuorumSystem system = quorums.apply(eras.activeConfiguration());
+    Set<NodeId> left = new TreeSet<>(system.acceptors());
+    left.removeIf(id -> !id.equals(context.self()) && !host.reaches(id));
+    return !members.automatic().suspends() && system.isReadQuorum(left)
+        && system.isWriteQuorum(left);
   }
 
   /** Whether somebody waits for a command, a read or a change of members. */

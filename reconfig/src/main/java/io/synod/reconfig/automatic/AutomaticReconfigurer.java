@@ -72,9 +72,14 @@ public final class AutomaticReconfigurer {
     }
   }
 
+  /** Whether a leader suspends acceptors that fail. */
+  public boolean suspends() {
+    return latest.failover() != Failover.NONE;
+  }
+
   /** Whether a leader may suspend this node. */
   public boolean maySuspendThisNode() {
-    return latest.failover() != Failover.NONE && configurations.activeConfiguration()
+    return suspends() && configurations.activeConfiguration()
         .member(context.self()).filter(self -> self.role() == Role.ACCEPTOR).isPresent();
   }
 

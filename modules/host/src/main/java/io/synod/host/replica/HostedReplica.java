@@ -7,6 +7,7 @@ import io.synod.api.effect.Timers;
 import io.synod.api.election.WeakLeaderElection;
 import io.synod.api.host.GroupId;
 import io.synod.api.message.BroadcastMessage;
+import io.synod.api.message.ElectionMessage;
 import io.synod.api.message.HostMessage;
 import io.synod.api.message.Labeled;
 import io.synod.api.message.Message;
@@ -59,6 +60,8 @@ public final class HostedReplica implements MessageHandler {
   private InstanceId decided = InstanceId.NONE;
   private long checksBeforeRound;
   private ReplicaReport reported = ReplicaReport.STARTING;
+  /** The last one that the election has sent. */
+  private Optional<ElectionMessage.Alive> heartbeat = Optional.empty();
   private BiConsumer<NodeId, Message> watcher = (from, message) -> {};
 
   /** The timers for {@code rounds} may be late, so that the requests of other groups go first. */
@@ -113,6 +116,9 @@ public final class HostedReplica implements MessageHandler {
 
   /** The node sends a message, now or after a force. Empty if no host can have the receiver. */
   public Optional<HostLink.Outgoing> address(NodeId to, Message message) {
+    if (message instanceof ElectionMessage.Alive alive) {
+      heartbeat = Optional.of(alive);
+    }
     return peers.named(to).map(peer -> {
       Urgency urgency = Urgency.of(message);
       if (urgency != Urgency.ROUTINE && peer.isReachable(host.liveness())) {
@@ -146,6 +152,11 @@ public final class HostedReplica implements MessageHandler {
     plugins.replay(peers, host.liveness(), clock.nanos(), core);
   }
 
+  /** Whether its receiver need not start for that message. The sender repeats it while awake. */
+  public static boolean isRoutine(HostMessage.Envelope envelope) {
+    return Urgency.of(envelope.message()) == Urgency.ROUTINE;
+  }
+
   /** A message has arrived from that host, which the transport has authenticated. */
   public void onEnvelope(NodeId from, HostMessage.Envelope envelope) {
     PeerReplica peer = peers.at(from, envelope.from());
@@ -157,7 +168,10 @@ public final class HostedReplica implements MessageHandler {
     watcher.accept(peer.id(), envelope.message());
     core.onMessage(peer.id(), envelope.message());
     if (activity.isAsleep() && Labeled.contentOf(envelope.message()) instanceof LogState) {
-      log.reportTo(peer.id()); // it still has rounds, perhaps because the last report was lost
+      // It still has rounds, perhaps because the last report or heartbeat was lost.
+      log.reportTo(peer.id());
+      heartbeat.filter(own -> !peer.trusts(own.trusted()))
+          .ifPresent(own -> context.effects().sendNow(peer.id(), own));
     }
   }
 
@@ -191,8 +205,8 @@ public final class HostedReplica implements MessageHandler {
     Liveness hosts = host.liveness();
     Optional<NodeId> leader = election.leader();
     boolean elects = eras.decidedByLog();
-    // A leader may have lost its quorum, or have to suspend an acceptor.
-    Predicate<PeerReplica> needed = peer -> log.leading() || leader.equals(Optional.of(peer.id()));
+    Predicate<PeerReplica> needed = peer ->
+        log.leading() ? !activity.hasEnoughPeers() : leader.equals(Optional.of(peer.id()));
     if (activity.hasGivenUp() || keeper.successor().isPresent()
         || core.report().recentWarning().isPresent()
         || peers.any(peer -> peer.isAbsent() ? hosts.answers(peer.copy().host())

@@ -10,6 +10,7 @@ import io.synod.host.directory.Copy;
 import io.synod.retransmission.Schedule;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
@@ -119,6 +120,11 @@ final class PeerReplica {
 
   void checkOverdue(long now) {
     overdue = owesSince.isPresent() && now - owesSince.getAsLong() >= OWED_NANOS;
+  }
+
+  /** Whether its last heartbeat has named that leader. */
+  boolean trusts(Optional<NodeId> leader) {
+    return heartbeat instanceof ElectionMessage.Alive last && last.trusted().equals(leader);
   }
 
   /** Its last heartbeat and report. */

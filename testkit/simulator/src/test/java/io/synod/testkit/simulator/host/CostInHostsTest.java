@@ -64,6 +64,16 @@ class CostInHostsTest {
     assertThat(counts.ofGroup).isEmpty();
   }
 
+  @Test
+  void failureOfAFollowerWakesNoLeaderThatKeepsItsQuorum() {
+    ScriptedHosts hosts = quiescent("multi-paxos");
+
+    hosts.stop(hosts.host(1));
+    hosts.run(15);
+
+    assertThat(counts.ofGroup).isEmpty();
+  }
+
   /** The leader would begin a new era to give it a vote. */
   @Test
   void restartedReplicaDoesNotSayThatItHasNoVote() {
@@ -82,7 +92,7 @@ class CostInHostsTest {
     hosts.restart(hosts.host(1));
     hosts.run(15);
 
-    assertThat(counts.ofGroup.size()).isBetween(1, 135);
+    assertThat(counts.ofGroup.size()).isBetween(1, 100);
   }
 
   private ScriptedHosts quiescent(String variant) {

@@ -71,20 +71,7 @@ class GroupSleepTest {
   @ValueSource(ints = {0, 20})
   void aReportThatWasLostBeforeTheSleepIsRepeated(int secondsWithoutRounds) {
     Set<Long> losing = new TreeSet<>();
-    ScriptedHosts hosts = new ScriptedHosts("multi-paxos", new HostAlteration() {
-      @Override
-      public HostContext.Environment environment(HostContext.Environment sound, long store) {
-        return new ForwardingEnvironment(sound) {
-          @Override
-          public void send(NodeId host, HostMessage message) {
-            if (!(losing.contains(store) && message instanceof HostMessage.Envelope envelope
-                && Labeled.contentOf(envelope.message()) instanceof NodeProgress)) {
-              super.send(host, message);
-            }
-          }
-        };
-      }
-    });
+    ScriptedHosts hosts = losing(NodeProgress.class, losing);
     hosts.create();
     losing.add(hosts.host(1).disk().store());
     hosts.run(1);
@@ -95,6 +82,38 @@ class GroupSleepTest {
     losing.clear();
     hosts.run(30);
     assertThat(hosts.overview(hosts.host(0)).groups().get(0).problems()).isEmpty();
+  }
+
+  @Test
+  void aHeartbeatThatWasLostBeforeTheSleepIsRepeated() {
+    Set<Long> losing = new TreeSet<>();
+    ScriptedHosts hosts = losing(ElectionMessage.Alive.class, losing);
+    hosts.create();
+    hosts.clients().finish();
+    losing.add(hosts.host(0).disk().store());
+    hosts.restart(hosts.host(1));
+    hosts.run(8);
+    losing.clear();
+    hosts.run(30);
+    assertThat(hosts.overview(hosts.host(0)).groups().get(0).problems()).isEmpty();
+  }
+
+  /** The replicas of hosts with these stores lose all messages of that kind. */
+  private static ScriptedHosts losing(Class<?> kind, Set<Long> stores) {
+    return new ScriptedHosts("multi-paxos", new HostAlteration() {
+      @Override
+      public HostContext.Environment environment(HostContext.Environment sound, long store) {
+        return new ForwardingEnvironment(sound) {
+          @Override
+          public void send(NodeId host, HostMessage message) {
+            if (!(stores.contains(store) && message instanceof HostMessage.Envelope envelope
+                && kind.isInstance(Labeled.contentOf(envelope.message())))) {
+              super.send(host, message);
+            }
+          }
+        };
+      }
+    });
   }
 
   private static ScriptedHosts quiescent(String variant) {
