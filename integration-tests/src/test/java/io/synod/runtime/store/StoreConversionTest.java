@@ -221,7 +221,7 @@ class StoreConversionTest {
       assertWhole(FILE);
       Path kept = directory.resolve("synod-replaced/1");
       assertThat(kept.resolve("notes.txt")).hasContent("mine");
-      assertThatThrownBy(() -> from.open(kept)).hasMessageContaining("old copy");
+      assertThatThrownBy(() -> from.open(kept)).hasMessageContaining("outdated copy");
       if (!crashed) {
         assertThat(step).isGreaterThan(10);
         return;

@@ -78,7 +78,7 @@ final class LayoutText {
   }
 
   private static IllegalArgumentException invalid(int index) {
-    return new IllegalArgumentException("line " + (index + 1) + " of the layout is not valid:"
+    return new IllegalArgumentException("line " + (index + 1) + " of the schema is not valid:"
         + " use the unchanged text of Layout.of(types).toString()");
   }
 

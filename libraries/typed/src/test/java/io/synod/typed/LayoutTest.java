@@ -175,7 +175,7 @@ class LayoutTest {
             Layout layout = Layout.parse(new String(bytes, StandardCharsets.UTF_8));
             assertThat(Layout.parse(layout.toString()).conflicts(layout)).isEmpty();
           } catch (IllegalArgumentException e) {
-            assertThat(e).hasMessageContaining("of the layout is not valid");
+            assertThat(e).hasMessageContaining("of the schema is not valid");
           }
         });
   }

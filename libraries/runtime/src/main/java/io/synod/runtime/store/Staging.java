@@ -74,8 +74,8 @@ final class Staging implements AutoCloseable {
     Path parent = directory.toAbsolutePath().normalize().getParent();
     if (parent != null && (parent.endsWith(NAME) || parent.endsWith(REPLACED))) {
       throw new StorageException(directory + " is an "
-          + (parent.endsWith(NAME) ? "unfinished" : "old") + " copy of a store, with which no node"
-          + " may run: use the original directory");
+          + (parent.endsWith(NAME) ? "unfinished" : "outdated") + " copy of a store, with which no"
+          + " node may run: use the original directory");
     }
   }
 

@@ -74,7 +74,7 @@ public final class HostMutants {
               }
             }),
         mutant("missing-removes", "a host removes a replica that it has called missing",
-            "only the directory removes a replica (C5)",
+            "only the placement service removes a replica (C5)",
             environment((inner, store) -> new Removing(inner))),
         mutant("removed-while-running", "a retired replica is removed before it has stopped",
             "it stops first (C6)", environment((inner, store) -> new Hasty(inner))),

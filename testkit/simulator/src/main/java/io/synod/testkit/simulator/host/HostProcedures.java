@@ -139,7 +139,7 @@ record HostProcedures(HostWorld world, SimulationOptions options, FaultScheduler
           () -> "there is no answer");
       if (world.master.entries().version() != before) {
         throw time().violated("RefusedHasNoEffect", change + " was refused: " + answer.get(0),
-            "the directory has changed");
+            "the metadata has changed");
       }
     }
   }
@@ -174,13 +174,13 @@ record HostProcedures(HostWorld world, SimulationOptions options, FaultScheduler
   private void emptyFounder(SeededRandom random) {
     withOtherCluster(random, 1, other -> {
       SimulatedHost founder = other.hosts.get(0);
-      time().require("ManualWorks", "hosts have joined a single founder", founder::mayLose,
+      time().require("ManualWorks", "hosts have joined a single initial host", founder::mayLose,
           () -> "the placement service still depends on that one");
       founder.crash();
       founder.spoil(SimulatedHost.Content.SOUND);
       founder.disk().wipe();
       founder.start();
-      console().awaitReady(founder, "the only founder has started with an empty disk");
+      console().awaitReady(founder, "the only initial host has started with an empty disk");
     });
   }
 

@@ -228,7 +228,7 @@ final class SimulatedGroup implements ViolationReporter {
     open.ifPresent(state -> state.eras().configurations().forEach((era, members) -> {
       if (!entry.isDeleted() && !kept.containsAll(members.ids())) {
         violated("NamedCopyKept", "era " + era + " at the placement service names " + members.ids(),
-            "the directory has only " + kept);
+            "the metadata has only " + kept);
       }
     }));
   }

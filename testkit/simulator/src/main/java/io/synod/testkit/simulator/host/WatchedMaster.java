@@ -117,7 +117,7 @@ final class WatchedMaster {
   }
 
   private void changed(GroupEntry entry) {
-    world.log(() -> "directory: " + entry.id() + " " + entry.layout() + entry.revision()
+    world.log(() -> "metadata: " + entry.id() + " " + entry.layout() + entry.revision()
         .map(any -> " as " + entry.shape().label() + ", to restart " + entry.outdated())
         .orElse(""));
     SimulatedGroup group = world.group(entry);
@@ -127,7 +127,7 @@ final class WatchedMaster {
         copies.putIfAbsent(copy.number(), copy);
       }
       if (retired.contains(copy.number())) {
-        group.violated("OneHistory", copy.id() + " was retired", "the directory names it again");
+        group.violated("OneHistory", copy.id() + " was retired", "the metadata names it again");
       }
     }
   }
