@@ -272,7 +272,7 @@ class HostsTest {
     Files.move(old, hosts.data(1));
     hosts.start(1);
     assertThat(hosts.host(1).stopped()).failsWithin(PATIENCE).withThrowableThat()
-        .withMessageContaining("old copy");
+        .withMessageContaining("Start the host with its latest directory");
     hosts.stop(1);
     Directories.delete(hosts.data(1));
     hosts.start(1);

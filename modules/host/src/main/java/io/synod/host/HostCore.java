@@ -342,8 +342,8 @@ public final class HostCore {
       replicas.ended(replica);
       reported(replica);
       if (failure.orElse(null) instanceof StoreRefusedException refused && refused.isOldCopy()) {
-        String why = "the directory of " + context.self() + " was rolled back to an old copy,"
-            + " which lacks votes of " + replica.group().id().name() + ". Start the host with its"
+        String why = "the data directory of " + context.self() + " was rolled back,"
+            + " and lacks votes of " + replica.group().id().name() + ". Start the host with its"
             + " latest directory, or with an empty one";
         stopReplicas();
         records.oldCopy(why, () -> {

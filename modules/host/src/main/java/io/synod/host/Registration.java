@@ -52,7 +52,7 @@ final class Registration {
     calls.master(HostMessage.Call.Kind.COMMAND, order, given -> {
       HostMessage.Answer answer = Calls.decoded(given, DataInputStream::readLong)
           .filter(version -> version == Order.Register.CATCH_UP).isEmpty() ? given
-          : Calls.answer(0, HostMessage.Answer.Status.UNKNOWN, "it is still reading the directory");
+          : Calls.answer(0, HostMessage.Answer.Status.UNKNOWN, "it is still reading the metadata");
       lastFailure =
           answer.status() == HostMessage.Answer.Status.UNKNOWN ? Calls.reason(answer) : lastFailure;
       then.accept(answer);

@@ -77,7 +77,7 @@ public final class Directory implements StateMachine {
   public static byte[] changesIn(Entries copy, byte[] query) {
     try {
       return Order.decode(query) instanceof Order.Follow follow ? Verdict.of(changes(copy, follow))
-          : Verdict.refusal("only the master can answer this");
+          : Verdict.refusal("only the placement service can answer this");
     } catch (IllegalArgumentException refusal) {
       return Verdict.refusal(refusal.getMessage());
     }
@@ -418,7 +418,7 @@ public final class Directory implements StateMachine {
     try {
       image = Wire.read(snapshot, Image::readFrom);
     } catch (IllegalArgumentException e) {
-      throw new IOException("the directory is malformed: " + e.getMessage(), e);
+      throw new IOException("the metadata is malformed: " + e.getMessage(), e);
     }
     entries = new Entries();
     entries.merge(image.entries());

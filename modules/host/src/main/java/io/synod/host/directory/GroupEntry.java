@@ -40,7 +40,7 @@ public record GroupEntry(GroupId id, long version, Shape shape, List<Copy> found
     founders = List.copyOf(founders);
     if (layout.copies().size() > shape.roles().size()
         || founders.size() > revision.map(Revision::founding).orElse(shape).roles().size()) {
-      throw new IllegalArgumentException("the group " + id + " has more copies than roles");
+      throw new IllegalArgumentException("the group " + id + " has more replicas than roles");
     }
   }
 

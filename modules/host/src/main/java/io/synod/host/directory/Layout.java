@@ -25,7 +25,7 @@ public record Layout(List<Copy> copies, List<Copy> leaving, int leader, boolean 
     copies = List.copyOf(copies);
     leaving = List.copyOf(leaving);
     if (leader < 0 || leader >= Math.max(1, copies.size())) {
-      throw new IllegalArgumentException("no copy has the position " + leader);
+      throw new IllegalArgumentException("no replica has the position " + leader);
     }
   }
 
