@@ -28,6 +28,7 @@ public final class LogBudget {
   private long disk;
   /** The memory at the last review. Each turn of each log asks for it. */
   private volatile long heap;
+  private volatile boolean hasNewLogs;
 
   /** All logs together have so many bytes in the heap, and in the journal. */
   public LogBudget(LongSupplier memory, long usualMemory, long journal) {
@@ -47,16 +48,22 @@ public final class LogBudget {
   public Share join(double least, Runnable shrunk) {
     Share share = new Share(least, shrunk);
     shares.add(share);
+    hasNewLogs = true;
     return share;
   }
 
   /** The disk has so much space for logs now. Also notices less memory, and more logs. */
   public synchronized void review(long diskBytes) {
+    long before = disk;
     disk = Math.min(journal, diskBytes);
-    review();
+    // An idle host would otherwise visit thousands of logs several times a second.
+    if (written.get() > 0 || disk != before || memory.getAsLong() != heap || hasNewLogs) {
+      review();
+    }
   }
 
   private synchronized void review() {
+    hasNewLogs = false;
     // Older writes fade so that all of them add up to the window.
     double kept = (double) window / (window + written.getAndSet(0));
     heap = memory.getAsLong();
