@@ -105,8 +105,9 @@ public final class Activity {
   /** Whether it has had no work for a while, and has nothing left that it could do itself. */
   public boolean isIdle() {
     long quiet = now() - workedAt;
-    // Each periodic task must have seen the last work, and each retransmission have had its turn.
-    return quiet >= (host.awaitsAnswer() ? LINGER_NANOS : Schedule.WATCH_NODE.nanos())
+    // Each periodic task must have seen the last work. Retransmissions and silence take longer.
+    boolean waits = host.awaitsAnswer() || !host.reachesAll();
+    return quiet >= (waits ? LINGER_NANOS : Schedule.WATCH_NODE.nanos())
         && (unsettled().isEmpty() || roundsWithoutWork >= UNSETTLED_ROUNDS
             && quiet >= (owesVote() ? RETURN_NANOS : UNSETTLED_NANOS));
   }
@@ -154,7 +155,7 @@ public final class Activity {
   /** Chooses the pace until the next round. */
   public void endOfRound() {
     roundsWithoutWork++;
-    if (hasRequests()) {
+    if (hasRequests() || replication.verifier().isBusy()) {
       wake();
     }
     host.pace(needsTimers() || isInHurry() ? Pace.QUICK : Pace.STEADY);

@@ -142,7 +142,8 @@ public final class StateVerifier {
     collecting.start();
   }
 
-  private boolean isBusy() {
+  /** Whether a comparison is under way. */
+  public boolean isBusy() {
     return !requests.isEmpty() || !checks.isEmpty();
   }
 
