@@ -2,6 +2,8 @@ package io.synod.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.host.HostContext;
+import io.synod.testkit.decorator.ForwardingEnvironment;
 import io.synod.testkit.mutation.HostMutants;
 import io.synod.testkit.mutation.Mutant;
 import io.synod.testkit.simulator.Alteration;
@@ -10,6 +12,7 @@ import io.synod.testkit.simulator.HostSimulations;
 import io.synod.testkit.simulator.Simulation;
 import io.synod.testkit.simulator.SimulationReport;
 import io.synod.testkit.simulator.Variant;
+import io.synod.testkit.simulator.host.HostAlteration;
 import io.synod.testkit.simulator.host.HostOptions;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,6 +105,26 @@ class HostSimulationTest {
     Simulation run = hosts(Alteration.NONE).faults(Set.of(FaultKind.CRASH_AT_START)).seconds(1);
     LongStream.rangeClosed(1, 4).forEach(seed -> assertThat(run.seed(seed).run().violations())
         .as("seed %s", seed).isEmpty());
+  }
+
+  /** More groups than a host starts at once, so that some are called while they wait. */
+  @Test
+  @Tag("slow")
+  void hostsThatAreAlwaysBusyStartAllReplicas() {
+    HostAlteration busy = new HostAlteration() {
+      @Override
+      public HostContext.Environment environment(HostContext.Environment sound, long store) {
+        return new ForwardingEnvironment(sound) {
+          @Override
+          public boolean isBusy() {
+            return true;
+          }
+        };
+      }
+    };
+    assertThat(HostSimulations.of(new HostOptions(3, 24, VARIANTS, busy, Optional.empty()))
+        .faults(Set.of(FaultKind.CRASH, FaultKind.CRASH_ALL)).seconds(5).seed(1).run().violations())
+        .isEmpty();
   }
 
   @Test

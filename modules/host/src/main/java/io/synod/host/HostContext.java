@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -53,6 +54,15 @@ public record HostContext(
     /** Runs a task on the loop of the host, in order. Any thread. An exception stops the host. */
     void post(Runnable task);
 
+    /**
+     * Runs work that looks at all groups, and gives its result to {@code then} on the loop. On the
+     * loop it would hold up the heartbeats, and the host would seem to be down. The work must use
+     * nothing that the loop changes. An exception stops the host.
+     */
+    default <T> void survey(Supplier<T> work, Consumer<T> then) {
+      then.accept(work.get());
+    }
+
     /** How long the network may wait before it calls a lost host again. */
     default Duration longestPause() {
       return Duration.ZERO;
@@ -80,7 +90,7 @@ public record HostContext(
     /** What was published last, or {@link Liveness#UNKNOWN}. Any thread. */
     Liveness liveness();
 
-    /** Empty if this host lacks the plugins of that shape, or has not loaded them yet. */
+    /** Empty if this host lacks the plugins of that shape, or has not loaded them. Any thread. */
     Optional<ShapeRules> rules(Shape shape);
 
     /** Begins to start a replica. What is posted to it runs after its start. */

@@ -68,7 +68,7 @@ public final class HostCore {
     follower = new DirectoryFollower(records, peers, calls, this::onChanges);
     judge = new GroupJudge(context.environment()::rules);
     readiness = new Readiness(context.self(), context.clock(), records.entries(), replicas);
-    placement = new Placement(context, peers, records.entries(), calls, judge);
+    placement = new Placement(context, peers, records.entries(), calls);
     administration = new Administration(
         context, records.entries(), calls, registration, placement::absences, peers, judge);
     peers.onChange(this::onLiveness);
@@ -170,9 +170,9 @@ public final class HostCore {
   private void deliver(NodeId from, HostMessage.Envelope envelope) {
     Optional<LocalReplica> receiver = replicas.numbered(envelope.to())
         .filter(replica -> replica.group().id().generation() == envelope.group());
-    if (receiver.isPresent() && receiver.get().isWaiting() && HostedReplica.isRoutine(envelope)
-        && replicas.startSoon(receiver.get())) {
-      return;
+    if (receiver.isPresent() && receiver.get().isWaiting() && !HostedReplica.isUrgent(envelope)
+        && replicas.postpones(receiver.get())) {
+      return; // its sender repeats it
     }
     receiver.flatMap(replicas::need).filter(loop -> !loop.isStuck()).ifPresentOrElse(
             loop -> loop.offer(
@@ -293,7 +293,8 @@ public final class HostCore {
     bootstrap.problem().or(disk::problem).or(registration::problem)
         .or(() -> shortage.map(why -> "this host rejects writes, and still serves reads: " + why))
         .ifPresent(problems::add);
-    new Overviews(records.entries(), judge, readiness).collect(peers, calls, problems, then);
+    new Overviews(context.environment(), records.entries(), judge, readiness)
+        .collect(peers, calls, problems, then);
   }
 
   /** What the replicas ask for. */

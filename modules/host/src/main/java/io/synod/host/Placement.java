@@ -23,17 +23,17 @@ final class Placement {
   private final HostPeers peers;
   private final Entries entries;
   private final Calls calls;
-  private final Placer.Health health;
+  private final HostContext.Environment environment;
   private final long lostNanos;
   /** What the last round was computed from; nothing is computed while that stays the same. */
   private Optional<Map.Entry<Long, Placer.Absences>> basis = Optional.empty();
+  /** The orders on their way, or the round that looks for them. */
   private int unanswered;
   private long awaitedVersion;
   private long nextRound;
 
-  Placement(
-      HostContext context, HostPeers peers, Entries entries, Calls calls, Placer.Health health) {
-    this.health = health;
+  Placement(HostContext context, HostPeers peers, Entries entries, Calls calls) {
+    this.environment = context.environment();
     this.clock = context.clock();
     this.nextRound = clock.nanos();
     this.peers = peers;
@@ -57,7 +57,15 @@ final class Placement {
       return;
     }
     basis = Optional.of(now);
-    List<Order.Place> orders = Placer.next(entries, now.getValue(), health);
+    Entries seen = new Entries(entries);
+    unanswered++;
+    environment.survey(
+        () -> Placer.next(seen, now.getValue(), new GroupJudge(environment::rules)), this::send);
+  }
+
+  /** The master refuses an order if its group has changed meanwhile. */
+  private void send(List<Order.Place> orders) {
+    unanswered--;
     nextRound = clock.nanos() + (orders.isEmpty() ? PAUSE_PER_GROUP_NANOS * entries.size() : 0);
     for (Order order : orders) {
       unanswered++;

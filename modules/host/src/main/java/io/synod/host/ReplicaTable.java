@@ -169,13 +169,16 @@ final class ReplicaTable {
     return replica.running();
   }
 
-  /** Starts it before the other waiting replicas. Returns false if it may not start. */
-  boolean startSoon(LocalReplica replica) {
-    if (!mayStart(replica)) {
-      return false;
+  /**
+   * Whether that waiting replica, which a peer calls, only moves to the front of the queue. Peers
+   * wake groups faster than a busy host can start them.
+   */
+  boolean postpones(LocalReplica replica) {
+    boolean later = context.environment().isBusy() && mayStart(replica);
+    if (later) {
+      awaited.add(replica);
     }
-    awaited.add(replica);
-    return true;
+    return later;
   }
 
   private boolean mayStart(LocalReplica replica) {

@@ -61,6 +61,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Puts a {@link HostCore} into this process, and ends it. */
@@ -230,6 +231,12 @@ public final class HostProcess implements HostContext.Environment, EventLoop.Tur
   @Override
   public void post(Runnable task) {
     loop.post(task::run);
+  }
+
+  @Override
+  public <T> void survey(Supplier<T> work, Consumer<T> then) {
+    CompletableFuture<T> result = CompletableFuture.supplyAsync(work, parts.surveys());
+    result.whenComplete((value, failure) -> post(() -> then.accept(result.join())));
   }
 
   @Override

@@ -58,7 +58,8 @@ final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
   private final LoopPool pool;
   private final CallbackExecutor callbacks;
   private final CertificateWatch certificate;
-  private final ThreadPoolExecutor background;
+  private final Executor background;
+  private final Executor surveys;
   private final ThreadLocal<KryoCodec> codecs;
   private final SecureRandom random = new SecureRandom();
   private final HeapWatch heap = MachineSpace.heapWatch();
@@ -81,16 +82,23 @@ final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
     this.warnings = new WarningBudget(config.node());
     this.pool = new LoopPool(name);
     this.callbacks = new CallbackExecutor("host " + config.node(), name, inputs.executor());
-    this.background = new ThreadPoolExecutor(BACKGROUND_THREADS, BACKGROUND_THREADS, SPARE_SECONDS,
-        TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-          Thread thread = new Thread(task, name + "-files");
-          thread.setDaemon(true);
-          return thread;
-        });
-    background.allowCoreThreadTimeOut(true);
+    this.background = spareThreads(BACKGROUND_THREADS, name + "-files");
+    this.surveys = spareThreads(1, name + "-surveys");
     this.codecs = ThreadLocal.withInitial(KryoCodec::new);
     this.budget = new HostBudget(
         config, store.whole(), store.journalBytes(), DiskShare.of(config.data()).ofLogFiles());
+  }
+
+  /** They end when they have no work. */
+  private static Executor spareThreads(int count, String name) {
+    ThreadPoolExecutor threads = new ThreadPoolExecutor(count, count, SPARE_SECONDS,
+        TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
+          Thread thread = new Thread(task, name);
+          thread.setDaemon(true);
+          return thread;
+        });
+    threads.allowCoreThreadTimeOut(true);
+    return threads;
   }
 
   /** Lets the budget follow the free heap and disk. For the host's loop, which must not block. */
@@ -132,6 +140,11 @@ final class ReplicaParts implements HostedNode.Parts, AutoCloseable {
   /** For work that blocks. Its threads end by themselves. */
   Executor background() {
     return background;
+  }
+
+  /** Apart from the files, because the status must answer while a disk is slow. */
+  Executor surveys() {
+    return surveys;
   }
 
   @Override

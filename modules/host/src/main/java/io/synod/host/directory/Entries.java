@@ -18,9 +18,25 @@ public final class Entries {
   private final SortedMap<String, String> constants = new TreeMap<>();
   /** One object for each, because thousands of groups have the same. */
   private final Map<ResolvedVariant, ResolvedVariant> variants = new LinkedHashMap<>();
-  private final Loads loads = new Loads();
+  private final Loads loads;
   private long origin;
   private long version;
+
+  public Entries() {
+    this.loads = new Loads();
+  }
+
+  /** A copy, for another thread. */
+  public Entries(Entries other) {
+    hosts.putAll(other.hosts);
+    groups.putAll(other.groups);
+    byVersion.putAll(other.byVersion);
+    constants.putAll(other.constants);
+    variants.putAll(other.variants);
+    this.loads = other.loads.copy();
+    this.origin = other.origin;
+    this.version = other.version;
+  }
 
   /** 0 before the first host has registered. */
   public long origin() {

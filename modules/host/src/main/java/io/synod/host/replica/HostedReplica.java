@@ -152,9 +152,9 @@ public final class HostedReplica implements MessageHandler {
     plugins.replay(peers, host.liveness(), clock.nanos(), core);
   }
 
-  /** Whether its receiver need not start for that message. The sender repeats it while awake. */
-  public static boolean isRoutine(HostMessage.Envelope envelope) {
-    return Urgency.of(envelope.message()) == Urgency.ROUTINE;
+  /** Whether it belongs to a start, an election or a change, which waits for all replicas. */
+  public static boolean isUrgent(HostMessage.Envelope envelope) {
+    return Urgency.of(envelope.message()) == Urgency.UNUSUAL;
   }
 
   /** A message has arrived from that host, which the transport has authenticated. */

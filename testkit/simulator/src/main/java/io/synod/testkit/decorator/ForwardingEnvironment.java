@@ -13,6 +13,8 @@ import io.synod.host.replica.Liveness;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Forwards all calls to the environment of a host. */
 public abstract class ForwardingEnvironment implements HostContext.Environment {
@@ -45,6 +47,11 @@ public abstract class ForwardingEnvironment implements HostContext.Environment {
   @Override
   public void post(Runnable task) {
     inner.post(task);
+  }
+
+  @Override
+  public <T> void survey(Supplier<T> work, Consumer<T> then) {
+    inner.survey(work, then);
   }
 
   @Override
