@@ -170,8 +170,7 @@ public final class HostedReplica implements MessageHandler {
     if (activity.isAsleep() && Labeled.contentOf(envelope.message()) instanceof LogState) {
       // It still has rounds, perhaps because the last report or heartbeat was lost.
       log.reportTo(peer.id());
-      heartbeat.filter(own -> !peer.trusts(own.trusted()))
-          .ifPresent(own -> context.effects().sendNow(peer.id(), own));
+      heartbeat.ifPresent(own -> context.effects().sendNow(peer.id(), own));
     }
   }
 

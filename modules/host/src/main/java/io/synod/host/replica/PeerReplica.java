@@ -10,7 +10,6 @@ import io.synod.host.directory.Copy;
 import io.synod.retransmission.Schedule;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
@@ -120,11 +119,6 @@ final class PeerReplica {
 
   void checkOverdue(long now) {
     overdue = owesSince.isPresent() && now - owesSince.getAsLong() >= OWED_NANOS;
-  }
-
-  /** Whether its last heartbeat has named that leader. */
-  boolean trusts(Optional<NodeId> leader) {
-    return heartbeat instanceof ElectionMessage.Alive last && last.trusted().equals(leader);
   }
 
   /** Its last heartbeat and report. */

@@ -15,19 +15,23 @@ import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.Plugins;
+import io.synod.api.replication.StateComparison;
 import io.synod.election.omega.OmegaPlugin;
 import io.synod.host.HostContext;
 import io.synod.testkit.decorator.ForwardingEffects;
 import io.synod.testkit.decorator.ForwardingEnvironment;
 import io.synod.testkit.simulator.Alteration;
 import io.synod.testkit.simulator.HostSimulations;
+import io.synod.testkit.simulator.NodeParts;
 import io.synod.testkit.simulator.Variant;
+import io.synod.testkit.simulator.node.SimulatedReplica;
 import io.synod.testkit.simulator.world.EventSimulator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -67,6 +71,20 @@ class GroupSleepTest {
     assertThat(hosts.log).anyMatch(line -> line.contains("changing the roles"));
   }
 
+  @Test
+  void aComparisonOfStatesEndsAlthoughOneReplicaIsDown() {
+    ScriptedHosts hosts = quiescent("multi-paxos");
+    hosts.stop(hosts.host(2));
+    List<StateComparison.Verdict> verdicts = new ArrayList<>();
+    SimulatedReplica leader = (SimulatedReplica) hosts.replica(0).process().orElseThrow();
+    hosts.replica(0).post(unused -> leader.core().replication().verifier()
+        .verify(result -> verdicts.add(result.verdict()), failure -> {
+          throw failure;
+        }));
+    hosts.run(20);
+    assertThat(verdicts).containsExactly(StateComparison.Verdict.INCOMPLETE);
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {0, 20})
   void aReportThatWasLostBeforeTheSleepIsRepeated(int secondsWithoutRounds) {
@@ -98,22 +116,45 @@ class GroupSleepTest {
     assertThat(hosts.overview(hosts.host(0)).groups().get(0).problems()).isEmpty();
   }
 
-  /** The replicas of hosts with these stores lose all messages of that kind. */
+  @Test
+  void followersRepeatTheHeartbeatsThatConfirmTheLeader() {
+    Set<Long> losing = new TreeSet<>();
+    ScriptedHosts hosts = losing(ElectionMessage.Alive.class, losing);
+    hosts.createWithFourCopies();
+    hosts.clients().finish();
+    hosts.run(15);
+    losing.addAll(List.of(hosts.host(2).disk().store(), hosts.host(3).disk().store()));
+    hosts.restart(hosts.host(1));
+    hosts.run(8);
+    losing.clear();
+    hosts.run(30);
+    assertThat(hosts.overview(hosts.host(0)).groups().get(0).problems()).isEmpty();
+  }
+
   private static ScriptedHosts losing(Class<?> kind, Set<Long> stores) {
-    return new ScriptedHosts("multi-paxos", new HostAlteration() {
-      @Override
-      public HostContext.Environment environment(HostContext.Environment sound, long store) {
-        return new ForwardingEnvironment(sound) {
-          @Override
-          public void send(NodeId host, HostMessage message) {
-            if (!(stores.contains(store) && message instanceof HostMessage.Envelope envelope
-                && kind.isInstance(Labeled.contentOf(envelope.message())))) {
-              super.send(host, message);
-            }
+    return new ScriptedHosts("multi-paxos", new Losing(kind, stores::contains, Alteration.NONE));
+  }
+
+  /** The replicas of hosts with such stores lose all messages of that kind. */
+  private record Losing(Class<?> kind, LongPredicate stores, Alteration other)
+      implements HostAlteration {
+    @Override
+    public NodeParts apply(NodeParts parts) {
+      return other.apply(parts);
+    }
+
+    @Override
+    public HostContext.Environment environment(HostContext.Environment sound, long store) {
+      return new ForwardingEnvironment(sound) {
+        @Override
+        public void send(NodeId host, HostMessage message) {
+          if (!(stores.test(store) && message instanceof HostMessage.Envelope envelope
+              && kind.isInstance(Labeled.contentOf(envelope.message())))) {
+            super.send(host, message);
           }
-        };
-      }
-    });
+        }
+      };
+    }
   }
 
   private static ScriptedHosts quiescent(String variant) {
@@ -136,7 +177,8 @@ class GroupSleepTest {
         super.onMessage(from, message);
       }
     });
-    ScriptedHosts hosts = new ScriptedHosts(List.of(variant), watching, 3, 2);
+    ScriptedHosts hosts = new ScriptedHosts(List.of(variant),
+        new Losing(ElectionMessage.Alive.class, store -> !watched.isEmpty(), watching), 3, 2);
     hosts.create();
     hosts.clients().finish();
     hosts.run(15);

@@ -74,7 +74,16 @@ final class ScriptedHosts implements NodeWatcher {
 
   /** Creates the group, and lets its clients work for a while. */
   void create() {
-    Shape shape = GroupVariants.shape(world.options.variants().get(0));
+    create(GroupVariants.shape(world.options.variants().get(0)));
+  }
+
+  /** With a copy at the spare host too, so that a majority needs two followers. */
+  void createWithFourCopies() {
+    Variant variant = world.options.variants().get(0);
+    create(GroupVariants.shape(variant, 4, List.of(), variant.quorumSpec()));
+  }
+
+  private void create(Shape shape) {
     GroupSpec spec = GroupSpec.named(GROUP).variant(shape.variant()).on(
         IntStream.range(0, shape.roles().size()).mapToObj(i -> host(i).name()).toList());
     operator.create(spec, shape);
