@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
@@ -142,9 +143,9 @@ public final class ClosedLoop implements AutoCloseable {
     long end = millis() + mostMillis;
     double best = 0;
     for (int level = 0; level < LEVEL_STEPS && millis() < end;) {
-      long before = compiledMillis();
+      BooleanSupplier compiler = watchCompiler();
       double throughput = measure(Math.min(end - millis(), STEP_MILLIS)).throughput();
-      boolean compiles = compiledMillis() - before > LITTLE * STEP_MILLIS;
+      boolean compiles = compiler.getAsBoolean();
       level = compiles || throughput > best * (1 + LITTLE) ? 0 : level + 1;
       best = Math.max(best, throughput);
       if (compiles) {
@@ -159,17 +160,30 @@ public final class ClosedLoop implements AutoCloseable {
    * only a tenth of the processor time, and would need minutes.
    */
   private void yieldToCompiler(long endMillis) throws InterruptedException {
-    CompletableFuture<Void> closed = new CompletableFuture<>();
-    gate = closed;
+    Runnable resume = hold();
     try {
       for (boolean busy = true; busy && millis() + GLANCE_MILLIS < endMillis;) {
-        long before = compiledMillis();
+        BooleanSupplier compiler = watchCompiler();
         Wait.pause(GLANCE_MILLIS);
-        busy = compiledMillis() - before > LITTLE * GLANCE_MILLIS;
+        busy = compiler.getAsBoolean();
       }
     } finally {
-      closed.complete(null);
+      resume.run();
     }
+  }
+
+  /** Sends no new commands until the result is run. */
+  Runnable hold() {
+    CompletableFuture<Void> closed = new CompletableFuture<>();
+    gate = closed;
+    return () -> closed.complete(null);
+  }
+
+  /** Says whether the JVM has compiled for more than a little of the time since this call. */
+  private static BooleanSupplier watchCompiler() {
+    long from = millis();
+    long before = compiledMillis();
+    return () -> compiledMillis() - before > LITTLE * (millis() - from);
   }
 
   private static long compiledMillis() {
