@@ -188,7 +188,11 @@ final class ReplicaTable {
   void reported(LocalReplica replica) {
     if (replica.lastReport().hasLeader() && startedAt.containsKey(replica)) {
       long nanos = context.clock().nanos() - startedAt.remove(replica);
-      starting.ended(context.environment().isBusy() ? STARTING_NANOS : nanos);
+      if (context.environment().isBusy()) {
+        starting.shrink();
+      } else {
+        starting.ended(nanos);
+      }
       startMore();
     }
   }
@@ -227,7 +231,7 @@ final class ReplicaTable {
     long now = context.clock().nanos();
     for (Iterator<Long> next = startedAt.values().iterator(); next.hasNext();) {
       if (now - next.next() >= STARTING_NANOS) {
-        starting.ended(STARTING_NANOS);
+        starting.shrink();
         next.remove();
       }
     }

@@ -19,6 +19,15 @@ final class Window {
 
   /** One piece has taken so long. */
   void ended(long nanos) {
-    size = Math.max(LEAST, Math.min(MOST, nanos < QUICK_NANOS ? size + 1 : size - 1));
+    if (nanos < QUICK_NANOS) {
+      size = Math.min(MOST, size + 1);
+    } else {
+      shrink();
+    }
+  }
+
+  /** One piece is overdue, or has ended while the machine is busy. */
+  void shrink() {
+    size = Math.max(LEAST, size - 1);
   }
 }
