@@ -59,9 +59,7 @@ public record HostContext(
      * loop it would hold up the heartbeats, and the host would seem to be down. The work must use
      * nothing that the loop changes. An exception stops the host.
      */
-    default <T> void survey(Supplier<T> work, Consumer<T> then) {
-      then.accept(work.get());
-    }
+    <T> void survey(Supplier<T> work, Consumer<T> then);
 
     /** How long the network may wait before it calls a lost host again. */
     default Duration longestPause() {

@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /** One start of a host: what {@code HostProcess} is in the runtime. */
@@ -37,6 +38,9 @@ final class RunningHost implements HostContext.Environment {
 
   /** A host that has found an old copy stops within this time, also with a slow disk. */
   private static final long STOPPING = 15 * EventSimulator.SECOND;
+
+  /** Long enough for the metadata to change meanwhile. */
+  private static final long SURVEY = 20 * EventSimulator.MILLI;
 
   private final HostWorld world;
   private final SimulatedHost host;
@@ -226,6 +230,11 @@ final class RunningHost implements HostContext.Environment {
   @Override
   public void post(Runnable task) {
     loop.post(task);
+  }
+
+  @Override
+  public <T> void survey(Supplier<T> work, Consumer<T> then) {
+    world.simulator.after(SURVEY, () -> post(() -> then.accept(work.get())));
   }
 
   @Override
