@@ -19,6 +19,11 @@ public interface QuorumSystem {
   /** Whether the acceptors in {@code voted} include a write quorum (phase 2, stored 1c). */
   boolean isWriteQuorum(Set<NodeId> voted);
 
+  /** Whether these acceptors include both kinds of quorum, as a new leader needs them. */
+  default boolean isReadAndWriteQuorum(Set<NodeId> some) {
+    return isReadQuorum(some) && isWriteQuorum(some);
+  }
+
   /**
    * The quorums of an attempt that begins now, when these acceptors are known to have lost their
    * memory and no longer answer (variant {@code diskless}; R of Deconstructing Paxos, figure 15).

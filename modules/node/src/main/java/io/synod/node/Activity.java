@@ -208,8 +208,7 @@ public final class Activity {
     QuorumSystem system = quorums.apply(eras.activeConfiguration());
     Set<NodeId> left = new TreeSet<>(system.acceptors());
     left.removeIf(id -> !id.equals(context.self()) && !host.reaches(id));
-    return !members.automatic().suspends() && system.isReadQuorum(left)
-        && system.isWriteQuorum(left);
+    return !members.automatic().suspends() && system.isReadAndWriteQuorum(left);
   }
 
   /** Whether somebody waits for a command, a read or a change of members. */

@@ -107,7 +107,7 @@ public final class MemberView {
     QuorumSystem system = quorums.apply(active);
     Set<NodeId> acceptors = new TreeSet<>(active.acceptors());
     acceptors.removeIf(id -> !wanted.test(statusOf(id)));
-    return system.isReadQuorum(acceptors) && system.isWriteQuorum(acceptors);
+    return system.isReadAndWriteQuorum(acceptors);
   }
 
   /** The missing acceptors, with the reasons. */

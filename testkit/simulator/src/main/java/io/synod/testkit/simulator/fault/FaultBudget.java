@@ -118,6 +118,6 @@ public final class FaultBudget {
     }
     Set<NodeId> left = new TreeSet<>(quorums.acceptors());
     left.removeAll(all);
-    return quorums.isReadQuorum(left) && quorums.isWriteQuorum(left);
+    return quorums.isReadAndWriteQuorum(left);
   }
 }
