@@ -41,7 +41,7 @@ public interface Membership {
   CompletionStage<Cancellation> cancel();
 
   /**
-   * Transfers leadership to an acceptor of the active era.
+   * Transfers leadership to an acceptor or a proposer of the active era.
    *
    * @return the leader afterwards; fails with an IllegalArgumentException if {@code to} may not
    *     lead, and with an IllegalStateException if it does not lead in time

@@ -66,7 +66,7 @@ public final class LeaderCommand implements Callable<Integer> {
   }
 
   @Command(name = "transfer", sortOptions = false, mixinStandardHelpOptions = true,
-      description = "Makes a voting member the leader, and waits until it leads.",
+      description = "Makes an acceptor or a proposer the leader, and waits until it leads.",
       footer = {"", "Example: synod leader transfer --server 127.0.0.1:8371 n2"})
   int transfer(
       @Parameters(paramLabel = "ID", description = "the new leader, or its host") String id) {

@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
 /** {@code synod members}: shows and changes the members. */
 @Command(name = "members", sortOptions = false, mixinStandardHelpOptions = true,
     description = {"Shows and changes the members while the service runs, at any node.",
-      "A change ends when it is active; then removed members may be switched off.",
+      "A change ends when it is active. The command then names the members that you may stop.",
       "Interrupting the command does not stop the change. 'members cancel' does, until the change",
       "has been proposed."},
     subcommands = {
