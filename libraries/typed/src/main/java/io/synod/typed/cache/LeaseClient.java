@@ -32,7 +32,8 @@ import java.util.function.Supplier;
  * <p>Any thread may call. Methods that return no stage may block, also if the thread is
  * interrupted; do not call them in callbacks of the node or client. Stages complete on the thread
  * of these callbacks. Leases are commands, so a client needs the role {@code write}. After
- * {@link #close}, requests fail with an {@link IllegalStateException}.
+ * {@link #close}, new requests fail with an {@link IllegalStateException}. Those that have begun
+ * still get their results, but no leases.
  *
  * @param <S> the state
  */
@@ -119,7 +120,7 @@ public final class LeaseClient<S extends Leases.In> implements AutoCloseable {
       return CompletableFuture.completedFuture((R) cached.value().get());
     }
     List<String> keys = Lease.keysFor(query);
-    return begin(caller -> reads.query(question, keys, caller));
+    return begin(caller -> reads.query(question, closed ? List.of() : keys, caller));
   }
 
   private Answers.Cached current(Object query) {
@@ -156,25 +157,27 @@ public final class LeaseClient<S extends Leases.In> implements AutoCloseable {
    */
   public CompletionStage<Boolean> lease(String key, Mode mode) {
     List<String> keys = Keys.trimmed(List.of(key));
-    return switch (mode) {
-      case READ -> begin(caller -> reads.lease(keys, caller));
-      case WRITE -> begin(caller -> WriteLeaseRequest.begin(link, holder, keys, caller));
+    Consumer<CompletableFuture<Boolean>> request = switch (mode) {
+      case READ -> caller -> reads.lease(keys, caller);
+      case WRITE -> caller -> WriteLeaseRequest.begin(link, holder, keys, caller);
     };
-  }
-
-  private <R> CompletionStage<R> begin(Consumer<CompletableFuture<R>> request) {
-    return locks.repeatAsync(() -> attempt(request));
-  }
-
-  private <R> CompletionStage<R> attempt(Consumer<CompletableFuture<R>> request) {
-    CompletableFuture<R> caller = new CompletableFuture<>();
-    link.step(() -> {
+    return begin(caller -> {
       if (closed) {
-        link.tell(caller, null, new IllegalStateException(CLOSED));
+        link.tell(caller, false, null);
       } else {
         request.accept(caller);
       }
     });
+  }
+
+  private <R> CompletionStage<R> begin(Consumer<CompletableFuture<R>> request) {
+    return closed ? CompletableFuture.failedFuture(new IllegalStateException(CLOSED))
+        : locks.repeatAsync(() -> attempt(request));
+  }
+
+  private <R> CompletionStage<R> attempt(Consumer<CompletableFuture<R>> request) {
+    CompletableFuture<R> caller = new CompletableFuture<>();
+    link.step(() -> request.accept(caller));
     return caller;
   }
 

@@ -112,6 +112,18 @@ class PartsTest {
     assertThat(banks.await(cache.queryAsync(sum))).isEqualTo(5);
   }
 
+  @Test
+  void aQueryThatWaitsForALockIsAnsweredAlthoughItsCacheIsClosed() {
+    var cache = LeaseClients.in(banks.time, Bank.TYPES, east::submit, east::read, 10_000);
+    TransactionId id = banks.lock(new Book("ann", 5));
+    var waiting = cache.queryAsync(new Sum(List.of("accounts/ann")));
+    cache.close();
+    banks.after(100, () -> east.apply(new Finish(id, true)));
+
+    assertThat(banks.await(waiting)).isEqualTo(5);
+    assertThat(cache.queryAsync(new Sum())).isCompletedExceptionally();
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {3, 4})
   void aPartCommitsByTheVersionOfItsCheck(int logFormat) throws IOException {
