@@ -7,6 +7,7 @@ import io.synod.api.membership.MembershipStatus;
 import io.synod.api.message.ReconfigMessage;
 import io.synod.api.message.ReconfigMessage.PendingChange;
 import io.synod.api.model.Configuration;
+import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
 import io.synod.api.plugin.ProtocolStack;
@@ -169,6 +170,11 @@ public final class MemberChanges {
   /** Whether the store of that node has a vote in the active configuration. */
   public boolean votes(NodeId id) {
     return members.votes(id);
+  }
+
+  /** Whether that other member must be replaced by itself before it can vote or lead. */
+  public boolean isWithoutVote(Member other) {
+    return members.isWithoutVote(other);
   }
 
   /** Cancels all pending changes of all nodes, as far as this node knows them. */

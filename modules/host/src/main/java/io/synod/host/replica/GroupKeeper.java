@@ -142,11 +142,12 @@ final class GroupKeeper {
   /**
    * A member that runs with a new store, which the directory cannot notice: its host has started
    * with an old copy from before the replica was made, or was emptied before it first registered.
+   * Or it crashed before it had recorded a new replica that passive acceptors had already met.
    */
   private Optional<Member> emptiedMember(Predicate<NodeId> reachable) {
     Optional<Member> found = configurations.activeConfiguration().members().stream()
-        .filter(member -> member.role().votes() && reachable.test(member.id())
-            && !core.members().votes(member.id())).findFirst();
+        .filter(member -> reachable.test(member.id()) && core.members().isWithoutVote(member))
+        .findFirst();
     withoutVoteSince =
         found.isEmpty() ? OptionalLong.empty() : OptionalLong.of(withoutVoteSince.orElse(now()));
     return found.filter(

@@ -64,10 +64,20 @@ public final class MemberView {
     this.tolerance = new PresentTolerance(settings.rules(), peers.absent());
   }
 
-  /** Whether the active configuration names this node as an acceptor, but its store cannot vote. */
+  /** Whether this node is an acceptor or a proposer whose store may neither vote nor lead. */
   public boolean isWithoutVote() {
     return store.status().withoutVote().isPresent()
-        && active().member(context.self()).filter(m -> m.role().votes()).isPresent();
+        && active().member(context.self()).filter(MemberView::needsKnownStore).isPresent();
+  }
+
+  /** The same for another member, as far as this node knows. */
+  public boolean isWithoutVote(Member other) {
+    return needsKnownStore(other) && eras.isWithoutVote(other);
+  }
+
+  /** A proposer that has lost its store could use a ballot twice. */
+  private static boolean needsKnownStore(Member member) {
+    return member.role().votes() || member.role().leads();
   }
 
   public Configuration active() {

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Groups serve and get all their votes back after losses and stalled moves. */
 class GroupRecoveryTest {
@@ -35,6 +36,22 @@ class GroupRecoveryTest {
     hosts.create();
     hosts.move(hosts.host(position), hosts.spare());
     restoreWhileIdle(hosts, hosts.spare(), image);
+    assertThat(hosts.finish()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aProposerWithANewStoreCanLeadAgain(boolean leaderMoves) {
+    ScriptedHosts hosts = new ScriptedHosts("disk-paxos", Alteration.NONE);
+    HostDisk.Image image = hosts.host(1).disk().copy();
+    hosts.create();
+    hosts.startWith(hosts.host(1), image, SimulatedHost.Content.SPOILED);
+    if (leaderMoves) {
+      hosts.move(hosts.host(0), hosts.spare());
+    }
+    hosts.run(15);
+
+    assertThat(hosts.replica(1).process().orElseThrow().votes()).isTrue();
     assertThat(hosts.finish()).isEmpty();
   }
 
