@@ -107,9 +107,13 @@ public final class Activity {
     long quiet = now() - workedAt;
     // Each periodic task must have seen the last work. Retransmissions and silence take longer.
     boolean waits = host.awaitsAnswer() || !host.reachesAll();
-    return quiet >= (waits ? LINGER_NANOS : Schedule.WATCH_NODE.nanos())
-        && (unsettled().isEmpty() || roundsWithoutWork >= UNSETTLED_ROUNDS
-            && quiet >= (owesVote() ? RETURN_NANOS : UNSETTLED_NANOS));
+    if (quiet < (waits ? LINGER_NANOS : Schedule.WATCH_NODE.nanos())) {
+      return false;
+    } else if (unsettled().isEmpty()) {
+      return !lacksLeader(); // phase 1 at passive acceptors is no problem yet, and wakes nobody
+    }
+    return roundsWithoutWork >= UNSETTLED_ROUNDS
+        && quiet >= (owesVote() ? RETURN_NANOS : UNSETTLED_NANOS);
   }
 
   /** Ends the rounds. Returns what is left undone: a problem here, or a warning about a peer. */

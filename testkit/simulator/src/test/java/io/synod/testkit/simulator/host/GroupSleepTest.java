@@ -11,6 +11,8 @@ import io.synod.api.message.BroadcastMessage.NodeProgress;
 import io.synod.api.message.ElectionMessage;
 import io.synod.api.message.HostMessage;
 import io.synod.api.message.Labeled;
+import io.synod.api.message.Message;
+import io.synod.api.message.RegisterMessage;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.NodeId;
 import io.synod.api.plugin.NodeContext;
@@ -24,12 +26,14 @@ import io.synod.testkit.simulator.Alteration;
 import io.synod.testkit.simulator.HostSimulations;
 import io.synod.testkit.simulator.NodeParts;
 import io.synod.testkit.simulator.Variant;
+import io.synod.testkit.simulator.node.ForwardingProcess;
 import io.synod.testkit.simulator.node.SimulatedReplica;
 import io.synod.testkit.simulator.world.EventSimulator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Test;
@@ -69,6 +73,29 @@ class GroupSleepTest {
     hosts.stop(hosts.host(1));
     hosts.run(10);
     assertThat(hosts.log).anyMatch(line -> line.contains("changing the roles"));
+  }
+
+  @Test
+  void anElectedReplicaStaysAwakeUntilPassiveAcceptorsHavePromised() {
+    AtomicBoolean losing = new AtomicBoolean();
+    ScriptedHosts hosts = new ScriptedHosts("disk-paxos",
+        parts -> parts.process(node -> new ForwardingProcess(node) {
+          @Override
+          public void onMessage(NodeId from, Message message) {
+            if (!(losing.get() && message instanceof RegisterMessage.Promise)) {
+              super.onMessage(from, message);
+            }
+          }
+        }));
+    hosts.create();
+    hosts.clients().finish();
+    hosts.run(15);
+    losing.set(true);
+    hosts.restart(hosts.host(0));
+    hosts.run(4);
+    losing.set(false);
+    hosts.run(10);
+    assertThat(hosts.overview(hosts.host(0)).groups().get(0).leader()).isPresent();
   }
 
   @Test
