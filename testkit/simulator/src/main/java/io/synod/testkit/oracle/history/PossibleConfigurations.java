@@ -5,6 +5,7 @@ import io.synod.api.message.ReconfigMessage.RequestReconfiguration;
 import io.synod.api.model.Authority;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
+import io.synod.api.model.Incarnation;
 import io.synod.api.model.InstanceId;
 import io.synod.api.model.Member;
 import io.synod.api.model.NodeId;
@@ -96,9 +97,11 @@ public final class PossibleConfigurations implements Observer {
     return !active.equals(decided.lastKey());
   }
 
-  /** Whether all initial members have met, which the first start of a cluster needs. */
+  /** Whether each initial member has met the others, or a later era has named or removed it. */
   public boolean isFounded() {
-    return unconfirmed.isEmpty();
+    return without(Set.of()).stream().flatMap(era -> era.members().stream())
+        .filter(member -> member.incarnation().equals(Incarnation.FIRST_STORE))
+        .map(Member::id).noneMatch(unconfirmed::contains);
   }
 
   /** The configurations after the active one: first the decided ones, then the proposed ones. */

@@ -1,6 +1,7 @@
 package io.synod.testkit.simulator.host;
 
 import io.synod.api.host.HostChange;
+import io.synod.api.message.BroadcastMessage;
 import io.synod.api.message.HostMessage;
 import io.synod.api.message.RegisterMessage;
 import io.synod.api.model.Authority;
@@ -48,10 +49,11 @@ final class HostRecovery {
     });
   }
 
-  /** A group with the election {@code lease} never rests, but it must stop voting. */
+  /** A group with the election {@code lease} never rests, but it must stop deciding. */
   private boolean keepsLease(HostMessage message) {
     return message instanceof HostMessage.Envelope envelope
         && !(envelope.message() instanceof RegisterMessage)
+        && !(envelope.message() instanceof BroadcastMessage.Decided) // by passive acceptors
         && world.groups.get(envelope.group()).variant().election().needsLease();
   }
 
@@ -126,10 +128,11 @@ final class HostRecovery {
     } else if (!group.observer().settled()) {
       return Optional.of("has no common leader");
     }
-    return replicas.stream().filter(replica -> !entry.shape().roles().contains(Role.PROPOSER))
-        .filter(replica -> !members.acceptors().contains(replica.run().node())
-        || !replica.process().orElseThrow().votes()).findFirst()
-        .map(replica -> "has no vote of " + replica.run());
+    boolean proposers = entry.shape().roles().contains(Role.PROPOSER);
+    return replicas.stream()
+        .filter(replica -> !proposers && !members.acceptors().contains(replica.run().node())
+            || !replica.process().orElseThrow().votes())
+        .findFirst().map(replica -> "has no vote of " + replica.run());
   }
 
   private static boolean runsItsVariant(

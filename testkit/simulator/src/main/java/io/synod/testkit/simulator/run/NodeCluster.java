@@ -236,7 +236,7 @@ public final class NodeCluster implements Subject {
     if (options.trace() != null) {
       all.add(recorder());
     }
-    if (VariantTraits.of(variant).mayLeadAlone()) {
+    if (VariantTraits.of(variant).mayLeadAlone() || eras.active().members().size() == 1) {
       all.add(new ClocksSetWhileRunning(id ->
           nodes.stream().filter(node -> node.id().equals(id)).findFirst().orElseThrow().clock()));
     }
