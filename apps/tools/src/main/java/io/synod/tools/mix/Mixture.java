@@ -85,13 +85,14 @@ public final class Mixture {
     return !has(Feature.HOSTS) ? size() : has(Feature.VERTICAL_PAXOS) ? 2 : COPIES;
   }
 
-  /** {@code log} gets the lines of hosts. */
-  public Simulation simulation(Variants variants, Flaw flaw, Optional<Consumer<String>> log) {
+  /** {@code log} gets the lines of hosts, and a trace shows their group {@code traced}. */
+  public Simulation simulation(
+      Variants variants, Flaw flaw, Optional<Consumer<String>> log, Optional<String> traced) {
     Variant variant = variant(variants);
     boolean changes = has(Feature.MEMBER_CHANGES);
     Simulation run = has(Feature.HOSTS)
-        ? HostSimulations.of(
-            new HostOptions(size(), GROUPS, List.of(variant), Alteration.NONE, log)).seconds(8)
+        ? HostSimulations.of(new HostOptions(
+            size(), GROUPS, List.of(variant), Alteration.NONE, log, traced)).seconds(8)
         : Simulation.of(variant).reconfigure(changes).seconds(changes ? 7 : 4)
             .load(2, has(Feature.TYPED) ? 150 : 60);
     run = SimulatedProgram.withConsumer(run, has(Feature.CONSUMER))

@@ -58,7 +58,8 @@ final class HostsOptions {
   boolean given() {
     if (hosts == null && (groups != null || log && !isGiven("--mix") || growth)) {
       throw CommandFailedException.usage("--groups, --log and --growth need --hosts N");
-    } else if (group != null && (hosts == null || !isGiven("--trace") && !isGiven("--diagram"))) {
+    } else if (group != null && (hosts == null && !isGiven("--mix")
+        || !isGiven("--trace") && !isGiven("--diagram"))) {
       throw CommandFailedException.usage("--group needs --hosts N, and --trace or --diagram");
     } else if (log && isGiven("--seeds")) {
       throw CommandFailedException.usage("--log prints one run: give --seed instead of --seeds");
@@ -92,7 +93,11 @@ final class HostsOptions {
     List<String> names = VariantText.list(variants.orElse(HostOptions.USUAL_VARIANTS)).stream()
         .map(name -> ConfigurationOptions.spelled(name.trim())).toList();
     return HostSimulations.of(new HostOptions(size, number, HostSimulations.variants(names),
-        alteration, log(), Optional.ofNullable(group)));
+        alteration, log(), group()));
+  }
+
+  Optional<String> group() {
+    return Optional.ofNullable(group);
   }
 
   Optional<Consumer<String>> log() {

@@ -44,16 +44,19 @@ final class MixOptions {
   }
 
   /** The run of each seed. */
-  LongFunction<Simulation> simulations(
-      ScenarioOptions scenario, Flaw flaw, Optional<Consumer<String>> log) {
+  LongFunction<Simulation> simulations(ScenarioOptions scenario, Flaw flaw, HostsOptions hosts) {
+    Optional<Consumer<String>> log = hosts.log();
     Variants variants = new Variants();
     return seed -> {
       Mixture mixture = new Mixture(seed);
       if (log.isPresent() && !mixture.has(Feature.HOSTS)) {
         throw CommandFailedException.usage(
             "--log is for hosts, and seed " + seed + " draws nodes: use --trace FILE");
+      } else if (hosts.group().isPresent() && !mixture.has(Feature.HOSTS)) {
+        throw CommandFailedException.usage(
+            "--group is for hosts, and seed " + seed + " draws nodes: omit it");
       }
-      Simulation run = mixture.simulation(variants, flaw, log);
+      Simulation run = mixture.simulation(variants, flaw, log, hosts.group());
       return run.scenario(scenario.over(run.scenario()));
     };
   }

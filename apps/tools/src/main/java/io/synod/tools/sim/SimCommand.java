@@ -208,13 +208,13 @@ public final class SimCommand implements Tool {
       return simulations().stream().map(run -> check.applied(run::seed)).toList();
     }
     return List.of(check.applied(sabotage == null
-        ? mix.simulations(scenario, Flaw.NONE, hosts.log())
+        ? mix.simulations(scenario, Flaw.NONE, hosts)
         : runsWith(OptionValues.parse("--sabotage", sabotage, BankMutants::named))));
   }
 
   private LongFunction<Simulation> runsWith(Mutant rule) {
     return rule.alteration() instanceof Flaw flaw
-        ? mix.simulations(scenario, flaw, hosts.log()) : broken(rule)::seed;
+        ? mix.simulations(scenario, flaw, hosts) : broken(rule)::seed;
   }
 
   private List<Simulation> simulations() {

@@ -40,8 +40,8 @@ class MixtureTest {
     Mixture mixture = LongStream.range(1, 100).mapToObj(Mixture::new)
         .filter(each -> each.has(Feature.TRANSACTIONS) && !each.has(Feature.HOSTS))
         .findFirst().orElseThrow();
-    Simulation run =
-        mixture.simulation(new Variants(), Flaw.NONE, Optional.empty()).faults(Set.of());
+    Simulation run = mixture
+        .simulation(new Variants(), Flaw.NONE, Optional.empty(), Optional.empty()).faults(Set.of());
 
     assertThat(mixture.used(run, run.seconds(0.001).run())).doesNotContain(Feature.TRANSACTIONS);
     assertThat(mixture.used(run, run.seconds(2).run())).contains(Feature.TRANSACTIONS);
