@@ -180,8 +180,7 @@ public final class TypedClient<S> {
     byte[] encoded = types.encode(query);
     return new Watch(query.getClass().getSimpleName(),
         (mode, index) -> reader.read(mode, index, encoded),
-        outcome -> listener.accept(Requests.answer(types, query, outcome)), interval,
-        time.timers());
+        outcome -> listener.accept(Requests.answer(types, query, outcome)), interval, time);
   }
 
   /**

@@ -1,6 +1,5 @@
 package io.synod.typed;
 
-import io.synod.api.effect.Timers;
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
@@ -23,7 +22,7 @@ public final class Watch implements AutoCloseable {
   private final BiFunction<ReadMode, InstanceId, CompletionStage<ReadOutcome>> query;
   private final Consumer<ReadOutcome.Answer> changed;
   private final long intervalNanos;
-  private final Timers timers;
+  private final ClientTime time;
   private final String name;
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private volatile Optional<String> problem = Optional.empty();
@@ -32,9 +31,9 @@ public final class Watch implements AutoCloseable {
   private InstanceId index = InstanceId.NONE;
 
   Watch(String name, BiFunction<ReadMode, InstanceId, CompletionStage<ReadOutcome>> query,
-      Consumer<ReadOutcome.Answer> changed, Duration interval, Timers timers) {
+      Consumer<ReadOutcome.Answer> changed, Duration interval, ClientTime time) {
     this.name = name;
-    this.timers = timers;
+    this.time = time;
     this.query = query;
     this.changed = changed;
     this.intervalNanos = TimeUnit.NANOSECONDS.convert(interval); // does not overflow
@@ -85,7 +84,8 @@ public final class Watch implements AutoCloseable {
     long pause = pauseNanos;
     pauseNanos = Math.min(2 * pause, LONGEST_PAUSE_NANOS);
     if (pause < pauseNanos && pauseNanos == LONGEST_PAUSE_NANOS) {
-      Warnings.log("the watch of " + name + " gets no answer, and goes on asking: " + reason);
+      time.warnings()
+          .accept("the watch of " + name + " gets no answer, and goes on asking: " + reason);
     }
     askAfter(Math.max(pause, intervalNanos), InstanceId.NONE);
   }
@@ -93,13 +93,13 @@ public final class Watch implements AutoCloseable {
   private void end(Throwable reason) {
     if (!ended.isDone()) {
       problem = Optional.of(reason.toString());
-      Warnings.log("the watch of " + name + " has ended: " + reason);
+      time.warnings().accept("the watch of " + name + " has ended: " + reason);
       ended.completeExceptionally(reason);
     }
   }
 
   private void askAfter(long nanos, InstanceId least) {
-    timers.after(nanos, () -> ask(ReadMode.STALE, least));
+    time.timers().after(nanos, () -> ask(ReadMode.STALE, least));
   }
 
   /** The next read begins after this one, so the fields need no lock. */

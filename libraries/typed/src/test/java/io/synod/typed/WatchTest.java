@@ -2,6 +2,7 @@ package io.synod.typed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.api.effect.Timers;
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.ReadMode;
 import io.synod.api.replication.ReadOutcome;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 class WatchTest {
   private final BlockingQueue<Read> reads = new LinkedBlockingQueue<>();
   private final BlockingQueue<Long> reported = new LinkedBlockingQueue<>();
+  private final List<String> warnings = new ArrayList<>();
 
   private record Read(ReadMode mode, InstanceId least, CompletableFuture<ReadOutcome> answer) {}
 
@@ -38,7 +40,7 @@ class WatchTest {
   @Test
   void itGoesBackInTheLogOnlyWithALinearizableRead() throws InterruptedException {
     var watch = new Watch("a query",
-        this::read, got -> reported.add(got.index().number()), Duration.ZERO, Delays::after);
+        this::read, got -> reported.add(got.index().number()), Duration.ZERO, ClientTime.REAL);
     try (watch) {
       answer(ReadMode.STALE, 100);
       answer(ReadMode.STALE, 2);
@@ -54,7 +56,7 @@ class WatchTest {
   @Test
   void theMarkForTheUseOfTheContextIsNoChange() throws InterruptedException {
     var watch = new Watch("a query",
-        this::read, got -> reported.add(got.index().number()), Duration.ZERO, Delays::after);
+        this::read, got -> reported.add(got.index().number()), Duration.ZERO, ClientTime.REAL);
     try (watch) {
       int index = 0;
       for (byte[] answer : new byte[][] {{1, 5}, {1, 5, 0}, {1, 6, 0}}) {
@@ -65,11 +67,13 @@ class WatchTest {
   }
 
   private Watch withoutWaiting(List<Long> pauses) {
-    return new Watch("a query", this::read, got -> {}, Duration.ZERO, (nanos, task) -> {
+    Timers atOnce = (nanos, task) -> {
       pauses.add(Duration.ofNanos(nanos).toMillis());
       task.run();
       return () -> {};
-    });
+    };
+    return new Watch("a query", this::read, got -> {}, Duration.ZERO,
+        new ClientTime(System::nanoTime, atOnce, () -> "a client", warnings::add));
   }
 
   @Test
@@ -90,6 +94,7 @@ class WatchTest {
     }
     assertThat(pauses).containsExactly(100L, 200L, 400L, 800L, 1600L, 2000L, 2000L);
     assertThat(watch.problem()).contains("no such group");
+    assertThat(warnings).singleElement().asString().contains("no such group");
 
     answer(ReadMode.STALE, 1);
     answer(ReadMode.STALE, 1); // the log is idle
