@@ -115,8 +115,9 @@ public final class CompareCommand implements Tool {
       throws IOException, InterruptedException {
     try (Run part = run.part()) {
       VariantTrial trial = new VariantTrial(part, variant, nodes.get());
+      double throughput = trial.throughput(seconds.millis()); // first, because it warms up
       double micros = trial.p50Micros(seconds.millis());
-      row.put("throughput", "commands/s", Math.round(trial.throughput(seconds.millis())))
+      row.put("throughput", "commands/s", Math.round(throughput))
           .put("p50Micros", Math.round(micros)).show("latency ms", micros / 1_000);
       long pause = trial.pauseMillis(false);
       row.put("followerPauseMillis", "pause: member fails", pause).as(pause + " ms");

@@ -42,7 +42,7 @@ final class VariantTrial {
 
   /** Commands per second of many clients. */
   double throughput(long millis) throws InterruptedException {
-    return load(MUCH).run(SETTLE_MILLIS, millis).throughput();
+    return load(MUCH).run(ClosedLoop.warmUpFor(millis), millis).throughput();
   }
 
   /** The longest time without an answer after the leader, or another main acceptor, has failed. */
