@@ -46,7 +46,6 @@ final class Codec {
   private static final int FIRST_OF_TRANSACTIONS = 80;
   private static final int FIRST_OF_APPLICATION = 100;
 
-  private static final byte[] NO_BYTES = {};
   private static final byte NULL = 0;
   private static final byte VALUE = 1;
   private static final byte NOT_ENCODED = 2;
@@ -64,7 +63,6 @@ final class Codec {
   private final ValueCodecs values;
   /** New ones for each command would be half of its garbage. */
   private final Encoder encoder = new Encoder(kryo);
-  private final Decoder decoder = new Decoder(kryo, NO_BYTES);
 
   /** Refuses classes by name, which Kryo would load before it finds that they have no number. */
   private static final class NumbersOnly extends DefaultClassResolver {
@@ -245,7 +243,7 @@ final class Codec {
     }
     kryo.setMaxDepth(maxDepth(family));
     try {
-      decoder.restart(bytes, logFormat);
+      Decoder decoder = new Decoder(kryo, bytes, logFormat);
       decoder.setPosition(VERSION_BYTES);
       Object value = decoder.object();
       if (decoder.isAtEnd() && decoder.version() <= version) {
@@ -253,8 +251,6 @@ final class Codec {
       }
     } catch (RuntimeException e) {
       throw malformed(family, version, e);
-    } finally {
-      decoder.setBuffer(NO_BYTES);
     }
     throw malformed(family, version, null);
   }
@@ -323,12 +319,7 @@ final class Codec {
   /** Throws a {@link ResultNotEncodedException} if there is no result. */
   Object decodeResult(Object request, byte[] bytes) {
     kryo.setMaxDepth(MAX_DEPTH);
-    decoder.restart(bytes, Extension.LOG_FORMAT);
-    try {
-      return readResult(request, decoder);
-    } finally {
-      decoder.setBuffer(NO_BYTES);
-    }
+    return readResult(request, new Decoder(kryo, bytes));
   }
 
   /** Whether an answer that can be decoded has the mark of {@link ContextUse}. */

@@ -17,7 +17,10 @@ final class CodecPool {
   private final AtomicIntegerArray lent = new AtomicIntegerArray(PLACES * STRIDE);
   /** Each is guarded by its flag. */
   private final Codec[] codecs = new Codec[PLACES];
-  /** Threads begin their search in so many places. It grows when they meet. */
+  /**
+   * Threads begin their search in so many places. It doubles when they meet, because a codec that
+   * they use in turn moves between the caches of their processors.
+   */
   private volatile int spread = 1;
 
   CodecPool(Supplier<Codec> factory) {
@@ -26,11 +29,14 @@ final class CodecPool {
 
   /** Returns -1 if all places are lent. */
   private int take() {
-    int first = System.identityHashCode(Thread.currentThread()) % spread;
+    int width = spread;
+    int first = System.identityHashCode(Thread.currentThread()) & (width - 1);
     for (int i = 0; i < PLACES; i++) {
       int place = (first + i) % PLACES;
       if (lent.compareAndSet(place * STRIDE, 0, 1)) {
         return place;
+      } else if (width < PLACES) {
+        spread = 2 * width;
       }
     }
     return -1;
@@ -44,7 +50,6 @@ final class CodecPool {
     try {
       if (codecs[place] == null) {
         codecs[place] = factory.get();
-        spread = place + 1;
       }
       return user.apply(codecs[place]);
     } finally {

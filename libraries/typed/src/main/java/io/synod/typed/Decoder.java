@@ -11,12 +11,18 @@ import java.util.function.Supplier;
 /** Reads what {@link Encoder} wrote. Allocates at most a small multiple of the input's size. */
 class Decoder extends Input {
   private final Kryo kryo;
+  private final int logFormat;
   private int version = 1;
-  private int logFormat = Extension.LOG_FORMAT;
 
   Decoder(Kryo kryo, byte[] bytes) {
+    this(kryo, bytes, Extension.LOG_FORMAT);
+  }
+
+  /** A command among the bytes is from a log of that format. */
+  Decoder(Kryo kryo, byte[] bytes, int logFormat) {
     super(bytes);
     this.kryo = kryo;
+    this.logFormat = logFormat;
   }
 
   /** Reads an object of a registered type. */
@@ -101,13 +107,6 @@ class Decoder extends Input {
 
   boolean isAtEnd() {
     return position == limit;
-  }
-
-  /** Begins again with other bytes. A command among them is from a log of that format. */
-  final void restart(byte[] bytes, int format) {
-    setBuffer(bytes);
-    version = 1;
-    logFormat = format;
   }
 
   void usesExtension() {

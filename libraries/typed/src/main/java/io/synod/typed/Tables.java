@@ -106,9 +106,12 @@ final class Tables {
 
   /** Runs a command. Its changes reach the store only if it returns. */
   <T> T change(Access allowed, Supplier<T> command) {
+    used = true;
+    if (places.isEmpty()) {
+      return command.get();
+    }
     int versionBefore = version;
     access = allowed;
-    used = true;
     try {
       T result = command.get();
       if (allowed == Access.PREPARE) {
