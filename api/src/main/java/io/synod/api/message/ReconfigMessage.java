@@ -85,7 +85,7 @@ public sealed interface ReconfigMessage extends Message {
   /**
    * What the other members should know about the sender for the next seconds.
    *
-   * @param withoutVote a configuration names it as an acceptor, but its store has no vote
+   * @param withoutVote it is an acceptor or a proposer, but its store may neither vote nor lead
    * @param disk the state of its disk
    * @param changes the pending changes that were requested at the sender
    */

@@ -61,7 +61,7 @@ final class Codec {
   };
   private final Map<Class<?>, ValueCodec> results = new HashMap<>();
   private final ValueCodecs values;
-  /** New ones for each command would be half of its garbage. */
+  /** Kept for its buffer. A decoder is cheaper to create than to point at other bytes. */
   private final Encoder encoder = new Encoder(kryo);
 
   /** Refuses classes by name, which Kryo would load before it finds that they have no number. */
