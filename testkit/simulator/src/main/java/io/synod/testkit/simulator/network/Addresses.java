@@ -1,7 +1,9 @@
 package io.synod.testkit.simulator.network;
 
 import io.synod.api.model.NodeId;
+import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
+import io.synod.broadcast.BroadcastSettings;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -60,9 +62,9 @@ public final class Addresses {
     return comparesIds;
   }
 
-  /** How long empty nodes that start from now on listen before they found a cluster. */
-  public void timeToBeCalled(Duration time) {
-    timeToBeCalled = time;
+  /** Empty nodes that start from now on listen before they found a cluster, as real ones do. */
+  public void listenBeforeFounding(Settings settings) {
+    timeToBeCalled = settings.get(BroadcastSettings.PROGRESS).multipliedBy(2);
   }
 
   public Duration timeToBeCalled() {

@@ -303,6 +303,10 @@ public final class NodeCluster implements Subject {
     simulator.whenClocksBreakBound(observer::clocksBreakBound);
     options.onDisk().ifPresent(disk -> nodes.forEach(node -> node.keepOnDisk(disk)));
     nodes.forEach(SimulatedNode::start);
+    if (eras.active().members().size() == 1) {
+      // No other founder can tell it that it has lost its store.
+      network.addresses().listenBeforeFounding(variant.settings());
+    }
   }
 
   @Override

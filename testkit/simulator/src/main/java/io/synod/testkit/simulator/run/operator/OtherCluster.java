@@ -6,7 +6,6 @@ import io.synod.api.membership.Seat;
 import io.synod.api.model.Configuration;
 import io.synod.api.model.Era;
 import io.synod.api.model.NodeId;
-import io.synod.broadcast.BroadcastSettings;
 import io.synod.quorum.MajorityPlugin;
 import io.synod.testkit.oracle.Command;
 import io.synod.testkit.oracle.MachineObserver;
@@ -64,7 +63,7 @@ final class OtherCluster {
         new SimulatedPassiveAcceptors(simulator, oracle, none, variant.passive()));
     NetworkFaults links = new NetworkFaults(ids.size(), none);
     this.addresses = ClusterBuilder.of(spec, links, new DiskFaults(none), nodes).addresses();
-    addresses.timeToBeCalled(variant.settings().get(BroadcastSettings.PROGRESS).multipliedBy(2));
+    addresses.listenBeforeFounding(variant.settings());
     addresses.compareIds(site.addresses().comparesIds());
     site.options().onDisk().ifPresent(parts -> nodes.forEach(node -> node.keepOnDisk(parts)));
   }
