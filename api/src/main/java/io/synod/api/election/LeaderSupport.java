@@ -68,7 +68,7 @@ public final class LeaderSupport {
    */
   public boolean leases(Set<NodeId> granters) {
     return passiveVoters.isEmpty()
-        ? quorums.isReadAndWriteQuorum(granters)
+        ? QuorumSystem.hasBothQuorums(quorums, granters)
         : 2 * electors.stream().filter(granters::contains).count() > electors.size();
   }
 

@@ -86,7 +86,7 @@ public final class IntersectionCheck {
       if (!system.acceptors().equals(configuration.acceptors())) {
         return Optional.of(name + ": they have the acceptors " + system.acceptors()
             + " instead of " + all + "; correct the plugin");
-      } else if (!system.isReadAndWriteQuorum(all)) {
+      } else if (!QuorumSystem.hasBothQuorums(system, all)) {
         return Optional.of(name + ": not even all acceptors " + all + " are a quorum; choose"
             + " smaller quorums or more acceptors");
       }

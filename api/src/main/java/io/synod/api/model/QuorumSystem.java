@@ -20,8 +20,8 @@ public interface QuorumSystem {
   boolean isWriteQuorum(Set<NodeId> voted);
 
   /** Whether these acceptors include both kinds of quorum, as a new leader needs them. */
-  default boolean isReadAndWriteQuorum(Set<NodeId> some) {
-    return isReadQuorum(some) && isWriteQuorum(some);
+  static boolean hasBothQuorums(QuorumSystem system, Set<NodeId> some) {
+    return system.isReadQuorum(some) && system.isWriteQuorum(some);
   }
 
   /**

@@ -212,7 +212,7 @@ public final class Activity {
     QuorumSystem system = quorums.apply(eras.activeConfiguration());
     Set<NodeId> left = new TreeSet<>(system.acceptors());
     left.removeIf(id -> !id.equals(context.self()) && !host.reaches(id));
-    return !members.automatic().suspends() && system.isReadAndWriteQuorum(left);
+    return !members.automatic().suspends() && QuorumSystem.hasBothQuorums(system, left);
   }
 
   /** Whether somebody waits for a command, a read or a change of members. */

@@ -54,7 +54,7 @@ public final class ToleratedFailures {
   /** Removes {@code more} acceptors from {@code left}, starting at position {@code from}. */
   private Optional<List<NodeId>> lose(Set<NodeId> left, int from, int more) {
     if (more == 0) {
-      boolean progress = system.isReadAndWriteQuorum(left);
+      boolean progress = QuorumSystem.hasBothQuorums(system, left);
       return progress ? Optional.empty() : Optional.of(lost(left));
     }
     for (int i = from; i <= alive.size() - more; i++) {

@@ -117,7 +117,7 @@ public record ConfigurationRules(Function<Configuration, QuorumSystem> quorums, 
     heard.removeAll(silent);
     String advice =
         ": start " + silent + ", or leave them out in one step with 'synod members set'";
-    if (!system.isReadAndWriteQuorum(heard)) {
+    if (!QuorumSystem.hasBothQuorums(system, heard)) {
       return Optional.of("of the acceptors " + wanted.acceptors() + " only " + heard
           + " answer, which is no quorum" + advice);
     }

@@ -67,7 +67,7 @@ public final class Tolerance {
   /** Whether this configuration itself has a leader and its quorums without these. */
   public boolean decidesWithout(Set<NodeId> failed) {
     Set<NodeId> left = without(system.acceptors(), failed);
-    return hasLeader(failed) && system.isReadAndWriteQuorum(left);
+    return hasLeader(failed) && QuorumSystem.hasBothQuorums(system, left);
   }
 
   private boolean hasLeader(Set<NodeId> failed) {

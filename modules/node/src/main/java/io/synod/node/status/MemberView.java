@@ -117,7 +117,7 @@ public final class MemberView {
     QuorumSystem system = quorums.apply(active);
     Set<NodeId> acceptors = new TreeSet<>(active.acceptors());
     acceptors.removeIf(id -> !wanted.test(statusOf(id)));
-    return system.isReadAndWriteQuorum(acceptors);
+    return QuorumSystem.hasBothQuorums(system, acceptors);
   }
 
   /** The missing acceptors, with the reasons. */

@@ -337,6 +337,6 @@ final class LogComparison {
   private boolean isQuorum(Set<NodeId> those) {
     return quorums == null
         ? 2 * replicas.stream().filter(those::contains).count() > replicas.size()
-        : quorums.isReadAndWriteQuorum(those);
+        : QuorumSystem.hasBothQuorums(quorums, those);
   }
 }

@@ -118,6 +118,6 @@ public final class FaultBudget {
     }
     Set<NodeId> left = new TreeSet<>(quorums.acceptors());
     left.removeAll(all);
-    return quorums.isReadAndWriteQuorum(left);
+    return QuorumSystem.hasBothQuorums(quorums, left);
   }
 }
