@@ -104,18 +104,22 @@ class DamagedFilesTest {
         file.write(bytes);
       }
     }
-    Files.delete(ring(n2, n1)); // what an operator does when the log names it
-    n1.reaches(n2, 3);
+    deleteRingAndAwaitNewOne(); // what an operator does when the log names it
+    n1.reaches(n2, 5);
     n2.reaches(n1, 4);
   }
 
-  @Test
-  void aDeletedRingIsCreatedAgain() throws Exception {
+  private void deleteRingAndAwaitNewOne() throws IOException {
     Files.delete(ring(n2, n1));
     Awaitility.await().until(() -> {
       n2.send(n1.id(), new ReadIndex(3)); // may be lost with the old ring
       return Files.exists(ring(n2, n1));
     });
+  }
+
+  @Test
+  void aDeletedRingIsCreatedAgain() throws Exception {
+    deleteRingAndAwaitNewOne();
     n2.reaches(n1, 4);
     n1.reaches(n2, 5);
   }
