@@ -193,17 +193,17 @@ public final class NodeMembership implements Membership {
     return caller.ask(query -> {
       NodeStatus status = core.report().status();
       Configuration members = status.configuration();
+      List<NodeId> leaders = members.ids().stream().filter(members::mayLead).toList();
       if (members.member(to).isEmpty()) {
         query.refuse(new IllegalArgumentException(
             to + " is not a member; the members are " + members.ids()));
       } else if (!members.mayLead(to)) {
         query.refuse(new IllegalArgumentException(
-            to + " may not lead: acceptors of era " + status.era() + " are "
-                + members.acceptors()));
+            to + " may not lead in era " + status.era() + "; choose one of " + leaders));
       } else if (!members.mayLead(status.node())) {
         query.refuse(new IllegalArgumentException(
-            status.node() + " is not an acceptor of era " + status.era() + " and cannot transfer"
-                + " the leadership; ask one of " + members.acceptors()));
+            status.node() + " may not lead in era " + status.era() + " and cannot transfer"
+                + " the leadership; ask one of " + leaders));
       } else {
         core.succession().prefer(to);
         awaitLeader(query, to, services.clock.nanos() + TRANSFER_NANOS);
