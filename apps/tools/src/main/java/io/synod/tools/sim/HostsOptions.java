@@ -60,7 +60,8 @@ final class HostsOptions {
       throw CommandFailedException.usage("--groups, --log and --growth need --hosts N");
     } else if (group != null && (hosts == null && !isGiven("--mix")
         || !isGiven("--trace") && !isGiven("--diagram"))) {
-      throw CommandFailedException.usage("--group needs --hosts N, and --trace or --diagram");
+      throw CommandFailedException.usage(
+          "--group needs --hosts N or --mix, and --trace or --diagram");
     } else if (log && isGiven("--seeds")) {
       throw CommandFailedException.usage("--log prints one run: give --seed instead of --seeds");
     }

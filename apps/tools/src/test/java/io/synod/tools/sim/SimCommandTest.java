@@ -9,12 +9,17 @@ import io.synod.testkit.oracle.Exemption;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.trace.TraceEvent;
 import io.synod.testkit.trace.TraceReader;
+import io.synod.tools.mix.Feature;
+import io.synod.tools.mix.Mixture;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -147,6 +152,22 @@ class SimCommandTest {
       run(first.get(replay).asText().replace("synod ", "") + " --json --shrink-runs 0");
       assertThat(lastLine().at("/failing/0")).isEqualTo(first.at("/failing/0"));
     }
+  }
+
+  @Test
+  void aMixtureTracesTheChosenGroupIfItHasHosts() throws IOException {
+    Map<Boolean, List<Long>> seeds = LongStream.rangeClosed(1, 50).boxed()
+        .collect(Collectors.partitioningBy(seed -> new Mixture(seed).has(Feature.HOSTS)));
+    Path trace = directory.resolve("trace.jsonl");
+    String mix = "sim --mix --faults none --sim-seconds 1 --trace " + trace + " --seed ";
+
+    assertThat(run(mix + seeds.get(true).get(0) + " --group g1")).isZero();
+    String first = Files.readString(trace);
+    assertThat(run(mix + seeds.get(true).get(0) + " --group g2")).isZero();
+    assertThat(Files.readString(trace)).isNotEmpty().isNotEqualTo(first);
+
+    assertThat(run(mix + seeds.get(false).get(0) + " --group g1")).isEqualTo(2);
+    assertThat(err.toString()).contains("draws nodes");
   }
 
   @Test
