@@ -36,5 +36,10 @@ public record FaultTargets(
           ? new Clocks(drift, Math.min(1, nodes - 1), false)
           : new Clocks(drift, options.reconfigure() ? Math.min(1, minority) : minority, true);
     }
+
+    /** The only member of a cluster leads alone in every variant, also if spare nodes run. */
+    public Clocks withFirstMembers(int members) {
+      return new Clocks(drift, wrong, setWhileDown && members > 1);
+    }
   }
 }

@@ -82,6 +82,7 @@ public final class NodeCluster implements Subject {
   private final NodeProcess.Factory processes;
   private final BallotHistory ledger;
   private final OldCopyRejected copies;
+  private final FaultTargets.Clocks clocks;
   private final DeadlinesKept deadlines;
   private final Observer observer;
   private final List<SimulatedNode> nodes = new ArrayList<>();
@@ -121,9 +122,11 @@ public final class NodeCluster implements Subject {
     FaultCounts counts = new FaultCounts();
     this.networkFaults = new NetworkFaults(size, counts);
     this.copies = new OldCopyRejected(findings, findings::loseData);
+    this.clocks = FaultTargets.Clocks
+        .ofNodes(options, size, variant.settings().get(LeaseSettings.DRIFT))
+        .withFirstMembers(initial.members().size());
     this.deadlines = new DeadlinesKept(
-        findings, simulator::now, variant.settings().get(LeaseSettings.DRIFT),
-        VariantTraits.of(variant).mayLeadAlone());
+        findings, simulator::now, clocks.drift(), VariantTraits.of(variant).mayLeadAlone());
     this.observer = new Observers(observers(variant.quorums(initial)));
     this.program = options.newProgram();
     this.application = program.map(SimulatedProgram::application).orElseGet(
@@ -158,11 +161,9 @@ public final class NodeCluster implements Subject {
   }
 
   private FaultScheduler scheduler(FaultChoice choice, DiskFaults disks, FaultBudget budget) {
-    int drift = variant.settings().get(LeaseSettings.DRIFT);
     FaultScheduler all = new FaultScheduler(simulator, choice, new FaultTargets(
-        nodes, i -> new NodeStore(nodes.get(i), copies), networkFaults, disks, budget,
-        FaultTargets.Clocks.ofNodes(options, nodes.size(), drift), 1));
-    all.add(context -> new LeaseFaults(context, networkFaults, drift, this::leaseRead));
+        nodes, i -> new NodeStore(nodes.get(i), copies), networkFaults, disks, budget, clocks, 1));
+    all.add(context -> new LeaseFaults(context, networkFaults, clocks.drift(), this::leaseRead));
     all.add(context ->
         new PassiveFaults(context).with(passives, () -> ClusterBuilder.ids(nodes.size())));
     all.add(context -> new SettingsFaults(context, nodes, variant, options.processes()));
@@ -236,7 +237,7 @@ public final class NodeCluster implements Subject {
     if (options.trace() != null) {
       all.add(recorder());
     }
-    if (VariantTraits.of(variant).mayLeadAlone() || eras.active().members().size() == 1) {
+    if (!clocks.setWhileDown()) {
       all.add(new ClocksSetWhileRunning(id ->
           nodes.stream().filter(node -> node.id().equals(id)).findFirst().orElseThrow().clock()));
     }
@@ -304,7 +305,8 @@ public final class NodeCluster implements Subject {
     options.onDisk().ifPresent(disk -> nodes.forEach(node -> node.keepOnDisk(disk)));
     nodes.forEach(SimulatedNode::start);
     if (eras.active().members().size() == 1) {
-      // No other founder can tell it that it has lost its store.
+      // No other founder can tell it that it has lost its store. Several founders do not wait,
+      // so the runs show that their safety does not depend on this time.
       network.addresses().listenBeforeFounding(variant.settings());
     }
   }
