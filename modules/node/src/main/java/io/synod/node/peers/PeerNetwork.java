@@ -29,6 +29,11 @@ public interface PeerNetwork {
     return Duration.ZERO;
   }
 
+  /** The same without the pauses of a transport: each report of progress may open a connection. */
+  static Duration timeToBeCalledBy(Duration progressInterval) {
+    return progressInterval.multipliedBy(2);
+  }
+
   /** Called every second: whether to accept messages of unknown nodes. */
   default void listenToAll(boolean all) {}
 

@@ -66,11 +66,10 @@ public final class TransportNetwork implements PeerNetwork {
     return hosted;
   }
 
-  /** Peers report their progress all the time, and each report may open a connection. */
   @Override
   public Duration timeToBeCalled() {
     return hosted ? Duration.ZERO : longestPause(config)
-        .plus(config.get(BroadcastSettings.PROGRESS).multipliedBy(2));
+        .plus(PeerNetwork.timeToBeCalledBy(config.get(BroadcastSettings.PROGRESS)));
   }
 
   /** How long the transport may wait before it calls a lost peer again. */

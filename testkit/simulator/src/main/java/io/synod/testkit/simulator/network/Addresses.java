@@ -4,6 +4,7 @@ import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
 import io.synod.broadcast.BroadcastSettings;
+import io.synod.node.peers.PeerNetwork;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -64,7 +65,7 @@ public final class Addresses {
 
   /** Empty nodes that start from now on listen before they found a cluster, as real ones do. */
   public void listenBeforeFounding(Settings settings) {
-    timeToBeCalled = settings.get(BroadcastSettings.PROGRESS).multipliedBy(2);
+    timeToBeCalled = PeerNetwork.timeToBeCalledBy(settings.get(BroadcastSettings.PROGRESS));
   }
 
   public Duration timeToBeCalled() {
