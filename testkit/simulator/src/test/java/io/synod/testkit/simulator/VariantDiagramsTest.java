@@ -25,7 +25,9 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -38,6 +40,7 @@ class VariantDiagramsTest {
   /** Of messages in the picture of a change. */
   private static final int MOST = 80;
   private static final long BEGIN = 400 * EventSimulator.MILLI;
+  private static final Set<String> PHASE_1C = Set.of("StartBallot", "BallotStarted");
 
   /** What the pictures show. */
   enum Scene {
@@ -138,11 +141,17 @@ class VariantDiagramsTest {
   @ParameterizedTest
   @MethodSource("pictures")
   void theDiagramsInTheDocumentationAreUpToDate(String variant, Scene scene) throws IOException {
-    List<TraceEvent> events = trace(variant, scene);
+    List<TraceEvent> trace = trace(variant, scene);
+    boolean longChange =
+        scene == Scene.MEMBERS && VariantTraits.of(new Variants().named(variant)).hasPassive();
+    List<TraceEvent> events = longChange ? onlyTheChange(trace) : trace;
 
     Diagram diagram = Diagram.of(events, range(scene, events)).title(variant + ": " + scene.title);
     String picture = (scene == Scene.COMMAND ? diagram : diagram.withoutCommands()).svg();
 
+    if (scene == Scene.MEMBERS) {
+      assertThat(picture).as("the 1c, and the era that it starts").contains(">1c (", ">era 1: ");
+    }
     ManualPictures.assertUpToDate(
         "variants/" + variant + "-" + scene.name().toLowerCase(Locale.ROOT), picture);
   }
@@ -158,6 +167,23 @@ class VariantDiagramsTest {
     SimulationReport report = simulation(variant, scene).trace(events::add).run();
     assertThat(report.firstViolation()).as(report.toString()).isEmpty();
     return events;
+  }
+
+  /** Commands go on while the new era becomes active, and would push its 1c off the picture. */
+  private static List<TraceEvent> onlyTheChange(List<TraceEvent> events) {
+    long next = all(events, TraceEvent.Leads.class).filter(each -> each.era() > 0)
+        .findFirst().orElseThrow().first();
+    return events.stream().filter(event -> instanceOf(event) < next).toList();
+  }
+
+  /** The instance that this event helps to decide or to learn; 0 if there is none. */
+  private static long instanceOf(TraceEvent event) {
+    if (event instanceof TraceEvent.Carrying message
+        && !PHASE_1C.contains(message.content().type())) {
+      return Objects.requireNonNullElse(message.content().first(), 0L);
+    }
+    return event instanceof TraceEvent.Chosen chosen ? chosen.instance()
+        : event instanceof TraceEvent.Decided decided ? decided.upTo() : 0;
   }
 
   private static Simulation simulation(String variant, Scene scene) {
@@ -192,7 +218,8 @@ class VariantDiagramsTest {
             crash - 4 * EventSimulator.MILLI, known(events, leader.first()));
       }
       case MEMBERS -> {
-        long active = first(events, BEGIN, TraceEvent.Active.class::isInstance);
+        long active =
+            first(events, BEGIN, event -> event instanceof TraceEvent.Active now && now.era() > 0);
         yield new DiagramRange(BEGIN, active + 6 * EventSimulator.MILLI, MOST, true);
       }
     };
