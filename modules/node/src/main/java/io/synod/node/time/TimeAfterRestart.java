@@ -53,7 +53,9 @@ final class TimeAfterRestart {
    */
   boolean resume(long leadsSince, long now) {
     Set<NodeId> answered = new TreeSet<>(List.of(context.self()));
-    peers.answeredSince(leadsSince).filter(replicas.all()::contains).forEach(answered::add);
+    List<NodeId> heard = peers.answeredSince(leadsSince).filter(replicas.all()::contains).toList();
+    heard.stream().filter(node -> isCurrent(peers.replies().get(node).time(), now))
+        .forEach(answered::add);
     List<ClockReading> shown = shown(answered, now, false);
     List<ClockReading> certain = shown(answered, now, true);
     if (certain.isEmpty() && replicas.eraBefore().isPresent()
@@ -66,7 +68,9 @@ final class TimeAfterRestart {
     boolean counts = agreement.isPresent() && (!certain.isEmpty() || offset.isEmpty());
     // If other leaders may have been elected without a majority of the replicas, all are asked.
     boolean agreed = counts && !replicas.areQuorum(List.of());
-    boolean waited = now - leadsSince >= CLOCK_WAIT_NANOS && replicas.areQuorum(answered);
+    // Peers whose answers an entry has outdated get the same time to answer again.
+    boolean waited = now - leadsSince >= CLOCK_WAIT_NANOS && replicas.areQuorum(answered)
+        && (answered.containsAll(heard) || clock.age(now) >= CLOCK_WAIT_NANOS);
     if (!agreed && !waited && answered.size() < replicas.all().size()) {
       return false;
     }
@@ -82,6 +86,15 @@ final class TimeAfterRestart {
     clock.resume(unknown ? clock.entryMillis() : shortest, now);
     peers.announce();
     return true;
+  }
+
+  /**
+   * Whether the answer names the newest entry, or was requested after this node had seen that
+   * entry. Otherwise the peer may have written the entry since, without counting the downtime.
+   */
+  private boolean isCurrent(TimeReply answer, long now) {
+    return clock.entryMillis() == 0 || answer.entryMillis() == clock.entryMillis()
+        || now - answer.asked() <= clock.age(now);
   }
 
   /**

@@ -166,30 +166,61 @@ class LogTimeTest {
   void withoutTheWriterOfMissedEntriesNoTimeIsAdded() {
     leads();
     applied++;
-    reply(N2, now(), UNCERTAIN, now());
     harness.advance(500);
+    reply(N2, now(), UNCERTAIN, now());
     assertThat(time.write(true)).isEqualTo(LAST + 1);
   }
 
-  @Test
-  void aProcessThatLeadsAloneBesideDisksAddsNoTimeToEntriesThatItHasMissed() {
+  private LogTime besideDisks() {
     List<Member> members = new ArrayList<>(LayerHarness.THREE.members());
     members.replaceAll(m -> new Member(m.id(), m.incarnation(), m.acceptor(), Role.PROPOSER));
     members.add(new Member(
         NodeId.of("d1"), Incarnation.FIRST_STORE, URI.create("disk:///1"), Role.PASSIVE));
-    time = of(LayerHarness.THREE.members(members));
+    return of(LayerHarness.THREE.members(members));
+  }
+
+  @Test
+  void aProcessThatLeadsAloneBesideDisksAddsNoTimeToEntriesThatItHasMissed() {
+    time = besideDisks();
     leads();
     applied++;
     harness.advance(500);
     assertThat(time.write(true)).isEqualTo(LAST + 1);
+  }
+
+  /** Both peers answer. Then one of them is cut off, and writes without counting the downtime. */
+  @Test
+  void anAnswerFromBeforeAnEntryDoesNotExcludeThatThePeerWroteIt() {
+    time = besideDisks();
+    leads();
+    restarted(N2, now());
+    restarted(N3, now());
+    harness.advance(500);
+    applied++;
+    assertThat(time.write(true)).as("they may answer again").isEqualTo(TimeSource.UNKNOWN);
+    harness.advance(500);
+    assertThat(time.write(true)).as("only the wait, and 1 %").isEqualTo(LAST + 1 + 505);
+  }
+
+  @Test
+  void theDowntimeCountsWhenThePeersAnswerAgainAfterAnEntry() {
+    leads();
+    restarted(N2, now());
+    restarted(N3, now());
+    harness.advance(10);
+    applied++;
+    assertThat(time.write(true)).isEqualTo(TimeSource.UNKNOWN);
+    restarted(N2, now() - HOUR);
+    restarted(N3, now());
+    assertThat(time.write(true)).isEqualTo(now() - HOUR);
   }
 
   @Test
   void aReplicaThatDoesNotKnowThatItHasMissedEntriesAddsNoTime() {
     leads();
     applied++;
-    reply(N2, now(), RESTARTED, now());
     harness.advance(500);
+    reply(N2, now(), RESTARTED, now());
     assertThat(time.write(true)).isEqualTo(LAST + 1);
   }
 
