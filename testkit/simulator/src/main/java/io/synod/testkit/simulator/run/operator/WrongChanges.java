@@ -8,6 +8,7 @@ import io.synod.api.model.Era;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.api.transport.PeerAddress;
+import io.synod.testkit.oracle.Exemption;
 import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.Variant;
 import io.synod.testkit.simulator.network.Addresses;
@@ -47,11 +48,16 @@ record WrongChanges(Site site) {
     }
     OtherCluster other = OtherCluster.twin(site, random);
     other.during(() -> {
-      other.found(site.run().eras().of(Era.ZERO), 3);
+      Configuration founders = site.run().eras().of(Era.ZERO);
+      other.found(founders, 3);
       site.addresses()
           .lead(ELSEWHERE, other.addresses(), moved.equals(NEWCOMER) ? asked.id() : moved);
       mustBeRefused(change, asked);
-      other.console().requireService(1, "StrangerStopsNobody", "another cluster calls this one");
+      if (founders.ids().equals(List.of(moved))) {
+        site.run().reporter().exempted(Exemption.SINGLE_NODE_CALLED);
+      } else {
+        other.console().requireService(1, "StrangerStopsNobody", "another cluster calls this one");
+      }
     });
   }
 
