@@ -15,6 +15,7 @@ import io.synod.api.replication.UnskippableCommandException;
 import io.synod.api.storage.SnapshotContent;
 import io.synod.typed.bytes.SortedBytes;
 import io.synod.typed.cache.Leases;
+import io.synod.typed.commit.AskWhereabouts;
 import io.synod.typed.commit.BackupHold;
 import io.synod.typed.commit.OwnFinisher;
 import io.synod.typed.commit.RecordsSignal;
@@ -396,7 +397,7 @@ public final class TypedStateMachine<S> implements StateMachine {
     Optional<String> obstacle = guards.obstacle(decoded, context);
     if (obstacle.isPresent()) {
       return types.use(codec -> codec.encodeHeldBack(obstacle.get()));
-    } else if (decoded instanceof Whereabouts.Ask) {
+    } else if (decoded instanceof AskWhereabouts) {
       return result(decoded, Whereabouts.of(context, access));
     }
     Supplier<byte[]> answer =

@@ -7,7 +7,7 @@ import java.util.List;
 public final class Extensions {
   /** Logs and snapshots contain the positions, so new ones come last. There is room for 20. */
   public static final List<Class<?>> TYPES = List.of(Waiter.class, BackupHold.class,
-      HoldTerm.class, Whereabouts.Ask.class, Transactions.ListOpen.class,
+      HoldTerm.class, AskWhereabouts.class, Transactions.ListOpen.class,
       Transactions.Open.class, Transactions.Summarize.class, Transactions.Summary.class,
       Whereabouts.class);
 

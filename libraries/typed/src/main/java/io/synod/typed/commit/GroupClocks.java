@@ -110,7 +110,7 @@ final class GroupClocks {
   private CompletableFuture<Void> ask(
       String group, TypedClient<? extends Transactions.In> client, long firstAnswer) {
     return surroundings
-        .ask(() -> client.queryAsync(ReadMode.LINEARIZABLE, InstanceId.NONE, new Whereabouts.Ask()))
+        .ask(() -> client.queryAsync(ReadMode.LINEARIZABLE, InstanceId.NONE, new AskWhereabouts()))
         .thenCompose(place -> {
           long now = surroundings.monotonicMillis();
           long since = Math.min(firstAnswer, now);

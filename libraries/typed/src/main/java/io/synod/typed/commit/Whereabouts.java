@@ -2,10 +2,7 @@ package io.synod.typed.commit;
 
 import io.synod.api.node.ClusterAccess;
 import io.synod.api.replication.StateMachine;
-import io.synod.typed.Context;
 import io.synod.typed.Extension;
-import io.synod.typed.Housekeeping;
-import io.synod.typed.Query;
 import java.util.Optional;
 
 /**
@@ -18,15 +15,6 @@ import java.util.Optional;
  */
 @Extension
 public record Whereabouts(long timeMillis, long hosts, String name, boolean extended) {
-  /** The question. The state machine answers it itself, with {@link #of}. */
-  @Extension
-  public record Ask() implements Query<Transactions.In, Whereabouts>, Housekeeping {
-    @Override
-    public Whereabouts answer(Transactions.In state, Context context) {
-      return new Whereabouts(context.timeMillis(), 0, "", false);
-    }
-  }
-
   /** The time of the last entry would be old in an idle group. */
   public static Whereabouts of(StateMachine.Context log, Optional<ClusterAccess> replica) {
     long time = log.timeMillis() == 0 ? 0 : log.nowMillis();
