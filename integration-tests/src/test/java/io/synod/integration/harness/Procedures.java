@@ -8,6 +8,7 @@ import io.synod.api.membership.Seat;
 import io.synod.api.model.NodeId;
 import io.synod.api.model.Role;
 import io.synod.integration.harness.ServersInProcess.Result;
+import io.synod.testkit.cluster.FreePorts;
 import io.synod.tools.cluster.Directories;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -215,7 +216,7 @@ public final class Procedures {
   private Optional<String> changeAddress() throws Exception {
     for (Seat old : eachRole(cluster.processes())) {
       Seat seat =
-          Seat.parse(old.id() + "@127.0.0.1:" + ServersInProcess.freePort()).as(old.role());
+          Seat.parse(old.id() + "@127.0.0.1:" + FreePorts.one()).as(old.role());
       servers.stop(old.id());
       cluster.write(other(old));
       cluster.configure(seat);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.synod.api.membership.Seat;
 import io.synod.api.model.NodeId;
 import io.synod.integration.harness.Procedures.Procedure;
+import io.synod.testkit.cluster.FreePorts;
 import io.synod.tools.cluster.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -150,7 +151,7 @@ public final class ProceduresOfHosts implements AutoCloseable {
 
   private void changeAddresses() throws Exception {
     cluster.startAll(hosts.stream()
-        .map(host -> Seat.parse(host + "@127.0.0.1:" + ServersInProcess.freePort())).toList());
+        .map(host -> Seat.parse(host + "@127.0.0.1:" + FreePorts.one())).toList());
   }
 
   private int copies() {

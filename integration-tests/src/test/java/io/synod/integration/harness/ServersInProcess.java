@@ -10,7 +10,6 @@ import io.synod.server.Main;
 import io.synod.server.admin.client.AdminClient;
 import io.synod.server.command.ConfigurationLoader;
 import io.synod.server.command.RunningServer;
-import io.synod.testkit.cluster.FreePorts;
 import io.synod.testkit.cluster.InProcessCluster;
 import io.synod.testkit.cluster.NodeAddresses;
 import java.io.IOException;
@@ -40,8 +39,6 @@ import redis.clients.jedis.Jedis;
  */
 public final class ServersInProcess extends InProcessCluster<RunningServer> {
   private static final Duration ANSWER = Duration.ofSeconds(15);
-  /** Stopped nodes must get their ports back, so no other cluster of this JVM may find them. */
-  private static final Set<Integer> TAKEN = ConcurrentHashMap.newKeySet();
 
   private final CommandLine line = Main.commandLine();
   private final Optional<SSLSocketFactory> tls;
@@ -97,16 +94,11 @@ public final class ServersInProcess extends InProcessCluster<RunningServer> {
 
   /** Gives the next node its ports and its certificate. */
   public Seat newMachine() {
-    int index = add(NodeAddresses.at(FreePorts.HOST, freePort(), freePort(), freePort()));
+    int index = add(NodeAddresses.free(1).get(0));
     if (tls.isPresent()) {
       keys("node", id(index));
     }
     return seat(index);
-  }
-
-  public static int freePort() {
-    int port = FreePorts.one();
-    return TAKEN.add(port) ? port : freePort();
   }
 
   public Path file(NodeId id) {

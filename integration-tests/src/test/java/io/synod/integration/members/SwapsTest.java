@@ -15,6 +15,7 @@ import io.synod.integration.harness.CountingClient;
 import io.synod.integration.harness.Incrementers;
 import io.synod.integration.harness.OperatedCluster;
 import io.synod.integration.harness.ServersInProcess;
+import io.synod.testkit.cluster.FreePorts;
 import io.synod.testkit.cluster.RealCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -180,7 +181,7 @@ class SwapsTest {
 
   private void changeAnAddress() throws Exception {
     Seat old = cluster.processes().get(1);
-    Seat moved = Seat.parse(old.id() + "@127.0.0.1:" + ServersInProcess.freePort());
+    Seat moved = Seat.parse(old.id() + "@127.0.0.1:" + FreePorts.one());
     servers.stop(old.id());
     load.awaitMore(SOME);
     cluster.configure(moved);

@@ -11,10 +11,9 @@ import io.synod.api.storage.StorageException;
 import io.synod.runtime.config.ConfigurationInputs;
 import io.synod.runtime.config.NodeConfig;
 import io.synod.runtime.node.backup.NewClusterFounder;
+import io.synod.testkit.cluster.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -68,7 +67,7 @@ class OtherSettingsTest {
     assertThatThrownBy(() -> builder().set("synod.register", "volatile").start())
         .isInstanceOf(StorageException.class).hasMessageContaining("synod.register = stable");
     assertThatThrownBy(() -> builder().set("synod.variant", "vertical-paxos")
-        .set("synod.master.servers", "127.0.0.1:" + unusedPort()).start())
+        .set("synod.master.servers", "127.0.0.1:" + FreePorts.one()).start())
         .isInstanceOf(StorageException.class).hasMessageContaining("the cluster uses log");
     assertThatThrownBy(() -> builder().set("synod.variant", "abd").startRegisters())
         .isInstanceOf(StorageException.class).hasMessageContaining("holds a log");
@@ -118,11 +117,5 @@ class OtherSettingsTest {
     }
 
     OwnNodes.takesACommand(successor());
-  }
-
-  private static int unusedPort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 }

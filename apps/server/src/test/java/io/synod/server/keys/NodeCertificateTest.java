@@ -15,6 +15,7 @@ import io.synod.runtime.Synod;
 import io.synod.security.Account;
 import io.synod.security.Role;
 import io.synod.server.kv.KeyValueMachine;
+import io.synod.testkit.cluster.FreePorts;
 import io.synod.transport.netty.NettyTransportPlugin;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -52,9 +53,7 @@ class NodeCertificateTest {
     users = directory.resolve("users");
     UsersFile.put(users, "bob", Account.of(Role.WRITE, "secret"));
     peer = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
-    try (ServerSocket free = new ServerSocket(0, 1, peer.getInetAddress())) {
-      address = new PeerAddress("127.0.0.1", free.getLocalPort());
-    }
+    address = new PeerAddress(FreePorts.HOST, FreePorts.one());
     node = Synod.node().set("synod.node", "n1").set("synod.cluster", "c")
         .set("synod.members", "n1@" + address + ",n2@127.0.0.1:" + peer.getLocalPort())
         .set("synod.data", directory.resolve("data").toString())

@@ -13,6 +13,7 @@ import io.synod.api.plugin.Settings;
 import io.synod.api.storage.StorageException;
 import io.synod.api.transport.PeerAddress;
 import io.synod.codec.KryoCodec;
+import io.synod.testkit.cluster.FreePorts;
 import io.synod.testkit.contracts.PassiveAcceptorStoreContract;
 import java.io.IOException;
 import java.net.URI;
@@ -38,11 +39,12 @@ class DiskServerTest extends PassiveAcceptorStoreContract {
   @TempDir
   Path directory;
 
+  private final PeerAddress listen = new PeerAddress(FreePorts.HOST, FreePorts.one());
   private DiskServer server;
 
   @BeforeEach
   void start() throws IOException {
-    server = DiskServer.start(directory, new PeerAddress("127.0.0.1", 0), Optional.empty());
+    server = DiskServer.start(directory, listen, Optional.empty());
   }
 
   @AfterEach
@@ -51,9 +53,8 @@ class DiskServerTest extends PassiveAcceptorStoreContract {
   }
 
   private void restart() throws IOException {
-    int port = server.port();
     server.close();
-    server = DiskServer.start(directory, new PeerAddress("127.0.0.1", port), Optional.empty());
+    start();
   }
 
   @Override

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.synod.api.passive.ConditionalStore;
 import io.synod.api.plugin.Settings;
 import io.synod.api.storage.StorageException;
+import io.synod.testkit.cluster.FreePorts;
 import io.synod.testkit.contracts.ConditionalStoreContract;
 import io.synod.testkit.servers.S3Server;
 import java.net.URI;
@@ -92,7 +93,8 @@ class S3StoreTest extends ConditionalStoreContract {
 
   @Test
   void aServiceThatCannotBeReachedFailsInTimeAndItsMessageHasNoSecret() throws Exception {
-    Settings settings = S3Clients.of(server).with(S3Plugin.ENDPOINT, "http://127.0.0.1:1")
+    String closed = "http://127.0.0.1:" + FreePorts.one();
+    Settings settings = S3Clients.of(server).with(S3Plugin.ENDPOINT, closed)
         .with(S3Plugin.TIMEOUT, Duration.ofMillis(500));
     long start = System.nanoTime();
     try (ConditionalStore store = S3Store.connect(address, settings)) {

@@ -10,11 +10,9 @@ import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
 import io.synod.api.transport.TransportException;
+import io.synod.testkit.cluster.FreePorts;
 import io.synod.testkit.contracts.FramedTransportContract;
 import io.synod.testkit.contracts.TransportNode;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.ServiceLoader;
@@ -76,14 +74,14 @@ class NettyTransportTest extends FramedTransportContract {
 
   @Test
   void aPeerThatWasNeverReachedIsNotDown() throws Exception {
-    n1().knows(NodeId.of("n8"), new PeerAddress("127.0.0.1", closedPort()));
+    n1().knows(NodeId.of("n8"), new PeerAddress("127.0.0.1", FreePorts.one()));
     sendUntilWarned(NodeId.of("n8"));
     assertThat(n1().down()).isEmpty();
   }
 
   @Test
   void aPeerWhoseOwnConnectionIsOpenIsNotDown() throws Exception {
-    PeerAddress address = new PeerAddress("127.0.0.1", closedPort());
+    PeerAddress address = new PeerAddress("127.0.0.1", FreePorts.one());
     try (TransportNode standIn = node("c", "n2", address, settings())) {
       standIn.knows(n1());
       n1().knows(standIn);
@@ -99,12 +97,6 @@ class NettyTransportTest extends FramedTransportContract {
       n1().send(peer, new ReadIndex(1));
       return n1().lines().stream().anyMatch(line -> line.contains("no connection from n1"));
     });
-  }
-
-  private static int closedPort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 
   private static List<String> threadsOf(String node) {

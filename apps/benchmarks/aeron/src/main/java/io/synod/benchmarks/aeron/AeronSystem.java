@@ -37,7 +37,7 @@ final class AeronSystem implements ComparedSystem {
   private record Command(byte[] bytes, CompletableFuture<Outcome> answer) {}
 
   static AeronSystem start(Setup setup) {
-    List<Integer> ports = FreePorts.find(AeronNode.ports(setup.nodes()));
+    List<Integer> ports = FreePorts.forUdp(AeronNode.ports(setup.nodes()));
     AeronSystem system = new AeronSystem();
     // Aeron's documentation recommends shared memory for buffers, because files on a disk are
     // written back.
