@@ -14,6 +14,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /**
  * Resolves host names again for each connection attempt, on a separate thread: the JDK blocks
@@ -28,11 +29,12 @@ final class AddressResolver implements AutoCloseable {
 
   /** The name service; blocks. */
   interface Names {
-    InetAddress[] addressesOf(String host) throws UnknownHostException;
+    List<InetSocketAddress> addressesOf(PeerAddress address) throws UnknownHostException;
   }
 
   AddressResolver(String threadName) {
-    this(threadName, InetAddress::getAllByName);
+    this(threadName, address -> Stream.of(InetAddress.getAllByName(address.host()))
+        .map(each -> new InetSocketAddress(each, address.port())).toList());
   }
 
   AddressResolver(String threadName, Names names) {
@@ -74,9 +76,7 @@ final class AddressResolver implements AutoCloseable {
     List<InetSocketAddress> found = new ArrayList<>();
     Throwable failure = null;
     try {
-      for (InetAddress each : names.addressesOf(address.host())) {
-        found.add(new InetSocketAddress(each, address.port()));
-      }
+      found.addAll(names.addressesOf(address));
       Collections.rotate(found, -Math.floorMod(attempt, found.size()));
     } catch (UnknownHostException e) {
       failure = e;

@@ -17,10 +17,12 @@ import io.synod.api.transport.ClientTransport;
 import io.synod.api.transport.PeerAddress;
 import io.synod.codec.KryoCodec;
 import io.synod.codec.handshake.Handshake;
+import io.synod.testkit.cluster.FreePorts;
 import io.synod.testkit.contracts.ClientTransportContract;
 import io.synod.testkit.contracts.TransportNode;
 import java.io.OutputStream;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
@@ -112,7 +114,7 @@ class NettyClientTransportTest extends ClientTransportContract {
 
   @Test
   void eachAttemptTriesAllAddressesOfAName() throws Exception {
-    try (ClientTransport client = withTwoAddresses()) {
+    try (ClientTransport client = withTwoAddresses(FreePorts.one())) {
       for (int attempt = 0; attempt < 2; attempt++) {
         assertThat(client.connect(new PeerAddress("one", node().address().port()), new Listener()))
             .succeedsWithin(TransportNode.TIMEOUT_SECONDS, TimeUnit.SECONDS);
@@ -122,9 +124,8 @@ class NettyClientTransportTest extends ClientTransportContract {
 
   @Test
   void aSilentAddressDoesNotHideTheOtherOneOfAnyName() throws Exception {
-    int port = node().address().port();
-    try (ServerSocket silent = new ServerSocket(port, 4, InetAddress.getByName("127.0.0.2"));
-        ClientTransport client = withTwoAddresses()) {
+    try (ServerSocket silent = new ServerSocket(0, 4, InetAddress.getByName(FreePorts.HOST));
+        ClientTransport client = withTwoAddresses(silent.getLocalPort())) {
       List<CompletionStage<ClientLink>> attempts = Stream.of("one", "two", "one", "two")
           .map(name -> client.connect(new PeerAddress(name, silent.getLocalPort()), new Listener()))
           .toList();
@@ -133,11 +134,15 @@ class NettyClientTransportTest extends ClientTransportContract {
     }
   }
 
-  /** The node listens on the second address of each name. */
-  private static ClientTransport withTwoAddresses() throws Exception {
-    InetAddress[] both = {InetAddress.getByName("127.0.0.2"), InetAddress.getByName("127.0.0.1")};
+  /**
+   * The node listens on the second address of each name. They differ in their ports, because macOS
+   * has only one loopback address.
+   */
+  private ClientTransport withTwoAddresses(int firstPort) {
+    List<InetSocketAddress> both = Stream.of(firstPort, node().address().port())
+        .map(port -> new InetSocketAddress(FreePorts.HOST, port)).toList();
     return new NettyClientTransport(
-        "c", KryoCodec::new, Settings.DEFAULTS, new AddressResolver("names", host -> both));
+        "c", KryoCodec::new, Settings.DEFAULTS, new AddressResolver("names", name -> both));
   }
 
   @Test

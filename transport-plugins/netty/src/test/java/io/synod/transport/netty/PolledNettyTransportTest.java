@@ -33,7 +33,7 @@ class PolledNettyTransportTest extends NettyTransportTest {
   }
 
   private Transport transport(Settings settings) {
-    assumeTrue(Sockets.waitsPrecisely(), "only epoll is polled");
+    assumeTrue(Sockets.waitsPrecisely(), "does not apply: only epoll is polled");
     return plugin().node(new Plugins.LocalEndpoint("c", SELF, new Incarnation(3), ANYWHERE),
         KryoCodec::new, settings, line -> { });
   }
