@@ -15,6 +15,7 @@ import io.synod.api.transport.PeerAddress;
 import io.synod.api.transport.TransportException;
 import io.synod.testkit.contracts.TransportNode.Received;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
@@ -230,6 +231,21 @@ public abstract class TransportContract extends PluginContract {
   }
 
   @Test
+  @Expects("If the address of one peer leads to another peer, the calls that go astray do not"
+      + " disturb the connection to that other peer: none of its messages is lost.")
+  void aCallToAWrongAddressLeavesTheConnectionToTheNodeThere() throws Exception {
+    n1.reaches(n2, 1);
+    for (int i = 0; i < 3; i++) {
+      NodeId gone = NodeId.of("gone" + i);
+      n1.knows(gone, n2.address());
+      n1.send(gone, new ReadIndex(1));
+      n1.says(gone.name(), "n2");
+      n1.send(n2.id(), new ReadIndex(10 + i));
+      assertThat(number(n2.next())).as("the number of the next message").isEqualTo(10 + i);
+    }
+  }
+
+  @Test
   @Expects("A node that peers no longer names is refused, also on an open connection, and both"
       + " log its id. It is accepted again when it is named again.")
   void messagesOfARemovedPeerAreDropped() throws Exception {
@@ -250,14 +266,15 @@ public abstract class TransportContract extends PluginContract {
     PeerAddress free = freeAddress();
     NodeId away = NodeId.of("n5");
     sender.knows(away, free);
+    byte[] bytes = chunk(1, size).bytes();
     for (int i = 1; i <= 20 * bound; i++) {
-      sender.send(away, chunk(i, size));
+      sender.send(away, new SnapshotChunk(InstanceId.FIRST, i, 0, bytes));
     }
     TransportNode n5 = node("c", "n5", free, settings());
     n5.knows(sender);
     sender.send(away, new ReadIndex(MANY));
     for (int i = 0; i < 20 * bound; i++) {
-      sender.queue(away, chunk(MANY, size));
+      sender.queue(away, new SnapshotChunk(InstanceId.FIRST, MANY, 0, bytes));
     }
     sender.flush();
     assertThat(n5.arrived()).as("delivered messages").hasSizeLessThan(3 * bound);
@@ -350,7 +367,8 @@ public abstract class TransportContract extends PluginContract {
       PluginMessage sent = new PluginMessage("zones", chunk(size, size).bytes());
       n1.send(n2.id(), sent);
       assertThat(n2.next().message()).as("expected the plugin's %s bytes unchanged", size)
-          .usingRecursiveComparison().withStrictTypeChecking().isEqualTo(sent);
+          .usingRecursiveComparison().withStrictTypeChecking()
+          .withEqualsForType(Arrays::equals, byte[].class).isEqualTo(sent);
     }
   }
 

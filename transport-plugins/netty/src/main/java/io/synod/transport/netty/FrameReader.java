@@ -31,6 +31,7 @@ abstract class FrameReader extends ChannelInboundHandlerAdapter {
   /** The beginning of a frame; on the heap, where the codec reads it without another copy. */
   private ByteBuf partial = Unpooled.buffer(0);
   private boolean handshakeDone;
+  private boolean used;
   private boolean done;
   private boolean heard;
   private int silence;
@@ -48,6 +49,9 @@ abstract class FrameReader extends ChannelInboundHandlerAdapter {
 
   /** Called before the connection is closed because the other side has sent nothing in time. */
   abstract void silence(ChannelHandlerContext ctx, String reason);
+
+  /** Called before the first byte behind the handshake is read. */
+  void firstUse(ChannelHandlerContext ctx) {}
 
   final boolean handshakeDone() {
     return handshakeDone;
@@ -102,7 +106,12 @@ abstract class FrameReader extends ChannelInboundHandlerAdapter {
     ByteBuf in = (ByteBuf) message;
     try {
       while (!done && in.isReadable()) {
-        read(ctx, in);
+        if (handshakeDone && !used) {
+          used = true;
+          firstUse(ctx);
+        } else {
+          read(ctx, in);
+        }
       }
       holds(ctx, done ? 0 : partial.readableBytes());
     } catch (Exception e) {
@@ -171,8 +180,12 @@ abstract class FrameReader extends ChannelInboundHandlerAdapter {
     if (silence >= limits.silentPings()) {
       endSilent(ctx, "nothing was received for " + silence * limits.pingMillis() + "ms");
     } else {
-      ctx.writeAndFlush(HEARTBEAT.duplicate(), ctx.voidPromise());
+      ping(ctx);
     }
+  }
+
+  static void ping(ChannelHandlerContext ctx) {
+    ctx.writeAndFlush(HEARTBEAT.duplicate(), ctx.voidPromise());
   }
 
   /** Closes the connection, and reports the reason once. */

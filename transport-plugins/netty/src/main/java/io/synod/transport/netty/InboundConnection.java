@@ -35,6 +35,7 @@ final class InboundConnection extends FrameReader {
   private MessageCodec codec;
   private boolean counted;
   private NodeId peer;
+  private InboundConnections.PeerCall call;
   private ClientChannel client;
   /** That of a client; empty without TLS. */
   private Optional<ClientCertificate> certificate = Optional.empty();
@@ -164,8 +165,12 @@ final class InboundConnection extends FrameReader {
       refuse(ctx, caller(hello, answer), answer.refusal(), answer.frame());
       return;
     }
+    if (hello.client()) {
+      leaveHandshake();
+    } else {
+      call = inboundConnections.accepted(hello, ctx.channel()); // before the peer can call again
+    }
     ctx.writeAndFlush(Unpooled.wrappedBuffer(answer.frame()), ctx.voidPromise());
-    leaveHandshake();
     handshakeDone(ctx);
     if (caller.isEmpty() && inboundConnections.policy().tls() == TlsMode.MIXED) {
       String who = caller(hello, answer);
@@ -179,8 +184,21 @@ final class InboundConnection extends FrameReader {
       certificate = caller;
     } else {
       peer = NodeId.of(hello.id());
-      inboundConnections.peerIn(peer, ctx.channel());
       loops.moveToPolled(ctx.channel());
+    }
+  }
+
+  /**
+   * A handshake does not say whom the caller wants. It hangs up without another byte if the answer
+   * shows another node or a wrong certificate, or if it has given up. Such a call must not replace
+   * the connection that the same peer uses.
+   */
+  @Override
+  void firstUse(ChannelHandlerContext ctx) {
+    leaveHandshake();
+    if (peer != null && !inboundConnections.peerIn(call)) {
+      stopReading();
+      ctx.close();
     }
   }
 
@@ -236,7 +254,7 @@ final class InboundConnection extends FrameReader {
   public void channelInactive(ChannelHandlerContext ctx) throws Exception {
     leaveHandshake();
     if (peer != null) {
-      inboundConnections.peerOut(peer, ctx.channel());
+      inboundConnections.peerOut(call);
     } else if (client != null) {
       inboundConnections.hasRoomFor(-unfinished, 0);
       inboundConnections.clientGone();

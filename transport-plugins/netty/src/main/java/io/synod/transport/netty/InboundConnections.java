@@ -46,6 +46,9 @@ final class InboundConnections {
     }
   }
 
+  /** An accepted connection of a peer; later handshakes have higher numbers. */
+  record PeerCall(Handshake.Hello hello, Channel channel, long number) {}
+
   private final Policy policy;
   /** When peers have last called although they must use another transport. */
   private final Map<String, Long> misdirectedAt = new ConcurrentHashMap<>();
@@ -55,7 +58,8 @@ final class InboundConnections {
   private final Transport.PeerReceiver peers;
   private final ClientReceiver clients;
   private final RateLimitedLog log;
-  private final Map<String, Channel> peerChannels = new ConcurrentHashMap<>();
+  private final Map<String, PeerCall> inUse = new ConcurrentHashMap<>();
+  private final AtomicLong calls = new AtomicLong();
   /** The peers whose last handshake had no common version, with the reason. */
   private final Map<String, String> incompatible = new ConcurrentHashMap<>();
   private final AtomicInteger handshakes = new AtomicInteger();
@@ -114,9 +118,9 @@ final class InboundConnections {
   }
 
   private void closeOthers() {
-    peerChannels.forEach((id, channel) -> {
+    inUse.forEach((id, call) -> {
       if (!admission.admits(id)) {
-        channel.close();
+        call.channel().close();
       }
     });
   }
@@ -203,7 +207,7 @@ final class InboundConnections {
       }
       return otherTransport(hello.id());
     }
-    return admission.refusalOfPeer(hello, peerChannels.containsKey(hello.id()));
+    return admission.refusalOfPeer(hello, inUse.containsKey(hello.id()));
   }
 
   private String otherTransport(String caller) {
@@ -233,26 +237,39 @@ final class InboundConnections {
             .map(at -> otherTransport(peer.name())));
   }
 
-  /** Only the newest connection of a peer counts: an older one remains from a network failure. */
-  void peerIn(NodeId id, Channel channel) {
-    incompatible.remove(id.name());
-    Channel older = peerChannels.put(id.name(), channel);
-    if (older != null) {
-      older.close();
+  PeerCall accepted(Handshake.Hello hello, Channel channel) {
+    incompatible.remove(hello.id());
+    return new PeerCall(hello, channel, calls.incrementAndGet());
+  }
+
+  /**
+   * The peer has begun to use this connection; false if it must be closed. Only the newest one
+   * counts: an older one remains from a network failure.
+   */
+  boolean peerIn(PeerCall call) {
+    String id = call.hello().id();
+    PeerCall other = inUse.putIfAbsent(id, call);
+    if (other != null) {
+      if (other.number() > call.number()
+          || !admission.refusalOfPeer(call.hello(), true).isEmpty()) {
+        return false;
+      }
+      if (!inUse.replace(id, other, call)) {
+        return peerIn(call);
+      }
+      other.channel().close();
     }
     // If the set of peers changed after the handshake was checked, that change has not closed this
     // channel.
-    if (!admission.admits(id.name())) {
-      channel.close();
-    }
+    return admission.admits(id);
   }
 
   /** The connection that the peer has opened, on which this node otherwise sends only pings. */
   Optional<Channel> channelOf(NodeId peer) {
-    return Optional.ofNullable(peerChannels.get(peer.name()));
+    return Optional.ofNullable(inUse.get(peer.name())).map(PeerCall::channel);
   }
 
-  void peerOut(NodeId id, Channel channel) {
-    peerChannels.remove(id.name(), channel);
+  void peerOut(PeerCall call) {
+    inUse.remove(call.hello().id(), call);
   }
 }

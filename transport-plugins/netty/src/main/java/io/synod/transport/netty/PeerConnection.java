@@ -286,6 +286,9 @@ final class PeerConnection {
       probes = 0;
       welcomedAt = OptionalLong.of(System.nanoTime());
       awaySince = OptionalLong.empty();
+      if (pending.isEmpty()) {
+        FrameReader.ping(ctx); // the peer counts the connection from its first use
+      }
       pending.forEach(PeerConnection.this::writeOut);
       pending.clear();
     }

@@ -72,4 +72,21 @@ class ClusterIdHandshakeTest {
       assertThat(refusal(stranger, 2)).contains("another cluster");
     }
   }
+
+  @Test
+  void aStrangerThatCallsAtTheSameMomentDoesNotDisplaceThePeer() throws IOException {
+    n1.listenToAll(true);
+    byte[] frame = RawPeer.frame(new Labeled(new ClusterId(1), new LinkMessage.Probe(3)));
+    try (RawPeer peer = new RawPeer(n1.listening());
+        RawPeer stranger = new RawPeer(n1.listening())) {
+      assertThat(refusal(peer, 1)).isEmpty();
+      assertThat(refusal(stranger, 2)).isEmpty();
+      peer.say(frame);
+      await().until(() -> received.size() == 1);
+      stranger.say(new byte[Integer.BYTES]); // a heartbeat
+      stranger.awaitEnd();
+      peer.say(frame);
+      await().until(() -> received.size() == 2);
+    }
+  }
 }

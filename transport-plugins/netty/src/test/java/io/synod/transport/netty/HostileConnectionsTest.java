@@ -9,7 +9,9 @@ import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
 import io.synod.codec.handshake.Handshake;
+import io.synod.testkit.cluster.FreePorts;
 import io.synod.testkit.contracts.TransportNode;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -43,7 +45,7 @@ class HostileConnectionsTest {
     n2 = TransportNode.start(new NettyTransportPlugin(), "c", "n2", ANYWHERE, settings);
     n1.knows(n2);
     n2.knows(n1);
-    n1.knows(RAW, new PeerAddress("127.0.0.1", 1));
+    n1.knows(RAW, new PeerAddress(FreePorts.HOST, FreePorts.one()));
     n2.reaches(n1, 1);
   }
 
@@ -180,9 +182,12 @@ class HostileConnectionsTest {
   @Test
   void aMalformedMessageClosesTheConnectionAfterEarlierOnes() throws Exception {
     try (RawPeer raw = welcomed()) {
-      raw.say(RawPeer.frame(new ReadIndex(5)));
-      raw.say(new byte[] {0, 0, 0, 3, 1, 2, 3});
-      raw.say(RawPeer.frame(new ReadIndex(6)));
+      // In one write, because the node may close the connection before a later one.
+      ByteArrayOutputStream frames = new ByteArrayOutputStream();
+      frames.write(RawPeer.frame(new ReadIndex(5)));
+      frames.write(new byte[] {0, 0, 0, 3, 1, 2, 3});
+      frames.write(RawPeer.frame(new ReadIndex(6)));
+      raw.say(frames.toByteArray());
       raw.awaitEnd();
     }
     assertThat(n1.next()).isEqualTo(new TransportNode.Received(RAW, new ReadIndex(5)));
@@ -293,14 +298,5 @@ class HostileConnectionsTest {
     });
     clients.get(1).close();
     clients.get(2).close();
-  }
-
-  @Test
-  void aSecondConnectionOfAPeerReplacesTheFirst() throws Exception {
-    try (RawPeer first = welcomed(); RawPeer second = welcomed()) {
-      first.awaitEnd();
-      second.say(RawPeer.frame(new ReadIndex(8)));
-      assertThat(n1.next().message()).isEqualTo(new ReadIndex(8));
-    }
   }
 }

@@ -67,6 +67,12 @@ final class RingConnector {
         unreachable("nobody answers at " + path + " since " + listener.process(), now, PAUSE);
         return;
       }
+      // The new ring would replace the one through which this node writes to that other member.
+      if (!listener.owner().equals(out.peer())
+          && listener.cluster().equals(context.run().endpoint().cluster())) {
+        refused(otherNode(), now);
+        return;
+      }
       Path place = ListenerDirectory.ring(context.shared(), called, own);
       Ring made = Ring.create(place, context.run(), context.capacity(), listener, out.peer());
       if (out.through(made)) {
@@ -104,9 +110,13 @@ final class RingConnector {
           + "', this node to cluster '" + context.run().endpoint().cluster() + "'", now);
       case NOT_A_PEER -> refused(
           context.run().endpoint().self() + " is not a peer of " + listener.owner(), now);
-      case NOT_ME -> refused("'" + listener.owner() + "' answers there, not " + out.peer(), now);
+      case NOT_ME -> refused(otherNode(), now);
       case BROKEN -> refused("it has stopped reading " + ring.file().path(), now);
     }
+  }
+
+  private String otherNode() {
+    return "'" + listener.owner() + "' answers there, not " + out.peer();
   }
 
   private void reading(long now) {
