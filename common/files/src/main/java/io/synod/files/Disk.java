@@ -132,6 +132,9 @@ public interface Disk {
     return directory;
   }
 
+  /** The bytes that this process can still write to the file system of that directory. */
+  long freeSpace(Path directory) throws IOException;
+
   /** Whether both names exist, and are one file. */
   default boolean isSameFile(Path one, Path other) throws IOException {
     try {

@@ -54,4 +54,9 @@ public abstract class ForwardingDisk implements Disk {
   public void forceDirectory(Path directory) throws IOException {
     disk.forceDirectory(directory);
   }
+
+  @Override
+  public long freeSpace(Path directory) throws IOException {
+    return disk.freeSpace(directory);
+  }
 }

@@ -7,6 +7,7 @@ import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -122,6 +123,13 @@ public final class OsDisk implements Disk {
     try (channel) {
       channel.force(true);
     }
+  }
+
+  @Override
+  public long freeSpace(Path directory) throws IOException {
+    // A FileStore needs the mount point, which Java does not find in a chroot.
+    return directory.getFileSystem().equals(FileSystems.getDefault())
+        ? directory.toFile().getUsableSpace() : Files.getFileStore(directory).getUsableSpace();
   }
 
   /** Windows denies access to every directory, whatever its permissions. */

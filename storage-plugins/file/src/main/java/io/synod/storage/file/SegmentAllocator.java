@@ -139,7 +139,7 @@ final class SegmentAllocator implements AutoCloseable {
   }
 
   private void release(Path path) {
-    boolean hasSpace = files.directory().toFile().getUsableSpace() > ROOM * bytes;
+    boolean hasSpace = hasSpace();
     if (!hasSpace) {
       deleteSpare();
     }
@@ -154,6 +154,14 @@ final class SegmentAllocator implements AutoCloseable {
     } catch (IOException e) {
       LOG.warn("{} is no longer needed but cannot be renamed; see that the user of this node may"
           + " write to the directory: {}", path, e.getMessage());
+    }
+  }
+
+  private boolean hasSpace() {
+    try {
+      return disk.freeSpace(files.directory()) > ROOM * bytes;
+    } catch (IOException e) {
+      return false; // deleting is always safe
     }
   }
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A process killed without warning while it appends. */
+@Tag("slow")
 @Tag("realtime")
 class CrashTest {
   @TempDir
@@ -65,7 +66,8 @@ class CrashTest {
 
   private Process start() throws IOException {
     return new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "-Xmx64m", "-cp", System.getProperty("java.class.path"), Appender.class.getName(),
+        "-Xmx64m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
+        "-cp", System.getProperty("java.class.path"), Appender.class.getName(),
         directory.toString()).redirectError(ProcessBuilder.Redirect.DISCARD).start();
   }
 

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -136,6 +137,7 @@ class JournalInspectorTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void everyFlippedByteOfASnapshotIsFound() throws Exception {
     write(1);

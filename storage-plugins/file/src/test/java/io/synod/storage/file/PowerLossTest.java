@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,9 +35,19 @@ class PowerLossTest {
   private int dropAllowed;
   private int number;
 
+  @Test
+  void acknowledgedRecordsSurvive() throws Exception {
+    liveAndLosePower(1);
+  }
+
+  @Tag("slow")
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6})
-  void acknowledgedRecordsSurvive(long seed) throws Exception {
+  @ValueSource(longs = {2, 3, 4, 5, 6})
+  void acknowledgedRecordsSurviveWithOtherSeeds(long seed) throws Exception {
+    liveAndLosePower(seed);
+  }
+
+  private void liveAndLosePower(long seed) {
     Random random = new Random(seed);
     Path store = disk.root().resolve("new/parent/store");
     for (int run = 0; run < RUNS; run++) {

@@ -18,8 +18,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files of deleted segments are reused, and their old content is never read as new. */
 class SegmentReuseTest {
@@ -52,15 +55,37 @@ class SegmentReuseTest {
     }
   }
 
-  @Test
-  void afterTheFirstSnapshotsSegmentsAreReused() throws IOException {
-    int[] made = {0};
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void noFileIsKeptIfTheFreeSpaceIsShortOrUnknown(boolean known) throws IOException {
     Disk disk = new ForwardingDisk(new UnforcedDisk()) {
       @Override
-      protected DiskFile wrap(Path path, DiskFile file) {
-        return file;
+      public long freeSpace(Path directory) throws IOException {
+        if (!known) {
+          throw new IOException("Input/output error");
+        }
+        return Disk.BLOCK;
       }
 
+      @Override
+      public void move(Path from, Path to) throws IOException {
+        reused += from.toString().contains("journal-spare") ? 1 : 0;
+        super.move(from, to);
+      }
+    };
+    live(disk, temp);
+
+    assertThat(reused).isZero();
+    assertThat(new StoreFiles(temp).segments()).hasSizeLessThan(SNAPSHOTS);
+  }
+
+  /** Also on the simulated disk, or the losses of power would never meet a reused file. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void afterTheFirstSnapshotsSegmentsAreReused(boolean real) throws IOException {
+    int[] made = {0};
+    SimulatedFiles simulated = new SimulatedFiles();
+    Disk disk = new ForwardingDisk(real ? new UnforcedDisk() : simulated) {
       @Override
       public DiskFile create(Path path) throws IOException {
         made[0] += path.endsWith("journal-prepared.tmp") ? 1 : 0;
@@ -73,7 +98,7 @@ class SegmentReuseTest {
         super.move(from, to);
       }
     };
-    Path store = Files.createDirectory(temp.toRealPath().resolve("store"));
+    Path store = (real ? temp.toRealPath() : simulated.root()).resolve("store");
     live(disk, store);
     assertThat(made[0]).isLessThan(3 * 3);
     assertThat(reused).isGreaterThan(SNAPSHOTS);
@@ -122,6 +147,7 @@ class SegmentReuseTest {
   }
 
   /** At each change that is made to the disk, of which there are some hundreds. */
+  @Tag("slow")
   @Test
   void aLossOfPowerLosesNoRecordAndRestoresNoDeletedOne() throws IOException {
     boolean gone = true;

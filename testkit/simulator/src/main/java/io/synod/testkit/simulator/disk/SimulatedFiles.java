@@ -171,6 +171,11 @@ public final class SimulatedFiles extends ForwardingDisk {
     }
   }
 
+  /** The loss of power that keeps only what was forced. */
+  public void loseAllUnforced() {
+    losePower(() -> 0);
+  }
+
   /** Leaves what a loss of power would. Files that are still open lead nowhere afterwards. */
   public synchronized void losePower(RandomGenerator random) {
     Map<Object, byte[]> left = new HashMap<>();
