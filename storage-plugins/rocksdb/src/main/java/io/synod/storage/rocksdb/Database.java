@@ -5,6 +5,7 @@ import io.synod.api.storage.Journal;
 import io.synod.api.storage.StorageException;
 import io.synod.api.storage.StoreIdentity;
 import io.synod.files.NativeLibrary;
+import io.synod.files.OsDisk;
 import io.synod.files.RocksManifest;
 import io.synod.storage.file.FileErrorMessages;
 import java.io.IOException;
@@ -192,7 +193,9 @@ final class Database {
       if (rocks.get(IDENTITY) == null) {
         rocks.put(forced, IDENTITY, bytes(identity));
       }
-    } catch (RocksDBException e) {
+      // RocksDB forces the names in its directory, but not the name of that directory.
+      new OsDisk().forceDirectory(directory.getParent());
+    } catch (RocksDBException | IOException e) {
       close();
       throw FileErrorMessages.unwritable(directory, new IOException(e.getMessage(), e));
     }
