@@ -20,6 +20,7 @@ import io.synod.api.storage.StoreIdentity;
 import io.synod.codec.KryoCodec;
 import io.synod.examples.embedding.Counter;
 import io.synod.files.Disk;
+import io.synod.files.FilePool;
 import io.synod.files.OsDisk;
 import io.synod.runtime.HostBuilder;
 import io.synod.runtime.Synod;
@@ -194,8 +195,8 @@ class PowerLossTest {
     });
   }
 
-  @Test
-  void aConversionLeavesTheWholeHost(@TempDir Path real) throws Exception {
+  /** Leaves a stopped host with one group and its snapshot. */
+  private static NodeConfig hostIn(Path real) throws Exception {
     Map<String, String> keys = Map.of("synod.node", "n1", "synod.cluster", "c",
         "synod.members", "n1@127.0.0.1:7001", "synod.transport", "local",
         "synod.data", real.toString(), "synod.storage.file.segment", "16K");
@@ -207,12 +208,37 @@ class PowerLossTest {
           .thenCompose(node -> node.submit(new byte[0]).thenCompose(done -> node.snapshot()))
           .toCompletableFuture().join();
     }
-    NodeConfig config = NodeConfig.resolve(Synod.catalog(), ConfigurationInputs.of(keys));
+    return NodeConfig.resolve(Synod.catalog(), ConfigurationInputs.of(keys));
+  }
+
+  private void convertHost(NodeConfig config, Disk disk) throws IOException {
+    new StoreConversion(new HostLayout(config), stores(FileStorage.on(disk)),
+        stores(new OtherStorage(disk)), data, disk).run();
+  }
+
+  @Test
+  void aConversionForcesTheFilesThatItLinks(@TempDir Path real) throws Exception {
+    NodeConfig config = hostIn(real);
+    files = new SimulatedFiles();
+    data = files.root().resolve("data");
+    copy(real, data);
+    Path replica = Disk.list(data.resolve("groups")).get(0);
+    Path linked = files.created(FilePool.in(replica, files).directory()).resolve("table");
+    files.forceAll();
+    Files.writeString(linked, "content");
+    convertHost(config, files);
+    files.loseAllUnforced();
+
+    assertThat(linked).hasContent("content");
+  }
+
+  @Test
+  void aConversionLeavesTheWholeHost(@TempDir Path real) throws Exception {
+    NodeConfig config = hostIn(real);
     assertThat(HostInspector.check(config, real, new JournalInspector.Visitor() {}))
         .matches(found -> found.snapshots() == 1 && found.damage().isEmpty());
     StoreContent whole = content(config, new OsDisk(), real);
-    Work convert = disk -> new StoreConversion(new HostLayout(config),
-        stores(FileStorage.on(disk)), stores(new OtherStorage(disk)), data, disk).run();
+    Work convert = disk -> convertHost(config, disk);
     atEachChange(disk -> copy(real, data), convert, completed -> {
       assertThat(HostInspector.isHost(data)).isTrue();
       if (!completed && Staging.existsIn(data)) {

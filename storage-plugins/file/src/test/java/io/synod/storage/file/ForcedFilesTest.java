@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.synod.api.model.InstanceId;
+import io.synod.api.storage.Journal;
 import io.synod.api.storage.SnapshotStore;
 import io.synod.api.storage.Storage;
 import io.synod.files.Disk;
@@ -22,7 +23,7 @@ class ForcedFilesTest {
   private static final int MIB = 1 << 20;
 
   private final SimulatedFiles disk = new SimulatedFiles();
-  private final Path store = disk.root().resolve("store");
+  private final Path store = disk.root().resolve("new/parent/store");
   private final StoreFiles files = new StoreFiles(store);
   private long mostUnforced;
 
@@ -36,6 +37,33 @@ class ForcedFilesTest {
       }
       return found;
     }
+  }
+
+  @Test
+  void aNewStoreStaysWithItsParents() throws IOException {
+    Stores.open(disk, store).close();
+    disk.loseAllUnforced();
+
+    try (Storage storage = Stores.open(disk, store)) {
+      assertThat(storage.fresh()).isFalse();
+    }
+  }
+
+  @Test
+  void anUnforcedRecordThatAStartHasFoundStays() throws IOException {
+    try (Storage storage = Stores.open(disk, store)) {
+      Journal journal = storage.journal();
+      Stores.replay(journal);
+      journal.append(Stores.bytes("a"));
+      Stores.force(journal);
+      disk.failNextForce();
+      journal.append(Stores.bytes("b"));
+      assertThatThrownBy(() -> Stores.force(journal)).hasMessageContaining("Input/output");
+    }
+    assertThat(run()).containsExactly("a", "b");
+    disk.loseAllUnforced();
+
+    assertThat(run()).containsExactly("a", "b");
   }
 
   @Test

@@ -14,8 +14,13 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -122,6 +127,20 @@ class PostgresStoreTest extends JdbcStoreContract {
     try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
       String url = "jdbc:postgresql://127.0.0.1:" + silent.getLocalPort() + "/d1?user=u";
       refused(url, Settings.DEFAULTS.with(JdbcPlugin.TIMEOUT, Duration.ofMillis(300)), url);
+    }
+  }
+
+  @Test
+  void aCommitWaitsForTheDiskAlsoIfTheSessionSaysOtherwise() throws Exception {
+    try (Connection connection = DriverManager.getConnection(address);
+        Statement statement = connection.createStatement()) {
+      statement.execute("SET synchronous_commit = off");
+      connection.setAutoCommit(false);
+      Dialect.POSTGRESQL.beginTransaction(connection, Duration.ofMinutes(1), Optional.empty());
+      try (ResultSet setting = statement.executeQuery("SHOW synchronous_commit")) {
+        assertThat(setting.next()).isTrue();
+        assertThat(setting.getString(1)).isEqualTo("on");
+      }
     }
   }
 }

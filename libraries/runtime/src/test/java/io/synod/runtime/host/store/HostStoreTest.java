@@ -353,6 +353,42 @@ class HostStoreTest {
     await().untilAsserted(() -> assertThat(failures).hasSize(1));
   }
 
+  @Test
+  void theFilesOfAReplicaStayUntilItsRemovalIsForced() throws Exception {
+    plugin = new FailingForces();
+    restart();
+    try (Storage replica = started(1)) {
+      snapshot(replica);
+    }
+
+    assertThatThrownBy(() -> store.erase(1)).hasMessageContaining("no force");
+    assertThat(data.resolve("groups")).isNotEmptyDirectory();
+  }
+
+  @Test
+  void aRefusedAppendFindsOutWhetherTheJournalIsBroken() throws Exception {
+    plugin = new FailingForces();
+    restart();
+    Journal closed = started(1).journal();
+    closed.close();
+
+    assertThatThrownBy(() -> closed.append(bytes("a"))).isInstanceOf(StorageException.class);
+    await().untilAsserted(() -> assertThat(failures).hasSize(1));
+  }
+
+  @Test
+  void aCopyOfAHostFailsIfItsOwnRecordsCannotBeForced(@TempDir Path copy) throws Exception {
+    restart();
+    close();
+    NodeConfig config = config();
+    Stores from = new Stores(plugin, config.cluster(), config.node(), config.settings());
+    Stores to = new Stores(new FailingForces(), from.cluster(), from.node(), from.settings());
+
+    try (var host = new HostLayout(config).open(from, new OsDisk(), data)) {
+      assertThatThrownBy(() -> host.copy(to, copy)).hasMessageContaining("no force");
+    }
+  }
+
   private static final class FailingForces extends ForwardingPlugin.StoragePlugin {
     FailingForces() {
       super(new FileStoragePlugin());
