@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 @Tag("realtime")
 class DiskServerTest extends PassiveAcceptorStoreContract {
   private static final NodeId N1 = NodeId.of("n1");

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A disk server killed without warning while it is written to. */
+@Tag("slow")
 @Tag("realtime")
 class KilledServerTest extends PassiveFixture {
   private static final NodeId N1 = NodeId.of("n1");
@@ -58,7 +59,8 @@ class KilledServerTest extends PassiveFixture {
 
   private void start() throws IOException {
     child = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "-Xmx64m", "-cp", System.getProperty("java.class.path"), Server.class.getName(),
+        "-Xmx64m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
+        "-cp", System.getProperty("java.class.path"), Server.class.getName(),
         directory.toString()).redirectError(ProcessBuilder.Redirect.DISCARD).start();
     BufferedReader lines = new BufferedReader(
         new InputStreamReader(child.getInputStream(), StandardCharsets.UTF_8));

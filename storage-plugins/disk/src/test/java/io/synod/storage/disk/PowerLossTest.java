@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Repeated losses of power at any moment of a step. */
@@ -31,6 +32,7 @@ class PowerLossTest {
   private static final NodeId ONE = NodeId.of("n1");
   private static final NodeId TWO = NodeId.of("n2");
   private static final Optional<InstanceId> ALL = Optional.of(InstanceId.FIRST);
+  private static final int QUICK_SEEDS = 10;
   private static final int SEEDS = 60;
   private static final int RUNS = 6;
 
@@ -44,7 +46,17 @@ class PowerLossTest {
 
   @Test
   void acknowledgedRecordsSurviveALossOfPower() throws Exception {
-    for (int seed = 0; seed < SEEDS; seed++) {
+    liveAndLosePower(0, QUICK_SEEDS);
+  }
+
+  @Tag("slow")
+  @Test
+  void acknowledgedRecordsSurviveWithOtherSeeds() throws Exception {
+    liveAndLosePower(QUICK_SEEDS, SEEDS);
+  }
+
+  private static void liveAndLosePower(int firstSeed, int end) throws Exception {
+    for (int seed = firstSeed; seed < end; seed++) {
       Random random = new Random(seed);
       SimulatedFiles files = new SimulatedFiles();
       Run run = new Run();

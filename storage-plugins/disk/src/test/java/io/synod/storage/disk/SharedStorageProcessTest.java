@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 @Tag("realtime")
 class SharedStorageProcessTest extends PassiveAcceptorStoreContract {
   @TempDir

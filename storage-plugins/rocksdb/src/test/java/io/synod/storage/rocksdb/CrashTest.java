@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A process that is killed, or runs out of space, while it appends. */
+@Tag("slow")
 @Tag("realtime")
 class CrashTest {
   private static final Path PRLIMIT = Path.of("/usr/bin/prlimit");
@@ -50,7 +51,8 @@ class CrashTest {
 
   private Process start(int length) throws IOException {
     return new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "-Xmx64m", "-cp", System.getProperty("java.class.path"), Appender.class.getName(),
+        "-Xmx64m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
+        "-cp", System.getProperty("java.class.path"), Appender.class.getName(),
         directory.toString(), Integer.toString(length))
         .redirectError(ProcessBuilder.Redirect.DISCARD).start();
   }

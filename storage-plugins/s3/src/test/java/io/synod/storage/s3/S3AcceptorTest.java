@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An acceptor in a bucket of a real server. */
+@Tag("slow")
 @Tag("realtime")
 class S3AcceptorTest extends PassiveAcceptorStoreContract {
   private static final AtomicInteger TESTS = new AtomicInteger();

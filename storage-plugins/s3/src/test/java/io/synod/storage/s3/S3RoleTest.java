@@ -14,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.WebIdentityTokenFileCredentialsProvider;
 
 /** Some standard places of credentials need a further module of the client at run time. */
+@Tag("slow")
 @Tag("realtime")
 class S3RoleTest {
   private static final String ENDPOINT = "aws.endpointUrlSts";

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Objects at a real server. */
+@Tag("slow")
 @Tag("realtime")
 class S3StoreTest extends ConditionalStoreContract {
   private static final AtomicInteger TESTS = new AtomicInteger();

@@ -16,6 +16,7 @@ import io.synod.codec.KryoCodec;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
@@ -36,7 +37,6 @@ class SharedEncodingTest {
         });
   }
 
-  @Tag("slow")
   @Test
   void aMessageToSeveralPeersIsEncodedOnceWithoutLeaks() throws Exception {
     BatchEncoder encoder = new BatchEncoder(counting(), allocator);
@@ -52,13 +52,12 @@ class SharedEncodingTest {
       assertThat(allocator.metric().usedDirectMemory()).isLessThan(size + 200_000L);
       encoder.forget();
       for (FrameBatch batch : batches) {
-        assertThat(decoded(batch)).usingRecursiveComparison().isEqualTo(List.of(message));
+        assertHolds(batch, List.of(message));
       }
       assertThat(allocator.metric().usedDirectMemory()).isZero();
     }
   }
 
-  @Tag("slow")
   @Test
   void smallAndLargeMessagesKeepTheirOrder() throws Exception {
     BatchEncoder encoder = new BatchEncoder(codec, allocator);
@@ -71,7 +70,7 @@ class SharedEncodingTest {
       encoder.addTo(batch);
     }
     encoder.forget();
-    assertThat(decoded(batch)).usingRecursiveComparison().isEqualTo(messages);
+    assertHolds(batch, messages);
     assertThat(allocator.metric().usedDirectMemory()).isZero();
   }
 
@@ -122,6 +121,12 @@ class SharedEncodingTest {
     ByteBuf sent = channel.readOutbound();
     assertThat(sent.isReadOnly()).isTrue();
     sent.release();
+  }
+
+  /** Without a rule for arrays, the comparison would visit each byte by reflection. */
+  private void assertHolds(FrameBatch batch, List<Message> messages) throws Exception {
+    assertThat(decoded(batch)).usingRecursiveComparison()
+        .withEqualsForType(Arrays::equals, byte[].class).isEqualTo(messages);
   }
 
   private List<Message> decoded(FrameBatch batch) throws Exception {

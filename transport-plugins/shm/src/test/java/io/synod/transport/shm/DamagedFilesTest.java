@@ -161,6 +161,7 @@ class DamagedFilesTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void messagesOfAKilledProcessAreNotReadAgain() throws Exception {
     TransportNode free = node("n3", ANYWHERE);
