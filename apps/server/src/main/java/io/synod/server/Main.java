@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -45,19 +46,18 @@ import picocli.CommandLine.Spec;
 /** The {@code synod} command line. */
 @Command(name = "synod", sortOptions = false, mixinStandardHelpOptions = true,
     description = "Consensus for the JVM: a replicated state machine, assembled by configuration.",
-    subcommands = {
-      ServerCommand.class, DiskServerCommand.class, CheckConfigCommand.class,
-      ConfigCommand.class, VariantsCommand.class, ExplainCommand.class, StatusCommand.class,
-      MembersCommand.class, LeaderCommand.class, LimitsCommand.class,
-      HostsCommand.class, GroupsCommand.class,
-      SnapshotCommand.class, VerifyCommand.class, BackupCommand.class, RestoreCommand.class,
-      KeysCommand.class, LogCommand.class, StorageCommand.class,
-      AutoComplete.GenerateCompletion.class},
     footer = {"", "Add --help to a command for its options and an example.",
       "Exit codes: 0 success, 1 failure or a violation found, 2 wrong usage or configuration.",
       "", "Example: synod server --config examples/cluster/n1.properties",
       "         synod status --server 127.0.0.1:8371"})
 public final class Main implements Callable<Integer> {
+  private static final List<Class<?>> COMMANDS = List.of(
+      ServerCommand.class, DiskServerCommand.class, CheckConfigCommand.class,
+      ConfigCommand.class, VariantsCommand.class, ExplainCommand.class, StatusCommand.class,
+      MembersCommand.class, LeaderCommand.class, LimitsCommand.class,
+      HostsCommand.class, GroupsCommand.class,
+      SnapshotCommand.class, VerifyCommand.class, BackupCommand.class, RestoreCommand.class,
+      KeysCommand.class, LogCommand.class, StorageCommand.class);
   private static final String UNEXPECTED = " failed unexpectedly";
 
   @Spec
@@ -65,7 +65,8 @@ public final class Main implements Callable<Integer> {
 
   /** Runs a command and ends the process with the command's exit code. */
   public static void main(String[] args) {
-    int code = ServerCommand.of(args).map(Main::run).orElseGet(() -> commandLine().execute(args));
+    int code = ServerCommand.of(args).map(Main::run)
+        .orElseGet(() -> commandLineFor(args).execute(args));
     System.out.flush();
     System.exit(code);
   }
@@ -121,12 +122,30 @@ public final class Main implements Callable<Integer> {
    */
   public static CommandLine commandLine() {
     CommandLine line = new CommandLine(new Main());
+    COMMANDS.forEach(line::addSubcommand);
+    CommandLine completion = new CommandLine(new AutoComplete.GenerateCompletion());
+    completion.getCommandSpec().usageMessage()
+        .footer("", "Example: synod generate-completion > /etc/bash_completion.d/synod");
+    line.addSubcommand(completion);
     ServiceLoader.load(Tool.class).forEach(line::addSubcommand);
+    return configured(line);
+  }
+
+  /** Has only the command that the arguments name, if any: reading all takes about a second. */
+  static CommandLine commandLineFor(String... args) {
+    Stream<Class<?>> tools =
+        ServiceLoader.load(Tool.class).stream().map(ServiceLoader.Provider::type);
+    return Stream.concat(COMMANDS.stream(), tools)
+        .filter(type -> args.length > 0 && type.isAnnotationPresent(Command.class)
+            && type.getAnnotation(Command.class).name().equals(args[0]))
+        .findFirst().map(type -> configured(new CommandLine(new Main()).addSubcommand(type)))
+        .orElseGet(Main::commandLine);
+  }
+
+  private static CommandLine configured(CommandLine line) {
     line.setCaseInsensitiveEnumValuesAllowed(true);
     tellVersion(line);
     HelpText.install(line);
-    line.getSubcommands().get("generate-completion").getCommandSpec().usageMessage()
-        .footer("", "Example: synod generate-completion > /etc/bash_completion.d/synod");
     line.setExecutionStrategy(parsed -> {
       line.setOut(new CommandOutput(line.getOut())); // only now, because callers may replace it
       return new CommandLine.RunLast().execute(parsed);
