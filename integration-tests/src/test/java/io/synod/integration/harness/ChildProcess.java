@@ -45,13 +45,13 @@ public final class ChildProcess implements AutoCloseable {
   /** The same with other people's plugins on the class path. */
   public static ChildProcess start(Path directory, List<Path> plugins, String... arguments) {
     return new ChildProcess(
-        ServerProcess.start(directory, ServerProcess.command(plugins, arguments), LOGIN));
+        ServerProcess.start(directory, SharedClasses.command(plugins, arguments), LOGIN));
   }
 
   /** The same with another release. */
   public static ChildProcess startRelease(Path directory, String classPath, String... arguments) {
     return new ChildProcess(ServerProcess.start(
-        directory, ServerProcess.command(classPath, arguments), Map.of()));
+        directory, SharedClasses.command(classPath, List.of(), arguments), Map.of()));
   }
 
   /** Runs a command to its end. */

@@ -36,6 +36,7 @@ public final class Cluster extends ProcessCluster implements Incrementers.Nodes 
   /** How many nodes found the cluster; as many can be started besides. */
   public static final int SIZE = 3;
 
+  private static final ObjectMapper JSON = new ObjectMapper();
   private static final JedisClientConfig CLIENT = DefaultJedisClientConfig.builder()
       .socketTimeoutMillis(30_000).connectionTimeoutMillis(30_000)
       .autoNegotiateProtocol(false).build();
@@ -43,6 +44,7 @@ public final class Cluster extends ProcessCluster implements Incrementers.Nodes 
   private final Map<String, String> keys;
   private final List<Path> plugins;
   private final HttpClient http = HttpClient.newHttpClient();
+  private final List<ServerProcess> launched = new ArrayList<>();
   private volatile List<Integer> members = IntStream.range(0, SIZE).boxed().toList();
 
   /** Not yet started; {@code keys} go to every node. */
@@ -94,14 +96,21 @@ public final class Cluster extends ProcessCluster implements Incrementers.Nodes 
     if (isAlive(index)) {
       kill(index);
     }
-    launch(index, ServerProcess.command(plugins, arguments(index, own)), ChildProcess.LOGIN);
+    launch(index, SharedClasses.command(plugins, arguments(index, own)), ChildProcess.LOGIN);
     return node(index);
+  }
+
+  @Override
+  protected synchronized void launch(
+      int index, List<String> command, Map<String, String> environment) {
+    super.launch(index, command, environment);
+    launched.add(process(index));
   }
 
   /** Starts these with a heap of that size, and waits until they are ready. */
   public void startWithHeap(String heap, int... indexes) {
     for (int index : indexes) {
-      List<String> command = ServerProcess.command(List.of(), arguments(index, Map.of()));
+      List<String> command = SharedClasses.command(List.of(), arguments(index, Map.of()));
       command.addAll(command.indexOf("-cp"), List.of("-Xmx" + heap, "-XX:+ExitOnOutOfMemoryError"));
       launch(index, command, Map.of());
     }
@@ -118,16 +127,20 @@ public final class Cluster extends ProcessCluster implements Incrementers.Nodes 
 
   /** Starts one with another release, and waits for nothing. */
   public ChildProcess launchRelease(int index, String classPath, Map<String, String> own) {
-    launch(index, ServerProcess.command(classPath, arguments(index, own)), Map.of());
+    launch(index, SharedClasses.command(classPath, List.of(), arguments(index, own)), Map.of());
     return node(index);
+  }
+
+  /** The configuration file of a node, without the addresses and the directory that it gets. */
+  public static Path file(int index) {
+    return Examples.root().resolve("examples/cluster/" + id(index) + ".properties");
   }
 
   private String[] arguments(int index, Map<String, String> own) {
     Map<String, String> all = serverKeys(index, keys);
     all.put("synod.passive.allowed", directory.toString());
     all.putAll(own);
-    List<String> arguments = new ArrayList<>(List.of("server", "--config",
-        Examples.root().resolve("examples/cluster/" + id(index) + ".properties").toString()));
+    List<String> arguments = new ArrayList<>(List.of("server", "--config", file(index).toString()));
     all.forEach((key, value) -> arguments.addAll(List.of("-D", key + "=" + value)));
     return arguments.toArray(String[]::new);
   }
@@ -158,7 +171,7 @@ public final class Cluster extends ProcessCluster implements Incrementers.Nodes 
     ChildProcess.Result result = ChildProcess.run(
         directory, "members", "--server", admin(0), "--json", "set", seats, "--quorum", quorum);
     assertThat(result.exit()).as(result.out() + result.err()).isZero();
-    JsonNode done = new ObjectMapper().readTree(result.lastLine());
+    JsonNode done = JSON.readTree(result.lastLine());
     assertThat(done.path("safeToStop").isArray()).as(result.out()).isTrue();
   }
 
@@ -208,7 +221,7 @@ public final class Cluster extends ProcessCluster implements Incrementers.Nodes 
   }
 
   public JsonNode get(int index, String path) throws IOException {
-    return new ObjectMapper().readTree(send(index, "GET", path).body());
+    return JSON.readTree(send(index, "GET", path).body());
   }
 
   public HttpResponse<String> post(int index, String path) throws IOException {
@@ -282,5 +295,13 @@ public final class Cluster extends ProcessCluster implements Incrementers.Nodes 
     await().atMost(ChildProcess.TIMEOUT).ignoreExceptions().until(() ->
         members.stream().map(this::heldBy).distinct().count() == 1);
     return heldBy(members.get(0));
+  }
+
+  /** Ends all nodes, and fails if a thread of any of their processes has died of an exception. */
+  @Override
+  public synchronized void close() {
+    super.close();
+    assertThat(launched).map(ServerProcess::err)
+        .noneMatch(log -> log.contains("Exception in thread "));
   }
 }

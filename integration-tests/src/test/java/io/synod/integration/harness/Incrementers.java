@@ -1,7 +1,6 @@
 package io.synod.integration.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.synod.testkit.cluster.Wait;
 import java.time.Duration;
@@ -21,10 +20,13 @@ import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * Redis clients that increment without pause while nodes come and go. Each retries an increment
+ * Redis clients that increment all the time while nodes come and go. Each retries an increment
  * under the same number, at any node, until it is acknowledged. On a counter of its own its n-th
  * increment must yield n: less means that one was lost, more that one took effect twice. Every
  * second increment goes to a counter that all share.
+ *
+ * <p>They run at full speed during {@link #awaitMore} and a little longer, so the fault that
+ * follows it meets commands in progress. Otherwise they leave the processors to starting nodes.
  */
 public final class Incrementers implements AutoCloseable {
   /** The nodes that the clients use, by their indexes. */
@@ -37,6 +39,8 @@ public final class Incrementers implements AutoCloseable {
     Map<String, String> awaitAgreement();
   }
 
+  private static final int FULL_SPEED_AFTER_GOAL = 20;
+
   private final Nodes cluster;
   private final AtomicLong longestNanos = new AtomicLong();
   private final String name;
@@ -47,6 +51,7 @@ public final class Incrementers implements AutoCloseable {
   private final CountDownLatch stop = new CountDownLatch(1);
   private final AtomicBoolean abandoned = new AtomicBoolean();
   private final ConcurrentLinkedQueue<String> wrong = new ConcurrentLinkedQueue<>();
+  private volatile List<Long> fullSpeedUntil;
 
   public Incrementers(Nodes cluster, String name, int clients) {
     this.cluster = cluster;
@@ -59,6 +64,7 @@ public final class Incrementers implements AutoCloseable {
       thread.setDaemon(true);
       threads.add(thread);
     }
+    fullSpeedUntil = after(0);
     threads.forEach(Thread::start);
   }
 
@@ -71,9 +77,11 @@ public final class Incrementers implements AutoCloseable {
         do {
           increment(redis, client, sequence);
           sequence++;
-          long now = System.nanoTime();
-          longestNanos.accumulateAndGet(now - answered, Math::max);
-          answered = now;
+          longestNanos.accumulateAndGet(System.nanoTime() - answered, Math::max);
+          if (own.get(client).get() > fullSpeedUntil.get(client)) {
+            pause();
+          }
+          answered = System.nanoTime();
         } while (stop.getCount() > 0);
         return;
       } catch (JedisException e) {
@@ -83,7 +91,7 @@ public final class Incrementers implements AutoCloseable {
           return;
         }
         node = another(node);
-        pause();
+        pause(); // a node without a leader refuses at once
       } catch (AssertionError | RuntimeException e) {
         wrong.add(Thread.currentThread().getName() + " at " + sequence + ": " + e);
         return;
@@ -112,9 +120,6 @@ public final class Incrementers implements AutoCloseable {
     own.get(client).incrementAndGet();
   }
 
-  /**
-   * A pause, so that immediate refusals of a node without a leader do not cause too many requests.
-   */
   private void pause() {
     try {
       Wait.pause(20);
@@ -125,11 +130,17 @@ public final class Incrementers implements AutoCloseable {
 
   /** Waits until every client has had so many more increments acknowledged. */
   public void awaitMore(int each) {
-    List<Long> goals = own.stream().map(counter -> counter.get() + each).toList();
-    await().atMost(ChildProcess.TIMEOUT).untilAsserted(() -> assertThat(wrong.isEmpty()
+    List<Long> goals = after(each);
+    fullSpeedUntil = after(Integer.MAX_VALUE);
+    Waiting.eventually(() -> assertThat(wrong.isEmpty()
         && IntStream.range(0, goals.size()).anyMatch(i -> own.get(i).get() < goals.get(i)))
         .as(() -> own + " instead of " + goals + "; last refused " + refused).isFalse());
     assertThat(wrong).isEmpty();
+    fullSpeedUntil = after(FULL_SPEED_AFTER_GOAL);
+  }
+
+  private List<Long> after(int increments) {
+    return own.stream().map(counter -> counter.get() + increments).toList();
   }
 
   /** The longest time between two acknowledgements of one client since the last call. */

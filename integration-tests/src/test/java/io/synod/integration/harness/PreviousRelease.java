@@ -5,14 +5,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Earlier releases, built from the history of the project. */
 public final class PreviousRelease {
@@ -32,51 +29,44 @@ public final class PreviousRelease {
   }
 
   /**
-   * The jars of the server and its libraries, with the client. Builds them the first time. Skips
-   * the test if the history has no such commit, which fails CI.
+   * The jars of the server and its libraries, with the client. A commit never changes, so it is
+   * built once and kept in the user's cache. Skips the test if the history has no such commit,
+   * which fails CI.
    */
-  public static synchronized List<Path> jars(String commit) {
-    Path sources = Examples.root().resolve("target/releases").resolve(commit);
-    try {
-      Files.createDirectories(sources);
-      // Tests in other JVMs may need the same release.
-      try (FileChannel lock = FileChannel.open(
-          sources.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-        lock.lock();
-        if (!Files.exists(sources.resolve("built"))) {
-          build(commit, sources);
-          Files.createFile(sources.resolve("built"));
-        }
-      }
-      Path server = sources.resolve(server(sources));
-      List<Path> jars = new ArrayList<>();
-      for (String directory : List.of("target/quick", "target/quick/lib")) {
-        try (DirectoryStream<Path> found =
-            Files.newDirectoryStream(server.resolve(directory), "*.jar")) {
-          found.forEach(jars::add);
-        }
-      }
-      return jars;
+  public static List<Path> jars(String commit) {
+    Path cached = Path.of(System.getProperty("user.home"), ".cache", "synod", "releases", commit);
+    return jarsIn(MadeOnce.directory(cached, directory -> build(commit, directory)));
+  }
+
+  private static List<Path> jarsIn(Path directory) {
+    try (Stream<Path> files = Files.list(directory)) {
+      return files.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static String server(Path sources) {
-    return Files.exists(sources.resolve("apps/server")) ? "apps/server" : "server";
-  }
-
-  private static void build(String commit, Path sources) throws IOException {
+  private static void build(String commit, Path jars) throws IOException {
+    Path sources = Files.createDirectories(Examples.root().resolve("target/releases/" + commit));
     Path log = sources.resolve("build.log");
     String archive = sources.resolve("sources.tar").toString();
     assumeTrue(Files.exists(Examples.root().resolve(".git"))
         && run(Examples.root(), log, "git", "archive", "--output", archive, commit),
         "the git history does not have the release " + commit + ": nothing was tested");
     if (!run(sources, log, "tar", "-xf", archive) || !run(sources, log,
-        "mvn", "-B", "-ntp", "-q", "-Dquick", "package", "-pl", server(sources), "-am")) {
+        "mvn", "-B", "-ntp", "-q", "-T1", "-Dquick", "package", "-pl", server(sources), "-am")) {
       throw new IllegalStateException(
           "the release cannot be built in " + sources + ":\n" + Files.readString(log));
     }
+    Path built = sources.resolve(server(sources)).resolve("target/quick");
+    Files.copy(built.resolve("synod-server.jar"), jars.resolve("synod-server.jar"));
+    for (Path jar : jarsIn(built.resolve("lib"))) {
+      Files.copy(jar, jars.resolve(jar.getFileName()));
+    }
+  }
+
+  private static String server(Path sources) {
+    return Files.exists(sources.resolve("apps/server")) ? "apps/server" : "server";
   }
 
   private static boolean run(Path directory, Path log, String... command) throws IOException {

@@ -15,10 +15,9 @@ public final class Waiting {
     patiently().untilAsserted(assertion);
   }
 
-  /** The same beside other clusters or clients, whose uncaught exceptions are not its business. */
+  /** The same beside other clusters or clients, which it disturbs less by asking less often. */
   public static void eventuallyInParallel(ThrowingRunnable assertion) {
-    patiently().dontCatchUncaughtExceptions().atMost(Duration.ofSeconds(30))
-        .pollInterval(Duration.ofMillis(100)).untilAsserted(assertion);
+    patiently().pollInterval(Duration.ofMillis(100)).untilAsserted(assertion);
   }
 
   private static ConditionFactory patiently() {

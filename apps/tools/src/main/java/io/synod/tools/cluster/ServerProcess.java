@@ -92,9 +92,8 @@ public final class ServerProcess implements AutoCloseable {
     String collector = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
         .filter(flag -> flag.matches("-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah)GC")).findFirst()
         .orElse("-XX:+UseParallelGC");
-    List<String> options = new ArrayList<>(List.of(collector, "-XX:CompileThresholdScaling=3",
-        "-XX:+PerfDisableSharedMem", "-Dguice_bytecode_gen_option=DISABLED",
-        "-Xmx" + (heapBytes >> 20) + "m"));
+    List<String> options = new ArrayList<>(
+        List.of(collector, "-XX:+PerfDisableSharedMem", "-Xmx" + (heapBytes >> 20) + "m"));
     if (Runtime.getRuntime().availableProcessors() <= 4) { // as in jvm-options.sh
       options.addAll(List.of("-XX:FreqInlineSize=50", "-XX:InlineSmallCode=500"));
     }
@@ -106,8 +105,8 @@ public final class ServerProcess implements AutoCloseable {
     List<String> command = new ArrayList<>(List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-XX:+IgnoreUnrecognizedVMOptions", "--sun-misc-unsafe-memory-access=allow",
-        "--enable-native-access=ALL-UNNAMED",
-        "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED", "-Xshare:auto"));
+        "--enable-native-access=ALL-UNNAMED", "-Dguice_bytecode_gen_option=DISABLED",
+        "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED", "-XX:CompileThresholdScaling=3"));
     command.addAll(options);
     command.addAll(List.of("-cp", classPath, main));
     command.addAll(List.of(arguments));
