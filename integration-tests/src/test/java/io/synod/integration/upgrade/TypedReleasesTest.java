@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whole nodes with several releases of a typed application. */
+@Tag("slow")
 @Tag("realtime")
 class TypedReleasesTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import redis.clients.jedis.Jedis;
 
@@ -28,20 +28,26 @@ import redis.clients.jedis.Jedis;
 @Tag("slow")
 @Tag("realtime")
 class UpgradeTest {
+  /** The first release that must work together with all later ones. */
+  private static final String FIRST = "a8a64b76";
+  private static final String FIRST_WITH_HOSTS = "a43e2825";
   private static final int CLIENTS = 4;
-  private static final int SOME = 200;
+  private static final int SOME = 30;
   private static final int LATEST = LogFormatUpgrade.SUPPORTED;
 
   @TempDir
   private Path directory;
 
-  /** The first release that must work together with all later ones, and the newest one. */
   static Stream<String> releases() {
-    return Stream.of("a8a64b76", Release.newest().commit()).distinct();
+    return Stream.of(FIRST, Release.newest().commit());
+  }
+
+  static Stream<String> everyRelease() {
+    return Release.all().stream().map(Release::commit).dropWhile(commit -> !commit.equals(FIRST));
   }
 
   @ParameterizedTest
-  @MethodSource("releases")
+  @MethodSource("everyRelease")
   void multiPaxosIsUpgraded(String commit) throws Exception {
     try (RollingUpgrade upgrade = new RollingUpgrade(directory, commit, 3, "", Map.of())) {
       upgrade.begin();
@@ -97,10 +103,16 @@ class UpgradeTest {
     }
   }
 
+  static Stream<Arguments> hosts() {
+    return Stream.of(Arguments.of(FIRST_WITH_HOSTS, "vertical-paxos", "disk"),
+        Arguments.of(Release.newest().commit(), "multi-paxos", "disk"),
+        Arguments.of(Release.newest().commit(), "vertical-paxos", "heap"));
+  }
+
   @ParameterizedTest
-  @CsvSource({"multi-paxos, disk", "vertical-paxos, heap"})
-  void hostsAreUpgraded(String variant, String state) {
-    try (HostsUpgrade upgrade = new HostsUpgrade(directory, Release.newest().commit(),
+  @MethodSource("hosts")
+  void hostsAreUpgraded(String commit, String variant, String state) {
+    try (HostsUpgrade upgrade = new HostsUpgrade(directory, commit,
         Map.of("synod.kv.shard-variant", variant, "synod.kv.state", state))) {
       upgrade.run();
     }
