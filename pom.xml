@@ -30,6 +30,7 @@
   </scm>
 
   <modules>
+    <module>testkit/uncaught</module>
     <module>api</module>
     <module>modules/quorum</module>
     <module>modules/retransmission</module>
@@ -206,16 +207,22 @@
     <jvm.access>-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED --add-opens java.base/jdk.internal.misc=ALL-UNNAMED</jvm.access>
     <!-- A module that mocks sets this to -javaagent:<path of mockito-core>: JDK 25 warns when an agent attaches itself. -->
     <test.agent/>
-    <!-- 2 where later modules wait for long tests, and test.forks.waiting where these tests mostly wait themselves. -->
+    <!-- The tests of a module share one JVM. Modules with many real clusters use test.forks.waiting instead. -->
     <test.forks>1</test.forks>
-    <test.forks.waiting>3</test.forks.waiting>
+    <test.forks.waiting>1</test.forks.waiting>
     <!-- Most test processes run for seconds: the JVM's optimizing compiler would use more time than it saves. -->
-    <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
+    <test.compiler>-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=3</test.compiler>
+    <!-- Classes load sooner without verification. The profile "all" verifies them. -->
+    <test.verifier>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.verifier>
+    <!-- Whether fuzzers and random tests take all their rounds. -->
+    <test.thorough>false</test.thorough>
+    <!-- What tests print goes to target/surefire-reports. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- Seconds for one module's tests: a test that hangs fails the build instead of holding it. -->
     <test.limit>900</test.limit>
-    <!-- JUnit tags of the tests that run, and of those that do not. The profiles "slow" and "faults" choose others. -->
+    <!-- JUnit tags of the tests that run, and of those that do not. The profiles "all", "slow", "docs" and "faults" choose others. -->
     <test.groups>any() | none()</test.groups>
-    <test.excluded>slow | faults | docs</test.excluded>
+    <test.excluded>slow | docs | exhaustive | faults</test.excluded>
   </properties>
 
   <dependencyManagement>
@@ -239,6 +246,7 @@
       <dependency><groupId>io.synod.modules</groupId><artifactId>synod-host</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-fakes</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod</groupId><artifactId>synod-test-servers</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.synod</groupId><artifactId>synod-test-uncaught</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod.modules</groupId><artifactId>synod-reconfig</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod.modules</groupId><artifactId>synod-codec</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.synod.modules</groupId><artifactId>synod-callbacks</artifactId><version>${project.version}</version></dependency>
@@ -407,6 +415,8 @@
           <configuration>
             <doclint>all,-missing</doclint>
             <quiet>true</quiet>
+            <!-- Each module starts a JVM that runs for seconds. -->
+            <additionalJOptions>-J-XX:TieredStopAtLevel=1,-J-XX:+UseSerialGC</additionalJOptions>
             <!-- On the class path: as modules, merged jars and what they were merged from would contradict each other. -->
             <legacyMode>true</legacyMode>
             <!-- The modules that are merged into the jar, and the API for javadoc.api. -->
@@ -431,10 +441,10 @@
             <createSourcesJar>${sources}</createSourcesJar>
             <shadeSourcesContent>true</shadeSourcesContent>
             <filters>
-              <!-- The files pom.xml of the merged modules. -->
+              <!-- The files pom.xml and the manifests of the merged modules. -->
               <filter>
                 <artifact>io.synod.modules:*</artifact>
-                <excludes><exclude>META-INF/maven/**</exclude></excludes>
+                <excludes><exclude>META-INF/maven/**</exclude><exclude>META-INF/MANIFEST.MF</exclude></excludes>
               </filter>
               <!-- Its other files describe Netty under its own name. -->
               <filter>
@@ -513,7 +523,8 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>${test.agent} -Xshare:auto -XX:+UseSerialGC ${test.compiler} ${jvm.access}</argLine>
+          <argLine>${test.agent} -XX:+UseSerialGC ${test.compiler} ${test.verifier} ${jvm.access}</argLine>
+          <systemPropertyVariables><test.thorough>${test.thorough}</test.thorough></systemPropertyVariables>
           <trimStackTrace>false</trimStackTrace>
           <forkedProcessTimeoutInSeconds>${test.limit}</forkedProcessTimeoutInSeconds>
           <forkCount>${test.forks}</forkCount>
@@ -530,13 +541,19 @@
   </build>
 
   <profiles>
-    <!-- Every check, on unless -Dquick is given. -->
+    <!-- In each module with tests, an uncaught exception in any thread fails its test. -->
+    <profile>
+      <id>has-tests</id>
+      <activation><file><exists>${basedir}/src/test/java</exists></file></activation>
+      <dependencies>
+        <dependency><groupId>io.synod</groupId><artifactId>synod-test-uncaught</artifactId><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+
+    <!-- Sources, Javadoc, and the checks of the compiler and of dependencies: on unless -Dquick is given. -->
     <profile>
       <id>checks</id>
       <activation><property><name>!quick</name></property></activation>
-      <modules>
-        <module>.mvn/checkstyle</module>
-      </modules>
       <properties>
         <sources>true</sources>
       </properties>
@@ -565,7 +582,8 @@
                   <target>
                     <loadresource property="stable.sources">
                       <concat>
-                        <fileset dir="${maven.multiModuleProjectDirectory}" includes="**/src/main/java/**/package-info.java"/>
+                        <fileset dir="${maven.multiModuleProjectDirectory}"
+                                 includes="*/src/main/java/**/package-info.java,*/*/src/main/java/**/package-info.java"/>
                       </concat>
                       <filterchain>
                         <stripjavacomments/>
@@ -648,15 +666,15 @@
       </build>
     </profile>
 
-    <!-- The slower tests, and only these, and the slowest check: mvn verify -Pslow. -->
+    <!-- Error Prone, and the tests that CI runs at each commit: mvn verify -Pall. -->
     <profile>
-      <id>slow</id>
+      <id>all</id>
       <properties>
-        <test.groups>slow</test.groups>
-        <test.excluded/>
-        <test.forks.waiting>2</test.forks.waiting>
-        <test.limit>2400</test.limit>
-        <test.compiler/>
+        <test.excluded>exhaustive | faults</test.excluded>
+        <test.forks.waiting>3</test.forks.waiting>
+        <test.limit>4200</test.limit>
+        <test.verifier/>
+        <test.thorough>true</test.thorough>
       </properties>
       <build>
         <plugins>
@@ -703,6 +721,18 @@
       </build>
     </profile>
 
+    <!-- Only the slower tests: mvn verify -Pslow. -->
+    <profile>
+      <id>slow</id>
+      <properties>
+        <test.groups>slow</test.groups>
+        <test.excluded/>
+        <test.forks.waiting>2</test.forks.waiting>
+        <test.limit>4200</test.limit>
+        <test.thorough>true</test.thorough>
+      </properties>
+    </profile>
+
     <!-- Runs the commands of the README and the documentation, and only these tests: mvn verify -Pdocs. -->
     <profile>
       <id>docs</id>
@@ -723,34 +753,6 @@
         <test.forks.waiting>2</test.forks.waiting>
         <test.limit>7200</test.limit>
       </properties>
-    </profile>
-
-    <!-- With any of the profiles above, or alone: a test that is tagged "realtime" and fails runs once more. No other test does. -->
-    <profile>
-      <id>repeat</id>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default-test</id>
-                <configuration><groups>(${test.groups}) &amp; !realtime</groups></configuration>
-              </execution>
-              <execution>
-                <id>realtime</id>
-                <goals><goal>test</goal></goals>
-                <configuration>
-                  <groups>(${test.groups}) &amp; realtime</groups>
-                  <rerunFailingTestsCount>1</rerunFailingTestsCount>
-                  <!-- A class can have tests of both kinds. -->
-                  <reportNameSuffix>realtime</reportNameSuffix>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
 
     <!-- Other systems for the benchmark, on request only: see docs/performance.md. -->

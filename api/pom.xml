@@ -35,13 +35,15 @@
             <goals><goal>run</goal></goals>
             <configuration>
               <exportAntProperties>true</exportAntProperties>
-              <target>
+              <target xmlns:if="ant:if">
                 <!-- Without git or a checkout, the property stays empty. -->
-                <exec executable="git" dir="${project.basedir}/.." failifexecutionfails="false"
+                <available property="checkout" file="${project.basedir}/../.git"/>
+                <exec if:set="checkout" executable="git" dir="${project.basedir}/.." failifexecutionfails="false"
                       outputproperty="git.commit" errorproperty="git.error">
                   <env key="GIT_DIR" value=".git"/>
                   <arg line="describe --always --dirty --abbrev=40 --exclude=*"/>
                 </exec>
+                <property name="git.commit" value=""/>
               </target>
             </configuration>
           </execution>

@@ -12,7 +12,7 @@
   <artifactId>synod-style</artifactId>
   <packaging>pom</packaging>
   <name>Synod style</name>
-  <description>Runs Checkstyle on all sources. As a module of its own, it keeps no other module waiting.</description>
+  <description>Runs Checkstyle on all sources. It is not part of the build: run "mvn verify -f .mvn/checkstyle".</description>
   <properties>
     <maven.install.skip>true</maven.install.skip>
   </properties>

@@ -13,8 +13,6 @@
   <name>Synod development tools</name>
   <properties>
     <maven.install.skip>true</maven.install.skip>
-    <!-- Its tests mostly wait. -->
-    <test.forks>2</test.forks>
     <!-- Each build merges into a new jar, because classes of an older one would stay. -->
     <maven.jar.forceCreation>true</maven.jar.forceCreation>
   </properties>

@@ -16,7 +16,6 @@
     <test.agent>"-javaagent:${org.mockito:mockito-core:jar}"</test.agent>
     <!-- Each build merges into a new jar, because classes of an older one would stay. -->
     <maven.jar.forceCreation>true</maven.jar.forceCreation>
-    <test.forks>${test.forks.waiting}</test.forks>
   </properties>
 
   <dependencies>

@@ -13,8 +13,6 @@
   <name>Synod storage: disk</name>
   <properties>
     <module.name>io.synod.storage.disk</module.name>
-    <!-- Its tests mostly wait. -->
-    <test.forks>2</test.forks>
     <!-- Each build merges into a new jar, because classes of an older one would stay. -->
     <maven.jar.forceCreation>true</maven.jar.forceCreation>
   </properties>

@@ -13,7 +13,6 @@
   <name>Synod testkit: contract tests of plugins</name>
   <properties>
     <module.name>io.synod.testkit</module.name>
-    <test.forks>2</test.forks>
   </properties>
   <dependencies>
     <dependency><groupId>io.synod</groupId><artifactId>synod-api</artifactId></dependency>

@@ -13,7 +13,6 @@
   <name>Synod testkit: simulator and oracles</name>
   <properties>
     <module.name>io.synod.simulator</module.name>
-    <test.forks>2</test.forks>
   </properties>
   <dependencies>
     <dependency><groupId>io.synod</groupId><artifactId>synod-api</artifactId></dependency>

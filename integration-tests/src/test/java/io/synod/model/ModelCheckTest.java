@@ -9,28 +9,11 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** The invariants of the models in "docs/model" hold, and need each of the rules. */
+/** The list for "docs/model/check" shows that the invariants need each rule of the models. */
 class ModelCheckTest {
   private static final Pattern RULE = Pattern.compile("(?:Holds\\(|Broken [=#] )\"(\\w+)\"");
-
-  static Stream<ModelCheck> checks() throws IOException {
-    return ModelCheck.all().filter(check -> !check.large());
-  }
-
-  @Tag("slow")
-  @ParameterizedTest
-  @MethodSource("checks")
-  void theInvariantHoldsUnlessARuleIsBroken(ModelCheck check, @TempDir Path directory)
-      throws Exception {
-    check.passesIn(directory);
-  }
 
   @Test
   void everyRuleOfAModelIsBrokenOnce() throws IOException {
@@ -41,6 +24,8 @@ class ModelCheckTest {
       }
     }
 
-    assertThat(checks().map(ModelCheck::brokenRule)).hasSameElementsAs(rules);
+    assertThat(Files.readAllLines(Tlc.MODEL.resolve("checks.txt")))
+        .filteredOn(line -> !line.isEmpty() && !line.startsWith("#"))
+        .map(line -> line.split(" +")[2]).hasSameElementsAs(rules);
   }
 }

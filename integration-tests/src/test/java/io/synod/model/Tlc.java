@@ -5,14 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tlc2.TLC;
 
-/** Runs the model checker through the scripts in docs/model. */
+/** Runs the model checker through the script in docs/model. */
 final class Tlc {
   static final Path MODEL = Path.of("../docs/model").toAbsolutePath().normalize();
   private static final String JAR_PROPERTY = "tlc.jar";
@@ -21,8 +20,6 @@ final class Tlc {
   private static final int LIMIT_MINUTES = 15;
 
   private Tlc() {}
-
-  record Result(int exitCode, String output) {}
 
   /** The first step that the model does not allow, counted from 1. */
   record Rejection(Trace trace, int number, Path module) {
@@ -43,7 +40,7 @@ final class Tlc {
     Path module = directory.resolve(TraceModule.NAME + ".tla");
     Files.writeString(module, TraceModule.of(trace));
     Files.writeString(directory.resolve(TraceModule.NAME + ".cfg"), TraceModule.CONFIGURATION);
-    String output = run("tlc", directory, List.of(TraceModule.NAME)).output();
+    String output = run(directory);
     Matcher depth = DEPTH.matcher(output);
     if (!output.contains("No error has been found") || !depth.find()) {
       throw new AssertionError("TLC could not evaluate " + module + ":\n" + output);
@@ -53,16 +50,16 @@ final class Tlc {
         ? Optional.empty() : Optional.of(new Rejection(trace, next, module));
   }
 
-  static Result run(String script, Path directory, List<String> arguments) throws Exception {
+  private static String run(Path directory) throws Exception {
     Path output = directory.resolve("output");
-    ProcessBuilder builder = new ProcessBuilder(MODEL.resolve(script).toString(), jar().toString())
+    ProcessBuilder builder = new ProcessBuilder(MODEL.resolve("tlc").toString(), jar().toString())
         .directory(directory.toFile()).redirectErrorStream(true).redirectOutput(output.toFile());
-    builder.command().addAll(arguments);
+    builder.command().add(TraceModule.NAME);
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     Process process = builder.start();
     try {
       assertThat(process.waitFor(LIMIT_MINUTES, TimeUnit.MINUTES)).as("TLC ends").isTrue();
-      return new Result(process.exitValue(), Files.readString(output));
+      return Files.readString(output);
     } finally {
       process.descendants().forEach(ProcessHandle::destroyForcibly);
       process.destroyForcibly();

@@ -9,12 +9,14 @@ import com.tngtech.archunit.lang.ArchRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every layer and purity rule fails on the samples below {@code io.synod.rules.bad}. */
+@Tag("slow")
 class ArchitectureRulesTest {
   private static final String ROOT = "io.synod.rules.bad";
   private static final LayerRules LAYERS = new LayerRules(ROOT);

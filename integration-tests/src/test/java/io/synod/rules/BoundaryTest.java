@@ -11,10 +11,12 @@ import io.synod.server.Main;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** The boundary between stable and internal types holds, and each rule refuses its sample. */
+@Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BoundaryTest {
   private List<SourceFile> files;

@@ -17,10 +17,12 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The links of the documentation lead somewhere, and its index leads to every page. */
+@Tag("slow")
 class LinksTest {
   private static final String INDEX = "docs/README.md";
   private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```");

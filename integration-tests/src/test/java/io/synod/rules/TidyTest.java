@@ -9,13 +9,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The tidy rules, on every file of the project. */
+@Tag("slow")
 class TidyTest {
   private static final Pattern MODULE = Pattern.compile("<module>(.+?)</module>");
   private static final String ELSEWHERE =
-      "\\.mvn/.*|apps/benchmarks.*|libraries/(core|synod|bom)|examples/(spring-boot|third-party)";
+      "testkit/uncaught|apps/benchmarks.*|libraries/(core|synod|bom)"
+          + "|examples/(spring-boot|third-party)";
   private static final Pattern ARTIFACT =
       Pattern.compile("</parent>\\s*(<groupId>.+?</groupId>\\s*)?<artifactId>(.+?)</artifactId>");
 
@@ -38,7 +41,7 @@ class TidyTest {
     List<String> unseen = new ArrayList<>();
     while (module.find()) {
       if (module.group(1).matches(ELSEWHERE)) {
-        continue; // without code of its own, or not for the class path of the build
+        continue; // on every class path, without code of its own, or not for this class path
       }
       String artifact = artifactOf(root.resolve(module.group(1)).resolve("pom.xml"));
       if (!here.contains("<artifactId>" + artifact + "</artifactId>")) {

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The schedule is complete, and hosts need not guess what a timer of the algorithms is for. */
+@Tag("slow")
 class TimerRulesTest {
   private static final String ALGORITHMS = "(modules|reconfig)/.*";
 
