@@ -25,6 +25,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /** Applications and plugins that were written for release a82f4a2, with their own tests. */
+@Tag("slow")
 class EarlierProgramsTest {
   static final Path PROGRAMS = Path.of("src/test/programs/a82f4a2").toAbsolutePath();
   private static final String CLASS_PATH = System.getProperty("java.class.path");
@@ -38,7 +39,6 @@ class EarlierProgramsTest {
 
   /** In a JVM of its own, because today's examples have classes of the same names. */
   @Test
-  @Tag("slow")
   @Tag("realtime")
   void theirTestsPassWithThePluginJarOfThatRelease() throws Exception {
     Path classes = compile();

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * In the others all nodes were killed right after a write, so it is in undecided votes, and only
  * one node has a snapshot.
  */
+@Tag("slow")
 @Tag("realtime")
 class OldFormatsTest {
   @TempDir
@@ -63,7 +64,6 @@ class OldFormatsTest {
     start().close();
   }
 
-  @Tag("slow")
   @Test
   void aSharedStorageOpensAndKeepsTheLastRunOfEachProcess() throws Exception {
     unpack("shared-storage");
@@ -74,7 +74,6 @@ class OldFormatsTest {
     }
   }
 
-  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"file-one-node", "file-killed", "rocksdb-three-nodes",
       "rocksdb-continued-by-a8a64b76", "disk-directories", "never-written", "classic", "spring",
@@ -90,7 +89,6 @@ class OldFormatsTest {
   }
 
   /** In one set it gets the old log from its first entry on, in the other an old snapshot. */
-  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"file-one-node", "file-three-nodes"})
   void aNewMemberGetsTheOldData(String name) throws Exception {

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a release has stored opens, whole, in this one. */
+@Tag("slow")
 @Tag("realtime")
 class StoredDataTest {
   @TestFactory

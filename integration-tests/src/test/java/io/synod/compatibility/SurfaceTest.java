@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What programs and scripts could use of each release is still there. */
+@Tag("slow")
 class SurfaceTest {
   private static final Path RELEASES = Path.of("src/test/releases");
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What a command costs three real nodes in this process, as counts: they do not depend on how fast
  * or busy the machine is. The bounds leave room for other releases of the JVM and the kernel.
  */
+@Tag("slow")
 @Tag("realtime")
 class CostOfACommandTest {
   private static final int PAYLOAD = 1024;

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The quorum system in {@code docs/simulation.md}, compiled into a jar and simulated. */
+@Tag("slow")
 @Tag("realtime")
 class CustomQuorumsTest {
   private static final String TIE = "&& voted.contains(acceptors.get(0))";
@@ -56,7 +57,6 @@ class CustomQuorumsTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void theDocumentedQuorumSystemPassesAllOracles() throws IOException {
     ChildProcess.Result result = simulate(documented());

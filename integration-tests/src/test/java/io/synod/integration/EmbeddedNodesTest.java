@@ -38,6 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three nodes embedded in one program, with the Java client: failing, lagging and returning. */
+@Tag("slow")
 @Tag("realtime")
 class EmbeddedNodesTest {
   private static final int SIZE = 3;
@@ -270,7 +271,6 @@ class EmbeddedNodesTest {
     submitAll(20, 0);
   }
 
-  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"netty", "local"})
   void commandsTakeEffectOnceWhileLeadersAreKilled(String transport) throws Exception {

@@ -35,6 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whole nodes check the quorums of a plugin, and give it its keys. */
+@Tag("slow")
 @Tag("realtime")
 class OwnQuorumsTest {
   private static final Setting<Integer> COPIES = Setting.integer("synod.own.copies", 1, 1, 9, "");
@@ -144,7 +145,6 @@ class OwnQuorumsTest {
   }
 
   @Test
-  @Tag("slow")
   void aClusterThatHasDisjointQuorumsWarnsAndCanLeaveThem() throws Exception {
     startBoth(TWO, COPYING, 1);
     Node node = startBoth(ONE, HALVES, 1);
@@ -162,7 +162,6 @@ class OwnQuorumsTest {
   }
 
   @Test
-  @Tag("slow")
   void aChangedKeyIsReportedUntilAChangeNamesTheQuorums() throws Exception {
     startBoth(TWO, COPYING, 1);
     Node node = startBoth(TWO, COPYING, 2);

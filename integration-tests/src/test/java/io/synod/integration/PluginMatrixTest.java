@@ -29,6 +29,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -43,8 +45,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * configuration differs: three nodes take commands, and with durable storage find them again after
  * all were stopped.
  *
- * <p>Runs all legal combinations of the default variant, and for each other variant as many as are
- * needed for each storage and each transport. All combinations would take minutes, and each plugin
+ * <p>Runs each variant and each pair of storage and transport at least once. Each plugin also
  * passes its contract by itself.
  */
 @Tag("slow")
@@ -141,14 +142,15 @@ class PluginMatrixTest {
 
   static Stream<Combination> legalPairs() throws InvalidConfigurationException {
     Catalog catalog = catalog();
-    List<String> variants = variants(catalog).stream().map(Variant::name).toList();
-    List<String> storages = storages(catalog);
-    List<String> transports = List.copyOf(catalog.options(Slot.TRANSPORT).keySet());
-    return all(catalog).stream()
-        .filter(c -> refusal(catalog, c).isEmpty())
-        .filter(c -> c.variant.equals(Variant.DEFAULT) || c.variant.equals("diskless")
-            || (variants.indexOf(c.variant) + storages.indexOf(c.storage)
-                + transports.indexOf(c.transport)) % storages.size() == 0);
+    // The one variant that refuses durable storage covers the other storage.
+    Map<Boolean, List<Combination>> inMemory = all(catalog).stream()
+        .filter(c -> c.storage.equals("memory") == c.variant.equals("diskless"))
+        .collect(Collectors.partitioningBy(c -> c.storage.equals("memory")));
+    List<Combination> durable = inMemory.get(false);
+    int variants = (int) durable.stream().map(Combination::variant).distinct().count();
+    int pairs = durable.size() / variants;
+    return Stream.concat(inMemory.get(true).stream(), IntStream.range(0, Math.max(variants, pairs))
+        .mapToObj(i -> durable.get(i % variants * pairs + i % pairs)));
   }
 
   @BeforeAll

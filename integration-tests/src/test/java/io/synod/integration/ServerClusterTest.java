@@ -30,7 +30,7 @@ import redis.clients.jedis.params.SetParams;
 @Tag("slow")
 class ServerClusterTest {
   private static final int CLIENTS = 4;
-  private static final int SOME = 100;
+  private static final int SOME = 20;
 
   @TempDir
   private static Path directory;

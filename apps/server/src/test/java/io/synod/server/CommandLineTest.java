@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 @Tag("realtime")
 class CommandLineTest {
   private static final String EXAMPLE = "../../examples/cluster/n1.properties";

@@ -36,6 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Stores that a release has created under its reading of a file, which is no longer ours. */
+@Tag("slow")
 class EarlierStoresTest {
   @TempDir Path directory;
 

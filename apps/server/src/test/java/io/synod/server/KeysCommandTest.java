@@ -19,10 +19,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code synod keys}, and what a node says about its certificates before it starts. */
+@Tag("slow")
 class KeysCommandTest {
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();

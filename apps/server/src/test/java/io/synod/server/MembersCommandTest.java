@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code members} and {@code leader} against a node over HTTP. */
+@Tag("slow")
 @Tag("realtime")
 class MembersCommandTest {
   private static final Change REMOVE = new Change.Remove(NodeId.of("n1"));
@@ -211,7 +212,6 @@ class MembersCommandTest {
     assertThat(err.toString()).contains("too late");
   }
 
-  @Tag("slow")
   @Test
   void planDescribesAChangeWithoutMakingIt() throws IOException {
     assertThat(run("members plan replace n1 n4@127.0.0.1:7374")).isZero();

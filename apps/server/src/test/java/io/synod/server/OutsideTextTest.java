@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Text from outside cannot begin a line, or control a terminal. */
+@Tag("slow")
 class OutsideTextTest {
   private static final String TEXT = "x\nFORGED\u001b[31m";
   private static final String SHOWN = "x<U+000A>FORGED<U+001B>[31m";

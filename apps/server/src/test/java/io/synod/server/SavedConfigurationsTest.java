@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Configuration files as people write them and as their editors save them. */
+@Tag("slow")
 class SavedConfigurationsTest {
   private static final String NODE =
       "synod.node: n1\r\nsynod.members: n1@127.0.0.1:7371\r\nsynod.data: d\r\n";
@@ -258,7 +259,6 @@ class SavedConfigurationsTest {
   }
 
   @Test
-  @Tag("slow")
   @Tag("realtime")
   void aPathThatTheLocaleCannotSpellIsRefusedWithTheCause() throws Exception {
     Path output = directory.resolve("output");

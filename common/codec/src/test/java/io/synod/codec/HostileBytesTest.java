@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Any bytes are decoded or refused with a MalformedException, with limited memory. */
@@ -28,6 +29,7 @@ class HostileBytesTest {
   private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
   @Test
+  @Tag("slow")
   void everyTruncationIsRefused() {
     for (byte[] whole : encodedSamples()) {
       for (int length = 0; length < whole.length; length++) {
@@ -46,6 +48,7 @@ class HostileBytesTest {
   }
 
   @Test
+  @Tag("slow")
   void flippedBitsCauseNoOtherError() {
     Random random = new Random(1);
     for (byte[] whole : encodedSamples()) {
@@ -60,6 +63,7 @@ class HostileBytesTest {
   }
 
   @Test
+  @Tag("slow")
   void randomBytesCauseNoOtherError() {
     Random random = new Random(2);
     for (int round = 0; round < 50_000; round++) {

@@ -17,10 +17,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compiles each type of {@code type-changes.txt} before and after its change, and compares. */
+@Tag("slow")
 class JavaTypesTest {
   private static final String IMPORTS =
       "import io.synod.api.*; import java.io.*; import java.lang.annotation.*; import java.util.*;";

@@ -35,6 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Damage that the files of RocksDB get before the node has hashed them. */
+@Tag("slow")
 class FlippedBitsTest {
   private static final List<String> ITEMS = List.of("bolt", "nut", "screw");
   private static final At NOW = new At(InstanceId.FIRST, 1);
@@ -113,7 +114,6 @@ class FlippedBitsTest {
     flip(file, random.nextInt(8 * (int) Files.size(file)));
   }
 
-  @Tag("slow")
   @ParameterizedTest
   @CsvSource({"work, MANIFEST, true", "work, MANIFEST, false", "work, CURRENT, true",
       "work, OPTIONS, true", "work, IDENTITY, true", "staging, MANIFEST, true",
@@ -165,7 +165,6 @@ class FlippedBitsTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void aManifestOfSeveralBlocksAndCompactionsCauseNoFalseAlarm() throws IOException {
     open(true);

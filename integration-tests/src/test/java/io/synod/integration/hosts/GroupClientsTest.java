@@ -43,6 +43,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 @Tag("realtime")
 class GroupClientsTest {
   private static final byte[] NOTHING = new byte[0];
@@ -121,7 +122,6 @@ class GroupClientsTest {
   }
 
   @Test
-  @Tag("slow")
   void rolesAndFrameLimitsHoldInChannelsWithTls() throws Exception {
     hosts.machines = group -> new ForwardingMachine(new Counter()) {
       @Override
@@ -160,7 +160,6 @@ class GroupClientsTest {
   }
 
   @Test
-  @Tag("slow")
   void eachCommandIsAppliedOnceWhileHostsJoinDrainAndFail() throws Exception {
     hosts.start(1, 2, 3);
     List<String> groups = hosts.create(
@@ -194,7 +193,6 @@ class GroupClientsTest {
   }
 
   @Test
-  @Tag("slow")
   void manyGroupsNeedNoMoreThreadsAndRestWhileTheirClientIsConnected() throws Exception {
     hosts.start(1, 2, 3);
     List<String> groups = hosts.create(Collections

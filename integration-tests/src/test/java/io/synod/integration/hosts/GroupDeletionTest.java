@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** All deletions are requested at n1, which has no copy. */
+@Tag("slow")
 @Tag("realtime")
 class GroupDeletionTest {
   private static final List<String> VARIANTS =
@@ -106,7 +107,6 @@ class GroupDeletionTest {
   }
 
   @Test
-  @Tag("slow")
   void aSleepingGroupIsAskedAlsoIfItsLeaderIsGone() {
     assertOnlyEvenCountsAreDeleted(() -> {
       hosts.until(all -> all.groups().stream().allMatch(GroupStatus::resting));
@@ -147,7 +147,6 @@ class GroupDeletionTest {
   }
 
   @Test
-  @Tag("slow")
   void withoutAQuorumForceIsNeededUnlessACopySaysThatThereIsNoCommand() {
     create("plain", "multi-paxos", 4, 5, 3);
     create("plain-lost", "multi-paxos", 4);

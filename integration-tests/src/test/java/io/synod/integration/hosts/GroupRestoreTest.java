@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 @Tag("realtime")
 class GroupRestoreTest {
   @TempDir
@@ -97,7 +98,6 @@ class GroupRestoreTest {
   }
 
   @Test
-  @Tag("slow")
   void restoredGroupsGetTheirOtherCopiesAndSurviveTheLossOfTheFirst() throws Exception {
     byte[] backup = backupOfOne();
     List<String> groups = List.of("multi-paxos", "vertical-paxos", "cheap-paxos");
@@ -113,7 +113,6 @@ class GroupRestoreTest {
   }
 
   @Test
-  @Tag("slow")
   void aStateOnDiskIsRestoredFromANodeAndFromAGroup() throws Exception {
     hosts.machines = group -> Warehouse.machine();
     join(restore(GroupSpec.named("first").copies(1), backupOfNode(Warehouse.machine(),
@@ -132,7 +131,6 @@ class GroupRestoreTest {
 
   /** The hosts stop before the group is deleted, which leaves what a crash would. */
   @Test
-  @Tag("slow")
   void aRestoreThatACrashInterruptsNeverServes() throws Exception {
     byte[] backup = backupOfOne();
     CompletableFuture<Void> reached = new CompletableFuture<>();

@@ -97,6 +97,7 @@ class HostsTest {
   }
 
   @Test
+  @Tag("slow")
   void whatCannotBeDoneIsRefusedWithItsReason() throws Exception {
     hosts.keys.put("synod.host.max-copies", "2");
     hosts.start(1, 2, 3);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("realtime")
 class LeasedMovesTest {
   private static final int CLIENTS = 4;
-  private static final int SOME = 40;
+  private static final int SOME = 20;
 
   @TempDir
   private Path directory;

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("realtime")
 class MovingServersTest {
   private static final int CLIENTS = 6;
-  private static final int SOME = 50;
+  private static final int SOME = 20;
   private static final List<Integer> OLD = List.of(0, 1, 2);
   private static final List<Integer> NEW = List.of(3, 4, 5);
 

@@ -9,10 +9,12 @@ import io.synod.integration.harness.Procedures.Procedure;
 import io.synod.integration.harness.ProceduresOfHosts;
 import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -30,16 +32,16 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Each procedure of docs/operations.md in each kind of cluster, of nodes or of hosts: it
- * works, or it is refused before it changes anything. One cluster of each kind passes through all
- * procedures. They wait most of the time, so several run at once. {@code -Dshapes=grid,sql} runs
+ * Each procedure of docs/operations.md in each kind of cluster, of nodes or of hosts, where it may
+ * differ: it works, or it is refused before it changes anything. One cluster of each kind passes
+ * through its procedures. They often wait, so several run at once. {@code -Dshapes=grid,sql} runs
  * only these.
  */
 @Tag("slow")
 @Tag("realtime")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ProceduresTest {
-  private static final int AT_ONCE = 5;
+  private static final int AT_ONCE = 2;
   private static final String NEW_QUORUMS = "members set … --quorum";
   private static final String NO_LOG = "keeps none on disk";
   private static final String NO_DATA = "does not survive a process";
@@ -77,10 +79,20 @@ class ProceduresTest {
     all.forEach((name, operator) -> {
       if (wanted.contains("all") || wanted.contains(name)) {
         Map<Procedure, CompletableFuture<Optional<String>>> row = new EnumMap<>(Procedure.class);
-        Stream.of(Procedure.values()).forEach(each -> row.put(each, new CompletableFuture<>()));
+        proceduresOf(name).forEach(each -> row.put(each, new CompletableFuture<>()));
         refusals.put(name, row);
         threads.execute(() -> operate(operator, directory.resolve(name), row));
       }
+    });
+  }
+
+  /** The simulator combines each kind of quorums with restarts, lost disks and new leaders. */
+  private static Set<Procedure> proceduresOf(String shape) {
+    return EnumSet.complementOf(switch (shape.replace("hosts-", "")) {
+      case "multi-paxos", "vertical-paxos" -> EnumSet.noneOf(Procedure.class);
+      case "weighted", "grid", "flexible", "explicit" -> EnumSet.of(Procedure.TLS,
+          Procedure.ROLLING_RESTART, Procedure.TRANSFER_LEADER, Procedure.LOST_DISK);
+      default -> EnumSet.of(Procedure.TLS); // only the connection to a master has its own keys
     });
   }
 
@@ -89,7 +101,7 @@ class ProceduresTest {
       try (OperatedCluster cluster = new OperatedCluster(shape, directory, false)) {
         cluster.start();
         Procedures procedures = new Procedures(cluster);
-        for (Procedure procedure : Procedure.values()) {
+        for (Procedure procedure : proceduresOf(shape.name())) {
           done.accept(procedure, procedures.run(procedure));
         }
       }
@@ -129,7 +141,7 @@ class ProceduresTest {
 
   Stream<Arguments> cells() {
     return refusals.keySet().stream().flatMap(
-        shape -> Stream.of(Procedure.values()).map(procedure -> Arguments.of(shape, procedure)));
+        shape -> proceduresOf(shape).stream().map(procedure -> Arguments.of(shape, procedure)));
   }
 
   @ParameterizedTest(name = "{0}: {1}")

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The errors of the command line for an invalid configuration. */
+@Tag("slow")
 @Tag("realtime")
 class BadConfigurationTest {
   private static final List<String> GOOD = List.of(

@@ -34,10 +34,12 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Converts a store with promises, a checkpoint and a snapshot, in real directories. */
+@Tag("slow")
 class StoreConversionTest {
   private static final Disk DISK = new OsDisk();
   private static final Stores FILE = stores(new FileStoragePlugin());

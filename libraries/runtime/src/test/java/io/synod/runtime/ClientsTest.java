@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The messages that a client receives from a node. */
+@Tag("slow")
 @Tag("realtime")
 class ClientsTest {
   private final CountingMachine machine = new CountingMachine() {

@@ -37,10 +37,12 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** A method that a decorator does not forward would silently run the default of its interface. */
+@Tag("slow")
 class ForwardingTest {
   /** These only call other methods, and would pass by a decorator that overrides those. */
   private static final Set<String> SHORTHANDS = Set.of("activate", "activeConfiguration");

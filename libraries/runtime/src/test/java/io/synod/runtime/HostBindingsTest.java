@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The bindings and observers of an application reach the replicas of a host. */
+@Tag("slow")
 @Tag("realtime")
 class HostBindingsTest {
   private static final List<String> VARIANTS =

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clients get no more of a host's heap by spreading their requests over groups. */
+@Tag("slow")
 @Tag("realtime")
 class SlowGroupClientsTest {
   private static final int GROUPS = 12;
@@ -117,7 +118,6 @@ class SlowGroupClientsTest {
   }
 
   @Test
-  @Tag("slow")
   void clientsThatDoNotReadAreDisconnectedAlsoIfEachUsesAnotherGroup() throws Exception {
     for (int group = 0; group < GROUPS - 1; group++) {
       new Client();

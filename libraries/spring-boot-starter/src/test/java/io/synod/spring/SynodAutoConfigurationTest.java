@@ -35,6 +35,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.event.EventListener;
 
+@Tag("slow")
 @Tag("realtime")
 class SynodAutoConfigurationTest {
   @TempDir

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Replicas with two releases of an application stay equal while a cluster is updated. */
@@ -64,6 +65,7 @@ class ReleasesTest {
   }
 
   @Test
+  @Tag("slow")
   void bothReleasesTreatEveryInputEqually() throws Exception {
     Fuzz fuzz = new Fuzz(1, List.of(
         oldCodec.encode(new ReleaseOne.Deposit("a", 5, ReleaseOne.Currency.EUR)),

@@ -4,8 +4,10 @@ import io.synod.testkit.fuzz.Fuzz;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ChangeRequestFuzzTest {
   @Test
   void anyBodyIsAChangeOrIsRefusedAsAnArgument() throws Exception {

@@ -35,6 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Who can connect to a node that has a certificate. */
+@Tag("slow")
 @Tag("realtime")
 class CertificateCheckTest {
   private static final PeerAddress ANYWHERE = new PeerAddress("127.0.0.1", 0);

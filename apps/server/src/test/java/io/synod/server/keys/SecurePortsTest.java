@@ -49,6 +49,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** The Redis port and the admin port of a node that other machines can reach. */
+@Tag("slow")
 @Tag("realtime")
 class SecurePortsTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);

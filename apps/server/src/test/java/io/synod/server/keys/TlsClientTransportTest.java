@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Over TLS, clients and nodes communicate as without it. */
+@Tag("slow")
 @Tag("realtime")
 class TlsClientTransportTest extends ClientTransportContract {
   @TempDir

@@ -9,8 +9,10 @@ import io.synod.typed.Command;
 import io.synod.typed.TypedStateMachine;
 import java.util.Map;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class SimulatedInventoryTest {
   @Test
   void survivesFaults() {

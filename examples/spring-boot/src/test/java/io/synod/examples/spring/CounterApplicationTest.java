@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
+@Tag("slow")
 @Tag("realtime")
 class CounterApplicationTest {
   private final HttpClient http = HttpClient.newHttpClient();
@@ -37,7 +38,6 @@ class CounterApplicationTest {
     }
   }
 
-  @Tag("slow")
   @Test
   void theCommandsOfTheDocumentationStartThreeNodes() throws Exception {
     List<ConfigurableApplicationContext> nodes = new ArrayList<>();

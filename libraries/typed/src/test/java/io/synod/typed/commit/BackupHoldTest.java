@@ -7,6 +7,7 @@ import io.synod.typed.commit.Bank.Sum;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,6 +41,7 @@ class BackupHoldTest {
   }
 
   @Test
+  @Tag("slow")
   void theTotalIsExactAlsoAfterAYear() throws IOException {
     banks.transferSteadily();
     banks.east.apply(HOLD);

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One thread for each passive acceptor, which is closed with the node. */
+@Tag("slow")
 @Tag("realtime")
 class PassiveAcceptorThreadTest {
   private static final Incarnation STORE = new Incarnation(7);

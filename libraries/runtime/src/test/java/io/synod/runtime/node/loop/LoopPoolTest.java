@@ -51,6 +51,7 @@ class LoopPoolTest {
   }
 
   @Test
+  @Tag("slow")
   void tasksOfManyThreadsAllRunAndNeverOverlap() {
     EventLoop loop = start(timers, () -> {});
     int[] count = new int[1];
