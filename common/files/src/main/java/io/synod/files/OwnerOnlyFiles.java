@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.EnumSet;
 import java.util.Set;
 
 /**
@@ -25,9 +26,15 @@ public final class OwnerOnlyFiles {
 
   /** Removes the access of other users to a directory; logs a warning if that is not possible. */
   public static void restrict(Path directory) {
+    if (!isPosix()) {
+      return;
+    }
     try {
-      if (isPosix() && !DIRECTORY.containsAll(Files.getPosixFilePermissions(directory))) {
-        Files.setPosixFilePermissions(directory, DIRECTORY);
+      // The owner gains nothing: a directory may be read-only on purpose.
+      Set<PosixFilePermission> permissions = EnumSet.noneOf(PosixFilePermission.class);
+      permissions.addAll(Files.getPosixFilePermissions(directory));
+      if (permissions.retainAll(DIRECTORY)) {
+        Files.setPosixFilePermissions(directory, permissions);
       }
     } catch (IOException e) {
       LOG.warn("other users may be able to read {}, which holds all data of this node, and its"
