@@ -18,6 +18,7 @@
     <dependency><groupId>io.synod</groupId><artifactId>synod-api</artifactId></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-core</artifactId></dependency>
     <dependency><groupId>io.synod</groupId><artifactId>synod-simulator</artifactId></dependency>
+    <dependency><groupId>io.synod</groupId><artifactId>synod-test-cluster</artifactId></dependency>
     <dependency><groupId>com.google.inject</groupId><artifactId>guice</artifactId></dependency>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId></dependency>

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.synod.api.passive.ConditionalStore;
 import io.synod.api.plugin.Settings;
 import io.synod.api.storage.StorageException;
+import io.synod.testkit.cluster.FreePorts;
 import io.synod.testkit.contracts.ConditionalStoreContract;
 import io.synod.testkit.servers.EtcdServer;
 import java.net.URI;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 @Tag("realtime")
 class EtcdStoreTest extends ConditionalStoreContract {
+  private static final String CLOSED = "http://127.0.0.1:" + FreePorts.one();
   private static final AtomicInteger TESTS = new AtomicInteger();
   private static EtcdServer server;
 
@@ -41,7 +43,7 @@ class EtcdStoreTest extends ConditionalStoreContract {
 
   /** The first endpoint does not answer, so that clients must ask the next one. */
   static Settings settings(EtcdServer server) {
-    return Settings.DEFAULTS.with(EtcdPlugin.ENDPOINTS, "http://127.0.0.1:1, " + server.endpoint())
+    return Settings.DEFAULTS.with(EtcdPlugin.ENDPOINTS, CLOSED + ", " + server.endpoint())
         .with(EtcdPlugin.TIMEOUT, Duration.ofMinutes(1));
   }
 

@@ -101,7 +101,7 @@ public abstract class ClientTransportContract extends PluginContract {
       + " can run in one JVM.")
   final void start() throws TransportException {
     node = TransportNode.start(
-        tested(), "c", "n1", TransportContract.ANYWHERE, settings());
+        tested(), "c", "n1", TransportContract.reservedAddress(), settings());
     client = tested().client("c", KryoCodec::new, settings());
   }
 

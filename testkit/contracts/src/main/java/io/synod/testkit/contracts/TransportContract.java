@@ -13,6 +13,7 @@ import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
 import io.synod.api.transport.TransportException;
+import io.synod.testkit.cluster.FreePorts;
 import io.synod.testkit.contracts.TransportNode.Received;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -73,7 +74,7 @@ public abstract class TransportContract extends PluginContract {
       + " can run in one JVM.")
   final void twoNodes() throws TransportException {
     n1 = node("n1");
-    n2 = node("n2");
+    n2 = node("c", "n2", reservedAddress(), settings()); // some tests restart it there
     n1.knows(n2);
     n2.knows(n1);
   }
@@ -380,9 +381,13 @@ public abstract class TransportContract extends PluginContract {
     from.says(parts);
   }
 
+  static PeerAddress reservedAddress() {
+    return new PeerAddress(FreePorts.HOST, FreePorts.one());
+  }
+
   /** An address that was in use and is free now. */
   protected final PeerAddress freeAddress() throws TransportException {
-    TransportNode node = node("free");
+    TransportNode node = node("c", "free", reservedAddress(), settings());
     node.close();
     return node.address();
   }
