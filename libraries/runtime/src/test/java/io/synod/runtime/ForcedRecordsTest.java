@@ -99,13 +99,32 @@ class ForcedRecordsTest {
         "synod.data", directory.toString(), "synod.storage.file.segment", "64K");
   }
 
-  @Test
-  void aReplicaInAHostForcesACommandBeforeItAnswers() throws Exception {
+  private Host host() throws Exception {
     HostBuilder builder = Synod.host().plugin(storage).machines(group -> new CountingMachine());
     keys().forEach(builder::set);
-    try (Host host = builder.start()) {
-      Node replica = host.create(GroupSpec.named("g")).thenCompose(id -> host.replica("g"))
-          .toCompletableFuture().get().orElseThrow();
+    return builder.start();
+  }
+
+  private static Node newReplica(Host host) throws Exception {
+    return host.create(GroupSpec.named("g")).thenCompose(id -> host.replica("g"))
+        .toCompletableFuture().get().orElseThrow();
+  }
+
+  @Test
+  void aReplicaThatIsClosedForcesTheRest() throws Exception {
+    try (Host host = host()) {
+      Node replica = newReplica(host);
+      replica.submit(new byte[1]).toCompletableFuture().get();
+      storage.forced.clear();
+      replica.close();
+      assertThat(storage.forced).isNotEmpty();
+    }
+  }
+
+  @Test
+  void aReplicaInAHostForcesACommandBeforeItAnswers() throws Exception {
+    try (Host host = host()) {
+      Node replica = newReplica(host);
       for (String command : List.of("first command", "second command")) {
         replica.submit(command.getBytes(ISO_8859_1)).toCompletableFuture().get();
         assertThat(storage.forced).anyMatch(records -> records.contains(command));
