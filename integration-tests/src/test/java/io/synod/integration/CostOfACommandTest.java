@@ -134,7 +134,8 @@ class CostOfACommandTest {
 
   @Test
   void messagesOfPeersWakeNoNetworkThread() {
-    assumeTrue(Files.exists(Path.of("/proc/self/task")), "only Linux counts switches");
+    assumeTrue(text(Path.of("/proc/self/maps")).contains("shaded_netty_transport_native_epoll"),
+        "does not apply: only epoll is polled");
     assertThat(perCommand(500, 1, () -> switches("synod-net"))).as("thread switches a command")
         .isLessThan(0.1);
   }

@@ -95,9 +95,11 @@ class ForcedFilesTest {
     }
     files.loseAllUnforced();
 
+    PassiveClient other = new PassiveClient("c", NodeId.of("n2"), USE.member(), new Incarnation(1));
     try (DiskStore store = DiskStore.open(
-        DirectoryBlocks.open(files, root.resolve("first"), USE), USE, new KryoCodec())) {
-      assertThat(store.own()).isEqualTo(promise);
+        DirectoryBlocks.open(files, root.resolve("first"), other), other, new KryoCodec())) {
+      BlockUpdate look = new BlockUpdate(Ballot.BOTTOM, List.of(), Optional.empty());
+      assertThat(store.writeThenRead(look).promised()).isEqualTo(ballot);
     }
   }
 

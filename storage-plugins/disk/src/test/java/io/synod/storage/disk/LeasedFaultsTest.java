@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.synod.api.model.Incarnation;
 import io.synod.api.model.NodeId;
 import io.synod.api.passive.BlockUpdate;
+import io.synod.api.passive.MergedBlocks;
 import io.synod.api.passive.PassiveAcceptorStore;
 import io.synod.api.plugin.Plugins;
 import io.synod.api.plugin.Plugins.PassiveClient;
@@ -100,9 +101,11 @@ class LeasedFaultsTest extends PassiveFixture {
     assertThat(Files.readAllBytes(directory.resolve("area-shared/header")))
         .as("the promise would have followed").isEqualTo(header);
     assertThatThrownBy(() -> one.writeThenRead(HIGHER)).hasMessageContaining("opened again");
-    PassiveAcceptorStore again = withVote(this::hanging);
-    assertThat(again.writeThenRead(HIGHER).promised()).isEqualTo(ballot(7, N1));
-    again.close();
+    assertThat(sooner(() -> {
+      try (PassiveAcceptorStore again = withVote(this::hanging)) {
+        return again.writeThenRead(HIGHER).promised();
+      }
+    })).isEqualTo(ballot(7, N1));
   }
 
   @Test
@@ -119,12 +122,12 @@ class LeasedFaultsTest extends PassiveFixture {
     byte[] torn = Files.readAllBytes(directory.resolve("lease"));
     torn[60] ^= 1;
     Files.write(directory.resolve("lease"), torn);
-    PassiveAcceptorStore two = sooner(() -> {
+    MergedBlocks found = sooner(() -> {
       PassiveAcceptorStore store = open(N2);
       write(store, voted(ballot(9, N2), 2, "b"));
-      return store;
+      return look(store);
     });
-    assertThat(look(two).votes()).hasSize(2);
+    assertThat(found.votes()).hasSize(2);
   }
 
   @Test
