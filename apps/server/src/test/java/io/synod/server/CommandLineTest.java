@@ -11,6 +11,7 @@ import io.synod.api.plugin.Settings;
 import io.synod.api.transport.PeerAddress;
 import io.synod.server.admin.AdminServer;
 import io.synod.server.admin.ServerMetrics;
+import io.synod.testkit.cluster.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 @Tag("realtime")
 class CommandLineTest {
+  private static final String CLOSED = FreePorts.HOST + ":" + FreePorts.one();
   private static final String EXAMPLE = "../../examples/cluster/n1.properties";
 
   private final StringWriter out = new StringWriter();
@@ -309,9 +311,10 @@ class CommandLineTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"status --server 127.0.0.1:1", "members list", "log verify missing",
-      "status --nosuch", "leader show --server 127.0.0.1:1", "members cancel --server 127.0.0.1:1"})
-  void aFailedCommandPrintsOneJsonObjectWithTheError(String words) throws IOException {
+  @ValueSource(strings = {"status --server %s", "members list", "log verify missing",
+      "status --nosuch", "leader show --server %s", "members cancel --server %s"})
+  void aFailedCommandPrintsOneJsonObjectWithTheError(String pattern) throws IOException {
+    String words = pattern.formatted(CLOSED);
     assertThat(run(words.split(" "))).isNotZero();
     assertThat(out.toString()).isEmpty();
     assertThat(run((words + " --json").split(" "))).isNotZero();
@@ -325,16 +328,16 @@ class CommandLineTest {
     String missing = directory.resolve("nope/b.gz").toString();
     assertThat(run("keys", "init", "--dir", file)).isEqualTo(2);
     assertThat(err.toString()).contains("--dir " + file + ": this is not a directory");
-    assertThat(run("backup", "--server", "127.0.0.1:1", missing)).isEqualTo(2);
+    assertThat(run("backup", "--server", CLOSED, missing)).isEqualTo(2);
     assertThat(err.toString()).contains(missing + ": no such file").doesNotContain(".part");
-    assertThat(run("backup", "--server", "127.0.0.1:1", file + ".gz")).isOne();
+    assertThat(run("backup", "--server", CLOSED, file + ".gz")).isOne();
     assertThat(Path.of(file + ".gz.part")).as("nothing has arrived").doesNotExist();
     assertThat(run("restore", "--config", EXAMPLE, missing)).isEqualTo(2);
     assertThat(err.toString()).contains(missing + ": no such file");
     assertThat(run("restore", "--config", EXAMPLE, file)).isEqualTo(2);
     assertThat(err.toString()).contains(file).doesNotContain("Exception");
-    assertThat(run("status", "--server", "127.0.0.1:1")).isOne();
-    assertThat(err.toString()).contains("127.0.0.1:1").doesNotContain("Exception");
+    assertThat(run("status", "--server", CLOSED)).isOne();
+    assertThat(err.toString()).contains(CLOSED).doesNotContain("Exception");
   }
 
   @Test
