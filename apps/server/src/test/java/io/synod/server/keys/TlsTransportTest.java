@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Over TLS, the transport has the same properties as without it. */
@@ -48,5 +49,10 @@ class TlsTransportTest extends FramedTransportContract {
   @Override
   protected TransportNode reportsTooLarge(TransportNode sender, TransportNode receiver) {
     return sender;
+  }
+
+  @Test
+  void aCallToAWrongAddressLeavesTheConnectionToTheNodeThere() throws Exception {
+    assertThatStrayCallsCutNoConnection();
   }
 }

@@ -231,10 +231,11 @@ public abstract class TransportContract extends PluginContract {
     assertThat(n3.arrived()).as("delivered messages").isEmpty();
   }
 
-  @Test
-  @Expects("If the address of one peer leads to another peer, the calls that go astray do not"
-      + " disturb the connection to that other peer: none of its messages is lost.")
-  void aCallToAWrongAddressLeavesTheConnectionToTheNodeThere() throws Exception {
+  /**
+   * Checks that no message to a peer is lost if the address of another peer leads to it. The
+   * contract does not demand this: call it from a test of your own. Blocks until it has passed.
+   */
+  protected final void assertThatStrayCallsCutNoConnection() throws Exception {
     n1.reaches(n2, 1);
     for (int i = 0; i < 3; i++) {
       NodeId gone = NodeId.of("gone" + i);

@@ -139,4 +139,9 @@ class NettyTransportTest extends FramedTransportContract {
   void isFoundByTheServiceLoader() {
     assertThat(ServiceLoader.load(Plugin.class)).anyMatch(p -> p.name().equals("netty"));
   }
+
+  @Test
+  void aCallToAWrongAddressLeavesTheConnectionToTheNodeThere() throws Exception {
+    assertThatStrayCallsCutNoConnection();
+  }
 }

@@ -68,4 +68,9 @@ class ShmTransportTest extends FramedTransportContract {
   void isFoundByTheServiceLoader() {
     assertThat(ServiceLoader.load(Plugin.class)).anyMatch(p -> p.name().equals("shm"));
   }
+
+  @Test
+  void aCallToAWrongAddressLeavesTheConnectionToTheNodeThere() throws Exception {
+    assertThatStrayCallsCutNoConnection();
+  }
 }
