@@ -5,6 +5,7 @@ import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ClusteredMediaDriver;
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
@@ -81,6 +82,11 @@ final class AeronNode implements AutoCloseable {
           .append(ports.get(i));
     }
     return endpoints.toString();
+  }
+
+  boolean knowsItsLeader() {
+    return ElectionState.get(driver.consensusModule().context().electionStateCounter())
+        == ElectionState.CLOSED;
   }
 
   long count() {

@@ -14,7 +14,7 @@ public final class AeronProvider implements ComparedSystem.Provider {
   }
 
   @Override
-  public ComparedSystem start(Setup setup, Wiring wiring) {
+  public ComparedSystem start(Setup setup, Wiring wiring) throws InterruptedException {
     return AeronSystem.start(setup);
   }
 

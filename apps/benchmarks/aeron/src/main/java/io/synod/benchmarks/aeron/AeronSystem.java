@@ -6,9 +6,11 @@ import io.aeron.driver.ThreadingMode;
 import io.synod.api.model.InstanceId;
 import io.synod.api.replication.Outcome;
 import io.synod.testkit.cluster.FreePorts;
+import io.synod.testkit.cluster.Wait;
 import io.synod.tools.bench.peers.ComparedSystem;
 import io.synod.tools.bench.peers.Setup;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,7 +26,7 @@ import org.agrona.concurrent.BackoffIdleStrategy;
 final class AeronSystem implements ComparedSystem {
   private static final Outcome APPLIED = new Outcome.Applied(InstanceId.FIRST, new byte[0]);
   private static final long KEEP_ALIVE_NANOS = 1_000_000_000;
-  private static final long FIRST_ELECTION_NANOS = 30_000_000_000L;
+  private static final long CONNECT_NANOS = 30_000_000_000L;
 
   private final List<AeronNode> nodes = new ArrayList<>();
   private final Queue<Command> waiting = new ConcurrentLinkedQueue<>();
@@ -36,7 +38,7 @@ final class AeronSystem implements ComparedSystem {
 
   private record Command(byte[] bytes, CompletableFuture<Outcome> answer) {}
 
-  static AeronSystem start(Setup setup) {
+  static AeronSystem start(Setup setup) throws InterruptedException {
     List<Integer> ports = FreePorts.forUdp(AeronNode.ports(setup.nodes()));
     AeronSystem system = new AeronSystem();
     // Aeron's documentation recommends shared memory for buffers, because files on a disk are
@@ -49,10 +51,15 @@ final class AeronSystem implements ComparedSystem {
         .aeronDirectoryName(shared.resolve("client").toString())
         .threadingMode(ThreadingMode.SHARED)
         .dirDeleteOnStart(true).dirDeleteOnShutdown(true));
+    // The client asks only once, and a member may drop a request that arrives during an election.
+    if (!Wait.until(Duration.ofMinutes(2), 10,
+        () -> system.nodes.stream().allMatch(AeronNode::knowsItsLeader))) {
+      throw new IllegalStateException("no leader after two minutes");
+    }
     system.client = AeronCluster.connect(new AeronCluster.Context()
         .aeronDirectoryName(system.driver.aeronDirectoryName())
         .ingressChannel("aeron:udp?term-length=16m").ingressEndpoints(AeronNode.ingress(ports))
-        .egressChannel(AeronNode.udp(0)).messageTimeoutNs(FIRST_ELECTION_NANOS)
+        .egressChannel(AeronNode.udp(0)).messageTimeoutNs(CONNECT_NANOS)
         .egressListener((session, time, buffer, offset, length, header) ->
             system.sent.remove(buffer.getLong(offset)).complete(APPLIED)));
     system.thread.start();
