@@ -93,7 +93,8 @@ public final class BenchCommand implements Tool {
 
   @Mixin
   private final NumberOption seconds = NumberOption.seconds(5, "seconds of each measurement; the"
-      + " load first runs for a third of this time, at least 1 s, to warm up");
+      + " load first runs for a third of this time, at least 1 s, to warm up. Less than a second"
+      + " only tries the benchmark").orTrial();
 
   @Option(names = "--durable", arity = "1", paramLabel = "true|false", defaultValue = "true",
       description = "true: fsync before acknowledging; false: keep in memory; other"
@@ -186,13 +187,19 @@ public final class BenchCommand implements Tool {
 
   @Override
   public Integer call() throws Exception {
-    List<Load> loads = loads();
-    check();
+    List<Load> loads = checkedLoads();
     BenchPlan plan = new BenchPlan(
-        variant, nodes.get(), outstanding, payload, seconds.get(), rounds.get(), durable,
+        variant, nodes.get(), outstanding, payload, seconds.millis(), rounds.get(), durable,
         new Deployment(via == BenchPlan.Via.client, tls, delay, think), reads, chain,
         bandwidth == null ? 0 : bandwidth);
     return runner.run(directory, scenario(plan, loads));
+  }
+
+  /** Refuses options that do not fit together. */
+  List<Load> checkedLoads() {
+    List<Load> loads = loads();
+    check();
+    return loads;
   }
 
   private Scenario scenario(BenchPlan plan, List<Load> loads) throws IOException {

@@ -13,10 +13,11 @@ import java.util.Map;
 /**
  * The options of a measurement.
  *
+ * @param millis the length of one measurement
  * @param megabits what each node may send to the others in a second; 0 for no limit
  */
 public record BenchPlan(
-    String variant, int nodes, List<Integer> outstanding, int payload, int seconds, int rounds,
+    String variant, int nodes, List<Integer> outstanding, int payload, long millis, int rounds,
     boolean durable, Deployment deployment, boolean reads, boolean chain, int megabits) {
 
   /** How commands are submitted. */
@@ -37,7 +38,7 @@ public record BenchPlan(
 
   /** The same at the leader's node, without TLS and without a chain. */
   BenchPlan baseline() {
-    return new BenchPlan(variant, nodes, outstanding, payload, seconds, rounds, durable,
+    return new BenchPlan(variant, nodes, outstanding, payload, millis, rounds, durable,
         new Deployment(false, false, deployment.delayMillis(), deployment.thinkMillis()), reads,
         false, megabits);
   }
@@ -47,9 +48,9 @@ public record BenchPlan(
     return ClosedLoop.warmUpFor(millis() * rounds);
   }
 
-  /** The length of one measurement. */
-  public long millis() {
-    return seconds * 1_000L;
+  /** The length of one measurement, rounded up. */
+  public int seconds() {
+    return (int) Math.ceil(millis / 1e3);
   }
 
   /** Begins a row of results with what was measured. */
@@ -60,7 +61,7 @@ public record BenchPlan(
 
   /** How long each load runs before it is measured. */
   public long warmUpMillis() {
-    return Math.max(1_000, millis() / 3);
+    return ClosedLoop.isTrial(millis) ? millis : Math.max(1_000, millis / 3);
   }
 
   public Map<String, String> keys() {

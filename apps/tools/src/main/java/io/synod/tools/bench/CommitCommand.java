@@ -49,7 +49,8 @@ final class CommitCommand implements Callable<Integer> {
 
   @Mixin
   private final NumberOption seconds = NumberOption.seconds(
-      10, "seconds of the warm-up and of each measurement").range(1, NumberOption.UNLIMITED);
+      10, "seconds of the warm-up and of each measurement").range(1, NumberOption.UNLIMITED)
+      .orTrial();
 
   @Mixin
   private final ScenarioRunner runner = new ScenarioRunner();
@@ -125,7 +126,7 @@ final class CommitCommand implements Callable<Integer> {
       result = banks.transfer().join();
       micros.add("following", microsSince(began));
       result.finished().toCompletableFuture().join();
-    } while (Run.secondsSince(start) < seconds.get());
+    } while (Run.secondsSince(start) < seconds.withFraction());
     return micros;
   }
 
@@ -134,7 +135,7 @@ final class CommitCommand implements Callable<Integer> {
     Semaphore room = new Semaphore(OUTSTANDING);
     long before = banks.committed();
     long began = System.nanoTime();
-    while (Run.secondsSince(began) < seconds.get()) {
+    while (Run.secondsSince(began) < seconds.withFraction()) {
       room.acquire();
       banks.transfer().thenCompose(TransactionResult::finished).thenRun(room::release);
     }

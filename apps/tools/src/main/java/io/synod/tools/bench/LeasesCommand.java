@@ -39,7 +39,7 @@ final class LeasesCommand implements Callable<Integer> {
 
   @Mixin
   private final NumberOption seconds =
-      NumberOption.seconds(20, "duration of the warm-up, and of the measurement");
+      NumberOption.seconds(20, "duration of the warm-up, and of the measurement").orTrial();
 
   @Option(names = "--tcp",
       description = "gives each client a connection of its own, instead of calling the node")
@@ -108,7 +108,7 @@ final class LeasesCommand implements Callable<Integer> {
       fill(caches);
       time(nanos, "the same by a TypedClient", 1,
           () -> plain.submit(new Counters.Add(READ.name(), 1)));
-    } while (Run.secondsSince(start) < seconds.get());
+    } while (Run.secondsSince(start) < seconds.withFraction());
     return nanos;
   }
 

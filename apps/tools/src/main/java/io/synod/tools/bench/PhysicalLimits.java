@@ -35,6 +35,12 @@ public final class PhysicalLimits {
   private final List<Long> forces = new ArrayList<>();
   private final List<Long> roundTrips = new ArrayList<>();
   private final List<Long> replications = new ArrayList<>();
+  private final int fewer;
+
+  /** A trial takes a twentieth of the samples. */
+  public PhysicalLimits(boolean trial) {
+    fewer = trial ? 20 : 1;
+  }
 
   /** Measures everything once more, with files in this directory; blocks. */
   public void measure(Path directory, int payload) throws IOException, InterruptedException {
@@ -45,7 +51,7 @@ public final class PhysicalLimits {
 
   private void measureReplication(Path directory, int payload) throws IOException {
     try (PlainReplication plain = new PlainReplication(directory, payload)) {
-      for (int i = 0; i < REPLICATIONS; i++) {
+      for (int i = 0; i < REPLICATIONS / fewer; i++) {
         long from = System.nanoTime();
         plain.replicate();
         note(replications, i, System.nanoTime() - from);
@@ -84,7 +90,7 @@ public final class PhysicalLimits {
         channel.write(ByteBuffer.allocate(BLOCK), (long) i * BLOCK);
       }
       channel.force(true);
-      for (int i = 0; i < FORCES; i++) {
+      for (int i = 0; i < FORCES / fewer; i++) {
         long from = System.nanoTime();
         channel.write(ByteBuffer.allocate(RECORD), (long) i * RECORD);
         channel.force(false);
@@ -104,7 +110,7 @@ public final class PhysicalLimits {
       try (SocketChannel client = SocketChannel.open(server.getLocalAddress())) {
         client.setOption(StandardSocketOptions.TCP_NODELAY, true);
         ByteBuffer buffer = ByteBuffer.allocateDirect(payload);
-        for (int i = 0; i < ROUND_TRIPS; i++) {
+        for (int i = 0; i < ROUND_TRIPS / fewer; i++) {
           long from = System.nanoTime();
           send(client, buffer);
           receive(client, buffer);

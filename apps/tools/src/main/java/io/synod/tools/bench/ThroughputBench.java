@@ -29,7 +29,7 @@ final class ThroughputBench {
   private final boolean withRecovery;
   private final Optional<Path> partsChart;
   private final LatencyParts parts = new LatencyParts();
-  private final PhysicalLimits limits = new PhysicalLimits();
+  private final PhysicalLimits limits;
   private final Map<Case, List<ClosedLoop.Stretch>> rounds = new HashMap<>();
 
   /** What one row is about. */
@@ -38,6 +38,7 @@ final class ThroughputBench {
   ThroughputBench(
       BenchPlan plan, boolean withBaseline, boolean withRecovery, Optional<Path> partsChart) {
     this.plan = plan;
+    this.limits = new PhysicalLimits(ClosedLoop.isTrial(plan.millis()));
     this.withBaseline = withBaseline;
     this.withRecovery = withRecovery;
     this.partsChart = partsChart;
@@ -87,7 +88,7 @@ final class ThroughputBench {
       load.measure(plan.warmUpMillis());
       parts.begin(outstanding);
       rounds.computeIfAbsent(new Case(target.plan, outstanding), first -> new ArrayList<>())
-          .add(load.measure(plan.millis()));
+          .add(load.sample(plan.millis()));
       parts.end();
     }
   }

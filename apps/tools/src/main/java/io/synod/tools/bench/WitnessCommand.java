@@ -39,7 +39,7 @@ final class WitnessCommand implements Callable<Integer> {
 
   @Mixin
   private final NumberOption seconds = NumberOption.seconds(
-      5, "seconds of each measurement of throughput").range(0, NumberOption.UNLIMITED);
+      5, "seconds of each measurement of throughput").range(0, NumberOption.UNLIMITED).orTrial();
 
   @Mixin
   private final NumberOption rounds = NumberOption.rounds(3).range(1, NumberOption.UNLIMITED);
@@ -94,7 +94,9 @@ final class WitnessCommand implements Callable<Integer> {
             .witness(Seat.parse("witness@s3://" + S3Server.BUCKET + "/bench=auxiliary"));
       }
       LocalCluster cluster = nodes.start();
-      Wait.pause(SETTLE_MILLIS); // the witness is idle then
+      if (!ClosedLoop.isTrial(seconds.millis())) {
+        Wait.pause(SETTLE_MILLIS); // the witness is idle then
+      }
       return step.measure(cluster, cluster.awaitLeader());
     }
   }

@@ -51,7 +51,7 @@ public final class CompareCommand implements Tool {
 
   @Mixin
   private final NumberOption seconds =
-      NumberOption.seconds(3, "seconds of each measurement").range(1, MAX_SECONDS);
+      NumberOption.seconds(3, "seconds of each measurement").range(1, MAX_SECONDS).orTrial();
 
   @Option(names = "--plot", paramLabel = "FILE", defaultValue = "variants.png",
       description = "file for the plot (default: ${DEFAULT-VALUE})")

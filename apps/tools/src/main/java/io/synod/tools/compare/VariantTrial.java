@@ -37,7 +37,7 @@ final class VariantTrial {
 
   /** The median latency of one client without other load. */
   double p50Micros(long millis) throws InterruptedException {
-    return load(1).run(SETTLE_MILLIS, millis).micros(50);
+    return load(1).run(Math.min(millis, SETTLE_MILLIS), millis).micros(50);
   }
 
   /** Commands per second of many clients. */

@@ -91,7 +91,7 @@ public final class FiguresCommand implements Tool {
 
   private Report measure(Run run, List<Figure> figures) throws IOException, InterruptedException {
     StolenTime start = StolenTime.now();
-    PhysicalLimits limits = new PhysicalLimits();
+    PhysicalLimits limits = new PhysicalLimits(false);
     ClusterRunner clusters =
         new ClusterRunner(run, new FigurePlan(processes, seconds.withFraction(), rates, messages));
     clusters.warmUp();

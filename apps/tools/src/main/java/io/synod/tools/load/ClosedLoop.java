@@ -36,6 +36,7 @@ public final class ClosedLoop implements AutoCloseable {
   private static final long MAX_WARM_UP_MILLIS = 60_000;
   private static final long STEP_MILLIS = 2_000;
   private static final long GLANCE_MILLIS = 500;
+  private static final int MAX_TRIAL_SECONDS = 60;
   private static final int LEVEL_STEPS = 3;
   private static final double LITTLE = 0.1;
 
@@ -131,7 +132,7 @@ public final class ClosedLoop implements AutoCloseable {
   /** The usual steps: begins, warms up for at most that time, measures, and ends. */
   public Stretch run(long warmUpMillis, long millis) throws InterruptedException {
     try (ClosedLoop load = begin()) {
-      return load.warmUp(warmUpMillis).measure(millis);
+      return load.warmUp(warmUpMillis).sample(millis);
     }
   }
 
@@ -206,6 +207,20 @@ public final class ClosedLoop implements AutoCloseable {
   /** Measures for this time, from now on. */
   public Stretch measure(long millis) throws InterruptedException {
     return measure(millis, new CompletableFuture<>());
+  }
+
+  /** Whether a measurement is so short that it only shows that the benchmark works. */
+  public static boolean isTrial(long millis) {
+    return millis > 0 && millis < 1_000;
+  }
+
+  /** Measures for this time. A trial goes on until it has an answer, or it would show nothing. */
+  public Stretch sample(long millis) throws InterruptedException {
+    Stretch all = measure(millis);
+    while (isTrial(millis) && all.throughput() == 0 && all.seconds() < MAX_TRIAL_SECONDS) {
+      all = all.plus(measure(millis));
+    }
+    return all;
   }
 
   /** Measures for this time, at whose beginning another thread causes the event. */

@@ -75,6 +75,11 @@ public final class NumberOption {
     }).build());
   }
 
+  /** Also accepts a tenth of a second, with which one can try a benchmark. */
+  public NumberOption orTrial() {
+    return fractionsFrom(Math.min(least.doubleValue(), 0.1));
+  }
+
   public int get() {
     return value.intValue();
   }

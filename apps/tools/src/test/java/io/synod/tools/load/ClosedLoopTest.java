@@ -7,6 +7,8 @@ import io.synod.api.replication.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class ClosedLoopTest {
@@ -27,5 +29,14 @@ class ClosedLoopTest {
 
     resume.run();
     assertThat(sent).hasSize(6);
+  }
+
+  @Test
+  void aTrialGoesOnUntilItHasAnAnswer() throws InterruptedException {
+    Executor late = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS);
+    ClosedLoop load =
+        new ClosedLoop(command -> CompletableFuture.supplyAsync(() -> DONE, late), 1, 1);
+
+    assertThat(load.run(0, 5).throughput()).isPositive();
   }
 }

@@ -2,6 +2,7 @@ package io.synod.tools.bench.disk;
 
 import io.synod.server.ServerSettings;
 import io.synod.server.cli.Tool;
+import io.synod.server.shards.Shards;
 import io.synod.tools.report.Report;
 import io.synod.tools.report.Row;
 import io.synod.tools.scenario.DirectoryOption;
@@ -29,7 +30,7 @@ public final class DiskCommand implements Tool {
 
   @Option(names = "--only", paramLabel = "LIST", split = ",",
       description = "writes: throughput and pauses; consumer: the change feed; state: restarts"
-          + " and a new member; shards: memory and restart of hosts with 64 shards; churn:"
+          + " and a new member; shards: memory and restart of hosts with many shards; churn:"
           + " trends under inserts, deletions and expiry at a constant size (default: all)")
   private List<Part> parts = List.of(Part.values());
 
@@ -40,6 +41,10 @@ public final class DiskCommand implements Tool {
   @Mixin
   private final NumberOption megabytes = new NumberOption("--megabytes", "MB", 5_000,
       "size of the state; the disk needs seven times as much").range(1, MAX);
+
+  @Mixin
+  private final NumberOption shards =
+      new NumberOption("--shards", "N", 64, "number of shards of the hosts").range(1, Shards.MAX);
 
   @Option(names = "--peers",
       description = "also measures the writes with SOFAJRaft and the same state machine")
@@ -65,7 +70,8 @@ public final class DiskCommand implements Tool {
         switch (part) {
           case writes -> nodes(own, 0, results).writes(seconds.get());
           case consumer -> new ConsumerRun(nodes(own, 0, results)).measure(seconds.millis() / 10);
-          case shards -> new ShardsRun(own, results).measure(megabytes.get());
+          case shards -> new ShardsRun(own, results, new Shards(shards.get()))
+              .measure(megabytes.get());
           case churn -> {
             List<Row> rows =
                 new ChurnRun(own, own.servers(3, 0, ChurnRun.KEYS, SmallWrites.HEAP_BYTES))

@@ -16,20 +16,21 @@ import java.util.stream.IntStream;
 
 /** Fills three hosts that each have all shards, kills them, and starts them again. Blocks. */
 final class ShardsRun {
-  private static final Shards SHARDS = new Shards(64);
   private static final List<Integer> HOSTS = List.of(0, 1, 2);
   /** So many of the last keys are read again, and as many from all over the state. */
   private static final int CHECKED = 500;
 
   private final Run run;
   private final Row results;
+  private final Shards shards;
   private final ServerCluster cluster;
 
-  ShardsRun(Run run, Row results) throws IOException, InterruptedException {
+  ShardsRun(Run run, Row results, Shards shards) throws IOException, InterruptedException {
     this.run = run;
     this.results = results;
+    this.shards = shards;
     this.cluster = run.servers(HOSTS.size(), 0, Map.of(ServerSettings.KV_STATE.key(), "disk",
-        ServerSettings.KV_SHARDS.key(), "" + SHARDS.count()), SmallWrites.HEAP_BYTES);
+        ServerSettings.KV_SHARDS.key(), "" + shards.count()), SmallWrites.HEAP_BYTES);
   }
 
   void measure(int megabytes) throws IOException, InterruptedException {
@@ -57,8 +58,8 @@ final class ShardsRun {
     peakMegabytes().ifPresent(peak -> results.add("shards: most resident since then, MB", peak));
   }
 
-  private static SynodClient shardOf(SynodClient client, byte[] key) {
-    return client.group(Shards.name(SHARDS.of(ShardSlots.slotOf(key))));
+  private SynodClient shardOf(SynodClient client, byte[] key) {
+    return client.group(Shards.name(shards.of(ShardSlots.slotOf(key))));
   }
 
   /** The most that any host has had since its start; empty on systems other than Linux. */

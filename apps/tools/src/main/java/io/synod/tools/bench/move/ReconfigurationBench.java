@@ -32,7 +32,7 @@ public final class ReconfigurationBench {
 
   private final BenchPlan plan;
   private final List<ReconfigurableSystem.Provider> systems;
-  private final PhysicalLimits limits = new PhysicalLimits();
+  private final PhysicalLimits limits;
   private final Report report = new Report();
 
   /** The changes of one system under load, and how long those without load took. */
@@ -40,6 +40,7 @@ public final class ReconfigurationBench {
 
   public ReconfigurationBench(BenchPlan plan, List<ReconfigurableSystem.Provider> systems) {
     this.plan = plan;
+    this.limits = new PhysicalLimits(ClosedLoop.isTrial(plan.millis()));
     this.systems = List.copyOf(systems);
   }
 
@@ -94,13 +95,13 @@ public final class ReconfigurationBench {
     int to = plan.nodes() - from;
     try (ClosedLoop load = beginLoad(system)) {
       load.measure(plan.warmUpMillis());
-      ClosedLoop.Stretch before = load.measure(plan.millis());
+      ClosedLoop.Stretch before = load.sample(plan.millis());
       long asked = System.nanoTime();
       CompletableFuture<Long> change = system.voters(to)
           .thenApply(active -> System.nanoTime() - asked).toCompletableFuture();
-      ClosedLoop.Stretch during = load.measure(plan.millis());
+      ClosedLoop.Stretch during = load.sample(plan.millis());
       long nanos = await(change);
-      ClosedLoop.Stretch after = load.measure(plan.millis());
+      ClosedLoop.Stretch after = load.sample(plan.millis());
       report.require(during.throughput() > 0);
       return new Row().put("from", ids(from)).put("to", "new voters", ids(to))
           .put("gapBeforeMillis", "gap ms before", Numbers.hundredths(before.longestGapMillis()))

@@ -127,7 +127,7 @@ public final class Comparison {
     List<String> command = new ArrayList<>(java(plan.seconds()));
     plan.keys().forEach((key, value) -> command.add("-D" + key + "=" + value));
     command.addAll(List.of("-cp", classPaths.get(system), OneSystem.class.getName(), system,
-        "" + plan.nodes(), "" + plan.seconds(), files.toString(), "" + plan.durable(),
+        "" + plan.nodes(), "" + plan.millis(), files.toString(), "" + plan.durable(),
         plan.deployment().text()));
     loads.forEach(load -> command.add(load.text()));
     return command;

@@ -13,14 +13,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * The process that measures one system under several loads and sends one row for each: {@code
- * OneSystem NAME NODES SECONDS DIRECTORY DURABLE DEPLOYMENT OUTSTANDINGxPAYLOAD...}.
+ * OneSystem NAME NODES MILLIS DIRECTORY DURABLE DEPLOYMENT OUTSTANDINGxPAYLOAD...}.
  */
 public final class OneSystem {
   /** The JVM needs some 15 seconds to compile the code of a system completely. */
@@ -46,7 +45,8 @@ public final class OneSystem {
 
   private static void measureAll(Run run, String[] args) throws Exception {
     int nodes = Integer.parseInt(args[1]);
-    long millis = TimeUnit.SECONDS.toMillis(Integer.parseInt(args[2]));
+    long millis = Long.parseLong(args[2]);
+    long warmUp = ClosedLoop.isTrial(millis) ? 0 : WARM_UP_MILLIS;
     List<Load> loads = Stream.of(args).skip(6).map(Load::of).toList();
     Setup setup = new Setup(
         nodes, run.directory(), Boolean.parseBoolean(args[4]), Deployment.of(args[5]));
@@ -61,7 +61,7 @@ public final class OneSystem {
       OneSystem one = new OneSystem(system, setup);
       for (Load load : loads) {
         new ClosedLoop(system::submit, load.outstanding(), load.payload())
-            .thinking(setup.deployment().think()).run(WARM_UP_MILLIS / loads.size(), 0);
+            .thinking(setup.deployment().think()).run(warmUp / loads.size(), 0);
       }
       for (Load load : loads) {
         Row measured = one.measure(load, millis);
@@ -92,9 +92,9 @@ public final class OneSystem {
   private Row run(Load load, long millis) throws InterruptedException {
     try (ClosedLoop loop = new ClosedLoop(system::submit, load.outstanding(), load.payload())
         .thinking(setup.deployment().think()).begin()) {
-      answered += loop.measure(SETTLE_MILLIS).nanos().getTotalCount();
+      answered += loop.measure(Math.min(millis, SETTLE_MILLIS)).nanos().getTotalCount();
       StolenTime before = StolenTime.now();
-      ClosedLoop.Stretch measured = loop.measure(millis);
+      ClosedLoop.Stretch measured = loop.sample(millis);
       answered += measured.nanos().getTotalCount();
       return new Row().put("stolen", StolenTime.now().percentSince(before))
           .put("throughput", measured.throughput()).put("p50", measured.micros(50))

@@ -40,7 +40,8 @@ public final class ScalingCommand implements Callable<Integer> {
 
   @Mixin
   private final NumberOption seconds =
-      NumberOption.seconds(5, "seconds of each measurement").range(0, NumberOption.UNLIMITED);
+      NumberOption.seconds(5, "seconds of each measurement").range(0, NumberOption.UNLIMITED)
+          .orTrial();
 
   @Option(names = "--minutes", paramLabel = "M", defaultValue = "10",
       description = "minutes under load for 'time' (default: ${DEFAULT-VALUE})")
@@ -69,7 +70,8 @@ public final class ScalingCommand implements Callable<Integer> {
         measured.add(switch (what) {
           case sizes -> load.sizes();
           case nodes -> load.nodes();
-          case connections -> new ConnectionSeries(part, seconds.get()).measure();
+          case connections ->
+              new ConnectionSeries(part, (int) Math.ceil(seconds.withFraction())).measure();
           case time -> load.time(minutes);
           case start -> new StartSeries(part, seconds.millis()).measure();
           case state -> new LargeStateSeries(part, seconds.millis()).measure();

@@ -77,7 +77,7 @@ public record TypedBench(BenchPlan plan, List<Integer> sizes) {
       load.warmUp(plan.compileMillis());
       run.show(kind + ": measuring " + Numbers.whole(size) + " entries");
       long ballot = ballot(leader);
-      ClosedLoop.Stretch measured = load.measure(plan.millis() * plan.rounds());
+      ClosedLoop.Stretch measured = load.sample(plan.millis() * plan.rounds());
       return new Row().add("commands", kind).add("entries", size)
           .put(THROUGHPUT, "commands/s", Math.round(measured.throughput()))
           .put(PAUSE, "longest pause ms", Math.round(measured.longestGapMillis()))
