@@ -23,6 +23,7 @@
     <module>jgroups-1.1</module>
     <module>jraft</module>
     <module>ratis</module>
+    <module>tests</module>
   </modules>
   <dependencies>
     <dependency><groupId>io.synod</groupId><artifactId>synod-tools</artifactId><version>${project.version}</version></dependency>

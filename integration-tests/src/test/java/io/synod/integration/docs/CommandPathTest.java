@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A command and a change of members pass the methods that the documentation lists. */
+@Tag("slow")
 @Tag("realtime")
 class CommandPathTest {
   private static final String TABLE = "| step | method |";

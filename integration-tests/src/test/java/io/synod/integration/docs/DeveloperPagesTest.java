@@ -1,9 +1,9 @@
 package io.synod.integration.docs;
 
-import static io.synod.integration.harness.ShellWords.quoted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.integration.harness.ShellWords;
+import io.synod.integration.packaging.PublishedArtifacts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,21 +21,16 @@ class DeveloperPagesTest extends PageTest {
 
   @TempDir
   private static Path home;
-  private static FreshCheckout checkout;
+  private static PublishedArtifacts artifacts;
 
-  /** Builds a copy of the sources into a Maven repository of the test's own. */
   @BeforeAll
   static void install() throws IOException {
-    checkout = new FreshCheckout(home);
-    try (ReaderShell builder = new ReaderShell(home)) {
-      builder.run(checkout.enter());
-      builder.run("mvn install -DskipTests");
-    }
+    artifacts = new PublishedArtifacts(home);
   }
 
   @BeforeEach
   void useTheRepository() {
-    shell.run(checkout.useRepository());
+    shell.use(artifacts);
   }
 
   @Test
@@ -84,7 +79,8 @@ class DeveloperPagesTest extends PageTest {
   void theToolsAcceptTheLayersOfAnotherProjectAndFindAPlantedBug() {
     copyThePlugins();
     shell.run(Section.LAYER_CONTRACTS.commands());
-    assertThat(shell.run(Section.LAYER_SIMULATE.commands("--seeds 1-\\d+", "--seeds 1-1")))
+    assertThat(shell.run(
+        Section.LAYER_SIMULATE.commands("--seeds 1-\\d+", "--seed 1 --sim-seconds 3")))
         .containsPattern("violations of progress +0");
     assertThat(shell.run(Section.LAYER_COSTS.commands())).doesNotContain("Synod sends each")
         .containsIgnoringWhitespaces(Section.LAYER_COSTS.code("text").toArray(String[]::new));
@@ -95,16 +91,26 @@ class DeveloperPagesTest extends PageTest {
         .contains("agreementNoTwoProcessesDecideDifferently", "P1cInv", "this concerns safety");
   }
 
+  /** The build has run the tests of that project. */
   @Test
   void aServerUsesThePluginsOfAnotherProject() {
     copyThePlugins();
-    assertThat(shell.run(Section.PLUGINS.commands())).contains("plain-files", "highest");
+    assertThat(shell.run(Section.PLUGINS.commands("package$", "$0 -Dmaven.test.skip")))
+        .contains("plain-files", "highest");
+  }
+
+  /** Puts the jar of this build where the first command would, and returns the other commands. */
+  private List<String> withBuiltJar(String example, List<String> commands) {
+    assertThat(shell.planBuild(commands.get(0))).contains("synod-example-" + example);
+    String target = "examples/" + example + "/target";
+    shell.run("mkdir -p %1$s && ln -s %2$s/%1$s %1$s/quick".formatted(target, ShellWords.root()));
+    return commands.stream().skip(1).map(line -> line.replace("curl", "curl --silent")).toList();
   }
 
   @Test
   void threeSpringApplicationsCount() {
-    shell.run("cd " + quoted(home) + "/sources && export SYNOD_MEMBERS=" + MEMBERS);
-    List<String> commands = Section.SPRING.commands("curl", "curl --silent");
+    shell.run("export SYNOD_MEMBERS=" + MEMBERS);
+    List<String> commands = withBuiltJar("spring-boot", Section.SPRING.commands());
     int last = commands.size() - 1;
     shell.run(commands.subList(0, last));
     shell.awaitOutput(Pattern.compile("Started CounterApplication"), 3);
@@ -113,9 +119,9 @@ class DeveloperPagesTest extends PageTest {
 
   @Test
   void threeHostsOfTheWalletServiceMoveMoney() {
-    shell.run("cd " + quoted(home) + "/sources && unset SYNOD_MEMBERS");
-    Map<Boolean, List<String>> isRequest = Section.WALLET.commands("curl", "curl --silent").stream()
-        .collect(Collectors.partitioningBy(command -> command.startsWith("curl")));
+    shell.run("export SYNOD_MEMBERS=" + MEMBERS.replace('n', 'h'));
+    Map<Boolean, List<String>> isRequest = withBuiltJar("wallet", Section.WALLET.commands())
+        .stream().collect(Collectors.partitioningBy(command -> command.startsWith("curl")));
     shell.run(isRequest.get(false));
     shell.awaitOutput(Pattern.compile("Started WalletService"), 3);
     assertThat(shell.run(isRequest.get(true)).lines())

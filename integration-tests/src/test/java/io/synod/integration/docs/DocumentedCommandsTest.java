@@ -18,14 +18,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** The documented commands exist, and a test runs each of them: mvn verify -Pdocs. */
+/** The documented commands exist, and a test runs each of them. */
 class DocumentedCommandsTest {
   private static final Pattern VARIABLE = Pattern.compile("(\\w+)=(\"[^\"]*\"|'[^']*'|\\S+)");
   private static final Pattern USE = Pattern.compile("\\$(\\w+)");
   private static final String SYNOD = "./synod ";
+  /** These take long, and each has a test of its own. On pages they are only parsed. */
+  private static final String LONG = "\\./synod (bench|compare|demo|figures|play|torture)\\b.*";
+  private static final CommandLine PARSER = Main.commandLine();
 
   static List<Path> pages() {
     return DocumentedCommands.pages();
@@ -47,7 +51,7 @@ class DocumentedCommandsTest {
       String command = line.substring(begin + SYNOD.length()).replaceAll(" +([#|&]|2>).*", "");
       String expanded = USE.matcher(command).replaceAll(use ->
           Matcher.quoteReplacement(variables.getOrDefault(use.group(1), "unknown")));
-      assertThatCode(() -> Main.commandLine().parseArgs(expanded.split(" +")))
+      assertThatCode(() -> PARSER.parseArgs(expanded.split(" +")))
           .as(line).doesNotThrowAnyException();
     }
   }
@@ -59,7 +63,7 @@ class DocumentedCommandsTest {
   void namedCommandsExist(Path page) {
     for (String command : DocumentedCommands.named(page)) {
       try {
-        Main.commandLine().parseArgs(command.split(" +"));
+        PARSER.parseArgs(command.split(" +"));
       } catch (ParameterException e) {
         assertThat(e).as(command).isNotInstanceOf(UnmatchedArgumentException.class);
       }
@@ -86,6 +90,7 @@ class DocumentedCommandsTest {
       }
     }
     assertThat(Section.values())
+        .filteredOn(section -> !section.commands().stream().allMatch(line -> line.matches(LONG)))
         .allMatch(section -> tests.indexOf("Section." + section + ".commands(") >= 0);
   }
 }

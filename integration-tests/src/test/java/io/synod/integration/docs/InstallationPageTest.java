@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.synod.integration.harness.Examples;
 import io.synod.integration.harness.RedisBenchmark;
 import io.synod.integration.harness.ShellWords;
+import io.synod.integration.packaging.ThisBuild;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,7 +16,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The Debian package under systemd, and the container image. Needs root, podman, and the archive of
@@ -26,19 +27,16 @@ class InstallationPageTest extends PageTest {
   private static final String MACHINE = "podman exec machine ";
 
   @BeforeAll
-  static void buildPackages(@TempDir Path home) {
+  static void assumeContainers() {
     assumeTrue(Files.exists(DEBIAN) && "root".equals(System.getProperty("user.name")),
         "run .ci/debian-image and this test as root");
     RedisBenchmark.assumeInstalled("podman");
     RedisBenchmark.assumeInstalled("runc");
-    try (ReaderShell builder = new ReaderShell(home)) {
-      builder.run(ShellWords.root() + "/apps/packaging/build-packages");
-    }
   }
 
   /** The images and containers of the test are separate from those of the user. */
   @BeforeEach
-  void importDebian() {
+  void importDebian() throws IOException {
     shell.write("storage.conf", List.of("[storage]", "driver = 'overlay'",
         "graphroot = '" + directory + "/images'", "runroot = '" + directory + "/run'"));
     shell.write("containers.conf", List.of("[engine]", "runtime = 'runc'", "[containers]",
@@ -46,7 +44,7 @@ class InstallationPageTest extends PageTest {
     shell.run(List.of(
         "export CONTAINERS_STORAGE_CONF=\"$PWD/storage.conf\"",
         "export CONTAINERS_CONF=\"$PWD/containers.conf\"",
-        "mkdir target && cp -r " + ShellWords.root() + "/target/packages target",
+        "mkdir target && cp -r " + quoted(ThisBuild.packages()) + " target",
         "mkdir apps && cp -r " + ShellWords.root() + "/apps/packaging apps",
         "podman import --quiet " + quoted(DEBIAN) + " localhost/debian"));
   }
@@ -108,6 +106,7 @@ class InstallationPageTest extends PageTest {
         "storage: {filesystem: {rootdirectory: registry}}", "http: {addr: '127.0.0.1:5000'}"));
     shell.run(List.of("docker-registry serve registry.yml >registry.log 2>&1 &",
         "podman tag localhost/debian $(sed -n 's/^FROM //p' apps/packaging/Containerfile)",
+        "export SYNOD_JAVA_OPTS=-XX:TieredStopAtLevel=1",
         "export SYNOD_KV_STATE=disk SYNOD_MEMBERS=n1@127.0.0.1:7371 SYNOD_LISTEN=127.0.0.1:7371"
             + " SYNOD_RESP_LISTEN=127.0.0.1:6371 SYNOD_ADMIN_LISTEN=127.0.0.1:8371"));
     assertThat(shell.run(Section.CONTAINER.commands("run (.*)",

@@ -64,12 +64,13 @@ class OperatorPagesTest extends PageTest {
   }
 
   @Test
-  void limitsChangeAndABackupIsRestored() {
+  void everydayCommandsWorkAndABackupIsRestored() {
     startClusterWithData("");
     shell.run(Section.LIMITS.commands());
     assertThat(shell.run(Section.VERIFY.commands())).contains("All replicas have the same data");
     shell.run(Section.BACKUP.commands());
     assertDataAt(5);
+    runTheCommandsInTheText();
   }
 
   @Test
@@ -147,12 +148,10 @@ class OperatorPagesTest extends PageTest {
   }
 
   /** Commands that the pages name within a sentence. */
-  @Test
-  void theCommandsInTheTextWork() {
-    startClusterWithData("");
+  private void runTheCommandsInTheText() {
     Stream.of("check-config n1.properties", "explain n1.properties", "config", "variants",
         "config --format markdown", "explain --variant cheap-paxos --nodes 5",
-        "compare --variant multi-paxos,classic,cheap,disk-paxos", "keys init",
+        "keys init",
         "keys node n1@db1.example.com,10.0.0.1 n2@db2.example.com n3@db3.example.com",
         "leader --server 127.0.0.1:8371 show", "leader --server 127.0.0.1:8371 transfer n2",
         "members --server 127.0.0.1:8371 list", "members --server 127.0.0.1:8371 mode classic",

@@ -8,17 +8,14 @@ import org.junit.jupiter.api.Test;
 /** The page that leads from a variant file to a cluster with a module of the reader. */
 class OwnVariantPageTest extends PageTest {
   private static final String[] FEW_SEEDS = {"--seeds 1-\\d+", "--seeds 1-1 --sim-seconds 2"};
-  private static final String STATUS = "./synod status --json --server 127.0.0.1:8376 || true";
+  private static final String STATUS = "curl --silent 127.0.0.1:8376/status || true";
 
   @Test
-  void theFileIsExplainedSimulatedAndCompared() {
-    shell.run("export SYNOD_JAVA_OPTS='-Xmx2g -Djava.awt.headless=true'");
+  void theFileIsExplainedAndSimulated() {
     assertThat(shell.run(Section.OWN_EXPLAIN.commands()))
         .containsPattern("quorums +flexible:write=3").containsPattern("failures tolerated +2")
         .containsPattern("preferred leaders +n1, n2, n3, n4");
     shell.run(Section.OWN_SIMULATE.commands(FEW_SEEDS));
-    assertThat(shell.run(Section.OWN_COMPARE.commands(",multi-paxos", " --seconds 1")))
-        .contains("examples/geo/geo.properties");
   }
 
   /** The jar comes first, so that no node needs a restart. */

@@ -1,15 +1,19 @@
 package io.synod.integration.docs;
 
+import static io.synod.integration.harness.ShellWords.quoted;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.synod.integration.harness.ChildProcess;
 import io.synod.integration.harness.Examples;
 import io.synod.integration.harness.RedisBenchmark;
 import io.synod.integration.harness.ShellWords;
+import io.synod.integration.packaging.PublishedArtifacts;
+import io.synod.integration.packaging.ThisBuild;
+import io.synod.server.Main;
 import io.synod.testkit.cluster.FreePorts;
-import io.synod.tools.cluster.ServerProcess;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +23,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -31,16 +36,21 @@ import java.util.stream.Stream;
  */
 final class ReaderShell implements AutoCloseable {
   private static final Pattern PORT =
-      Pattern.compile("\\b([678]3[67][1-6]|808[1-3]|7401|5000)\\b");
+      Pattern.compile("\\b([678]3[67][1-6]|80[89][1-3]|7401|5000)\\b");
   private static final Pattern PASSWORD = Pattern.compile("the password of \\w+ is (\\S+)");
   private static final Pattern REFUSED = Pattern.compile(
       "(?m)^(ERR|NOAUTH|WRONGPASS|TIMEOUT|UNAVAILABLE|Could not connect|Error:).*");
   private static final Pattern SERVER = Pattern.compile(".*(\\./synod|podman run) .*&");
   private static final Pattern READY = Pattern.compile("(?m)^(ready node=|ready: disks|open http)");
+  /** A command that names no file and has nothing for the shell to expand. */
+  private static final Pattern SELF_CONTAINED = Pattern.compile("\\./synod ((?:sim|explain|config"
+      + "|variants|status|members|leader|limits|verify|snapshot)(?:[\\w :@,=+-]|\\.\\d)*)");
+  private static final String FLAGS = ThisBuild.SHORT_LIVED + ThisBuild.QUICK_START;
   private static final String DONE = "@exit ";
   /** Some commands build a project and run its tests. */
   private static final Duration TIMEOUT = Duration.ofMinutes(15);
-  private static final Duration POLL = Duration.ofMillis(100);
+  private static final Duration POLL = Duration.ofMillis(50);
+  private static final Duration PATIENCE = Duration.ofMinutes(3);
 
   private final Map<String, Integer> ports = new LinkedHashMap<>();
   private final Path output;
@@ -54,7 +64,8 @@ final class ReaderShell implements AutoCloseable {
     try {
       prepare(directory);
       output = directory.resolve("output");
-      shell = new ProcessBuilder("bash").directory(directory.toFile())
+      shell = new ProcessBuilder("env", "JAVA_TOOL_OPTIONS=" + FLAGS,
+          "JAVA_HOME=" + System.getProperty("java.home"), "bash").directory(directory.toFile())
           .redirectErrorStream(true).redirectOutput(output.toFile()).start();
       keyboard = shell.outputWriter(StandardCharsets.UTF_8);
     } catch (IOException e) {
@@ -72,10 +83,10 @@ final class ReaderShell implements AutoCloseable {
         }
       }
     }
-    String java = ServerProcess.command(List.of(Path.of("plugins/*"))).stream()
-        .map(ShellWords::quoted).collect(Collectors.joining(" "));
-    Path synod = Files.writeString(directory.resolve("synod"), "#!/bin/sh\nexec "
-        + java.replace("'-cp'", "$SYNOD_JAVA_OPTS -cp") + " \"$@\"\n");
+    String flags = FLAGS + " -Xmx512m -Djava.awt.headless=true " + ThisBuild.sharedClasses();
+    Path synod = Files.write(directory.resolve("synod"), List.of("#!/bin/sh",
+        "export SYNOD_PLUGINS=plugins JAVA_TOOL_OPTIONS=" + quoted(flags),
+        "exec " + quoted(ThisBuild.launcher()) + " \"$@\""));
     assertThat(synod.toFile().setExecutable(true)).isTrue();
   }
 
@@ -95,6 +106,22 @@ final class ReaderShell implements AutoCloseable {
 
   /** Runs one command, and returns what it has printed. */
   String run(String line) {
+    Matcher command = SELF_CONTAINED.matcher(withFreePorts(line));
+    return command.matches() && !Files.exists(output.resolveSibling("plugins"))
+        ? runInThisJvm(command.group(1)) : runInShell(line);
+  }
+
+  /** A new JVM would take many times as long as the command. */
+  private static String runInThisJvm(String arguments) {
+    StringWriter printed = new StringWriter();
+    PrintWriter out = new PrintWriter(printed);
+    int exit = Main.commandLine().setOut(out).setErr(out).execute(arguments.split(" +", -1));
+    assertThat(exit).as("%s: %s", arguments, printed).isZero();
+    assertThat(printed.toString()).doesNotContainPattern(REFUSED);
+    return printed.toString();
+  }
+
+  private String runInShell(String line) {
     int before = output().length();
     // No command may read the next lines as its input.
     type("{ " + withFreePorts(withPassword(line)) + "\n} </dev/null\n"
@@ -111,15 +138,32 @@ final class ReaderShell implements AutoCloseable {
 
   /** Waits until commands in the background have printed this pattern so many times. */
   void awaitOutput(Pattern pattern, int times) {
-    await().atMost(ChildProcess.TIMEOUT).pollDelay(Duration.ZERO).pollInterval(POLL)
+    await().atMost(PATIENCE).pollDelay(Duration.ZERO).pollInterval(POLL)
         .untilAsserted(() -> assertThat(pattern.matcher(output()).results().count())
             .as("%s in %s", pattern, output()).isGreaterThanOrEqualTo(times));
   }
 
   /** Repeats a command until it prints this text. */
   void runUntil(String line, String text) {
-    await().atMost(ChildProcess.TIMEOUT).pollInterval(POLL)
+    await().atMost(PATIENCE).pollInterval(POLL)
         .untilAsserted(() -> assertThat(run(line)).contains(text));
+  }
+
+  /** From now on Maven finds the artifacts of this build, as after {@code mvn install}. */
+  void use(PublishedArtifacts artifacts) {
+    run("mvn() { command mvn -Dmaven.repo.local=" + quoted(artifacts.repository()) + " \"$@\"; }");
+  }
+
+  /**
+   * Lets Maven check a command that would build Synod again, and returns the names of the artifacts
+   * that it would build.
+   */
+  List<String> planBuild(String line) {
+    assertThat(line).matches("mvn -q -Dquick (install|package) .*");
+    String printed = run("(cd " + ShellWords.root() + " && "
+        + line.replaceFirst("-q -Dquick \\w+", "-B -Dquick validate") + ")");
+    return Pattern.compile("< io\\.synod:(\\S+) >").matcher(printed).results()
+        .map(module -> module.group(1)).toList();
   }
 
   /** Creates a file as with an editor. */
@@ -157,6 +201,12 @@ final class ReaderShell implements AutoCloseable {
   @Override
   public void close() {
     shell.descendants().forEach(ProcessHandle::destroyForcibly);
+    if (shell.isAlive()) {
+      // The servers must have ended before their directory is deleted.
+      type("wait; exit\n");
+      shell.onExit().completeOnTimeout(shell, 10, TimeUnit.SECONDS).join();
+      shell.descendants().forEach(ProcessHandle::destroyForcibly);
+    }
     shell.destroyForcibly();
     shell.onExit().join();
   }

@@ -2,6 +2,7 @@ package io.synod.integration.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.synod.integration.packaging.PublishedArtifacts;
 import java.io.IOException;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -15,8 +16,12 @@ class TutorialPageTest extends PageTest {
 
   @Test
   void eachStepPrintsWhatThePageShows() throws IOException {
-    shell.run(new FreshCheckout(directory).enter());
-    shell.run(Section.TUTORIAL_PROJECT.commands());
+    List<String> project = Section.TUTORIAL_PROJECT.commands();
+    PublishedArtifacts artifacts = new PublishedArtifacts(directory);
+    shell.use(artifacts);
+    artifacts.keepOnly(shell.planBuild(project.get(0)));
+    shell.run("mkdir sources && mv synod sources && cd sources");
+    shell.run(project.subList(1, project.size()));
     shell.write("pom.xml", Section.TUTORIAL_PROJECT.code("xml"));
     saveClass("Inventory", "## 2. Write the state");
     saveClass("ShopNode", "## 3. Write the node");

@@ -1,11 +1,11 @@
 package io.synod.integration.packaging;
 
+import static io.synod.integration.harness.ShellWords.quoted;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.synod.integration.harness.ChildProcess;
 import io.synod.integration.harness.RedisBenchmark;
-import io.synod.integration.harness.ShellWords;
 import io.synod.testkit.cluster.FreePorts;
 import io.synod.tools.cluster.ServerProcess;
 import java.io.IOException;
@@ -23,7 +23,7 @@ import redis.clients.jedis.Jedis;
 @Tag("slow")
 @Tag("realtime")
 class PackagesTest {
-  private static final long BUILD_MILLIS = 600_000;
+  private static final String ONLY_C1 = "-XX:TieredStopAtLevel=1";
 
   @TempDir
   private static Path directory;
@@ -31,14 +31,14 @@ class PackagesTest {
 
   @BeforeAll
   static void build() throws Exception {
-    run(ShellWords.root() + "/apps/packaging/build-packages");
-    packages = ShellWords.root() + "/target/packages";
+    packages = quoted(ThisBuild.packages());
   }
 
   private static String run(String command) throws InterruptedException {
-    try (ServerProcess shell =
-        ServerProcess.start(directory, List.of("bash", "-c", command), Map.of())) {
-      assertThat(shell.exitCode(BUILD_MILLIS)).as(command + shell.err()).hasValue(0);
+    try (ServerProcess shell = ServerProcess.start(
+        directory, List.of("bash", "-c", command), Map.of("SYNOD_JAVA_OPTS", ONLY_C1))) {
+      assertThat(shell.exitCode(ChildProcess.TIMEOUT.toMillis())).as(command + shell.err())
+          .hasValue(0);
       return shell.out();
     }
   }
@@ -93,7 +93,8 @@ class PackagesTest {
       Path home, List<Integer> ports, String key, Map<String, String> environment)
       throws Exception {
     String address = "127.0.0.1:";
-    List<String> command = List.of("bin/synod", "server", "--config", "conf/synod.properties",
+    List<String> command = List.of("env", "JAVA_TOOL_OPTIONS=" + ONLY_C1,
+        "bin/synod", "server", "--config", "conf/synod.properties",
         "-D", "synod.listen=" + address + ports.get(0),
         "-D", "synod.members=n1@" + address + ports.get(0),
         "-D", "synod.resp.listen=" + address + ports.get(1),
@@ -101,7 +102,8 @@ class PackagesTest {
     try (ServerProcess server = ServerProcess.start(home, command, environment)) {
       await().atMost(ChildProcess.TIMEOUT)
           .until(() -> server.readyLine().isPresent() || !server.isAlive());
-      try (Jedis redis = new Jedis("127.0.0.1", ports.get(1))) {
+      try (Jedis redis =
+          new Jedis("127.0.0.1", ports.get(1), (int) ChildProcess.TIMEOUT.toMillis())) {
         assertThat(redis.set(key, "value")).as(server.err()).isEqualTo("OK");
         assertThat(redis.get("first")).isEqualTo("value");
       }

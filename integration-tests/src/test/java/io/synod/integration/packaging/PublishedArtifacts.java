@@ -1,6 +1,7 @@
 package io.synod.integration.packaging;
 
 import io.synod.integration.harness.Examples;
+import io.synod.tools.cluster.Directories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -66,6 +67,18 @@ public final class PublishedArtifacts {
     return repository;
   }
 
+  /** Removes all other artifacts of Synod, as if only these had been installed. */
+  public void keepOnly(List<String> names) throws IOException {
+    try (Stream<Path> all = Files.list(repository.resolve("io/synod"))) {
+      for (Path artifact : all.toList()) {
+        if (!names.contains(artifact.getFileName().toString())) {
+          Directories.delete(artifact);
+        }
+      }
+    }
+    modules.keySet().retainAll(names);
+  }
+
   /** The names of all published artifacts with a jar, and their modules. */
   Map<String, Path> modules() {
     return modules;
@@ -95,7 +108,8 @@ public final class PublishedArtifacts {
     Path project = Files.createTempDirectory(directory, "consumer");
     Files.writeString(project.resolve("pom.xml"), PROJECT.formatted(imports, dependencies));
     Path log = project.resolve("log");
-    Process maven = new ProcessBuilder("mvn", "-B", "-ntp", "-Dmaven.repo.local=" + repository,
+    Process maven = new ProcessBuilder("env", "JAVA_TOOL_OPTIONS=" + ThisBuild.SHORT_LIVED,
+        "mvn", "-B", "-ntp", "-Dmaven.repo.local=" + repository,
         resolver + ":build-classpath", "-Dmdep.outputFile=classpath", "-DincludeScope=runtime")
         .directory(project.toFile()).redirectErrorStream(true).redirectOutput(log.toFile()).start();
     if (!maven.waitFor(MAX_MINUTES, TimeUnit.MINUTES)

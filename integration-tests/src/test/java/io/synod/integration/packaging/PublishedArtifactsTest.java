@@ -147,6 +147,7 @@ class PublishedArtifactsTest {
     Path out = Files.createTempFile(directory, "java", ".out");
     List<String> command = new ArrayList<>(
         List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+    command.add("-XX:TieredStopAtLevel=1");
     command.addAll(List.of(arguments));
     Process process = new ProcessBuilder(command).redirectErrorStream(true)
         .redirectOutput(out.toFile()).start();

@@ -8,12 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Other tests also have Netty and Apache Commons under their own names on the class path, so they
  * miss a reference that the build has not relocated.
  */
+@Tag("slow")
 class RelocatedJarsTest {
   @Test
   void allReferencesOfTheServerAndTheToolsExistOnTheClassPathOfTheLauncher() throws IOException {

@@ -72,7 +72,7 @@ class SpringBootVersionsTest {
     copy(Counter.class);
     List<String> command = List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-        "-XX:TieredStopAtLevel=1", "-cp",
+        "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp",
         classPath.stream().map(Path::toString).collect(Collectors.joining(":", "program:", "")),
         BootProgram.class.getName(), "127.0.0.1:" + ports.get(0), "a.yaml", "b.properties");
     try (ServerProcess program = ServerProcess.start(directory, command, Map.of())) {

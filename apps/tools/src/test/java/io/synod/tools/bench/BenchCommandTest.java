@@ -7,14 +7,21 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
+/**
+ * Each benchmark once, as short as possible. ProcessBenchTest has those that start processes, and
+ * ComparisonTest the other systems.
+ */
 @Tag("slow")
 @Tag("realtime")
 class BenchCommandTest {
@@ -34,19 +41,8 @@ class BenchCommandTest {
   }
 
   @Test
-  void measuresIdleGroupsAndTheRestartOfTheirHost() throws IOException {
-    assertThat(bench("groups", "--only", "idle", "--groups", "3", "--seconds", "1", "--json",
-        "--directory", directory.toString())).as(err.toString()).isZero();
-    for (String result : List.of("idle, messages/s", "idle, threads",
-        "restart, s until all its replicas answer")) {
-      assertThat(json().path("results").path("3 groups: " + result).asDouble()).isPositive();
-    }
-    assertThat(directory).isEmptyDirectory();
-  }
-
-  @Test
   void measuresDurableClustersWithTheFieldsOfTheContract() throws IOException {
-    assertThat(bench("--seconds", "1", "--outstanding", "1,64", "--recovery", "--json",
+    assertThat(bench("--seconds", "0.1", "--outstanding", "1,64", "--recovery", "--json",
         "--directory", directory.toString())).as(err.toString()).isZero();
     JsonNode results = json().get("results");
     assertThat(results).hasSize(2);
@@ -65,7 +61,7 @@ class BenchCommandTest {
 
   @Test
   void comparesTypedCommandsWithBytes() throws IOException {
-    assertThat(bench("--typed", "1000", "--seconds", "1", "--json")).as(err.toString()).isZero();
+    assertThat(bench("--typed", "1000", "--seconds", "0.1", "--json")).as(err.toString()).isZero();
 
     assertThat(json().findValuesAsText("commands")).containsExactly("bytes", "typed");
     assertThat(json().findValuesAsText("failed")).containsOnly("0");
@@ -74,7 +70,7 @@ class BenchCommandTest {
 
   @Test
   void measuresThroughTheClientAndInMemory() throws IOException {
-    assertThat(bench("--seconds", "1", "--outstanding", "32", "--via", "client", "--durable",
+    assertThat(bench("--seconds", "0.1", "--outstanding", "32", "--via", "client", "--durable",
         "false", "--json")).as(err.toString()).isZero();
     assertThat(json().get("results").get(0).get("durable").asBoolean()).isFalse();
     assertThat(json().get("ratioToForceAndRoundTrip").isNull()).isTrue();
@@ -82,8 +78,8 @@ class BenchCommandTest {
 
   @Test
   void aDelayBetweenMembersAddsToEachCommandOfAClientWithTls() throws IOException {
-    assertThat(bench("--seconds", "1", "--outstanding", "4", "--via", "client", "--tls", "--delay",
-        "20", "--think", "5", "--baseline", "--json")).as(err.toString()).isZero();
+    assertThat(bench("--seconds", "0.1", "--outstanding", "4", "--via", "client", "--tls",
+        "--delay", "20", "--think", "5", "--baseline", "--json")).as(err.toString()).isZero();
     assertThat(json().get("results").get(0).get("p50Micros").asDouble()).isGreaterThan(20_000);
     assertThat(json().findValuesAsText("system"))
         .containsExactly("synod-multi-paxos-client-tls", "synod-multi-paxos");
@@ -94,61 +90,58 @@ class BenchCommandTest {
   @Test
   void aChainSavesTheLimitedBandwidthOfTheLeader() throws IOException {
     assertThat(bench("--seconds", "1", "--nodes", "5", "--outstanding", "8", "--payload", "4096",
-        "--bandwidth", "8", "--chain", "--baseline", "--json")).as(err.toString()).isZero();
+        "--bandwidth", "8", "--chain", "--baseline", "--durable", "false", "--json"))
+        .as(err.toString()).isZero();
+    assertThat(json().findValuesAsText("system")).contains("synod-multi-paxos-chain");
     assertThat(json().get("ratioToBaseline").get("8").asDouble()).isGreaterThan(1.3);
-  }
-
-  @Test
-  void measuresThePauseAfterEachKindOfFailure() throws IOException {
-    assertThat(bench("--failover", "--variant", "cheap-paxos", "--seconds", "1", "--json",
-        "--directory", directory.toString())).as(err.toString()).isZero();
-    assertThat(json().get("results").findValues("pauseMillis")).hasSize(4)
-        .allMatch(pause -> pause.asDouble() > 0);
-    assertThat(directory).isEmptyDirectory();
   }
 
   @Test
   void showsThePartsOfTheLatency() throws IOException {
     Path chart = directory.resolve("parts.png");
-    assertThat(bench("--seconds", "1", "--outstanding", "1,64", "--parts", chart.toString()))
+    assertThat(bench("--seconds", "0.1", "--outstanding", "1,64", "--parts", chart.toString()))
         .as(err.toString()).isZero();
     assertThat(out.toString()).containsPattern("disk µs(?s:.*)\\n *64 +[\\d.]+ +[\\d.]+ +[1-9]");
     assertThat(ImageIO.read(chart.toFile()).getWidth()).isPositive();
   }
 
   @Test
-  void changesAcceptorsUnderLoad() throws IOException {
-    assertThat(bench("--move", "--seconds", "1", "--json", "--directory", directory.toString()))
-        .as(err.toString()).isZero();
-    JsonNode result = json().get("results").get(0);
-    JsonNode moves = result.get("moves");
-    assertThat(moves).hasSize(2);
-    assertThat(moves.get(0).get("from").asText()).isEqualTo("n1,n2,n3");
-    assertThat(moves.get(1).get("to").asText()).isEqualTo("n1,n2,n3");
-    for (JsonNode move : moves) {
-      for (String field : List.of("gapBeforeMillis", "gapDuringMillis", "gapAfterMillis",
-          "throughputBefore", "throughputDuring", "throughputAfter", "activeMillis")) {
-        assertThat(move.get(field).asDouble()).as(field).isPositive();
-      }
-    }
-    assertThat(result.get("gapRatioMedian").asDouble()).isPositive();
-    assertThat(result.get("idleActiveMillisMedian").asDouble()).isPositive();
-    assertThat(directory).isEmptyDirectory();
-  }
-
-  @Test
   void comparesAWitnessWithThreeMembers() {
-    assertThat(bench("witness", "--seconds", "1", "--rounds", "1")).as(err.toString()).isZero();
+    assertThat(bench("witness", "--seconds", "0.1", "--rounds", "1")).as(err.toString()).isZero();
     assertThat(out.toString()).containsPattern("two and a bucket(?s:.*)outstanding +[1-9]");
   }
 
   @Test
-  void drawsHowTheSpeedDependsOnTheSizeOfCommands() throws IOException {
+  void drawsHowTheSpeedDependsOnTheSizeOfCommandsAndClusters() throws IOException {
     Path chart = directory.resolve("scaling.png");
-    assertThat(bench("scaling", "--only", "sizes", "--seconds", "1", "--plot", chart.toString()))
-        .as(err.toString()).isZero();
-    assertThat(out.toString()).containsPattern("1048576 +[1-9]");
+    assertThat(bench("scaling", "--only", "sizes,nodes", "--seconds", "0.1",
+        "--plot", chart.toString())).as(err.toString()).isZero();
+    assertThat(out.toString()).containsPattern("1048576 +(0\\.0*)?[1-9]")
+        .contains("Number of nodes");
     assertThat(ImageIO.read(chart.toFile()).getWidth()).isPositive();
+  }
+
+  @Test
+  void comparesReadsOverTlsWithTheBaseline() {
+    assertThat(bench("--reads", "--tls", "--baseline", "--outstanding", "8", "--seconds", "0.1"))
+        .as(err.toString()).isZero();
+    assertThat(out.toString()).contains("times the throughput of the baseline");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"leases, write with 10 holders", "leases --tcp, write with 10 holders",
+      "commit, transaction"})
+  void measuresLeasesAndTransactions(String benchmark, String result) {
+    assertThat(bench((benchmark + " --seconds 0.1").split(" "))).as(err.toString()).isZero();
+    assertThat(out.toString()).contains(result);
+  }
+
+  @Test
+  void theOptionsOnThePageFitTogether() throws IOException {
+    assertThat(Files.readAllLines(Path.of("../../docs/performance.md")))
+        .filteredOn(line -> line.startsWith("./synod bench -")).isNotEmpty()
+        .allSatisfy(line -> assertThat(CommandLine.populateCommand(new BenchCommand(),
+            line.replaceAll("^./synod bench | +#.*", "").split(" +")).checkedLoads()).isNotEmpty());
   }
 
   @Test

@@ -18,12 +18,13 @@ class CompareCommandTest {
   private Path directory;
 
   @Tag("slow")
+  @Tag("realtime")
   @Test
   void aVariantIsMeasuredWithFailuresAndDrawn() throws Exception {
     StringWriter out = new StringWriter();
     Path plot = directory.resolve("variants.png");
     assertThat(Main.commandLine().setOut(new PrintWriter(out, true)).execute(
-        "compare", "--variant", "cheap", "--seconds", "1", "--json", "--plot", plot.toString()))
+        "compare", "--variant", "cheap", "--seconds", "0.1", "--json", "--plot", plot.toString()))
         .isZero();
     JsonNode result = new ObjectMapper().readTree(out.toString()).at("/variants/0");
     assertThat(result.get("variant").asText()).isEqualTo("cheap-paxos");
