@@ -3,6 +3,7 @@ package io.synod.integration.torture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.integration.harness.Examples;
+import io.synod.integration.packaging.ThisBuild;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,6 +31,6 @@ record BrokenBuild(String source, String right, String wrong) {
         "-d", classes.toString(), "-cp", healthy, "-proc:none", file.toString())
         .toArray(String[]::new));
     assertThat(errors).isZero();
-    return classes + File.pathSeparator + healthy;
+    return classes + File.pathSeparator + ThisBuild.classPath();
   }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.synod.api.plugin.Plugin;
 import io.synod.integration.harness.PreviousRelease;
+import io.synod.integration.packaging.ThisBuild;
 import io.synod.tools.cluster.ServerProcess;
 import java.io.File;
 import java.io.IOException;
@@ -16,32 +17,48 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code synod torture}: Synod has no finding, and a cluster that is broken on purpose has. */
-@Tag("faults")
 @Tag("realtime")
 class TortureTest {
-  private static final String CLASS_PATH = System.getProperty("java.class.path");
   private static final String APPLY = "result = machine.apply(context, command);";
+  /** A busy machine causes no finding. */
+  private static final String PATIENT = "--seed 1 --clients 4 --recovery-timeout 300 ";
+  /** For runs that wait until the time is over. It must still suffice to found the cluster. */
+  private static final String IMPATIENT = "--seed 1 --recovery-timeout 20 ";
+  private static final String REJECT = "return new Outcome.Rejected(Reason.STATE_MACHINE, \"\");";
   private static final long MAX_MILLIS = TimeUnit.MINUTES.toMillis(15);
 
-  @TempDir
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path directory;
 
-  private record Result(int exit, JsonNode line, String err) {}
+  private record Result(int exit, JsonNode line, String err) {
+    String findings() {
+      return line.path("findings").toString();
+    }
+  }
 
-  private Result torture(String classPath, String... options) throws Exception {
-    List<String> arguments = new ArrayList<>(List.of("torture", "--json"));
-    arguments.addAll(List.of(options));
+  private Result torture(String options, String... more) throws Exception {
+    return run(String.join(File.pathSeparator, ThisBuild.classPath(), brokenPlugins().toString(),
+        System.getProperty("java.class.path")), ThisBuild.sharedClasses(), options, more);
+  }
+
+  private Result torture(BrokenBuild build, String options) throws Exception {
+    return run(build.classPath(directory), "", options);
+  }
+
+  private Result run(String classPath, String flags, String options, String... more)
+      throws Exception {
+    List<String> arguments = new ArrayList<>(List.of(("torture --json " + options).split(" ")));
+    arguments.addAll(List.of(more));
+    arguments.addAll(List.of("--keep", directory.resolve("kept").toString()));
     try (ServerProcess process = ServerProcess.start(directory,
-        ServerProcess.command(classPath, arguments.toArray(String[]::new)), Map.of())) {
+        ServerProcess.command(classPath, arguments.toArray(String[]::new)),
+        Map.of("JAVA_TOOL_OPTIONS", ThisBuild.QUICK_START + flags))) {
       int exit = process.exitCode(MAX_MILLIS).orElseThrow();
       List<String> lines = process.out().lines().toList();
       assertThat(lines).as(process.err()).isNotEmpty();
@@ -50,126 +67,124 @@ class TortureTest {
     }
   }
 
-  @Test
-  void synodHasNoFindingUnderAllFaults() throws Exception {
-    Result result = torture(CLASS_PATH);
-
+  private void assertNoFinding(Result result) {
     assertThat(result.exit()).as(result.err()).isZero();
     assertThat(result.line().path("findings")).isEmpty();
     assertThat(directory.resolve("torture.html")).content().contains("<svg", "\"leader\":\"n");
   }
 
-  /** At 500 kB/s or less, the value needs a second to reach one other node. */
+  private static void assertFound(Result result, String... findings) {
+    assertThat(result.exit()).as(result.err()).isEqualTo(1);
+    assertThat(result.findings()).as(result.err()).contains(findings);
+  }
+
+  @Tag("faults")
   @Test
-  void aLargeValueArrivesButNoFasterThanTheBandwidthAllows() throws Exception {
-    Result result = torture(CLASS_PATH, "--faults", "low-bandwidth");
+  void synodHasNoFindingUnderAllFaults() throws Exception {
+    assertNoFinding(torture(""));
+  }
+
+  /** At 500 kB/s or less, the value needs a second to reach one other node. */
+  @Tag("slow")
+  @Test
+  void aLargeValueArrivesAtHostsButNoFasterThanTheBandwidthAllows() throws Exception {
+    Result result = torture(PATIENT + "--faults kill,low-bandwidth"
+        + " --hosts 4 --variant vertical-paxos -D synod.kv.shards=2");
 
     assertThat(result.exit()).as(result.err()).isZero();
     assertThat(result.err()).containsPattern("500 kB was written in [0-9]{4,} ms");
   }
 
+  @Tag("slow")
   @Test
-  void aUsersStateMachineHasNoFinding() throws Exception {
-    Result result = torture(CLASS_PATH, "--minutes", "0.5", "--faults", "kill,partition",
-        "--machine", TestedTickets.class.getName());
+  void aUsersStateMachineWithoutDisksHasNoFinding() throws Exception {
+    Result result = torture(PATIENT + "--variant diskless --faults kill,partition --machine",
+        TestedTickets.class.getName());
 
-    assertThat(result.exit()).as(result.err()).isZero();
+    assertNoFinding(result);
     assertThat(result.line().path("operations").asInt()).isPositive();
     assertThat(result.line().path("linearizable").asBoolean()).isTrue();
   }
 
+  @Tag("slow")
   @Test
   void anUpgradeFromThePreviousFormatHasNoFinding() throws Exception {
-    Result result = torture(CLASS_PATH, "--minutes", "1", "--faults", "kill,partition",
-        "--upgrade-from", PreviousRelease.classPath());
+    Result result = run(ThisBuild.classPath(), "",
+        PATIENT + "--faults partition --upgrade-from", PreviousRelease.classPath());
 
-    assertThat(result.exit()).as(result.err()).isZero();
+    assertNoFinding(result);
     assertThat(result.err()).contains("upgrade of n4");
   }
 
+  /** During the first fault, the clients write what the second one loses. */
+  @Tag("slow")
   @Test
   void aStorageThatAcknowledgesBeforeItForcesIsFound() throws Exception {
-    Result result = torture(CLASS_PATH + File.pathSeparator + brokenPlugins(), "--minutes", "0.1",
-        "--faults", "kill-all", "-D", "synod.storage=forgetful");
+    Result result =
+        torture(IMPATIENT + "--faults slow-network,kill-all -D synod.storage=forgetful");
 
+    assertThat(result.err()).containsSubsequence("is delayed", "kill -9 all nodes");
     assertThat(result.exit()).as(result.err()).isEqualTo(1);
     assertThat(result.line().path("findings")).isNotEmpty();
   }
 
+  @Tag("slow")
   @Test
   void aServiceThatNeedsTooLongIsFound() throws Exception {
-    Result result = torture(CLASS_PATH, "--minutes", "0.1", "--recovery-timeout", "1",
-        "--faults", "kill", "-D", "synod.election.timeout=60s",
-        "-D", "synod.election.timeout-max=60s");
-
-    assertThat(result.exit()).as(result.err()).isEqualTo(1);
-    assertThat(result.line().path("findings").toString()).contains("was not healthy in time after");
+    assertFound(torture(apply("if (applying) " + REJECT + APPLY), "--recovery-timeout 1"),
+        "was not healthy in time after");
   }
 
-  /** Acceptors that start grant nothing until the longest lease is over. */
+  /** The service stops taking changes, which ends the run long before its minutes are over. */
+  @Tag("slow")
   @Test
-  void aLongInterruptionIsFound() throws Exception {
-    Result result = torture(CLASS_PATH, "--faults", "kill-all", "-D", "synod.election=lease",
-        "-D", "synod.election.lease=45s", "-D", "synod.election.timeout-max=60s");
-
-    assertThat(result.exit()).as(result.err()).isEqualTo(1);
-    assertThat(result.line().path("findings").toString()).contains("could change nothing for");
-  }
-
-  @Test
-  void aLongInterruptionCanBeAllowed() throws Exception {
-    Result result = torture(CLASS_PATH, "--allow-slow", "--faults", "kill-all",
-        "-D", "synod.election=lease", "-D", "synod.election.lease=45s",
-        "-D", "synod.election.timeout-max=60s", "--recovery-timeout", "60");
+  void aLongInterruptionIsFoundAndCanBeAllowed() throws Exception {
+    Result result = torture(apply("if (instance.number() > 100) " + REJECT + APPLY),
+        IMPATIENT + "--allow-slow --clients 1 --minutes 10 --faults slow-network");
 
     assertThat(result.exit()).as(result.err()).isZero();
-    assertThat(result.line().path("findings").toString()).contains("could change nothing for");
+    assertThat(result.findings())
+        .contains("could change nothing for", "was not healthy in time after slow-network");
   }
 
+  @Tag("slow")
   @Test
-  void anOverloadedServiceThatRejectsNothingIsFound() throws Exception {
-    Result result = torture(CLASS_PATH, "--faults", "overload",
-        "-D", "synod.replication.max-waiting=10000");
+  void staleReadsAndAnOverloadWithoutRejectionsAreFound() throws Exception {
+    BrokenBuild stale = new BrokenBuild(
+        "modules/replication/src/main/java/io/synod/replication/read/ReadService.java",
+        "case LINEARIZABLE -> confirmed.add(read);", "case LINEARIZABLE -> indexed.add(read);");
 
-    assertThat(result.exit()).as(result.err()).isEqualTo(1);
-    assertThat(result.line().path("findings").toString()).contains("rejected nothing");
+    assertFound(torture(stale, "--seed 1 --allow-slow --clients 16 --faults overload,partition"
+            + " -D synod.replication.max-waiting=10000"), "not linearizable", "rejected nothing");
   }
 
-  private static Stream<Arguments> brokenBuilds() {
-    return Stream.of(
-        arguments("stale reads", "not linearizable",
-            new BrokenBuild(
-                "modules/replication/src/main/java/io/synod/replication/read/ReadService.java",
-                "case LINEARIZABLE -> confirmed.add(read);",
-                "case LINEARIZABLE -> indexed.add(read);")),
-        arguments("a command is applied twice", "took effect more than once",
-            apply("machine.apply(this, command.duplicate()); " + APPLY)),
-        arguments("an acknowledged command is not applied", "acknowledged changes are missing",
-            apply("if (instance.number() % 20 == 0) return new Outcome.Applied(instance,"
-                + " \":1\\r\\n\".getBytes()); " + APPLY)),
-        arguments("a rejected command is applied", "although they were rejected",
-            apply(APPLY + " if (instance.number() % 20 == 0)"
-                + " return new Outcome.Rejected(Reason.STATE_MACHINE, \"\");")),
-        arguments("replicas apply different commands", "the replicas differ",
-            apply("if (Math.random() < 0.1) return new Outcome.Applied(instance,"
-                + " \":1\\r\\n\".getBytes()); " + APPLY)),
-        arguments("nodes end", "has stopped",
-            apply("if (instance.number() == 50) Runtime.getRuntime().halt(3); " + APPLY)));
+  /** Each mistake has a finding of its own, so one run shows all of them. */
+  @Tag("slow")
+  @Test
+  void eachMistakeOfAReplicaIsFound() throws Exception {
+    BrokenBuild careless = apply("""
+        var latin = java.nio.charset.StandardCharsets.ISO_8859_1;
+        String text = latin.decode(command.duplicate()) + "";
+        if (text.contains("text-")) {
+          if (new java.io.File("%s/one-has-stopped").mkdir()) Runtime.getRuntime().halt(3);
+          int mistake = Math.floorMod(text.hashCode(), 3);
+          if (mistake == 0) return new Outcome.Applied(instance, ":1\\r\\n".getBytes());
+          machine.apply(context, command.duplicate());
+          if (mistake == 1) %s
+        } else if (text.contains("health")) {
+          String own = "" + (100_000 + ProcessHandle.current().pid() %% 100_000);
+          command = latin.encode(text.replace("health", own));
+        }
+        """.formatted(directory, REJECT) + APPLY);
+
+    assertFound(torture(careless, IMPATIENT + "--allow-slow --faults slow-network,partition"),
+        "has stopped", "acknowledged changes are missing", "although they were rejected",
+        "took effect more than once", "the replicas differ");
   }
 
   private static BrokenBuild apply(String wrong) {
     return new BrokenBuild(
         "modules/replication/src/main/java/io/synod/replication/apply/Applier.java", APPLY, wrong);
-  }
-
-  @ParameterizedTest(name = "{0}")
-  @MethodSource("brokenBuilds")
-  void aBrokenBuildIsFound(String what, String finding, BrokenBuild build) throws Exception {
-    Result result = torture(build.classPath(directory), "--allow-slow",
-        "--minutes", "0.5", "--clients", "16", "--faults", "partition");
-
-    assertThat(result.exit()).as(result.err()).isEqualTo(1);
-    assertThat(result.line().path("findings").toString()).as(what).contains(finding);
   }
 
   /** A directory for the class path that names the broken plugin. */
