@@ -16,17 +16,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/** The demo, only shorter, in each variant. */
+/** The demo, only shorter, in each variant. DemoCommandTest has the default one. */
 @Tag("slow")
 @Tag("realtime")
 class DemoTest {
-  /** In this JVM, as starting one takes as long as the demo. */
+  /** In this JVM, as starting one takes as long as the demo. Two clients make little load. */
   private static JsonNode demo(String variant, int seconds, String... more) throws IOException {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     List<String> arguments = new ArrayList<>(List.of(more));
     arguments.addAll(
-        List.of("--variant", variant, "--seconds", "" + seconds, "--clients", "4", "--json"));
+        List.of("--variant", variant, "--seconds", "" + seconds, "--clients", "2", "--json"));
     int exit = new CommandLine(new DemoCommand()).setOut(new PrintWriter(out))
         .setErr(new PrintWriter(err)).execute(arguments.toArray(String[]::new));
     assertThat(exit).as("%s%s", out, err).isZero();
@@ -35,7 +35,7 @@ class DemoTest {
 
   @ParameterizedTest
   @ValueSource(strings = {
-      "fall", "classic", "crash-stop", "winter", "cheap", "spring", "summer", "cas", "leased",
+      "classic", "crash-stop", "winter", "cheap", "spring", "summer", "cas", "leased",
       "vertical"})
   void theDemoPasses(String variant) throws IOException {
     JsonNode json = demo(variant, 3);

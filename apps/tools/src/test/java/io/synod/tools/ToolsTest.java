@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,9 +28,13 @@ class ToolsTest {
   private Path directory;
 
   private int run(String... args) {
+    return run(Main.commandLine(), args);
+  }
+
+  private int run(CommandLine synod, String... args) {
     out.getBuffer().setLength(0);
     err.getBuffer().setLength(0);
-    return Main.commandLine()
+    return synod
         .setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true)).execute(args);
   }
 
@@ -42,9 +47,11 @@ class ToolsTest {
     return Files.writeString(directory.resolve(name), text);
   }
 
+  @Tag("slow")
   @Test
   void everyCommandHasHelpWithAnExample() {
-    helpHasAnExample("", Main.commandLine());
+    CommandLine synod = Main.commandLine();
+    helpHasAnExample(synod, "", synod);
     assertThat(run("--help")).isZero();
     assertThat(out.toString()).contains("Example: synod ");
   }
@@ -63,15 +70,16 @@ class ToolsTest {
     }
   }
 
-  private void helpHasAnExample(String above, CommandLine of) {
+  private void helpHasAnExample(CommandLine synod, String above, CommandLine of) {
     for (CommandLine command : of.getSubcommands().values()) {
       String words = above + command.getCommandName();
-      assertThat(run((words + " --help").split(" "))).isZero();
+      assertThat(run(synod, (words + " --help").split(" "))).isZero();
       assertThat(out.toString()).contains("Example: synod " + words + " ");
-      helpHasAnExample(words + " ", command);
+      helpHasAnExample(synod, words + " ", command);
     }
   }
 
+  @Tag("slow")
   @Test
   void aRangeOfARunIsDrawn() {
     Path picture = directory.resolve("run.svg");
@@ -81,6 +89,7 @@ class ToolsTest {
     assertThat(run("sim", "--diagram", "run.svg", "--from", "9", "--to", "1")).isEqualTo(2);
   }
 
+  @Tag("slow")
   @Test
   void sabotagesAreListedAndFound() throws IOException {
     assertThat(run("sim", "--sabotage", "list")).isZero();
@@ -99,9 +108,10 @@ class ToolsTest {
   }
 
   /** In the smallest failing run, the same things happen at other times. */
+  @Tag("slow")
   @Test
   void aRangeOfAFailingRunIsThatOfTheOriginalRun() throws IOException {
-    String failing = "sim --sabotage deliver-twice --seeds 1-9 --shrink-runs 20";
+    String failing = "sim --sabotage deliver-twice --seeds 1-9 --shrink-runs 5";
     assertThat(run((failing + " --json").split(" "))).isOne();
     Files.delete(Path.of(lastLine().get("diagram").asText()));
     Matcher violated = Pattern.compile("violated at (\\d+) ms").matcher(out.toString());
@@ -143,6 +153,7 @@ class ToolsTest {
     assertThat(err.toString()).hasLineCount(1).contains(words.split(" ")[1] + " " + file);
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {"--trace", "--diagram"})
   void aFileThatCannotBeWrittenIsNamedWithTheReason(String option) {

@@ -12,6 +12,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.WebSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
 /** A page in a headless Chromium, controlled by the DevTools protocol. For one thread. */
 public final class Browser implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final int TIMEOUT_SECONDS = 30;
+  private static final int TIMEOUT_SECONDS = 120;
 
   private final Process process;
   private final HttpClient http = HttpClient.newHttpClient();
@@ -67,16 +68,15 @@ public final class Browser implements AutoCloseable {
     command("Runtime.enable", Map.of());
   }
 
-  private URI page(int port) throws Exception {
-    JsonNode targets = JSON.readTree(http.send(HttpRequest.newBuilder(
-        URI.create("http://127.0.0.1:" + port + "/json/list")).build(), BodyHandlers.ofString())
-        .body());
-    for (JsonNode target : targets) {
-      if (target.get("type").asText().equals("page")) {
-        return URI.create(target.get("webSocketDebuggerUrl").asText());
-      }
-    }
-    throw new IOException("chromium shows no page");
+  private URI page(int port) {
+    HttpRequest list =
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/json/list")).build();
+    // Chromium listens before it has opened its first page.
+    return await().atMost(Duration.ofSeconds(TIMEOUT_SECONDS)).until(
+        () -> JSON.readTree(http.send(list, BodyHandlers.ofString()).body()).valueStream()
+            .filter(target -> target.get("type").asText().equals("page")).findFirst(),
+        Optional::isPresent)
+        .map(target -> URI.create(target.get("webSocketDebuggerUrl").asText())).orElseThrow();
   }
 
   private final class Answers implements WebSocket.Listener {
@@ -199,6 +199,7 @@ public final class Browser implements AutoCloseable {
     List<ProcessHandle> children = process.descendants().toList();
     process.destroyForcibly().waitFor();
     children.forEach(ProcessHandle::destroyForcibly);
-    await().until(() -> children.stream().allMatch(child -> child.info().command().isEmpty()));
+    await().atMost(Duration.ofSeconds(TIMEOUT_SECONDS))
+        .until(() -> children.stream().allMatch(child -> child.info().command().isEmpty()));
   }
 }

@@ -63,8 +63,8 @@ class DemoCommandTest {
     assertThat(line.get("replicasAgree").asBoolean()).isTrue();
     assertThat(line.get("failoverMillis").isIntegralNumber()).isTrue();
     assertThat(line.get("reconfigurationMillis").isIntegralNumber()).isTrue();
-    assertThat(line.has("worstStallMillis") && line.has("throughput") && line.has("p50Micros")
-        && line.has("p99Micros")).isTrue();
+    assertThat(line.get("worstStallMillis").isIntegralNumber()).isTrue();
+    assertThat(line.has("throughput") && line.has("p50Micros") && line.has("p99Micros")).isTrue();
     assertThat(directory.resolve("kept/history.jsonl")).isNotEmptyFile();
   }
 
@@ -105,7 +105,7 @@ class DemoCommandTest {
     assertThat(err.toString()).contains("--nodes 0");
   }
 
-  /** A state machine with one fault, now and then. */
+  /** A state machine with one fault, at its first command and then now and then. */
   private static final class Bad implements StateMachine {
     enum Fault { DROP, DOUBLE, STALE }
 
@@ -123,7 +123,7 @@ class DemoCommandTest {
 
     @Override
     public byte[] apply(Context context, ByteBuffer command) {
-      boolean now = ++commands % NOW_AND_THEN == 0;
+      boolean now = commands++ % NOW_AND_THEN == 0;
       if (now && fault == Fault.DROP) {
         return new byte[Long.BYTES];
       }

@@ -68,6 +68,7 @@ class SavedHistoriesTest {
             + "\",\"invoked\":" + i + "}\n").collect(Collectors.joining("", "", STALE)));
     Path output = directory.resolve("output");
     Process process = new ProcessBuilder(System.getProperty("java.home") + "/bin/java", "-Xmx64m",
+        "-XX:TieredStopAtLevel=1",
         "-cp", System.getProperty("java.class.path"), Main.class.getName(), "history", "check",
         file.toString()).redirectErrorStream(true).redirectOutput(output.toFile()).start();
     try {

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class MixtureTest {
@@ -35,6 +36,7 @@ class MixtureTest {
         ClusterSizes.require(mixture.variant(variants), mixture.members()));
   }
 
+  @Tag("slow")
   @Test
   void aFeatureThatIsDrawnButNotUsedMeetsNothing() {
     Mixture mixture = LongStream.range(1, 100).mapToObj(Mixture::new)

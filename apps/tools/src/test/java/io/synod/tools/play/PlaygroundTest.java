@@ -56,7 +56,7 @@ class PlaygroundTest {
   /** A new cluster gets the same load as the one before. */
   private void stopClients() throws Exception {
     browser.click("button[value=off]");
-    await().untilAsserted(() -> assertThat(browser.evaluate(
+    await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(browser.evaluate(
         "document.querySelector('button[value=off]').ariaPressed")).isEqualTo("true"));
   }
 
@@ -181,8 +181,8 @@ class PlaygroundTest {
     browser.click("#change button[value=lose]");
     shows("#now", "is lost");
     browser.click("#change button");
-    await().untilAsserted(() -> assertThat(text("#now")).contains("2a from n1")
-        .doesNotContain("is lost"));
+    await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(text("#now"))
+        .contains("2a from n1").doesNotContain("is lost"));
     browser.click("#change button[value=crash]");
     shows("#body", "crashes");
     assertThat(browser.errors()).isEmpty();

@@ -42,6 +42,7 @@ class FinalStateTest {
         .doesNotHaveDuplicates().hasSize(2);
   }
 
+  @Tag("slow")
   @Test
   void replicasWithDifferentDataHaveDifferentDigests() throws Exception {
     try (LocalCluster one = single("one"); LocalCluster other = single("other")) {
