@@ -25,6 +25,8 @@ import java.util.zip.CRC32;
 public final class QuorumTraits {
   /** A fingerprint covers the beginnings of so many orders of the acceptors. */
   private static final int ORDERS = 256;
+  /** Up to so many acceptors, most of those beginnings are the same few sets. */
+  private static final int FEW = 9;
 
   private QuorumTraits() {}
 
@@ -118,17 +120,43 @@ public final class QuorumTraits {
 
   /** A number that is the same for the same quorums, and most likely another one for others. */
   public static long fingerprint(QuorumSystem system) {
-    List<NodeId> order = new ArrayList<>(system.acceptors());
+    List<NodeId> acceptors = system.acceptors();
+    List<Integer> order = new ArrayList<>(IntStream.range(0, acceptors.size()).boxed().toList());
+    int[] known = order.size() <= FEW ? kindsOfAllSets(system) : new int[0];
     Random random = new Random(order.size());
     CRC32 sum = new CRC32();
     for (int i = 0; i < ORDERS; i++) {
       Set<NodeId> some = new TreeSet<>();
-      for (NodeId id : order) {
-        some.add(id);
-        sum.update((system.isReadQuorum(some) ? 2 : 0) + (system.isWriteQuorum(some) ? 1 : 0));
+      int bits = 0;
+      for (int index : order) {
+        if (known.length > 0) {
+          bits |= 1 << index;
+          sum.update(known[bits]);
+        } else {
+          some.add(acceptors.get(index));
+          sum.update(kind(system, some));
+        }
       }
       Collections.shuffle(order, random);
     }
     return sum.getValue();
+  }
+
+  /** Bit i of an index stands for acceptor i. */
+  private static int[] kindsOfAllSets(QuorumSystem system) {
+    List<NodeId> acceptors = system.acceptors();
+    int[] kinds = new int[1 << acceptors.size()];
+    for (int bits = 1; bits < kinds.length; bits++) {
+      Set<NodeId> some = new TreeSet<>();
+      for (int left = bits; left != 0; left &= left - 1) {
+        some.add(acceptors.get(Integer.numberOfTrailingZeros(left)));
+      }
+      kinds[bits] = kind(system, some);
+    }
+    return kinds;
+  }
+
+  private static int kind(QuorumSystem system, Set<NodeId> some) {
+    return (system.isReadQuorum(some) ? 2 : 0) + (system.isWriteQuorum(some) ? 1 : 0);
   }
 }

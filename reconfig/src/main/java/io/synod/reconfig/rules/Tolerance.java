@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -92,7 +93,7 @@ public final class Tolerance {
   public List<NodeId> smallestLoss(Set<NodeId> failed) {
     List<NodeId> alive = new ArrayList<>(members());
     alive.removeAll(failed);
-    if (alive.size() > (failover == Failover.NONE ? EXHAUSTIVE : EXHAUSTIVE_WITH_FAILOVER)) {
+    if (areTooMany(alive)) {
       return sample(alive, failed);
     }
     Set<NodeId> lost = new TreeSet<>(failed);
@@ -101,6 +102,10 @@ public final class Tolerance {
       size++;
     }
     return List.copyOf(without(lost, failed));
+  }
+
+  private boolean areTooMany(List<NodeId> alive) {
+    return alive.size() > (failover == Failover.NONE ? EXHAUSTIVE : EXHAUSTIVE_WITH_FAILOVER);
   }
 
   /** Adds so many of the candidates to {@code lost} if some choice of them stops the service. */
@@ -143,7 +148,10 @@ public final class Tolerance {
 
   /** Whether fewer of {@link #members} have failed than the smallest loss has. */
   public boolean tolerates(Set<NodeId> failed) {
-    return members().stream().filter(failed::contains).count() < smallestLoss().size();
+    List<NodeId> all = members();
+    int count = (int) all.stream().filter(failed::contains).count();
+    return areTooMany(all) ? count < smallestLoss().size()
+        : IntStream.rangeClosed(0, count).noneMatch(size -> addFatal(new TreeSet<>(), all, size));
   }
 
   /** What may still fail while only the {@code available} members answer and have their votes. */

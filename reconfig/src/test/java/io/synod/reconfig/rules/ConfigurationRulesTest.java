@@ -21,6 +21,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +76,18 @@ class ConfigurationRulesTest {
 
     assertThat(verdict.refusals()).isEmpty();
     assertThat(verdict.tolerance().orElseThrow().smallestLoss()).hasSize(failures + 1);
+    Tolerance tolerance = verdict.tolerance().orElseThrow();
+    List<NodeId> members = tolerance.members();
+    assertThat(tolerance.tolerates(Set.copyOf(members.subList(0, failures)))).isTrue();
+    assertThat(tolerance.tolerates(Set.copyOf(members.subList(0, failures + 1)))).isFalse();
+  }
+
+  /** Nodes of different releases compare these numbers. */
+  @ParameterizedTest
+  @CsvSource({"aax, 2879644710", "aaaaaxxxx, 1036372458", "aaaaaaxxxx, 2623714591"})
+  void theFingerprintOfQuorumsNeverChanges(String roles, long fingerprint) {
+    assertThat(QuorumTraits.fingerprint(rules("").quorums().apply(of(roles, "cheap"))))
+        .isEqualTo(fingerprint);
   }
 
   @ParameterizedTest
