@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.synod.testkit.mutation.Mutants;
 import io.synod.testkit.simulator.fault.FaultGroups;
+import io.synod.testkit.simulator.node.SimulatedNode;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The faults that Cheap Paxos and Vertical Paxos must survive happen, and the oracles see them. */
+@Tag("slow")
 class LastingFaultsTest {
   private static final Variants VARIANTS = new Variants();
   private static final int SEEDS = 40;
@@ -32,7 +34,6 @@ class LastingFaultsTest {
             FaultKind.CLOCK_SET)).map(kind -> Arguments.of(variant, kind)));
   }
 
-  @Tag("slow")
   @ParameterizedTest
   @MethodSource("faults")
   void theFaultHappensAndIsSurvived(String variant, FaultKind kind) {
@@ -59,9 +60,22 @@ class LastingFaultsTest {
         .isTrue();
   }
 
-  /** With one node, no store may be lost. */
+  /** Only a running node can lose its store. */
   @Test
   void aReportNamesOnlyTheFaultsThatHappened() {
+    SimulationReport report = Simulation.of(VARIANTS.multiPaxos()).nodes(3).candidates(3)
+        .faults(Set.of(FaultKind.WIPED_DISK)).seconds(2).load(1, 200)
+        .script((simulator, nodes) -> nodes.forEach(SimulatedNode::crash), false).run();
+
+    assertThat(report.violations()).isEmpty();
+    assertThat(report.injected()).isNotEmpty();
+    assertThat(report.counts()).isEmpty();
+    assertThat(report.toString()).doesNotContain("WIPED_DISK");
+  }
+
+  /** With one node, no store may be lost. */
+  @Test
+  void aReportNamesAFaultThatCannotApply() {
     SimulationReport report =
         runs(Simulation.of(VARIANTS.multiPaxos()).nodes(1), FaultKind.WIPED_DISK)
             .findFirst().orElseThrow();

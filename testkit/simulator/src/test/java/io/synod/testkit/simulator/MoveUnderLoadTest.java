@@ -1,7 +1,6 @@
 package io.synod.testkit.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.synod.api.election.ForwardingElection;
 import io.synod.api.election.WeakLeaderElection;
@@ -17,17 +16,20 @@ import io.synod.api.plugin.NodeContext;
 import io.synod.register.readlease.LeaseSettings;
 import io.synod.testkit.oracle.NodeRun;
 import io.synod.testkit.oracle.Observer;
+import io.synod.testkit.simulator.world.EventSimulator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three acceptors and three learners swap their roles while each node has commands. */
+@Tag("slow")
 class MoveUnderLoadTest {
   private static final int MOVES = 4;
   private static final double FIRST = 2;
@@ -45,7 +47,7 @@ class MoveUnderLoadTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2})
+  @ValueSource(longs = {1, 2, 3})
   void eachMoveHasOneElectionAndNoReplicaWaitsForATimer(long seed) {
     run(seed, MOVES, plot -> {
       for (int move = 0; move < MOVES; move++) {
@@ -71,7 +73,7 @@ class MoveUnderLoadTest {
 
   /** Read leases are off, because a new leader must wait for them. */
   private void run(long seed, int moves, Consumer<Story> events) {
-    Story story = new Story(events.andThen(plot -> plot.change(1, 1, voters(1))));
+    Story story = new Story(events.andThen(MoveUnderLoadTest::prepare));
     Observer elections = new Observer() {
       @Override
       public void sent(NodeRun from, NodeId to, Message message) {
@@ -87,10 +89,20 @@ class MoveUnderLoadTest {
         .observe(elections).sabotage(parts -> parts.election(this::watched))
         .script(story, false).run();
     assertThat(report.firstViolation()).as(report.toString()).isEmpty();
-    assumeFalse(successorWasLate, "another node rightly steps in");
+    assertThat(successorWasLate).as("n4 was a member before it could lead").isFalse();
   }
 
-  /** Rarely, n4 hears that its first era as an acceptor is active before its store may vote. */
+  /**
+   * If n5 and n6 activated their era before n4 has stored its 1c, another node would rightly step
+   * in. So the first move reaches n6 late, and its quorum needs n4.
+   */
+  private static void prepare(Story plot) {
+    plot.n1Leads();
+    plot.change(1, 1, voters(1));
+    plot.at(FIRST, () -> plot.links.slow(0, 5, 10 * EventSimulator.MILLI));
+    plot.at(FIRST + 0.1, () -> plot.links.slow(0, 5, 0));
+  }
+
   private WeakLeaderElection watched(NodeContext context, WeakLeaderElection election) {
     return new ForwardingElection(election) {
       private boolean mayLead;

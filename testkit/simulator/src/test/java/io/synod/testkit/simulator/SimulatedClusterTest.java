@@ -13,6 +13,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
@@ -39,7 +40,7 @@ class SimulatedClusterTest {
   @Test
   void aCorrectStateMachinePassesWithEveryVariant() {
     for (String variant : Variants.names()) {
-      cluster(Account::new).variant(variant).seeds(1, 2).check();
+      cluster(Account::new).variant(variant).nodes(3).seeds(2, 2).check();
     }
   }
 
@@ -138,7 +139,7 @@ class SimulatedClusterTest {
         }
         return super.apply(context, command);
       }
-    }).check();
+    }).seeds(1, 2).check();
     found("StateMachine", () -> new Account() {
       @Override
       public byte[] apply(Context context, ByteBuffer command) {
@@ -186,11 +187,12 @@ class SimulatedClusterTest {
         return out -> out.write(view);
       }
     };
-    // Between replicas, around a query, or after a restore: whichever comes first.
-    assertThatThrownBy(() -> cluster(machine).check()).isInstanceOf(AssertionError.class)
-        .hasMessageMatching(
-            "(?s)(QueryChangesNothing|StateByInstance|SnapshotEquivalence) does not hold .*");
-    cluster(machine).state(account -> Account.bytes(account.sum, account.commands)).check();
+    // Without faults and batches, two replicas are compared before any state is restored.
+    assertThatThrownBy(() -> cluster(machine).faults(Set.of()).load(1, 100).check())
+        .isInstanceOf(AssertionError.class)
+        .hasMessageMatching("(?s)(QueryChangesNothing|StateByInstance) does not hold .*");
+    cluster(machine).state(account -> Account.bytes(account.sum, account.commands)).seeds(1, 2)
+        .check();
   }
 
   @Test

@@ -7,13 +7,12 @@ import io.synod.testkit.simulator.world.EventSimulator;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /** What the oracles of one run report: violations, and the checks that they have left out. */
 public final class Findings implements ViolationReporter {
   private final EventSimulator simulator;
   private final Map<String, Long> exemptions = new TreeMap<>();
-  private final Set<String> features = new TreeSet<>();
+  private final Map<String, Long> uses = new TreeMap<>();
 
   public Findings(EventSimulator simulator) {
     this.simulator = simulator;
@@ -47,11 +46,16 @@ public final class Findings implements ViolationReporter {
   @Override
   public void used(String feature) {
     if (!simulator.dataLost()) {
-      features.add(feature);
+      uses.merge(feature, 1L, Long::sum);
     }
   }
 
   public Set<String> features() {
-    return features;
+    return uses.keySet();
+  }
+
+  /** How often that feature has been used. */
+  public long uses(String feature) {
+    return uses.getOrDefault(feature, 0L);
   }
 }

@@ -60,6 +60,7 @@ public final class Network {
     result.whenComplete((value, failure) -> after(0, () -> {
       Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
       if (cause == null) {
+        run.told(value);
         check.accept(value);
       } else if (!(cause instanceof CommandFailedException)
           && !(cause instanceof QueryFailedException)) {

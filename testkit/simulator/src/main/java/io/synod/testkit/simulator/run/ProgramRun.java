@@ -28,6 +28,7 @@ public final class ProgramRun {
   private final Subject.Setup setup;
   private final EventSimulator simulator;
   private final Logs logs;
+  private Consumer<Object> results = result -> {};
 
   /** What a subject offers to a program. */
   public interface Logs {
@@ -81,6 +82,16 @@ public final class ProgramRun {
 
   public Findings findings() {
     return setup.findings();
+  }
+
+  /** Shows a test each result that a client of the program gets. */
+  public void onResult(Consumer<Object> listener) {
+    results = listener;
+  }
+
+  /** A client has got that result. */
+  public void told(Object result) {
+    results.accept(result);
   }
 
   public List<String> names() {
