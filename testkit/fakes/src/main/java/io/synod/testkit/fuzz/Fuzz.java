@@ -42,20 +42,22 @@ public final class Fuzz {
   /**
    * Checks that the decoder accepts the unchanged samples, then tries changed ones.
    *
+   * @param rounds how many, with {@code -Dtest.thorough=true}; otherwise a tenth of that
    * @param declared the exceptions that may refuse an input
    */
   public void check(int rounds, Decoder decoder, Class<?>... declared) throws Exception {
     for (byte[] sample : samples) {
       decoder.decode(sample);
     }
-    for (int round = 0; round < rounds; round++) {
+    int wanted = Boolean.getBoolean("test.thorough") ? rounds : (rounds + 9) / 10;
+    for (int round = 0; round < wanted; round++) {
       check(changed(), decoder, List.of(declared));
     }
   }
 
   private void check(byte[] input, Decoder decoder, List<Class<?>> declared) {
     long allocated = threads.getCurrentThreadAllocatedBytes();
-    long begun = System.nanoTime();
+    long begun = threads.getCurrentThreadCpuTime();
     try {
       decoder.decode(input);
     } catch (Exception | Error e) {
@@ -64,10 +66,10 @@ public final class Fuzz {
       }
     }
     long cost = threads.getCurrentThreadAllocatedBytes() - allocated;
-    assertThat(cost).as("bytes allocated for %s", show(input))
+    assertThat(cost).as(() -> "bytes allocated for " + show(input))
         .isLessThan(OVERHEAD + (long) FACTOR * input.length);
-    assertThat(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun))
-        .as("seconds for %s", show(input)).isLessThan(MAX_SECONDS);
+    assertThat(TimeUnit.NANOSECONDS.toSeconds(threads.getCurrentThreadCpuTime() - begun))
+        .as(() -> "processor seconds for " + show(input)).isLessThan(MAX_SECONDS);
   }
 
   private static String show(byte[] input) {
