@@ -22,8 +22,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Every pair of variants. Those that choose differently for one slot are refused; all others run,
- * here for a few seeds, and are what a node is composed of whose file names the one and overrides
- * what the other chooses.
+ * here with one seed each, and are what a node is composed of whose file names the one and
+ * overrides what the other chooses.
  */
 @Tag("slow")
 class CombinationsTest {
@@ -82,10 +82,9 @@ class CombinationsTest {
   @ParameterizedTest
   @MethodSource("legal")
   void aValidPairPassesAllOracles(String pair) {
-    for (long seed = 1; seed <= 3; seed++) {
-      assertThat(Simulation.of(new Variants().named(pair)).seed(seed).seconds(2).run()
-          .firstViolation()).as("%s, seed %s", pair, seed).isEmpty();
-    }
+    long seed = 1L + LEGAL.indexOf(pair);
+    assertThat(Simulation.of(new Variants().named(pair)).seed(seed).seconds(2).run()
+        .firstViolation()).as("%s, seed %s", pair, seed).isEmpty();
   }
 
   @ParameterizedTest

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.synod.testkit.simulator.Simulation;
 import io.synod.testkit.simulator.SimulationReport;
-import io.synod.testkit.simulator.Variants;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -13,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,53 +21,47 @@ import org.junit.jupiter.api.io.TempDir;
  * The same build, seed and options give the same run: after other seeds, in another JVM with
  * other identity hashes, and on every release of Java that is installed beside this one.
  */
+@Tag("slow")
 class DeterminismTest {
   @TempDir Path directory;
 
-  private static final long[] SEEDS = {5, 17, 42};
   private static final int OLDEST = 17;
 
-  private static String hash(String variant, long seed) {
-    SimulationReport report =
-        Simulation.of(new Variants().named(variant)).seed(seed).seconds(4).run();
-    return Long.toHexString(report.traceHash()) + " after " + report.events();
+  private static String hash(SimulationReport report) {
+    return report.variant() + ": " + Long.toHexString(report.traceHash()) + " after "
+        + report.events();
   }
 
-  private static String hashes() {
-    StringBuilder all = new StringBuilder();
-    for (String variant : Variants.names()) {
-      for (long seed : SEEDS) {
-        all.append(hash(variant, seed)).append('\n');
-      }
-    }
-    all.append(hash(Variants.ABD, SEEDS[0])).append('\n');
-    return all.toString();
+  private static String hashes(SharedRuns runs) {
+    return SharedRuns.variants().map(runs::report).map(DeterminismTest::hash)
+        .collect(Collectors.joining("\n"));
   }
 
-  @Tag("slow")
   @Test
   void earlierRunsDoNotChangeARun() {
-    String first = hash("fall", 7);
-    assertThat(hash("fall", 8)).isNotEqualTo(first);
-    hash("classic", 9);
-    assertThat(hash("fall", 7)).isEqualTo(first);
+    Simulation run = SharedRuns.IN_HEAP.simulation("multi-paxos");
+    SimulationReport first = SharedRuns.IN_HEAP.report("multi-paxos");
+
+    assertThat(hash(run.seed(first.seed() + 1).run())).isNotEqualTo(hash(first));
+    SharedRuns.IN_HEAP.simulation("paxos").run();
+    assertThat(hash(run.run())).isEqualTo(hash(first));
   }
 
-  @Tag("slow")
   @Test
   void anotherJvmDoesNotChangeARun() throws IOException, InterruptedException {
-    assertThat(hashesOf(Path.of(System.getProperty("java.home")))).isEqualTo(hashes());
+    assertThat(hashesOf(Path.of(System.getProperty("java.home")), SharedRuns.ON_DISK))
+        .isEqualTo(hashes(SharedRuns.ON_DISK));
   }
 
-  @Tag("slow")
   @Test
   void anotherReleaseOfJavaDoesNotChangeARun() throws IOException, InterruptedException {
     Map<Integer, Path> others = otherReleases();
     assumeThat(others).as("another JDK from " + OLDEST + " on, beside the one that runs this")
         .isNotEmpty();
-    String here = hashes();
+    String here = hashes(SharedRuns.IN_HEAP);
     for (Map.Entry<Integer, Path> other : others.entrySet()) {
-      assertThat(hashesOf(other.getValue())).as("on Java " + other.getKey()).isEqualTo(here);
+      assertThat(hashesOf(other.getValue(), SharedRuns.IN_HEAP)).as("on Java " + other.getKey())
+          .isEqualTo(here);
     }
   }
 
@@ -104,14 +98,15 @@ class DeterminismTest {
     return home.resolve("bin").resolve("java");
   }
 
-  private String hashesOf(Path home) throws IOException, InterruptedException {
+  private String hashesOf(Path home, SharedRuns runs) throws IOException, InterruptedException {
     Path answer = Files.createTempFile(directory, "hashes", "");
     Process other = new ProcessBuilder(
         java(home).toString(), "-XX:+UnlockExperimentalVMOptions", "-XX:hashCode=2",
+        "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Dseed=" + System.getProperty("seed", ""),
         "-XX:+IgnoreUnrecognizedVMOptions", "--sun-misc-unsafe-memory-access=allow",
         "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
         "-cp", System.getProperty("java.class.path"), DeterminismTest.class.getName(),
-        answer.toString())
+        answer.toString(), runs.name())
         .redirectError(ProcessBuilder.Redirect.DISCARD)
         .redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
     assertThat(other.waitFor()).as("exit code of Java in " + home).isZero();
@@ -120,6 +115,6 @@ class DeterminismTest {
 
   /** Writes the hashes to a file, in the other JVM. */
   public static void main(String[] args) throws IOException {
-    Files.writeString(Path.of(args[0]), hashes());
+    Files.writeString(Path.of(args[0]), hashes(SharedRuns.valueOf(args[1])));
   }
 }

@@ -176,6 +176,7 @@ class ExplanationTest {
     return NodeConfig.resolve(Synod.catalog(), ConfigurationInputs.of(keys));
   }
 
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(strings = {
       "fall", "classic", "crash-stop", "winter", "cheap", "spring", "vertical"})

@@ -17,21 +17,22 @@ import org.junit.jupiter.api.Test;
 class MemoryLeakTest {
   private static final Pattern OWN =
       Pattern.compile("^ *\\d+: +(\\d+) +\\d+ +(?:\\[+L)?io\\.synod\\.", Pattern.MULTILINE);
-  private static final int SEEDS = 1000;
+  private static final int SEEDS = 3 * Variants.names().size();
 
+  /** The first round creates the constants of all classes that these seeds need. */
   @Test
-  void aThousandRunsLeaveNoObjectInMemory() throws JMException {
-    run(1, 100);
+  void runsLeaveNoObjectInMemory() throws JMException {
+    runEachVariant();
     long before = liveObjects();
-    run(101, SEEDS);
+    runEachVariant();
     assertThat(liveObjects() - before)
         .as("objects of this project more than before these %s seeds", SEEDS)
         .isLessThan(SEEDS / 4);
   }
 
-  private static void run(long first, int count) {
+  private static void runEachVariant() {
     Variants variants = new Variants();
-    for (long seed = first; seed < first + count; seed++) {
+    for (long seed = 1; seed <= SEEDS; seed++) {
       String name = Variants.names().get((int) (seed % Variants.names().size()));
       Simulation.of(variants.named(name)).seed(seed).nodes(3).seconds(0.1).load(1, 100).run();
     }

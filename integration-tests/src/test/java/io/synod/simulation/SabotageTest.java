@@ -44,9 +44,9 @@ class SabotageTest {
       truncating-recovery           1 CONSENSUS
       decision-not-recorded         2 CONSENSUS
       mark-too-high                 1 CONSENSUS
-      ballot-used-again             4 CONSENSUS
+      ballot-used-again             5 CONSENSUS
       vote-below-promise            8 CONSENSUS
-      promise-below-promise         4 CONSENSUS
+      promise-below-promise         5 CONSENSUS
       promise-hides-vote            1 CONSENSUS
       1c-without-votes              1 CONSENSUS
       vote-without-1c               7 CONSENSUS
@@ -55,12 +55,12 @@ class SabotageTest {
       learn-any-vote              10 CONSENSUS loss,reordering,partition,swizzle,flapping,slow-links
       stale-promise                 2 CONSENSUS
       stale-ack                     3 LIVENESS  stale-answers,held-copies,loss,partition,pause
-      nack-as-promise               8 LIVENESS  crash,crash-all,partition,loss
+      nack-as-promise              40 LIVENESS  crash,crash-all,partition,loss
       any-promised-value            1 CONSENSUS
       votes-ignored                 1 CONSENSUS
       forgotten-filled             16 CONSENSUS
-      skip-left-out                13 LIVENESS  loss,crash-all,scattered-writes,slow-disk
-      deposed-goes-on               8 LIVENESS  crash,crash-all,partition,loss
+      skip-left-out                15 LIVENESS  loss,crash-all,scattered-writes,slow-disk
+      deposed-goes-on              40 LIVENESS  crash,crash-all,partition,loss
       write-quorum-too-small        2 CONSENSUS
       read-quorum-too-small         2 CONSENSUS
       quorum-of-old-era             4 CONSENSUS loss
@@ -90,13 +90,13 @@ class SabotageTest {
       auxiliary-learns              1 CONSENSUS
       never-closed                  2 ERA
       decided-below-not-reported    2 ERA
-      window-not-inherited          2 CONSENSUS
-      before-chosen                15 ERA
+      window-not-inherited          4 CONSENSUS
+      before-chosen                19 ERA
       newcomer-as-founder           3 ERA
       lease-after-expiry            2 CLIENT    lease-cut,partition
       lease-in-vain                 2 CLIENT    lease-cut,partition
       lease-by-wall-clock           2 CLIENT    clock-set,lease-cut
-      phase-1-unregistered         19 ERA
+      phase-1-unregistered         29 ERA
       made-below-registered         2 ERA
       read-quorum-confirms          2 CLIENT    partition,one-way,chained
       nf-plus-one-at-once           2 CONSENSUS
@@ -104,12 +104,12 @@ class SabotageTest {
       recovered-answers             1 ERA
       disk-unread                   1 CONSENSUS
       disk-votes-unread             1 CONSENSUS
-      disk-read-first               2 CONSENSUS
-      leased-unsettled             12 CONSENSUS passive-slow,crash-all
+      disk-read-first               4 CONSENSUS
+      leased-unsettled             16 CONSENSUS passive-slow,crash-all
       votes-of-any-ballot           7 CONSENSUS
       election-counts-members       3 LIVENESS
-      leader-lease-at-once          4 LEADER    restart-storm,crash-all,chained
-      leader-lease-to-two          11 LEADER
+      leader-lease-at-once          7 LEADER    restart-storm,crash-all,chained
+      leader-lease-to-two          12 LEADER
       copies-too-few                5 CLIENT
       no-write-back                15 CLIENT
       copies-forgotten              4 CONSENSUS
@@ -119,14 +119,14 @@ class SabotageTest {
       writers-never-help            1 LIVENESS
       time-by-wall-clock            4 CLIENT    clock-set
       time-stands-still             1 CLIENT
-      witness-unread                2 CONSENSUS
-      files-too-late                1 CONSENSUS
+      witness-unread                5 CONSENSUS
+      files-too-late                2 CONSENSUS
       files-not-forced              1 CONSENSUS
       names-not-forced              1 CONSENSUS
-      log-not-forced                1 CONSENSUS
+      log-not-forced                2 CONSENSUS
       directory-kept                1 CONSENSUS
       hash-by-name                  1 CONSENSUS
-      changing-file-linked          1 CONSENSUS
+      changing-file-linked          2 CONSENSUS
       copy-unchecked                2 CONSENSUS crash,partition
       io-error-rejects              3 CLIENT    crash-at-snapshot
       checkpoint-unchecked          2 CONSENSUS bit-flip,crash

@@ -6,6 +6,7 @@ import io.synod.testkit.simulator.FaultKind;
 import io.synod.testkit.simulator.Simulation;
 import io.synod.testkit.simulator.SimulationReport;
 import io.synod.testkit.simulator.Variants;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -18,18 +19,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Whole clusters of each variant under faults, the first seeds on all cores. A failure names its
- * seed; {@code -Dseed=N} runs that one only.
+ * Whole clusters of each variant under faults; many seeds are the job of {@code synod sim}. A
+ * failure names its seed; {@code -Dseed=N} runs that one only.
  */
 class SimulationTest {
   private static final long SEEDS = 3;
   private static final double SECONDS = 6;
-  private static final long LONG_RUNS = 10;
+  private static final int MOST_RUNS = 10;
   /** Shorter runs rarely change their members. */
   private static final double LONG_SECONDS = 30;
 
   private static Stream<String> all() {
-    return Stream.concat(changing(), Stream.of("abd"));
+    return SharedRuns.variants();
   }
 
   /** Those whose members are changed by an operator, too. */
@@ -40,30 +41,35 @@ class SimulationTest {
   @ParameterizedTest
   @MethodSource("all")
   void allPropertiesHoldUnderFaults(String name) {
-    holds(name, false, SEEDS, SECONDS);
+    holds(SharedRuns.IN_HEAP.report(name));
+  }
+
+  @Test
+  void theShortRunsHaveCrashesAndPartitions() {
+    List<SimulationReport> reports = all().map(SharedRuns.IN_HEAP::report).toList();
+
+    assertThat(Long.getLong("seed") != null || areEventful(reports, false)).isTrue();
   }
 
   @Tag("slow")
   @ParameterizedTest
   @MethodSource("changing")
-  void allPropertiesHoldWhileMembersChange(String name) {
-    // Under faults, these complete few of the changes that an operator asks for.
-    boolean rare = List.of("cheap-paxos", "vertical-paxos").contains(name);
-    holds(name, true, rare ? 2 * SEEDS : SEEDS, rare ? 2 * SECONDS : SECONDS);
+  void filesAndConsumersOutlastAllFaults(String name) {
+    holds(SharedRuns.ON_DISK.report(name));
   }
 
   @Tag("slow")
   @ParameterizedTest
   @MethodSource("all")
   void allPropertiesHoldUnderFaultsInLongRuns(String name) {
-    holds(name, false, LONG_RUNS, LONG_SECONDS);
+    holdsInLongRuns(name, false);
   }
 
   @Tag("slow")
   @ParameterizedTest
   @MethodSource("changing")
   void allPropertiesHoldWhileMembersChangeInLongRuns(String name) {
-    holds(name, true, LONG_RUNS, LONG_SECONDS);
+    holdsInLongRuns(name, true);
   }
 
   @Tag("slow")
@@ -78,23 +84,30 @@ class SimulationTest {
         .as(situation).isEmpty();
   }
 
-  private static void holds(String name, boolean reconfigure, long seeds, double seconds) {
+  private static void holds(SimulationReport report) {
+    assertThat(report.property()).as("-Dseed=%s: %s", report.seed(), report).isEmpty();
+    assertThat(report.commands()).as("commands of seed %s", report.seed()).isPositive();
+  }
+
+  /** Takes further seeds until the variant has met crashes, partitions and the wanted changes. */
+  private static void holdsInLongRuns(String name, boolean reconfigure) {
     Simulation simulation =
-        Simulation.of(new Variants().named(name)).seconds(seconds).reconfigure(reconfigure);
+        Simulation.of(new Variants().named(name)).seconds(LONG_SECONDS).reconfigure(reconfigure);
     Long only = Long.getLong("seed");
-    List<SimulationReport> reports =
-        (only == null ? LongStream.rangeClosed(1, seeds) : LongStream.of(only)).parallel()
-            .mapToObj(seed -> simulation.seed(seed).run()).toList();
-    assertThat(reports).allSatisfy(report -> {
-      assertThat(report.property()).as("-Dseed=%s: %s", report.seed(), report).isEmpty();
-      assertThat(report.commands()).as("commands of seed %s", report.seed()).isPositive();
-    });
-    if (only == null) {
-      assertThat(sum(reports, SimulationReport::crashes)).isGreaterThan(seeds);
-      assertThat(sum(reports, SimulationReport::partitions)).isGreaterThan(seeds / 2);
-      assertThat(sum(reports, SimulationReport::reconfigurations))
-          .isGreaterThan(reconfigure ? seeds / 8 : -1);
-    }
+    long first = only != null ? only : SharedRuns.firstSeed(name) + (reconfigure ? MOST_RUNS : 0);
+    List<SimulationReport> reports = new ArrayList<>();
+    do {
+      assertThat(reports).as("runs with too few faults or changes").hasSizeLessThan(MOST_RUNS);
+      SimulationReport report = simulation.seed(first + reports.size()).run();
+      holds(report);
+      reports.add(report);
+    } while (only == null && !areEventful(reports, reconfigure));
+  }
+
+  private static boolean areEventful(List<SimulationReport> reports, boolean reconfigure) {
+    return sum(reports, SimulationReport::crashes) > reports.size()
+        && sum(reports, SimulationReport::partitions) > reports.size() / 2
+        && (!reconfigure || sum(reports, SimulationReport::reconfigurations) > reports.size() / 8);
   }
 
   private static long sum(List<SimulationReport> reports, ToLongFunction<SimulationReport> what) {
@@ -107,7 +120,7 @@ class SimulationTest {
   void withoutFaultsChangesOfMembersSucceed() {
     Simulation simulation = Simulation.of(new Variants().multiPaxos()).seconds(SECONDS)
         .reconfigure(true).faults(EnumSet.noneOf(FaultKind.class));
-    List<SimulationReport> reports = LongStream.rangeClosed(1, SEEDS).parallel()
+    List<SimulationReport> reports = LongStream.rangeClosed(1, SEEDS)
         .mapToObj(seed -> simulation.seed(seed).run()).toList();
     assertThat(reports).allSatisfy(report ->
         assertThat(report.violations()).as("seed %s: %s", report.seed(), report).isEmpty());
@@ -122,12 +135,7 @@ class SimulationTest {
     Simulation simulation = Simulation.of(new Variants().named(name)
         .with("synod.broadcast.window", window)
         .with("synod.broadcast.batch-count", batchCount)).seconds(SECONDS);
-    List<SimulationReport> reports = LongStream.rangeClosed(1, SEEDS / 2).parallel()
-        .mapToObj(seed -> simulation.seed(seed).run()).toList();
-    assertThat(reports).allSatisfy(report -> {
-      assertThat(report.violations()).as("seed %s: %s", report.seed(), report).isEmpty();
-      assertThat(report.commands()).as("commands of seed %s", report.seed()).isPositive();
-    });
+    holds(simulation.run());
   }
 
   @Test
@@ -138,6 +146,7 @@ class SimulationTest {
     assertThat(report.commands()).isPositive();
   }
 
+  @Tag("slow")
   @Test
   void withoutFaultsOneLeaderIsElected() {
     SimulationReport report = Simulation.of(new Variants().multiPaxos())

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A mixture is refused on all routes, or it survives the failures that {@code explain} names. */
 @Tag("slow")
 class MixturesTest {
-  private static final int MIXTURES = 500;
+  private static final int MIXTURES = Integer.getInteger("seeds", 200);
   private static final Map<String, Integer> OUTCOMES = new TreeMap<>();
   private static Catalog catalog;
   @TempDir
@@ -49,7 +49,7 @@ class MixturesTest {
     catalog = Synod.catalog();
   }
 
-  /** {@code -Dseed} repeats one. */
+  /** {@code -Dseed} repeats one, and {@code -Dseeds} runs more. */
   static IntStream seeds() {
     int first = Integer.getInteger("seed", 1);
     return IntStream.rangeClosed(first, Integer.getInteger("seed", MIXTURES));

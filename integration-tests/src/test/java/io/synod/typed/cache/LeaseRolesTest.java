@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 @Tag("realtime")
+@Tag("slow")
 class LeaseRolesTest {
   private static final Counters.Value VALUE = new Counters.Value("a");
   private static final Counters.Add ADD = new Counters.Add("a", 1);

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Round-based consensus (Deconstructing Paxos §3.2), over three real acceptors. */
 class PaperPropertiesTest {
-  private static final int SEEDS = 150;
+  private static final int SEEDS = Boolean.getBoolean("test.thorough") ? 150 : 30;
   private static final int STEPS = 500;
 
   /** A random schedule: lost, repeated and reordered messages, and competing proposers. */

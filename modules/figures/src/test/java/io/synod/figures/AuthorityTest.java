@@ -152,6 +152,7 @@ class AuthorityTest {
     }
   }
 
+  @Tag("slow")
   @Test
   void agreementHoldsWhenOneLeaderLeavesTheMasterAndAnotherStays() {
     assertThat(withRival(leaveOrStay())).isGreaterThan(1000);

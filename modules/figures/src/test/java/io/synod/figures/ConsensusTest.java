@@ -69,6 +69,7 @@ class ConsensusTest {
   }
 
   /** Process 3 proposes alone in a round above all others, while process 1 is down. */
+  @Tag("slow")
   @Test
   void figure6DecidesWhenOneProcessProposesAlone() {
     all(proposers(explorer(3, ConsensusTest::figures6And5), 1, 2).then(live -> {

@@ -88,6 +88,7 @@ class ProductionTest {
     return message instanceof Reply && !(message instanceof Promise) ? null : message;
   }
 
+  @Tag("slow")
   @Test
   void invariantsHoldInEveryStateOfTwoBallots() {
     assertThat(explorer(THREE, List.of(A, B), ProductionTest::promises)
@@ -138,6 +139,7 @@ class ProductionTest {
         .<ProductionNode>call(2, "lead and propose b", node -> node.lead(B));
   }
 
+  @Tag("slow")
   @Test
   void invariantsHoldInEveryStateWhenAllAcceptorsAreReplaced() {
     assertThat(change(List.of(N1), List.of(store(N2), store(N3))).explore()).isGreaterThan(500);
@@ -148,6 +150,7 @@ class ProductionTest {
     assertThat(votes).anyMatch(vote -> vote.acc() == 2);
   }
 
+  @Tag("slow")
   @Test
   void invariantsHoldInEveryStateWhenOneAcceptorIsReplaced() {
     assertThat(change(List.of(N1, N2), List.of(N2, store(N3))).explore()).isGreaterThan(1_000);

@@ -7,6 +7,7 @@ import io.synod.figures.RegisterProperties.Event;
 import io.synod.figures.RegisterProperties.Status;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The registers of the figures, each for all message orders in a small configuration. */
@@ -70,6 +71,7 @@ class RegisterTest {
     all(writerAndReader(explorer(3, Figure05Register::new)));
   }
 
+  @Tag("slow")
   @Test
   void figure5KeepsThePropertiesWithTwoWriters() {
     all(writers(explorer(3, Figure05Register::new)));

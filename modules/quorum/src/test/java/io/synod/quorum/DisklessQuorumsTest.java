@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -78,6 +79,7 @@ class DisklessQuorumsTest {
    * in C have recovered and is answered by others only; the earlier one was, maybe, also by some
    * of C. Each knows of any of those who had recovered when it began, whatever crashes how often.
    */
+  @Tag("slow")
   @Test
   void twoAttemptsShareAnAcceptorThatKeptItsMemory() {
     long tried = 0;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** The fast arithmetic equals the definitions. */
 class QuorumArithmeticTest {
-  private static final int RANDOM_CASES = 2_000;
+  private static final int RANDOM_CASES = Boolean.getBoolean("test.thorough") ? 2_000 : 200;
   private static final Settings NONE = Settings.DEFAULTS;
 
   @Test

@@ -9,6 +9,7 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class RaffleTest {
   @Test
   void survivesFaults() {
@@ -23,14 +24,12 @@ class RaffleTest {
   }
 
   /** The order of a hash set of objects without a hash code of their own is that of addresses. */
-  @Tag("slow")
   @Test
   void anOrderOfHashesIsFound() {
     finds(() -> new Raffle(new HashSet<>()));
   }
 
   /** Each replica applies a command at another time. */
-  @Tag("slow")
   @Test
   void aReadOfTheClockIsFound() {
     finds(() -> new Raffle() {

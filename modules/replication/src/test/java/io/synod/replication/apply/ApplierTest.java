@@ -36,6 +36,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The replicated state is a function of the log: every command has effect once, in order. */
@@ -180,6 +181,7 @@ class ApplierTest {
   }
 
   /** Each answer takes memory at every replica, also if its result is empty. */
+  @Tag("slow")
   @Test
   void aClientThatNeverConfirmsResultsLosesItsSession() {
     deliver(100, open(55, 99), command(99, 1, "a"));

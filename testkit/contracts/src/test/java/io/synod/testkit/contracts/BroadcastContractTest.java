@@ -6,6 +6,7 @@ import io.synod.broadcast.BroadcastSettings;
 import io.synod.broadcast.PipelinedBroadcastPlugin;
 import io.synod.quorum.DisklessPlugin;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 
 class BroadcastContractTest {
   @Nested
@@ -16,6 +17,7 @@ class BroadcastContractTest {
     }
   }
 
+  @Tag("slow")
   @Nested
   class OverDisklessQuorums extends BroadcastContract {
     @Override
@@ -29,6 +31,7 @@ class BroadcastContractTest {
     }
   }
 
+  @Tag("slow")
   @Nested
   class OneAfterTheOtherWithForcedDelivery extends BroadcastContract {
     @Override

@@ -5,6 +5,7 @@ import io.synod.consensus.ClassicPaxosPlugin;
 import io.synod.consensus.MultiPaxosPlugin;
 import io.synod.quorum.DisklessPlugin;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 
 class ConsensusContractTest {
   @Nested
@@ -15,6 +16,7 @@ class ConsensusContractTest {
     }
   }
 
+  @Tag("slow")
   @Nested
   class OverDisklessQuorums extends ConsensusContract {
     @Override

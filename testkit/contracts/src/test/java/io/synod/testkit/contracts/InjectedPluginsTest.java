@@ -31,9 +31,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Plugins with {@code @Inject} in the simulator and in the contract suites. */
+@Tag("slow")
 class InjectedPluginsTest {
   interface Names extends Consumer<String> {}
 

@@ -6,12 +6,14 @@ import io.synod.api.model.NodeId;
 import io.synod.api.plugin.Settings;
 import io.synod.election.omega.OmegaPlugin;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The properties of weak leader election, by the names that the paper gives them. */
 class OmegaPropertiesTest {
+  @Tag("slow")
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5, 7})
   void eventuallyAllFollowOneCorrectProcessForever(int size) {

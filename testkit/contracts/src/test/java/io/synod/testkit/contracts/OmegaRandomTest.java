@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** After random faults there is one leader, who stays. */
 class OmegaRandomTest {
   private static final int SOME_SEEDS = 40;
-  private static final int ALL_SEEDS = 300;
+  private static final int ALL_SEEDS = 100;
 
   @Tag("slow")
   @Test

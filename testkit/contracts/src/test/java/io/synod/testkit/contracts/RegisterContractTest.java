@@ -5,6 +5,7 @@ import io.synod.quorum.DisklessPlugin;
 import io.synod.register.StableRegisterPlugin;
 import io.synod.register.VolatileRegisterPlugin;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 
 class RegisterContractTest {
   @Nested
@@ -23,6 +24,7 @@ class RegisterContractTest {
     }
   }
 
+  @Tag("slow")
   @Nested
   class Diskless extends RegisterContract {
     @Override

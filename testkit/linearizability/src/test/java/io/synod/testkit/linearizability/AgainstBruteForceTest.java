@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /** The search gives the same result as trying every order of every subset. */
 class AgainstBruteForceTest {
-  private static final int HISTORIES = 20_000;
+  private static final int HISTORIES = Boolean.getBoolean("test.thorough") ? 20_000 : 2_000;
 
   @Test
   void sameAnswerOnRandomSmallHistories() {

@@ -17,9 +17,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.xml.sax.InputSource;
 
+@Tag("slow")
 class DiagramTest {
   private static final List<TraceEvent> TRACE = new ArrayList<>();
   private static final long MILLI = 1_000_000;

@@ -17,13 +17,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs of atomic registers, and what their optimisation saves. */
+@Tag("slow")
 class AbdSimulationRunTest {
   private static RegisterCluster run(String completion, AbdWorkload load) {
     SimulationOptions options = new SimulationOptions(
         new Variants().abd().with(AbdSettings.COMPLETION, completion)).with(o -> {
           o.seed = 1;
           o.nodes = 5;
-          o.seconds = 10;
+          o.seconds = 3;
           o.faults = EnumSet.noneOf(FaultKind.class);
         });
     return new RegisterCluster(options, load);
@@ -37,7 +38,6 @@ class AbdSimulationRunTest {
     return (double) run.statistics().propagations() / run.statistics().reads();
   }
 
-  @Tag("slow")
   @ParameterizedTest
   @CsvSource({"0.5, 1", "0.5, 4", "0.9, 1", "0.9, 4", "0.99, 1"})
   void knowingThatATagIsCompleteSavesMostWriteBacks(double reads, int registers) {
@@ -48,7 +48,6 @@ class AbdSimulationRunTest {
     assertThat(writtenBack("announced", reads, registers)).isLessThan(agreed);
   }
 
-  @Tag("slow")
   @ParameterizedTest
   @ValueSource(doubles = {0.5, 0.9, 0.99})
   void hardlyAnyReadWritesBackIfClientsRarelyShareARegister(double reads) {

@@ -10,10 +10,12 @@ import io.synod.testkit.oracle.Observer;
 import io.synod.testkit.simulator.node.SimulatedNode;
 import io.synod.testkit.simulator.world.EventSimulator;
 import java.util.EnumSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** After all nodes were switched off for hours, log time advances as the clocks show. */
+@Tag("slow")
 class AllDownForHoursTest {
   private static final long HOUR = 3_600_000;
   private static final int DOWN_HOURS = 8;

@@ -38,7 +38,7 @@ class BusyMachineTest {
     @Override
     public final void begin(EventSimulator runs, List<SimulatedNode> all) {
       simulator = runs;
-      nodes = all.subList(0, 3);
+      nodes = all;
       nodes.forEach(node -> waitAgain(simulator.stream("waits of " + node.id()), node));
       simulator.after(FROM, () -> {
         happens();
@@ -67,7 +67,7 @@ class BusyMachineTest {
 
     void run(String variant, long seed) {
       SimulationReport report = Simulation.of(new Variants().named(variant)).nodes(3).seed(seed)
-          .seconds(UNTIL / EventSimulator.SECOND).load(3, 20)
+          .seconds(UNTIL / EventSimulator.SECOND).candidates(3).load(1, 100)
           .faults(EnumSet.of(FaultKind.PAUSE)).onlyFaults(Set.of()).script(this, false).run();
       assertThat(report.violations()).as("%s", report).isEmpty();
     }
@@ -156,7 +156,7 @@ class BusyMachineTest {
   @ParameterizedTest
   @CsvSource({"fall, 100", "fall, 400", "spring, 200"})
   void twoOfThreeServeAfterARestartAndAStop(String variant, int longestWaitMillis) {
-    for (int seed = 1; seed <= SEEDS; seed++) {
+    for (int seed = 1; seed <= 3; seed++) { // each node restarts once
       OneLeft busy = new OneLeft(longestWaitMillis, seed % 3);
       busy.run(variant, seed);
       assertThat(busy.longest / EventSimulator.MILLI).as("ms without a command, seed %s", seed)

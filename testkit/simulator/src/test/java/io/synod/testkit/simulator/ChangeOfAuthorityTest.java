@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A running cluster changes to and from Vertical Paxos. */
+@Tag("slow")
 class ChangeOfAuthorityTest {
   private static final UnaryOperator<Configuration> TO_MASTER =
       before -> before.authority(Authority.MASTER).quorum("all");
@@ -111,7 +112,6 @@ class ChangeOfAuthorityTest {
   }
 
   @ParameterizedTest
-  @Tag("slow")
   @ValueSource(strings = {"multi-paxos", "paxos", "vertical-paxos"})
   void allPropertiesHoldWithAllFaults(String variant) {
     Set<Authority> named = new TreeSet<>();
@@ -123,7 +123,7 @@ class ChangeOfAuthorityTest {
         }
       }
     };
-    for (long seed = 1; seed <= 3 || named.size() < 2 && seed <= 20; seed++) {
+    for (long seed = 1; named.size() < 2 && seed <= 20; seed++) {
       SimulationReport report = Simulation.of(new Variants().named(variant)).changeVariant(true)
           .seed(seed).nodes(3).seconds(20).load(1, 100).observe(eras).run();
       assertThat(report.firstViolation()).as(report.toString()).isEmpty();

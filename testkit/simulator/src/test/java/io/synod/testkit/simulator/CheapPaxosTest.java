@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Cheap Paxos (Lamport and Massa): f + 1 main acceptors and f idle auxiliaries. */
+@Tag("slow")
 class CheapPaxosTest {
   private static final long WARM = 2 * EventSimulator.SECOND;
   private static final long A_WHILE = 20 * EventSimulator.SECOND;
@@ -55,7 +56,7 @@ class CheapPaxosTest {
 
   private static SimulationReport run(double seconds, Observer observer, RunScript script) {
     SimulationReport report = Simulation.of(new Variants().cheapPaxos()).nodes(NODES)
-        .seconds(seconds)
+        .candidates(NODES).seconds(seconds)
         .faults(EnumSet.noneOf(FaultKind.class)).load(3, 20).observe(observer)
         .script(script, false).run();
     assertThat(report.firstViolation()).as(report.toString()).isEmpty();
@@ -151,7 +152,6 @@ class CheapPaxosTest {
     return current.members().stream().map(member -> member.role()).toList();
   }
 
-  @Tag("slow")
   @Test
   void auxiliariesVoteUntilTheFailedAcceptorIsRemoved() {
     AtAuxiliaries at = new AtAuxiliaries();

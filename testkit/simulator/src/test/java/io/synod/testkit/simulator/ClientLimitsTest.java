@@ -7,10 +7,12 @@ import io.synod.testkit.simulator.workload.ClientParts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The seed makes the budgets of a gateway so small that clients meet them. */
+@Tag("slow")
 class ClientLimitsTest {
   @ParameterizedTest
   @CsvSource({"pause, bytes that wait at", "full-disk, almost full"})

@@ -16,6 +16,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * longest that a message and a force took. {@code LeaderDecidesInTime} asks the same of every run,
  * once its faults have ended.
  */
+@Tag("slow")
 class DecidedInTimeTest {
   private static final long WARM = 2 * EventSimulator.SECOND;
   private static final long LOOK = EventSimulator.MILLI / 2;
@@ -103,7 +105,7 @@ class DecidedInTimeTest {
           failTheLeader(simulator, three);
           simulator.after(5 * EventSimulator.SECOND - 1, () -> force[0] = three.stream()
               .mapToLong(node -> node.disk().takeLongestForce()).max().orElse(0));
-        }, false).nodes(3).run();
+        }, false).nodes(3).candidates(3).run();
     assertThat(report.firstViolation()).as(report.toString()).isEmpty();
     assertThat(electedAt).as("%s, seed %s: elected", variant.name(), seed).isPositive();
     assertThat(decidedAt - electedAt).as("%s, seed %s, elected at %s", variant.name(), seed,

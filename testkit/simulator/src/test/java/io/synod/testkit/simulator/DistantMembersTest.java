@@ -9,10 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The members are 40 ms of round trip apart. */
+@Tag("slow")
 class DistantMembersTest {
   private static final long ONE_WAY = 20 * EventSimulator.MILLI;
 

@@ -26,10 +26,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A running cluster gets another election, node by node. */
+@Tag("slow")
 class ElectionSwapTest {
   private static final long STEP = 2 * EventSimulator.SECOND;
   private static final long TICK = 10 * EventSimulator.MILLI;
@@ -45,15 +45,8 @@ class ElectionSwapTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"omega, lease", "lease, fixed", "fixed, omega"})
-  void everyNodeIsReadyAfterEachStep(String from, String to) {
-    swap(from, to);
-  }
-
-  @Tag("slow")
-  @ParameterizedTest
   @MethodSource("pairs")
-  void thatHoldsForAllElections(String from, String to) {
+  void everyNodeIsReadyAfterEachStep(String from, String to) {
     swap(from, to);
   }
 
@@ -69,7 +62,7 @@ class ElectionSwapTest {
         new OtherFile(SimulatedReplica.factory(next), next.settings(), Optional.empty(), false);
     List<String> seen = new ArrayList<>();
     long[] pause = new long[2];
-    SimulationReport report = Simulation.of(with(from, "n1")).nodes(3).seconds(8.1)
+    SimulationReport report = Simulation.of(with(from, "n1")).nodes(3).candidates(3).seconds(8.1)
         .faults(EnumSet.noneOf(FaultKind.class)).load(1, 100)
         .script((simulator, nodes) -> {
           for (int step = 1; step <= 3; step++) {

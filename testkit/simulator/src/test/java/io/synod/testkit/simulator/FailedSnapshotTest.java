@@ -7,9 +7,11 @@ import io.synod.testkit.mutation.Mutants;
 import io.synod.testkit.oracle.Violation;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes that restart after their snapshots have failed. */
+@Tag("slow")
 class FailedSnapshotTest {
   private static final long SEED = 5;
 

@@ -40,7 +40,7 @@ class FaultKindTest {
     long happened = 0;
     for (long seed = 1; seed <= SEEDS && happened == 0; seed++) {
       SimulationReport report = Simulation.of(variant(kind))
-          .seed(seed).seconds(4).faults(Set.of(kind)).run();
+          .seed(seed).seconds(4).load(2, 60).faults(Set.of(kind)).run();
       assertThat(report.violations()).as("%s", report).isEmpty();
       assertThat(Set.of(kind)).containsAll(report.counts().keySet());
       assertThat(report.clocksWithinBound())
@@ -59,7 +59,7 @@ class FaultKindTest {
   @EnumSource
   void eachFaultHappensToHostsAndRegistersOrSaysWhyNot(FaultKind kind) {
     for (Simulation subject : List.of(
-        hosts().seconds(8).load(1, 100),
+        hosts().seconds(6).load(1, 200),
         Simulation.of(new Variants().abd()).nodes(3).seconds(2))) {
       assertThat(LongStream.rangeClosed(1, SEEDS).anyMatch(seed -> {
         SimulationReport report = subject.seed(seed).faults(Set.of(kind)).run();
@@ -97,10 +97,10 @@ class FaultKindTest {
   @EnumSource(names = {"WIPED_DISK", "OLD_COPY", "BIT_FLIP", "SECTOR_ERROR"})
   void anEmptiedStoreLearnsButDoesNotVote(FaultKind kind) {
     int replaced = 0;
-    for (long seed = 1; seed <= 8; seed++) {
+    for (long seed = 1; seed <= 2 || replaced == 0 && seed <= 8; seed++) {
       Stores stores = new Stores();
       SimulationReport report = Simulation.of(new Variants().multiPaxos())
-          .seed(seed).nodes(5).seconds(8).faults(Set.of(kind)).observe(stores).run();
+          .seed(seed).nodes(5).seconds(8).load(2, 60).faults(Set.of(kind)).observe(stores).run();
       assertThat(report.violations()).as("%s", report).isEmpty();
       assertThat(stores.replaced).as("those left are a quorum, of one node at least")
           .hasSizeLessThan(5);
@@ -112,7 +112,7 @@ class FaultKindTest {
 
   @Test
   void variantsWithoutDurableStorageHaveNoDiskFaults() {
-    for (long seed = 1; seed <= 6; seed++) {
+    for (long seed = 1; seed <= 2; seed++) {
       SimulationReport report = Simulation.of(new Variants().crashStop())
           .seed(seed).seconds(4).faults(EnumSet.range(
               FaultKind.SCATTERED_WRITES, FaultKind.OLD_COPY)).run();

@@ -84,8 +84,16 @@ class LeaderKilledInChangeTest {
 
   private static Drill run(Variant variant, String members, int killAfter, boolean restarts) {
     Drill drill = new Drill(members, killAfter);
-    SimulationReport report = Simulation.of(variant).nodes(3).seconds(LASTS_SECONDS).load(1, 50)
-        .faults(EnumSet.noneOf(FaultKind.class)).script(drill, restarts).run();
+    SimulationReport report = Simulation.of(variant).nodes(3).seconds(1).load(1, 50)
+        .candidates(members.contains("n5") ? 6 : 4).faults(EnumSet.noneOf(FaultKind.class))
+        .script((simulator, nodes) -> {
+          drill.begin(simulator, nodes);
+          // The faults end when the change does.
+          while (drill.outcome == null && simulator.seconds() < LASTS_SECONDS
+              && simulator.violations().isEmpty()) {
+            simulator.runUntil(simulator.now() + EventSimulator.SECOND / 4);
+          }
+        }, restarts).run();
     assertThat(report.firstViolation()).as("killed at step %s: %s", killAfter, report).isEmpty();
     assertThat(drill.outcome).as("killed at step %s", killAfter)
         .isInstanceOf(ChangeOutcome.Active.class);

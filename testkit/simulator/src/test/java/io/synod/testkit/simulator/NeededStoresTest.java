@@ -11,11 +11,13 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The simulator destroys no store without which the cluster cannot go on. */
+@Tag("slow")
 class NeededStoresTest {
 
   /** Each node is a member, so it does not matter which one the seed picks. */

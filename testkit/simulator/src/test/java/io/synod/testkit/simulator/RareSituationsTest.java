@@ -35,12 +35,14 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Situations that few seeds produce, step by step. At first n1 leads. */
+@Tag("slow")
 class RareSituationsTest {
   private static final Variants VARIANTS = new Variants();
   private static final Variant WITNESS = VARIANTS.named(Variants.WITNESS);

@@ -20,12 +20,14 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The leader fails just after it has applied a command. The 1c of the next one waits for the
  * disks, and the third node, which hears of no decision for a while, asks for the index of a read.
  */
+@Tag("slow")
 class ReadAfterFailoverTest {
   private static final long STALL = 600 * EventSimulator.MILLI;
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
  * its way back. A leader that took this for silence would call the auxiliaries, with a 1c that has
  * the command again.
  */
+@Tag("slow")
 class ReadsBehindLargeCommandTest {
   private static final int SIZE = 500_000;
 
@@ -59,7 +60,6 @@ class ReadsBehindLargeCommandTest {
 
   /** The 1c takes so long that it must wait for a new comparison of the logs. */
   @Test
-  @Tag("slow")
   void aDecisionDoesNotOvertakeThe1cThatHasItsValue() {
     Simulation run = Simulation.of(new Variants().named("paxos+flexible:write=1"))
         .seconds(0.5).faults(EnumSet.of(FaultKind.NARROW_LINKS)).load(1, 100);

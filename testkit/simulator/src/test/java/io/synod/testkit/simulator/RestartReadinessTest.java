@@ -10,11 +10,13 @@ import io.synod.testkit.simulator.network.LinkSet;
 import io.synod.testkit.simulator.node.SimulatedNode;
 import java.util.EnumSet;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A rolling restart stops the next member as soon as the last one has no problem. */
+@Tag("slow")
 class RestartReadinessTest {
   @ParameterizedTest
   @ValueSource(strings = {"multi-paxos", "paxos"})

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** With nodes that forget their votes when they start again. */
+@Tag("slow")
 class ShrinkerTest {
   private static final long MAX_SEEDS = 50;
 
@@ -93,7 +94,6 @@ class ShrinkerTest {
         .hasMessageContaining("nothing to shrink");
   }
 
-  @Tag("slow")
   @Test
   void leavingOutAFaultLeavesTheOthersAsTheyAre() {
     Simulation simulation = Simulation.of(variant).seed(3).seconds(20).nodes(5)

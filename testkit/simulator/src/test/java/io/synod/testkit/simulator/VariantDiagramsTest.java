@@ -30,12 +30,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The pictures of the variants and of a change of era show what the current code does. */
+@Tag("slow")
 class VariantDiagramsTest {
   /** Of messages in the picture of a change. */
   private static final int MOST = 80;

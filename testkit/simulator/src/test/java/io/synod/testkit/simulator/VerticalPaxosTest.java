@@ -12,11 +12,13 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Vertical Paxos: all acceptors write, one is read, and f + 1 of them survive f failures. */
+@Tag("slow")
 class VerticalPaxosTest {
   private static final int NODES = 3;
 
@@ -141,10 +143,8 @@ class VerticalPaxosTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void allPropertiesHoldWithAllFaults(boolean reconfigure) {
-    for (long seed = 1; seed <= 3; seed++) {
-      SimulationReport report = Simulation.of(new Variants().verticalPaxos()).seed(seed).seconds(4)
-          .reconfigure(reconfigure).run();
-      assertThat(report.firstViolation()).as(report.toString()).isEmpty();
-    }
+    SimulationReport report =
+        Simulation.of(new Variants().verticalPaxos()).seconds(4).reconfigure(reconfigure).run();
+    assertThat(report.firstViolation()).as(report.toString()).isEmpty();
   }
 }

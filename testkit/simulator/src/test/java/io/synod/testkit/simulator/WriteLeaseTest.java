@@ -19,11 +19,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two processes take turns at shared storage, so each takes the lease from one that is idle. */
+@Tag("slow")
 class WriteLeaseTest {
   /** The seed draws the times of the lease, and the rates of the clocks. */
   private static final int SEEDS = 20;

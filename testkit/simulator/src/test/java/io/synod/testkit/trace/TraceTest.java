@@ -15,59 +15,67 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class TraceTest {
   /** So many seeds have all kinds of events; usually a few are enough. */
   private static final int SEEDS = 60;
 
-  @TempDir Path directory;
+  @TempDir static Path directory;
+  private static List<TraceEvent> told;
+  private static SimulationReport traced;
 
   private static Simulation simulation() {
     return Simulation.of(new Variants().multiPaxos()).seed(11).nodes(3).seconds(4)
         .faults(EnumSet.allOf(FaultKind.class));
   }
 
-  private Path write(String name) throws IOException {
-    Path file = directory.resolve(name);
-    try (TraceWriter writer = new TraceWriter(file)) {
-      simulation().trace(writer).run();
+  private static SimulationReport write(String name, Consumer<TraceEvent> also) throws IOException {
+    try (TraceWriter writer = new TraceWriter(directory.resolve(name))) {
+      return simulation().trace(writer.andThen(also)).run();
     }
-    return file;
+  }
+
+  @BeforeAll
+  static void traceARun() throws IOException {
+    told = new ArrayList<>();
+    traced = write("run", told::add);
+  }
+
+  @AfterAll
+  static void freeTheEvents() {
+    told.clear();
   }
 
   @Test
   void theSameSeedGivesTheSameBytes() throws IOException {
-    assertThat(write("one")).hasSameBinaryContentAs(write("two"));
+    write("again", event -> {});
+
+    assertThat(Files.mismatch(directory.resolve("again"), directory.resolve("run"))).isEqualTo(-1);
   }
 
   @Test
   void tracingDoesNotChangeTheRun() {
-    SimulationReport plain = simulation().run();
-    SimulationReport traced = simulation().trace(event -> {}).run();
-    assertThat(traced.traceHash()).isEqualTo(plain.traceHash());
+    assertThat(traced.traceHash()).isEqualTo(simulation().run().traceHash());
   }
 
   @Test
   void writtenDataIsReadBack() throws IOException {
-    List<TraceEvent> told = new ArrayList<>();
-    Path file = directory.resolve("run");
-    try (TraceWriter writer = new TraceWriter(file)) {
-      simulation().trace(writer.andThen(told::add)).run();
-    }
-    assertThat(TraceReader.read(file)).isEqualTo(told);
+    assertThat(TraceReader.read(directory.resolve("run"))).isEqualTo(told);
   }
 
-  @Tag("slow")
   @Test
-  void eachArrivalHasItsSending() throws IOException {
-    List<TraceEvent> events = TraceReader.read(write("run"));
-    List<TraceEvent.Sent> sent = all(events, TraceEvent.Sent.class);
-    List<TraceEvent.Received> received = all(events, TraceEvent.Received.class);
+  void eachArrivalHasItsSending() {
+    List<TraceEvent.Sent> sent = all(told, TraceEvent.Sent.class);
+    List<TraceEvent.Received> received = all(told, TraceEvent.Received.class);
     assertThat(received).hasSizeGreaterThan(1000).allSatisfy(arrival -> {
       TraceEvent.Sent sending = sent.get((int) arrival.id() - 1);
       assertThat(sending.at()).isLessThan(arrival.at());
@@ -77,7 +85,6 @@ class TraceTest {
     });
   }
 
-  @Tag("slow")
   @Test
   void theTraceContainsAllKindsOfEvents() throws IOException {
     Set<Class<?>> known = leaves(TraceEvent.class).collect(Collectors.toSet());

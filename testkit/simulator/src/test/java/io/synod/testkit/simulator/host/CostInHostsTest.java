@@ -20,12 +20,14 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What commands and restarts cost in all hosts together, with the periodic tasks. */
+@Tag("slow")
 class CostInHostsTest {
   private final Counts counts = new Counts();
   private final Random random = new Random(1);

@@ -11,12 +11,14 @@ import io.synod.testkit.simulator.Alteration;
 import io.synod.testkit.simulator.world.EventSimulator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Groups serve and get all their votes back after losses and stalled moves. */
+@Tag("slow")
 class GroupRecoveryTest {
   @ParameterizedTest
   @CsvSource({"multi-paxos,0", "vertical-paxos,1", "cheap-paxos,1", "cheap-paxos,2"})

@@ -36,11 +36,13 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A replica misses neither the peers that sleep, nor what happens while it sleeps itself. */
+@Tag("slow")
 class GroupSleepTest {
   private static final Variant USUAL = HostSimulations.variants(List.of("multi-paxos")).get(0);
 

@@ -9,9 +9,11 @@ import io.synod.testkit.simulator.world.EventSimulator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The mutants of hosts that need a certain order of faults. Sound hosts pass the same script. */
+@Tag("slow")
 class ScriptedMutantsTest {
   private static final long PAUSE = 10 * EventSimulator.SECOND;
 

@@ -12,11 +12,13 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A user changes one message, and the nodes continue correctly. */
+@Tag("slow")
 class MessageChangesTest {
   private static List<TraceEvent> run(Map<Long, MessageChange> changes) {
     List<TraceEvent> trace = new ArrayList<>();

@@ -17,9 +17,11 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.LongSummaryStatistics;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Clusters continue after hours and days in which nobody has written. */
+@Tag("slow")
 class IdlePhaseTest {
   private final LongSummaryStatistics logTimes = new LongSummaryStatistics();
 

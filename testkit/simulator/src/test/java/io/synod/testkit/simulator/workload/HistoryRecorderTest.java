@@ -11,6 +11,7 @@ import io.synod.testkit.simulator.machine.KeyValueRequest;
 import io.synod.testkit.simulator.world.EventSimulator;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class HistoryRecorderTest {
@@ -46,6 +47,7 @@ class HistoryRecorderTest {
   }
 
   /** Without the log, the search gives up: there are too many sums of the open commands. */
+  @Tag("slow")
   @Test
   void aWrongReadIsFoundAmongManyCommandsWithoutAnAnswer() {
     for (int i = 1; i <= 40; i++) {
