@@ -30,6 +30,10 @@ public abstract class ElectionContract extends PluginContract {
     return injected(plugin());
   }
 
+  int seeds() {
+    return SEEDS;
+  }
+
   /** Settings for the plugin. */
   protected Settings settings() {
     return Settings.DEFAULTS;
@@ -67,7 +71,7 @@ public abstract class ElectionContract extends PluginContract {
   @Test
   void aCrashedLeaderIsReplaced() {
     assumeTrue(replacesLeaders(), "does not apply: the leader is fixed");
-    for (int seed = 0; seed < SEEDS; seed++) {
+    for (int seed = 0; seed < seeds(); seed++) {
       SimulatedElections world = stable(3 + seed % 3, seed);
       String crashed = world.leaderAt("n1");
       world.crash(crashed);
@@ -80,7 +84,7 @@ public abstract class ElectionContract extends PluginContract {
 
   @Test
   void afterFaultsOneLeaderRemains() {
-    for (int seed = 0; seed < SEEDS; seed++) {
+    for (int seed = 0; seed < seeds(); seed++) {
       SimulatedElections world = started(2 + seed % 4, seed);
       trouble(world, new Random(seed));
       stabilise(world, "seed " + seed);
@@ -91,7 +95,7 @@ public abstract class ElectionContract extends PluginContract {
   @Test
   void aProcessThatMayNotLeadNeverDoes() {
     assumeTrue(replacesLeaders(), "does not apply: the leader is fixed");
-    for (int seed = 0; seed < SEEDS; seed++) {
+    for (int seed = 0; seed < seeds(); seed++) {
       SimulatedElections world = started(3, seed);
       world.election("n1").eligible(false);
       stabilise(world, "seed " + seed);

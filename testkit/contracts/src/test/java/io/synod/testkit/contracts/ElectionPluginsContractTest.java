@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 @Tag("slow")
 class ElectionPluginsContractTest {
   @Nested
-  class Omega extends ElectionContract {
+  class Omega extends BuiltIn {
     @Override
     protected Plugins.Election plugin() {
       return new OmegaPlugin();
@@ -36,7 +36,7 @@ class ElectionPluginsContractTest {
   }
 
   @Nested
-  class UnstableProcesses extends ElectionContract {
+  class UnstableProcesses extends BuiltIn {
     @Override
     protected Plugins.Election plugin() {
       return new UnstableProcessesPlugin();
@@ -44,7 +44,7 @@ class ElectionPluginsContractTest {
   }
 
   @Nested
-  class QuorumConnected extends ElectionContract {
+  class QuorumConnected extends BuiltIn {
     @Override
     protected Plugins.Election plugin() {
       return new QuorumConnectedPlugin();
@@ -52,7 +52,7 @@ class ElectionPluginsContractTest {
   }
 
   @Nested
-  class Lease extends ElectionContract {
+  class Lease extends BuiltIn {
     @Override
     protected Plugins.Election plugin() {
       return new LeaseElectionPlugin();
@@ -93,8 +93,16 @@ class ElectionPluginsContractTest {
     }
   }
 
+  /** The simulator runs these elections too, so a few seeds for each size are enough. */
+  abstract static class BuiltIn extends ElectionContract {
+    @Override
+    int seeds() {
+      return Integer.getInteger("seeds", 12);
+    }
+  }
+
   /** Elections in which each process decides by the messages that it receives itself. */
-  abstract static class Unconfirmed extends ElectionContract {
+  abstract static class Unconfirmed extends BuiltIn {
     @Override
     protected boolean confirmedByMajority() {
       return false;
